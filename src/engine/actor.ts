@@ -2,6 +2,7 @@
  * What the kernel keeps of one simulated actor: its parts with their states and timers, whether it is
  * up, its clock, its inbox and the disk write it may be waiting for. No behaviour of the protocol.
  */
+import { mapped } from '../lib/mapped';
 import { Stream } from '../lib/random';
 import type { StreamState } from '../lib/random';
 import { localTime } from './clock';
@@ -30,6 +31,9 @@ export interface MessageType {
   readonly wire: string;
   readonly word: number;
   readonly schema: CompiledSchema;
+  /** The part that sends it, and what that one does when it gets one: most messages go to their like. */
+  readonly part: Part;
+  readonly handler: Part['on'][string] | undefined;
 }
 
 /** A message on its way. Never changed, so snapshots share it. */
@@ -55,6 +59,8 @@ export interface Flying {
 export interface TimerSlot {
   readonly part: number;
   readonly name: string;
+  /** The name as it enters the hash. */
+  readonly word: number;
   readonly key: string;
   armed: boolean;
   setUs: Micros;
@@ -75,7 +81,7 @@ export interface PartRuntime {
   readonly name: string;
   readonly part: Part;
   readonly env: Env;
-  readonly types: ReadonlyMap<string, MessageType>;
+  readonly types: readonly MessageType[];
   readonly net: Stream;
   readonly own: Stream;
   state: PartState;
@@ -202,9 +208,9 @@ export interface ActorState {
 }
 
 /** A part's types, made ready once: a part is a constant of its algorithm. */
-const compiled = new WeakMap<Part, Map<string, ReadonlyMap<string, MessageType>>>();
+const compiled = new WeakMap<Part, Map<string, readonly MessageType[]>>();
 
-function typesOf(part: Part, prefix: string): ReadonlyMap<string, MessageType> {
+function typesOf(part: Part, prefix: string): readonly MessageType[] {
   let byPrefix = compiled.get(part);
   if (byPrefix === undefined) compiled.set(part, (byPrefix = new Map()));
   let types = byPrefix.get(prefix);
@@ -212,13 +218,14 @@ function typesOf(part: Part, prefix: string): ReadonlyMap<string, MessageType> {
   return types;
 }
 
-function compileTypes(part: Part, prefix: string): ReadonlyMap<string, MessageType> {
-  const types = new Map<string, MessageType>();
+function compileTypes(part: Part, prefix: string): readonly MessageType[] {
+  const types: MessageType[] = [];
   // A lookup table: the order of its keys decides nothing.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
-  for (const [type, schema] of Object.entries({ ...part.messages, ...part.sends })) {
+  for (const [type, fields] of Object.entries({ ...part.messages, ...part.sends })) {
     const wire = prefix + type;
-    types.set(type, { name: type, wire, word: textWord(wire), schema: compileSchema(schema) });
+    const schema = compileSchema(fields);
+    types.push({ name: type, wire, word: textWord(wire), schema, part, handler: part.on[type] });
   }
   return types;
 }
@@ -287,7 +294,7 @@ export function makeActor(
     throw new Error(`Algorithm ${spec.algorithm.id} has no kind of node named ${of.kind}`);
   }
   const env = new ActorEnv(rosterOf(spec.actors), of.id, of.kind, live);
-  const parts = kind.order.map((name, position): PartRuntime => {
+  const parts = mapped(kind.order, (name, position): PartRuntime => {
     const part = kind.parts[name];
     if (part === undefined) throw new Error(`Kind ${of.kind} lists no part named ${name}`);
     const state = part.init(env);
@@ -347,6 +354,7 @@ export function unarmed(part: number, name: string, key: string): TimerSlot {
   return {
     part,
     name,
+    word: textWord(name),
     key,
     armed: false,
     setUs: 0,

@@ -42,14 +42,14 @@ export class Commands {
     stepper.begin(KIND.command, null, index);
     world.hash.word(index);
     const outcome = this.perform(spec, new TargetFinder(world, spec), index);
-    const what = { fact: 'command', index, deed: spec.command } as const;
+    const deed = spec.command;
     if (typeof outcome === 'string') {
-      world.fact({ ...what, targets: [], effect: 'missed', why: outcome });
+      world.fact({ fact: 'command', index, deed, targets: [], effect: 'missed', why: outcome });
     } else {
       const { actors, message } = outcome;
       const targets = actors.map((actor) => actor.id);
       const about = message === undefined ? {} : { message };
-      world.fact({ ...what, targets, effect: 'done', why: '', ...about });
+      world.fact({ fact: 'command', index, deed, targets, effect: 'done', why: '', ...about });
     }
     stepper.finish();
   }

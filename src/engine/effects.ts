@@ -2,6 +2,7 @@
  * What a handler's requests do to the world: sends, timers, writes, roles and beliefs. After a
  * `persist()` with a write time everything is put off until the write ends.
  */
+import { mapped } from '../lib/mapped';
 import { localNow, unarmed } from './actor';
 import type {
   Actor,
@@ -59,6 +60,10 @@ function flyingOf(
   return { sent, from, to, part, type, message, number, copy, sentUs, arrivesUs, doom, byHand };
 }
 
+function typeOf({ types }: PartRuntime, name: string): MessageType | undefined {
+  return types.find((type) => type.name === name);
+}
+
 export class Effects implements Host {
   private readonly contexts: readonly (readonly PartContext[])[];
   private begun: Begun | null = null;
@@ -66,8 +71,8 @@ export class Effects implements Host {
   wantsReasons = false;
 
   constructor(private readonly world: World) {
-    this.contexts = world.actors.map((actor) =>
-      actor.parts.map((runtime, part) => new PartContext(this, actor, part, runtime)),
+    this.contexts = mapped(world.actors, (actor) =>
+      mapped(actor.parts, (runtime, part) => new PartContext(this, actor, part, runtime)),
     );
   }
 
@@ -165,7 +170,7 @@ export class Effects implements Host {
     }
     const { world } = this;
     const runtime = actor.parts[part] as Actor['parts'][number];
-    const type = runtime.types.get(bare.type);
+    const type = typeOf(runtime, bare.type);
     const target = world.view.indexOf(to);
     if (type === undefined || target < 0) {
       throw new Error(`${actor.id} sent ${bare.type} to ${to}: no such message type or node`);
@@ -196,7 +201,7 @@ export class Effects implements Host {
         const { connection } = runtime.part;
         if (other === dead || !other.up) continue;
         if (connection?.isOpen(runtime.state, dead.id) !== true) continue;
-        const type = runtime.types.get(connection.closed) as MessageType;
+        const type = typeOf(runtime, connection.closed) as MessageType;
         world.hash.word(HASH.send);
         world.hash.word(other.index);
         world.hash.word(type.word);
@@ -292,11 +297,12 @@ export class Effects implements Host {
     const { clock } = actor;
     const localDue = localNow(actor, world.us) + us;
     const due = clock.ppm === 0 ? world.us + us : trueDue(clock, localDue, world.us);
-    const slot = this.slotOf(actor, part, name, key);
-    (actor.slots[slot] as TimerSlot).setUs = world.us;
-    this.arm(actor, slot, due, localDue);
+    const index = this.slotOf(actor, part, name, key);
+    const slot = actor.slots[index] as TimerSlot;
+    slot.setUs = world.us;
+    this.arm(actor, index, due, localDue);
     world.hash.word(HASH.timer);
-    world.hash.word(textWord(name));
+    world.hash.word(slot.word);
     if (key !== '') world.hash.word(textWord(key));
     world.hash.number(us);
     world.effects?.push({ do: 'setTimer', name, key, us });

@@ -10,6 +10,14 @@ function hashOf(schema: Schema, message: object): string {
   return sink.digest();
 }
 
+it('hashes in the order of the schema, however a message is written', () => {
+  const schema: Schema = { term: 'int', round: { maybe: 'int' }, by: 'id', yes: 'bool' };
+  const usual = hashOf(schema, { type: 'A', term: 3, by: 'n1', yes: true });
+  expect(hashOf(schema, { yes: true, by: 'n1', term: 3, type: 'A' })).toBe(usual);
+  expect(hashOf(schema, { term: 3, round: undefined, other: 1, by: 'n1', yes: true })).toBe(usual);
+  expect(hashOf(schema, { yes: false, by: 'n1', term: 3 })).not.toBe(usual);
+});
+
 describe('a field that may be left out', () => {
   const plain: Schema = { term: 'int' };
   const more: Schema = { term: 'int', round: { maybe: 'int' }, transfer: { maybe: 'bool' } };

@@ -14,7 +14,7 @@ const texts = new Map<string, number>();
 export function textWord(text: string): number {
   let word = texts.get(text);
   if (word === undefined) {
-    word = hashText(text);
+    word = hashText(text) | 0;
     // Texts of requests come from people; the bound keeps a long session from growing for ever.
     if (texts.size > 10_000) texts.clear();
     texts.set(text, word);
@@ -90,10 +90,23 @@ export function compileSchema(schema: Schema): CompiledSchema {
 export function hashFields(sink: Sink, schema: CompiledSchema, value: object): void {
   const record = value as Readonly<Record<string, unknown>>;
   const { fields, hash } = schema;
-  for (let i = 0; i < fields.length; i++) {
-    const field = record[fields[i] as string];
-    // Most fields are whole numbers; they are spared the call.
+  let at = 0;
+  let isPassedOver = false;
+  // Walking over an object is much quicker than asking it for names, and most are written as their schema is.
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- a key out of its turn is passed over, and asked for below
+  for (const name in record) {
+    if (at < fields.length && name === fields[at]) {
+      const field = record[name];
+      // Most fields are whole numbers; they are spared the call.
+      if (typeof field === 'number') sink.number(field);
+      else (hash[at] as HashField)(sink, field);
+      at++;
+    } else if (name !== 'type') isPassedOver = true;
+  }
+  for (; at < fields.length; at++) {
+    const name = fields[at] as string;
+    const field = isPassedOver || name === 'type' ? record[name] : undefined;
     if (typeof field === 'number') sink.number(field);
-    else (hash[i] as HashField)(sink, field);
+    else (hash[at] as HashField)(sink, field);
   }
 }

@@ -16,8 +16,8 @@ export interface Block {
 }
 
 export interface LinksState {
-  readonly counts: Uint32Array;
-  readonly lastDue: Float64Array;
+  readonly counts: readonly number[];
+  readonly lastDue: readonly Micros[];
   readonly cuts: Uint8Array;
   readonly broken: Uint8Array;
   readonly blocks: readonly Block[];
@@ -28,9 +28,9 @@ export class Links {
   /** By directed link; replaced, never changed, so that snapshots share it. */
   private rules: readonly LinkSpec[];
   /** Sends so far, by link. */
-  private counts: Uint32Array;
+  private counts: number[];
   /** Latest arrival planned, by link: what FIFO must not undercut. */
-  private lastDue: Float64Array;
+  private lastDue: Micros[];
   private cuts: Uint8Array;
   /** By directed link: its receiver has yet to hear of a new connection, the old one broke. */
   private broken: Uint8Array;
@@ -47,8 +47,8 @@ export class Links {
       spec.links.size === 0
         ? new Array<LinkSpec>(n * n).fill(spec.link)
         : ids.flatMap((from) => ids.map((to) => spec.links.get(`${from}>${to}`) ?? spec.link));
-    this.counts = new Uint32Array(n * n);
-    this.lastDue = new Float64Array(n * n);
+    this.counts = new Array<number>(n * n).fill(0);
+    this.lastDue = new Array<Micros>(n * n).fill(0);
     this.cuts = new Uint8Array(n * n);
     this.broken = new Uint8Array(n * n);
     this.isCandidate = spec.actors.map(({ candidate }) => candidate);

@@ -82,14 +82,15 @@ export function reviewSeats(
   world: WorldView,
 ): readonly SeatChange[] {
   const changes: SeatChange[] = [];
-  const kept = new Set<string>();
+  const kept: string[] = [];
   for (const seat of seats) {
     const why = lostBy(algorithm, actors, links, seat, world);
-    if (why === null) kept.add(seat.node);
+    if (why === null) kept.push(seat.node);
     else changes.push({ unseated: seat, why });
   }
   for (const actor of actors) {
-    if (!actor.candidate || !actor.up || actor.leader !== actor.id || kept.has(actor.id)) continue;
+    if (!actor.candidate || !actor.up || actor.leader !== actor.id || kept.includes(actor.id))
+      continue;
     if (!mayBeSeated(algorithm, actors, links, actor, world)) continue;
     changes.push({ seated: { node: actor.id, attempt: actor.attempt ?? 0, sinceUs: us } });
   }

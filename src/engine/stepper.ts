@@ -247,9 +247,9 @@ export class Stepper {
   private deliver(actor: Actor, flying: Flying): void {
     this.beginMessage(KIND.deliver, actor, flying);
     this.endMessage(flying, FATE.delivered);
-    const { message } = flying;
+    const { message, type } = flying;
     const runtime = actor.parts[flying.part] as PartRuntime;
-    const handler = runtime.part.on[flying.type.name];
+    const handler = runtime.part === type.part ? type.handler : runtime.part.on[type.name];
     if (handler === undefined) throw new Error(`${actor.id} has no handler for ${message.type}`);
     const ctx = this.effects.contextOf(actor, flying.part);
     ctx.from = this.senderOf(flying);
@@ -280,7 +280,7 @@ export class Stepper {
     this.begin(KIND.timer, actor, this.world.observer?.trace?.timerId(partName, name, key) ?? -1);
     this.byHand = slot.byHand;
     slot.byHand = false;
-    this.world.hash.word(textWord(name));
+    this.world.hash.word(slot.word);
     if (key !== '') this.world.hash.word(textWord(key));
     const runtime = actor.parts[part] as PartRuntime;
     const handler = runtime.part.timeouts[name];

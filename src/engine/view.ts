@@ -2,6 +2,7 @@
  * The kernel seen from outside: live, read-only views of the world and its nodes. They hold no copies,
  * so they cost nothing until read and always show the kernel's present.
  */
+import { mapped } from '../lib/mapped';
 import { localNow } from './actor';
 import type { Actor, PartRuntime } from './actor';
 import type { Holding } from './holding';
@@ -100,15 +101,15 @@ class ActorView implements NodeView {
 export class LiveWorld implements WorldView {
   readonly ids: readonly NodeId[];
   readonly candidates: readonly NodeId[];
-  private readonly views: ReadonlyMap<NodeId, ActorView>;
-  private readonly indices: ReadonlyMap<NodeId, number>;
+  private readonly views: readonly ActorView[];
+  private readonly indices = new Map<NodeId, number>();
 
   constructor(private readonly kernel: Viewed) {
     const { actors } = kernel;
     this.ids = actors.map((actor) => actor.id);
     this.candidates = actors.filter((actor) => actor.candidate).map((actor) => actor.id);
-    this.views = new Map(actors.map((actor) => [actor.id, new ActorView(actor, kernel)]));
-    this.indices = new Map(actors.map((actor) => [actor.id, actor.index]));
+    this.views = mapped(actors, (actor) => new ActorView(actor, kernel));
+    for (const { id, index } of actors) this.indices.set(id, index);
   }
 
   /** Position of a node among all actors; -1 if there is none of that name. */
@@ -136,7 +137,7 @@ export class LiveWorld implements WorldView {
   }
 
   readonly node = (id: NodeId): NodeView => {
-    const view = this.views.get(id);
+    const view = this.views[this.indexOf(id)];
     if (view === undefined) throw new RangeError(`There is no node named ${id}`);
     return view;
   };

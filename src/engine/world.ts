@@ -4,6 +4,7 @@
  */
 import { Sink } from '../lib/hash';
 import type { HashState } from '../lib/hash';
+import { mapped } from '../lib/mapped';
 import { Queue } from '../lib/queue';
 import { Stream } from '../lib/random';
 import type { StreamState } from '../lib/random';
@@ -130,9 +131,9 @@ export class World {
   constructor(readonly spec: RunSpec) {
     this.given = spec.given;
     this.params = spec.params;
-    this.actors = spec.actors.map((actor, index) => makeActor(spec, actor, index, this));
+    this.actors = mapped(spec.actors, (actor, index) => makeActor(spec, actor, index, this));
     this.links = new Links(
-      this.actors.map((actor) => actor.id),
+      mapped(this.actors, (actor) => actor.id),
       spec,
     );
     this.init = new Stream(`${spec.seed}/init`);
@@ -238,9 +239,12 @@ export class World {
     this.fact({ fact: 'up', node: actor.id });
   }
 
-  /** Stamps and keeps a fact, if anyone listens. */
+  /** Stamps and keeps a fact, if anyone listens: this very object, which nobody else may hold. */
   fact(bare: BareFact): void {
-    this.observer?.facts?.push({ event: this.events - 1, us: this.us, ...bare });
+    const fact = bare as BareFact & { event: number; us: Micros };
+    fact.event = this.events - 1;
+    fact.us = this.us;
+    this.observer?.facts?.push(fact);
   }
 
   save(): WorldState {

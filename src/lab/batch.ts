@@ -111,7 +111,8 @@ function since(spans: readonly SelfBelief[], us: Micros): readonly SelfBelief[] 
 
 /** Runs trials of one scenario, one after the other, in buffers that serve all of them. */
 export class Batch {
-  private readonly untilMs: number;
+  /** The scenario with a seed and an end: a copy that gains no key is made far sooner. */
+  private readonly complete: Scenario;
   /** What all runs share, from the first of them. */
   private first: RunSpec | null = null;
   private readonly facts: Fact[] = [];
@@ -128,11 +129,11 @@ export class Batch {
    * `properties`: what judges every run; nothing does by default.
    */
   constructor(
-    private readonly scenario: Scenario,
+    scenario: Scenario,
     private readonly algorithm: Algorithm,
     private readonly properties: readonly Property[] = [],
   ) {
-    this.untilMs = scenario.untilMs ?? UNTIL_MS_HEADLESS;
+    this.complete = { seed: '', ...scenario, untilMs: scenario.untilMs ?? UNTIL_MS_HEADLESS };
   }
 
   /** Runs one trial to its end. An error in a handler is thrown with the seed before it. */
@@ -155,12 +156,12 @@ export class Batch {
   }
 
   private specOf(seed: string, own?: Own): RunSpec {
-    const { scenario, algorithm, untilMs } = this;
+    const { complete, algorithm } = this;
     if (own !== undefined) {
       const { shiftMs, untilMs: endMs } = own;
-      return assemble({ ...scenario, seed, shiftMs, untilMs: endMs }, algorithm);
+      return assemble({ ...complete, seed, shiftMs, untilMs: endMs }, algorithm);
     }
-    const seeded = { ...scenario, seed, untilMs };
+    const seeded = { ...complete, seed };
     this.first ??= assemble(seeded, algorithm);
     return reseeded(this.first, seeded, algorithm);
   }

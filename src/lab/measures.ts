@@ -50,14 +50,15 @@ export interface LabReport {
  * The percentile by nearest rank: the smallest value such that at least `percent` of all are no
  * larger. Always a value that occurred.
  */
-export function percentile(sorted: readonly number[], percent: number): number | null {
+export function percentile(sorted: ArrayLike<number>, percent: number): number | null {
   const rank = Math.max(1, Math.ceil((percent * sorted.length) / 100));
   return sorted[rank - 1] ?? null;
 }
 
 /** The spread of these values, whatever their order. */
 export function measure(values: readonly number[]): Measure {
-  const sorted = [...values].sort((a, b) => a - b);
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- a typed array sorts by number
+  const sorted = Float64Array.from(values).sort();
   // Summed in sorted order, so that not even the last bit hangs on how they came in.
   const sum = sorted.reduce((total, value) => total + value, 0);
   return {

@@ -25,7 +25,7 @@ export class SendLog {
   readonly add = (event: number, type: string): void => {
     const at = this.count++;
     if (at >= this.events.length) this.grow();
-    let id = this.names.indexOf(type);
+    let id = this.names.findIndex((name) => name === type);
     if (id < 0) id = this.meet(type);
     this.events[at] = event;
     this.typeIds[at] = id;

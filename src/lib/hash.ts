@@ -15,6 +15,8 @@ export function hashText(text: string): number {
   return hash >>> 0;
 }
 
+const HEX = '0123456789abcdef';
+
 /** Four 32-bit lanes; every word enters all four by different multiplications and rotations. */
 export class Sink {
   private a = 0x243f6a88;
@@ -63,7 +65,9 @@ export class Sink {
       c = Math.imul(c ^ (b >>> 15), 0x85ebca6b);
       d = Math.imul(d ^ (c >>> 13), 0xc2b2ae35);
     }
-    for (const lane of [a, b, c, d]) out += (lane >>> 0).toString(16).padStart(8, '0');
+    for (const lane of [a, b, c, d]) {
+      for (let shift = 28; shift >= 0; shift -= 4) out += HEX.charAt((lane >>> shift) & 15);
+    }
     return out;
   }
 }

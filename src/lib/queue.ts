@@ -29,7 +29,6 @@ export class Queue<T extends Queued> {
   push(item: T): void {
     const items = this.items;
     let at = items.length;
-    items.push(item);
     while (at > 0) {
       const parent = (at - 1) >> 2;
       const above = items[parent] as T;

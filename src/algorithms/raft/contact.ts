@@ -74,7 +74,7 @@ export function ignores(
 /** A follower has answered, and so still takes this server for the leader of its term. */
 export function noteContact(s: RaftState, from: NodeId, round: number, ctx: RaftContext): void {
   if (ctx.params.checkQuorum && s.active[from] !== true) s.active = { ...s.active, [from]: true };
-  if (round <= (s.answeredRound[from] ?? 0)) return;
+  if (round === 0 || round <= (s.answeredRound[from] ?? 0)) return;
   s.answeredRound = { ...s.answeredRound, [from]: round };
   renewLease(s, ctx);
 }

@@ -6,7 +6,7 @@ import { commitUpTo } from './machine';
 import { readMembers } from './members';
 import { compact, withoutKnown } from './snapshots';
 import { becomeFollower, believe, resetElectionTimer, updateTerm } from './terms';
-import type { AppendEntries, RaftMessageContext, RaftState } from './types';
+import type { AppendEntries, AppendEntriesReply, RaftMessageContext, RaftState } from './types';
 
 export function onAppendEntries(s: RaftState, given: AppendEntries, ctx: RaftMessageContext): void {
   const m = withoutKnown(s, given);
@@ -46,14 +46,7 @@ export function onAppendEntries(s: RaftState, given: AppendEntries, ctx: RaftMes
     commitUpTo(s, committed);
     compact(s, ctx);
   }
-  ctx.reply({
-    type: 'AppendEntriesReply',
-    term: currentTerm,
-    success: true,
-    matchIndex: lastNew,
-    hint: null,
-    ...roundOf(m),
-  });
+  answer(m, { term: currentTerm, success: true, matchIndex: lastNew, hint: null }, ctx);
 }
 
 /** Cuts off what contradicts, adds what is missing. True if the log changed. */
@@ -69,9 +62,15 @@ function storeEntries(s: RaftState, m: AppendEntries, ctx: RaftMessageContext): 
   return true;
 }
 
-/** The round of heartbeats that is answered, if the leader counts them. */
-function roundOf(m: AppendEntries): { readonly round?: number } {
-  return m.round === undefined ? {} : { round: m.round };
+/** Names the round of heartbeats that is answered, if the leader counts them. */
+function answer(
+  { round }: AppendEntries,
+  { term, success, matchIndex, hint }: Omit<AppendEntriesReply, 'type'>,
+  ctx: RaftMessageContext,
+): void {
+  const type = 'AppendEntriesReply';
+  if (round === undefined) ctx.reply({ type, term, success, matchIndex, hint });
+  else ctx.reply({ type, term, success, matchIndex, hint, round });
 }
 
 function refuse(
@@ -80,12 +79,5 @@ function refuse(
   m: AppendEntries,
   ctx: RaftMessageContext,
 ): void {
-  ctx.reply({
-    type: 'AppendEntriesReply',
-    term: s.stable.currentTerm,
-    success: false,
-    matchIndex: 0,
-    hint,
-    ...roundOf(m),
-  });
+  answer(m, { term: s.stable.currentTerm, success: false, matchIndex: 0, hint }, ctx);
 }

@@ -137,5 +137,7 @@ export function countVoters(
 
 function countOf(group: readonly NodeId[], isCounted: (voter: NodeId) => boolean): Count {
   const { length: voters } = group;
-  return { have: group.filter(isCounted).length, needed: majority(voters), voters };
+  let have = 0;
+  for (const voter of group) if (isCounted(voter)) have += 1;
+  return { have, needed: majority(voters), voters };
 }

@@ -60,7 +60,7 @@ function appendEntriesFrom(
   // What a snapshot stands for cannot be sent: a follower that lacks it refuses, and gets the snapshot.
   const prevIndex = Math.max(next - 1, snapshot?.index ?? 0);
   const isEmpty = most === 0 || prevIndex === lastIndex(log);
-  return {
+  const message: AppendEntriesMessage = {
     type: 'AppendEntries',
     term: currentTerm,
     leader: ctx.self,
@@ -68,6 +68,6 @@ function appendEntriesFrom(
     prevTerm: termAt(log, prevIndex),
     entries: isEmpty ? NO_ENTRIES : slice(log, prevIndex, prevIndex + most),
     leaderCommit: s.commitIndex,
-    ...(countsRounds(ctx.params) && { round: s.round }),
   };
+  return countsRounds(ctx.params) ? Object.assign(message, { round: s.round }) : message;
 }
