@@ -181,6 +181,8 @@ export class Commands {
     if (stuck !== actor.stuck) {
       actor.stuck = stuck;
       if (writing !== null) {
+        // Its end is put off, also where that only waits for a pause to be over.
+        actor.inbox = actor.inbox.filter(({ what }) => what !== 'written');
         actor.writeTurns++;
         const untilUs = stuck ? Infinity : world.us + writing.writeUs;
         actor.writing = { ...writing, untilUs, turn: actor.writeTurns };

@@ -28,7 +28,7 @@ export class DueCheck {
         return item.incarnation === actor.incarnation && actor.paused && actor.pauses === item.slot;
       case 'written':
         if (item.incarnation !== actor.incarnation || !actor.up) return false;
-        if (item.slot >= 0 && item.slot !== actor.writing?.turn) return false;
+        if (item.slot !== actor.writing?.turn) return false;
         if (this.world.holding.keeps('writes', item)) return false;
         if (!actor.paused) return true;
         actor.inbox.unshift({ what: 'written' });

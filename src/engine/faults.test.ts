@@ -149,6 +149,23 @@ describe('disks', () => {
     expect(leads(driver)).toBe(false);
   });
 
+  it.each([
+    ['a hold', { do: 'hold', kinds: ['writes'] }, { do: 'unhold' }],
+    ['a pause', { do: 'pause', node: 'n1' }, { do: 'resume', node: 'n1' }],
+  ] as const)('gets stuck while the end of a write waits for %s to be over', (_, stop, goOn) => {
+    const driver = new Driver(toy, { nodes: 3, writeUs: 700 });
+    driver.hup('n1');
+    driver.do(stop);
+    driver.advance(5000);
+    driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
+    driver.do(goOn);
+    driver.advance(5000);
+    expect(leads(driver)).toBe(false);
+    driver.do({ do: 'set', disk: { node: 'n1', stuck: false } });
+    driver.settle();
+    expect(leads(driver)).toBe(true);
+  });
+
   it('takes another time for each write from now on', () => {
     const list = commands([
       { atMs: 1, do: 'set', disk: { node: 'n1', writeMs: 3 } },

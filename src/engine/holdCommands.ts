@@ -111,7 +111,7 @@ export class HoldCommands {
       world.timerNow(actor, item.slot);
       return true;
     }
-    world.writtenReleased(actor);
+    world.writtenReleased(item);
     return true;
   }
 }

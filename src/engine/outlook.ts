@@ -110,7 +110,7 @@ export function writeEntry(world: World, actor: Actor): Item | null {
   let entry: Item | null = null;
   const look = (item: Item): void => {
     if (item.due !== 'written' || item.actor !== actor.index) return;
-    if (item.slot >= 0 && item.slot !== actor.writing?.turn) return;
+    if (item.slot !== actor.writing?.turn) return;
     if (item.incarnation === actor.incarnation) entry = item;
   };
   world.queue.forEach(look);

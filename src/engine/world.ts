@@ -197,9 +197,9 @@ export class World {
   }
 
   /** Ends a disk write that was held back, as the next event of this instant. */
-  writtenReleased(actor: Actor): void {
+  writtenReleased(held: Item): void {
     this.holding.letGo(this.seq);
-    this.soon('written', actor);
+    this.immediate.push({ ...held, time: this.us, seq: this.seq++ });
   }
 
   /** Makes something else the next event of this instant. */
