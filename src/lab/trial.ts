@@ -23,7 +23,7 @@ export interface TrialOutcome {
   readonly hash: string;
   /** What went wrong, in plain words; empty if nothing did. */
   readonly why: string;
-  /** The longest time, after the calm and after the blow, until the core had its leader; null: never. */
+  /** The longest time, after the calm and after the blow, until the core had its leader; null: never, or none was asked for. */
   readonly settledUs: Micros | null;
   /** What this trial has shown: `rule:RV3`, `handled:OK`, `do:crash`, `fate:lost`, `asked:B1`. */
   readonly seen: readonly string[];
@@ -167,14 +167,17 @@ function hashOfAnother(run: ObservedRun): string {
   return kernel.hash();
 }
 
+/** Whom the cluster consists of has changed: what was asked of the core is void, and left to the properties. */
+function hasOtherVoters({ spec, kernel }: ObservedRun): boolean {
+  return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
+}
+
 /** Why the core has no leader that it keeps; empty if it has one. */
 function stallOf(run: ObservedRun, trial: Trial, agreement: Agreement): string {
   const { core, demandUs, blowUs, deadlineUs } = trial;
   if (agreement.isThere && agreement.sinceUs <= deadlineUs) return '';
-  if (run.spec.algorithm.recovers === false) return '';
+  if (run.spec.algorithm.recovers === false || hasOtherVoters(run)) return '';
   const { view } = run.kernel;
-  // Whom the cluster consists of has changed: what was asked of the core is void, and left to the properties.
-  if ((run.spec.algorithm.voters?.(view, null) ?? null) !== null) return '';
   const beliefs = core.map((id) => {
     const { up, belief } = view.node(id);
     return `${id} ${up ? (belief.leader === null ? 'knows none' : `follows ${belief.leader}`) : 'is down'}`;
@@ -254,7 +257,7 @@ export function runTrial(
     lessons,
     events: kernel.events,
     hash: kernel.hash(),
-    settledUs: stall === '' ? agreement.waitedUs : null,
+    settledUs: stall === '' && !hasOtherVoters(run) ? agreement.waitedUs : null,
     seen: seenIn(run, [...whole, ...late]),
   };
 }

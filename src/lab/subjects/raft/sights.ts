@@ -67,6 +67,7 @@ export const sights: Sights = {
   ],
   elsewhere: {
     'rule:CR3': askedWhileHanding,
+    'rule:TL4': askedWhileHanding,
     // Few random changes are made of the right node at the right time.
     'rule:MC2': newcomers,
     'rule:MC3': newcomers,
