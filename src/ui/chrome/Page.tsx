@@ -13,7 +13,6 @@ import { AppContext, useApp } from '../app';
 import { besideStore } from '../beside';
 import { Stage } from '../stage/Stage';
 import { useHasMoved } from './useHasMoved';
-import { TextTwin } from '../stage/TextTwin';
 import { Strip } from '../strip/Strip';
 import { Caption } from './Caption';
 import { useCaption } from './captionWords';
@@ -27,6 +26,7 @@ import {
   NextThing,
   PresentBar,
   SideBySide,
+  TextTwin,
   Tips,
   TroublePage,
   Watching,
@@ -160,9 +160,10 @@ function Cluster(): ReactNode {
 
 /** The cluster in words; `seen`: in place of the picture. */
 function InWords({ seen = false }: { readonly seen?: boolean }): ReactNode {
+  const isWanted = useHasMoved() || seen;
   return (
     <ErrorBoundary instead={() => null}>
-      <TextTwin seen={seen} />
+      <Suspense fallback={null}>{isWanted && <TextTwin seen={seen} />}</Suspense>
     </ErrorBoundary>
   );
 }

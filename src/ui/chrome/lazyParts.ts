@@ -8,6 +8,7 @@ import { lazyPart } from './lazyPart';
 
 const parts = {
   legend: () => import('../stage/Legend'),
+  twin: () => import('../stage/TextTwin'),
   next: () => import('./NextThing'),
   tips: () => import('./Tips'),
   cards: () => import('../acts/cards'),
@@ -34,6 +35,7 @@ export const ActMenu = lazyPart(async () => (await parts.cards()).ActMenu);
 export const NodeToolbar = lazyPart(async () => (await parts.cards()).NodeToolbar);
 export const MessageCard = lazyPart(async () => (await parts.cards()).MessageCard);
 export const Legend = lazyPart(async () => (await parts.legend()).Legend);
+export const TextTwin = lazyPart(async () => (await parts.twin()).TextTwin);
 export const NextThing = lazyPart(async () => (await parts.next()).NextThing);
 export const Tips = lazyPart(async () => (await parts.tips()).Tips);
 export const Timeline = lazyPart(async () => (await parts.timeline()).Timeline);

@@ -3,6 +3,8 @@ import { roomScale } from '../stage/unit';
 
 /** A window was opened: browsers then leave the full screen by themselves, and nobody wants to leave the mode. */
 let isExcused = false;
+/** The page itself has asked to leave it; the mode may be entered again before the browser is through. */
+let isLeaving = false;
 
 /** The whole screen, where the browser has one to give; present mode works without it. */
 export async function fillScreen(): Promise<void> {
@@ -17,11 +19,13 @@ export async function fillScreen(): Promise<void> {
 }
 
 export async function leaveScreen(): Promise<void> {
+  isLeaving = true;
   try {
     if (document.fullscreenElement !== null) await document.exitFullscreen();
   } catch {
     // It was left already.
   }
+  isLeaving = false;
 }
 
 /** The screen is filled again at the next press: only then do browsers allow it. */
@@ -42,7 +46,7 @@ export function openBeside(address: string, name: string): Window | null {
 
 /** Says when the browser's own way out of the full screen was taken; returns what stops it. */
 export function watchScreen(left: () => void): () => void {
-  let filled = document.fullscreenElement !== null;
+  let filled = document.fullscreenElement !== null && !isLeaving;
   const onScreen = (): void => {
     const fills = document.fullscreenElement !== null;
     if (filled && !fills) {
