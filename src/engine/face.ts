@@ -157,11 +157,11 @@ export type Ornament =
     }
   /** Whom it has given its voice while it knows no leader: a vote cast, a promise made. */
   | { readonly kind: 'backs'; readonly node: NodeId; readonly label?: string }
-  /** A figure of a workload (charges, answers): a word and a number; `alarm` where it must not be. */
+  /** A figure of a workload (charges, answers): a word, with its number if it has one; `alarm` where it must not be. */
   | {
       readonly kind: 'count';
       readonly word: string;
-      readonly value: number | string;
+      readonly value?: number | string;
       readonly alarm?: boolean;
     };
 
@@ -220,6 +220,8 @@ export interface Face {
       readonly does?: string;
       /** Such a node does not belong to the cluster: nobody waits for it, and it need not know who leads. */
       readonly outside?: true;
+      /** Such a node does not ask for the lead when its patience ends: no countdown is drawn. */
+      readonly passive?: true;
     };
   };
   /** By name of the kind (`Algorithm.kinds` and those of workloads). */

@@ -7,7 +7,7 @@ import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { chronicleOf } from './chronicle';
 import type { DeadEnd } from './lacking';
-import { lacking, lastToFall } from './lacking';
+import { hanging, lacking, lastToFall } from './lacking';
 import { leadsBy } from './standing';
 import { isRoutine } from './story';
 import { list, phrase } from './words';
@@ -60,7 +60,14 @@ function waitsFor(run: RunView): DeadEnd | null {
     const key = isRing ? 'endRingBroken' : 'endAnswerLost';
     return { phrase: phrase(key, { node }), wayOn: 'restart', node };
   }
-  return isCut(world) ? { phrase: phrase('endLinkLost'), wayOn: 'heal' } : null;
+  return isCut(world) ? { phrase: phrase('endLinkLost'), wayOn: 'heal' } : stuckDisk(run);
+}
+
+function stuckDisk(run: RunView): DeadEnd | null {
+  const node = hanging(run);
+  return node === undefined
+    ? null
+    : { phrase: phrase('endDisk', { node }), wayOn: 'freeDisk', node };
 }
 
 /** No event is left: who leads now leads for good, two at once included. */
@@ -128,7 +135,7 @@ function mendsByItself(run: RunView): boolean {
 
 /**
  * Tries enough, and nobody was elected. Why is told only where the ballots show it. Luck is blamed last: another
- * seed mends nothing where somebody is down, a link cut or a type of message blocked.
+ * seed mends nothing where somebody is down, a disk stuck, a link cut or a type of message blocked.
  */
 function endless(run: RunView): DeadEnd | null {
   const { world } = run;
@@ -149,6 +156,8 @@ function endless(run: RunView): DeadEnd | null {
   if (isCut(world)) return { phrase: phrase('endTriesCut', { count }), wayOn: 'heal' };
   const { blocked } = chronicleOf(run).rules.after(event);
   if (blocked.length > 0) return { phrase: phrase('endTriesBlocked', { count }), wayOn: 'unblock' };
+  const disk = stuckDisk(run);
+  if (disk !== null) return disk;
   // Each time several asked: that is luck, whoever is down.
   if (byMajority && contested === rounds) {
     return { phrase: phrase('endSplitVotes', { count }), wayOn: 'newSeed' };

@@ -63,6 +63,7 @@ const ends = {
   endRingBroken: 'The ring is broken at {{node}}: nobody can win until it is back.',
   endAnswerLost:
     '{{node}} is down, and nobody tries again by itself: nobody leads until it is back.',
+  endDisk: 'No leader is found. The disk of {{node}} is stuck, so it answers nobody.',
   endLinkLost:
     'Links are cut, and nobody tries again by itself: nobody leads until they are joined.',
   endQuiet: 'Nothing is left to happen that could change this: nobody leads.',

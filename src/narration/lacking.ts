@@ -9,13 +9,13 @@ import { list, phrase } from './words';
 import type { Values } from './words';
 
 export type WayOn =
-  | ('restart' | 'resume' | 'timeout')
+  | ('restart' | 'resume' | 'timeout' | 'freeDisk')
   | ('heal' | 'unblock' | 'unhold' | 'newSeed' | 'replay');
 
 export interface DeadEnd {
   readonly phrase: Phrase;
   readonly wayOn: WayOn;
-  /** Whom to restart or resume, or who shall look for a leader. */
+  /** Whom to restart or resume, whose disk is stuck, or who shall look for a leader. */
   readonly node?: NodeId;
 }
 
@@ -127,6 +127,11 @@ function fewServers(run: RunView): DeadEnd | null {
   const isReached = candidates.some((id) => live.some((server) => canTalk(run, id, server)));
   if (isReached || !candidates.some((id) => world.node(id).up)) return null;
   return { phrase: told('endServersCut'), wayOn: 'heal' };
+}
+
+/** The first node that hangs in a write to a disk that is stuck. */
+export function hanging({ world }: RunView): NodeId | undefined {
+  return world.ids.find((id) => world.node(id).writingUntilUs === Infinity);
 }
 
 /** Of these nodes that are down, the one that crashed last; null if there are none. */

@@ -7,6 +7,7 @@ import type { Command, Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { captionAt } from './caption';
+import { deadEnd } from './deadEnd';
 import { plainly } from './testing/plainly';
 import { say } from './words';
 import { examplesOf } from '../scenario/examples';
@@ -32,6 +33,26 @@ function leftIn(text: string, begins: string): number | null {
   const [, left, unit] = text.startsWith(begins) ? (words.exec(text) ?? []) : [];
   return left === undefined ? null : Number(left) * (unit === 's' ? 1000 : 1);
 }
+
+describe('a disk that is stuck', () => {
+  const stuck = (...node: string[]): Command => ({
+    atMs: 1,
+    do: 'set',
+    disk: { node, stuck: true },
+  });
+
+  it('is told beside who leads', async () => {
+    expect(told(await open('raft', [stuck('n1')]), 2000)).toMatch(
+      /^n[2-5] leads\. The disk of n1 is stuck, so it answers nobody\.$/,
+    );
+  });
+
+  it('is blamed, and not the seed, where it costs the majority', async () => {
+    const run = await open('raft', [stuck('n1', 'n2', 'n3')]);
+    run.seekUs(5_000_000);
+    expect(deadEnd(run)).toMatchObject({ wayOn: 'freeDisk', node: 'n1' });
+  });
+});
 
 describe('whoever waits for one that is gone sees how long still', () => {
   it.each([

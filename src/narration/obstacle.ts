@@ -1,11 +1,11 @@
 /**
  * What stands in the way: of a leader that it cannot renew its lease; while nobody leads, too few nodes or servers,
- * a lease that must run out first, votes that are missing. Read from the world at the playhead, because it says how
+ * a lease that must run out first, votes that are missing; a stuck disk. Read from the world at the playhead, because it says how
  * long and how many.
  */
 import type { Held, NodeId, Phrase, WorldView } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { lacking } from './lacking';
+import { hanging, lacking } from './lacking';
 import { firstDue, leftIn } from './left';
 import { cutLeader, serversChoose } from './service';
 import { list, phrase, word } from './words';
@@ -13,15 +13,25 @@ import { list, phrase, word } from './words';
 /** Null where nothing special is in the way. */
 export function obstacle(run: RunView): Phrase | null {
   const { world } = run;
-  if (world.seats.length > 0) return cutLeader(run);
+  if (world.seats.length > 0) return cutLeader(run) ?? stuckDisk(run);
   if (isClaimed(world)) return null;
   const known = lacking(run)?.phrase ?? awaited(run) ?? held(run);
-  return known ?? serversChoose(run) ?? votes(run) ?? firstToAsk(run);
+  return known ?? serversChoose(run) ?? votes(run) ?? stuckDisk(run) ?? firstToAsk(run);
 }
 
 /** True if somebody that is up believes that it leads. */
 function isClaimed(world: WorldView): boolean {
   return world.candidates.some((id) => world.node(id).belief.leader === id);
+}
+
+/** A node that hangs in a write, beside the only leader or none. */
+function stuckDisk(run: RunView): Phrase | null {
+  const { world } = run;
+  const node = hanging(run);
+  if (node === undefined) return null;
+  const [leader, rival] = world.candidates.filter((id) => world.node(id).belief.leader === id);
+  if (rival !== undefined) return null;
+  return leader === undefined ? phrase('hangs', { node }) : phrase('hangsLed', { node, leader });
 }
 
 /** What must run out before anybody new may lead, while nobody does; null: nothing. */

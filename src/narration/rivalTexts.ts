@@ -18,6 +18,8 @@ const REASONS: { readonly [key: string]: string } = {
   Untold: ': {{node}} has not told it.',
   Unserved: ': no server has told it yet.',
   Yet: ': it has not heard of {news} yet.',
+  Asleep: ': it is paused, so it has not noticed that it lost the lead.',
+  Lost: ': it has not noticed that it lost the lead.',
   Plain: ' too.',
 };
 

@@ -15,7 +15,16 @@ import { list, phrase } from './words';
 export type RivalHead = 'takes' | 'restarts' | 'leads' | 'believes';
 
 /** Why the other one has not stopped; the last part of the key. */
-type Reason = 'Torn' | 'OneWay' | 'Paused' | 'Untold' | 'Unserved' | 'Yet' | 'Plain';
+type Reason =
+  | 'Torn'
+  | 'OneWay'
+  | 'Paused'
+  | 'Untold'
+  | 'Unserved'
+  | 'Yet'
+  | 'Asleep'
+  | 'Lost'
+  | 'Plain';
 
 interface Pair {
   /** In the newer attempt, or, where attempts have no number, the one that claimed last. */
@@ -33,11 +42,16 @@ function pairOf(run: RunView, [first, second]: readonly Believer[]): Pair | null
 function reasonOf(run: RunView, { ahead, behind }: Pair, events: number): Reason {
   const chronicle = chronicleOf(run);
   const hearsay = hearsayOf(run, ahead, badgeWord(run) !== null);
-  if (hearsay.canKnow(behind.node, events)) return 'Plain';
+  const isPaused = chronicle.node(behind.node).paused.after(events);
+  if (hearsay.canKnow(behind.node, events)) {
+    const isOut = chronicle.seats.after(events).every(({ node }) => node !== behind.node);
+    if (run.algorithm.mandate !== 'granted' || !isOut) return 'Plain';
+    return isPaused ? 'Asleep' : 'Lost';
+  }
   if (!chronicle.linked(ahead.node, behind.node, events)) {
     return chronicle.linked(behind.node, ahead.node, events) ? 'OneWay' : 'Torn';
   }
-  if (chronicle.node(behind.node).paused.after(events)) return 'Paused';
+  if (isPaused) return 'Paused';
   if (hearsay.hasTold(behind.node, events)) return 'Yet';
   return serversOf(run).length > 0 ? 'Unserved' : 'Untold';
 }

@@ -34,8 +34,8 @@ export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'
   const { event, us } = run.playhead;
   if (playing) return { ...captionAt(run, us, pace), rivals: null, standing: null };
   if (event === 0) return null;
-  const point = marking.said?.(run, event) ?? null;
-  const phrase = point ?? fromStart(run) ?? stepSentence(run, event - 1);
+  const point = marking.said?.(run, event) ?? fromStart(run);
+  const phrase = point ?? stepSentence(run, event - 1);
   const full = rivalsAfter(run, event);
   const brief = rivalsInBrief(run, event);
   const isSaid = full === null || brief === null || /:(rivals|manyLeaders)/.test(phrase.key);
@@ -48,10 +48,11 @@ export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'
   };
 }
 
-/** True if somebody began to lead in this event, or was elected by it: its sentence says so, and why. */
+/** True if the node that acted began to lead in this event, or was elected by it: its sentence says so, and why. */
 function makesLeader(run: RunView, event: number): boolean {
-  if (run.reigns.some(({ fromEvent }) => fromEvent === event)) return true;
   const { us, actor } = run.trace.event(event);
+  if (run.reigns.some(({ fromEvent, leader }) => fromEvent === event && leader === actor))
+    return true;
   return run.selfBeliefs.some(({ node, fromUs }) => node === actor && fromUs === us);
 }
 
@@ -81,12 +82,13 @@ export function captionWords(
 
 /**
  * An event of the story stands before how things stand; what only recurs behind it, and gives way to it. Where both
- * are too long, the first sentence of how things stand is kept.
+ * are too long, the first sentence of how things stand is kept, or at least who leads.
  */
 function beside(run: RunView, text: string, stands: string, most: number): string {
   const isStory = isStoryEvent(run, run.playhead.event - 1);
   const [brief = stands] = stands.split(/(?<=\.) (?=[A-Z])/);
-  for (const state of [stands, brief]) {
+  const bare = isStory ? brief.replace(/^(Nobody leads[^:]*|\S+ leads): .*/, '$1.') : brief;
+  for (const state of [stands, brief, bare]) {
     const all = isStory ? `${text} ${state}` : `${state} ${text}`;
     if (all.length < most) return all;
   }

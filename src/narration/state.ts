@@ -10,6 +10,7 @@ import { chronicleOf } from './chronicle';
 import type { Believer, Chronicle } from './chronicle';
 import { rivalsAfter } from './rivals';
 import { allVote, belonging } from './members';
+import { serversOf } from './service';
 import { list, phrase, word } from './words';
 
 /** Live candidates at an instant; those outside the cluster count only where nobody else is up. */
@@ -50,7 +51,8 @@ function led(
     const { leadsBy } = run.algorithm.face;
     return leadsBy ? phrase('leadsBy', { node, why: word(leadsBy) }) : tell('stateAlone');
   }
-  const apart = ledApart(run, believer, live, run.trace.countAt(us));
+  const up = run.world.candidates.filter((id) => chronicle.node(id).up.at(us));
+  const apart = ledApart(run, believer, up, run.trace.countAt(us));
   if (apart !== null) return apart;
   const others = live.filter((id) => chronicle.node(id).belief.at(us).leader !== node);
   if (others.length === 1) return tell('stateAllButOne', { other: others[0] ?? '' });
@@ -80,14 +82,15 @@ function unheard(
   if (run.algorithm.mandate === 'majority' && hasLed && !allVote(run)) {
     return attemptPhrase(run, 'stateLostMajority', attempt, { node });
   }
+  if (run.algorithm.mandate === 'granted') {
+    return phrase(serversOf(run).length > 0 ? 'stateUnbacked' : 'stateLapsed', { node });
+  }
   // Nobody in its reach knows of a newer try: it has just won, and the news is on its way.
   const isNews = live.every((id) => {
     const other = chronicle.node(id).belief.at(us);
     return other.leader === node || (other.attempt ?? -1) < (attempt ?? 0);
   });
-  if (isNews && run.algorithm.mandate !== 'granted') {
-    return attemptPhrase(run, 'stateElected', attempt, { node });
-  }
+  if (isNews) return attemptPhrase(run, 'stateElected', attempt, { node });
   const count = live.filter((id) => chronicle.node(id).belief.at(us).leader === node).length;
   if (count === 1) return attemptPhrase(run, 'stateUnheardByAll', attempt, { node });
   return attemptPhrase(run, 'stateUnheard', attempt, { node, count, total });

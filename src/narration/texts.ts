@@ -56,6 +56,12 @@ const states = {
   stateLostMajority: '{{node}} still believes it leads, but it has lost its majority.',
   stateLostMajorityIn:
     '{{node}} still believes it leads {{word}} {{attempt}}, but it has lost its majority.',
+  stateUnbacked:
+    '{{node}} still believes it leads, but the servers no longer back it: nobody really leads.',
+  stateLapsed:
+    '{{node}} still believes it leads, but its lease no longer holds: nobody really leads.',
+  hangs: 'Nobody leads. The disk of {{node}} is stuck, so it answers nobody.',
+  hangsLed: '{{leader}} leads. The disk of {{node}} is stuck, so it answers nobody.',
   stateElected: '{{node}} is elected and tells the others.',
   stateElectedIn: '{{node}} is elected in {{word}} {{attempt}} and tells the others.',
   stateChoosing: 'Nobody leads yet: they are choosing.',

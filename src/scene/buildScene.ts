@@ -5,6 +5,7 @@
  */
 import type { NodeId, NodeView, Ornament } from '../engine/protocol';
 import { chronicleOf } from '../narration/chronicle';
+import { serversOf } from '../narration/service';
 import type { RunView } from '../session/types';
 import { arrange, castOf } from './arrangement';
 import { breakMarks } from './breakMarks';
@@ -158,7 +159,12 @@ function linksOf(
     last.key === key;
   if (isSame) return last.marks;
   const idle = idlePairs(cast);
-  const marks = linkMarks(run.world, plan, positions, { idle, networkRules, picked });
+  const { algorithm, world } = run;
+  // Those who ask a service have nothing to say to each other, unless a workload has.
+  const areClients = algorithm.workload === undefined && serversOf(run).length > 0;
+  const strangers = (a: NodeId, b: NodeId): boolean =>
+    areClients && world.node(a).candidate && world.node(b).candidate;
+  const marks = linkMarks(world, plan, positions, { idle, strangers, networkRules, picked });
   memory.links = { key, positions, cuts, networkRules, marks };
   return marks;
 }

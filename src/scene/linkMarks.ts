@@ -18,6 +18,8 @@ const BROKEN_MAX = 80;
 export interface LinkLooks {
   /** The pairs that talk as a rule. */
   readonly idle: (a: NodeId, b: NodeId) => boolean;
+  /** The pairs that never talk. */
+  readonly strangers: (a: NodeId, b: NodeId) => boolean;
   readonly networkRules: NetworkRules;
   readonly picked: SceneView['pickedLink'];
 }
@@ -27,10 +29,12 @@ export function linkMarks(
   world: WorldView,
   plan: Positions,
   positions: ReadonlyMap<NodeId, Point>,
-  { idle, networkRules, picked }: LinkLooks,
+  { idle, strangers, networkRules, picked }: LinkLooks,
 ): readonly LinkMark[] {
   const ids = world.ids;
   const marks: LinkMark[] = [];
+  const isCutOff = (id: NodeId): boolean =>
+    ids.every((to) => to === id || !(world.linked(id, to) || world.linked(to, id)));
   let broken = 0;
   for (let i = 0; i < ids.length; i++) {
     for (let j = i + 1; j < ids.length; j++) {
@@ -41,6 +45,8 @@ export function linkMarks(
       const whole = there && back;
       const isPicked = picked !== null && picked.includes(a) && picked.includes(b);
       if (whole && !isPicked && (plan.detail !== 'words' || !idle(a, b))) continue;
+      // That a node is cut off from everybody is drawn around it.
+      if (!isPicked && strangers(a, b) && (isCutOff(a) || isCutOff(b))) continue;
       const apart = areApart(plan, a, b);
       if (!whole && plan.detail !== 'words' && (apart || ++broken > BROKEN_MAX)) continue;
       const state = whole ? 'whole' : there === back ? 'cut' : 'oneWay';

@@ -62,6 +62,7 @@ export interface Instant {
 
 /** The countdown of a node that is worth an arc: the detection timeout first, then the earliest. */
 function countdownOf(node: NodeView, face: Face): TimerView | null {
+  if (face.roles[node.role]?.passive) return null;
   let best: TimerView | null = null;
   let bestDetects = false;
   for (const timer of node.timers) {

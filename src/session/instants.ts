@@ -98,10 +98,11 @@ function ofNode(isMet: (fact: NodeFact, run: Looked) => boolean): Find {
 /** Roles whose glyph says that a node would like to lead. */
 const STANDING: ReadonlySet<string> = new Set(['hand', 'electing']);
 
-/** True if at that instant another live node thinks that it leads. */
+/** True if another live node began to think that it leads before this one did, and still does. */
 function hasRival({ selfBeliefs }: Looked, { node, us }: NodeFact): boolean {
+  const own = selfBeliefs.findLastIndex((one) => one.node === node && one.fromUs <= us);
   return selfBeliefs.some(
-    (one) => one.node !== node && one.fromUs <= us && (one.toUs === null || one.toUs > us),
+    (one, at) => at < own && one.node !== node && (one.toUs === null || one.toUs > us),
   );
 }
 

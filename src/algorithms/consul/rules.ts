@@ -300,7 +300,7 @@ const client = {
   LK7: {
     ...onRead,
     do: 'else (free, and I was refused it or have let go of it): look again after retryMs',
-    say: 'The lock is free, but {{node}} waits {{retryMs}} ms before it asks again.',
+    say: 'Nobody holds the lock, but {{node}} waits {{retryMs}} ms before it asks again.',
     tell: ({ params }) => ({ retryMs: ms(params.retryUs) }),
   },
   LK8: {

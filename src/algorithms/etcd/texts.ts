@@ -39,7 +39,7 @@ export const en: { readonly [key: string]: string } = {
     '{{node}} asked {{from}}, which could not help: it was not the head of the servers.',
   'quiet.word.NotLeader.alone': '{{node}} asked {{from}}, which was not ready yet.',
   'quiet.word.Watch': '{{node}} will tell {{from}} when the one before it leaves the queue.',
-  'quiet.wait.expiry': '{{node}} looks whether a lease has run out: none has.',
+  'quiet.wait.expiry': '{{node}} looks whether a lease has run out: none has since it last looked.',
   'word.NotLeader': 'Not leading',
   'word.Closed': 'Connection closed',
 

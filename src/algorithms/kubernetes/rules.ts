@@ -173,7 +173,7 @@ const server = {
     group: 'The API server starts',
     source: STORE,
     do: 'what was stored is there',
-    say: '{{node}} serves what is stored.',
+    say: '{{node}} is up, with all that it had stored.',
   },
   AS1: {
     group: 'On Get',

@@ -163,8 +163,8 @@ export const changingTexts = {
   'why.removed': 'it has no vote in the cluster any more',
   'param.members':
     'So many nodes are the cluster at the start, the first of the list. The others stand outside until they are added. Off: all belong to it.',
-  'mark.learner': 'L: learner, is sent the log, has no vote',
-  'mark.outside': '–: does not belong to the cluster',
+  'mark.learner': 'learner: is sent the log, has no vote',
+  'mark.outside': 'out: does not belong to the cluster',
   'count.old': 'old votes',
   'count.new': 'new votes',
   'var.members': 'Who has a vote, as far as this node knows: the last configuration in its log.',

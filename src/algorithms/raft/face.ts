@@ -81,16 +81,24 @@ function votes({ members, votes: given, role }: RaftState): readonly Ornament[] 
 
 /**
  * Who has no vote, whether it knows of that or not: as the leader that it follows has it, else by the configuration in
- * force. Two leaders may each have one of their own.
+ * force, unless it knows a later one. Two leaders may each have one of their own.
  */
-function standing(world: WorldView, node: NodeId): Ornament | null {
+function standing(
+  world: WorldView,
+  node: NodeId,
+  { members: own }: RaftState,
+): readonly Ornament[] {
   const { leader } = world.node(node).belief;
   const isLed = leader !== null && world.node(leader).belief.leader === leader;
-  const members = isLed ? (world.node(leader).state as RaftState).members : membersNow(world);
-  if (members === null || isVoter(members, node)) return null;
-  return members.learners.includes(node)
-    ? { kind: 'token', value: 'L', label: 'mark.learner' }
-    : { kind: 'token', value: '–', label: 'mark.outside' };
+  const theirs = isLed ? (world.node(leader).state as RaftState).members : membersNow(world);
+  const members = theirs === null || own.index > theirs.index ? own : theirs;
+  if (isVoter(members, node)) return [];
+  if (!members.learners.includes(node))
+    return [{ kind: 'token', value: 'out', label: 'mark.outside' }];
+  return [
+    { kind: 'token', value: '–', label: 'mark.learner' },
+    { kind: 'count', word: 'role.learner' },
+  ];
 }
 
 /** What a leader can be asked to do about a node, as the configuration in force has it. */
@@ -127,12 +135,16 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
   const worn: Ornament[] = [];
   if (s.role === 'candidate' || s.role === 'precandidate') worn.push(...votes(s));
   if (s.role === 'leader' && s.leaseUntilUs > 0) worn.push(lease(s, node));
-  const { votedFor } = s.stable;
+  const { votedFor, snapshot } = s.stable;
   if (s.role === 'follower' && s.leaderHint === null && votedFor !== null) {
     worn.push({ kind: 'backs', node: votedFor });
   }
-  const without = standing(world, node);
-  if (without !== null) worn.push(without);
+  worn.push(...standing(world, node, s));
+  if (snapshot !== null) {
+    // A disc has room for four signs.
+    const value = snapshot.index < 1000 ? `S${snapshot.index}` : 'S…';
+    worn.push({ kind: 'token', value, label: 'mark.snapshot' });
+  }
   if (lastIndex(s.stable.log) > 0) worn.push(cells(s));
   return worn;
 }
@@ -230,8 +242,8 @@ export const face: Face = {
     precandidate: { glyph: 'electing', word: 'role.precandidate', does: 'mark.precandidate' },
     candidate: { glyph: 'hand', word: 'role.candidate', does: 'mark.candidate' },
     leader: { glyph: 'crown', word: 'role.leader' },
-    learner: { glyph: 'plain', word: 'role.learner' },
-    outside: { glyph: 'plain', word: 'role.outside', outside: true },
+    learner: { glyph: 'plain', word: 'role.learner', passive: true },
+    outside: { glyph: 'plain', word: 'role.outside', outside: true, passive: true },
   },
   messages: {
     ...electionMessages,

@@ -150,13 +150,13 @@ export const points: Points = {
     when: 'acts',
     node: 'n1',
     afterMs: 700,
-    say: 'Three of four must store it, but n3 is down and n4 was never in reach. n1 leads, and can decide nothing.',
+    say: 'With n4 added, three of four must agree. But n3 is down and n4 is out of reach: n1 can decide nothing.',
   },
   'snapshot-sent': {
     when: 'applies',
     rule: 'SN3',
     node: 'n5',
-    say: 'n5 was away for more than forty entries. n1 has dropped them and sends a snapshot instead.',
+    say: 'n5 has missed forty entries that n1 no longer keeps. In their place it has just got the snapshot of n1.',
   },
   'two-at-once': {
     when: 'rivals',
@@ -179,6 +179,6 @@ export const points: Points = {
     when: 'seated',
     node: 'n2',
     afterMs: 600,
-    say: 'n2 leads, though it lacks what n1 had committed: its old log only looks newer.',
+    say: 'n2 leads, though it lacks what n1 had committed: its log ends in term 5, from before the terms were lost.',
   },
 };

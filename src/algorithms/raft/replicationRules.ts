@@ -30,7 +30,7 @@ const leading = {
       by: 'isAlone',
       true: '{{node}} leads alone: there is no other to tell that it is alive.',
       other:
-        '{{node}} tells the others that it still leads term {{term}}, so that nobody asks for votes.',
+        '{{node}} tells the others that it still leads term {{term}}: whoever hears it does not ask for votes.',
     },
     tell: ({ after: { members } }) => ({
       isAlone: members.voters.length + members.learners.length === 1 && members.old === null,
@@ -51,7 +51,7 @@ const following = {
       'if its term < currentTerm: refuse, with currentTerm',
       '  (which frees a server stuck in a newer term: the old leader adopts that term)',
     ],
-    say: '{{node}} refuses {{from}}, which leads term {{asked}}: {{node}} is in term {{term}} already.',
+    say: '{{node}} refuses {{from}}, the leader of the older term {{asked}}: {{node}} is in term {{term}} already.',
   },
   AE2: {
     ...onEntries,
@@ -156,7 +156,7 @@ const answers = {
       by: 'what',
       rest: '{{from}} has stored up to entry {{index}} and lacks the rest, so {{node}} sends that.',
       news: '{{from}} has stored the log of {{node}} up to entry {{index}}.',
-      nothing: '{{node}} hears that {{from}} still follows it, so it goes on leading.',
+      nothing: '{{node}} hears that {{from}} still follows it.',
     },
     tell: stored,
   },

@@ -161,7 +161,7 @@ const reading = {
     news: -1,
     say: {
       by: 'vote',
-      own: '{{node}} counts its own vote, for {{named}}.',
+      own: '{{node}} counts its own vote, for {{named}}, the best it knows of: the newer log counts, then the higher number.',
       same: '{{from}} votes for {{named}}, as {{node}} does.',
       worse:
         '{{from}} votes for {{named}}, but {{node}} stays with {{leader}}: the newer log counts, then the higher number.',

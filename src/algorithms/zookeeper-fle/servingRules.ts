@@ -39,7 +39,7 @@ const broadcasting = {
     source: MESSAGING,
     if: 'stored by a quorum > committed',
     do: 'it is committed: send COMMIT',
-    say: '{{majority}} of {{voters}} servers have stored transaction {{committed}}: {{node}} commits it.',
+    say: '{{majority}} of {{voters}} servers have stored transaction {{committed}}: {{node}} commits it, so the change is final.',
   },
   CM1: {
     group: 'On COMMIT from the leader',
@@ -59,7 +59,7 @@ const broadcasting = {
   PI1: {
     ...onPingDue,
     do: 'else: send PING to all who have acknowledged NEWLEADER',
-    say: '{{node}} tells its followers that it is alive, so that nobody looks for another leader.',
+    say: '{{node}} tells its followers that it is alive, so that none of them looks for another leader.',
   },
 } satisfies Rules<FleState, FleParams>;
 
@@ -76,7 +76,7 @@ const contact = {
     group: 'On PING from a follower',
     source: LEADER,
     do: 'it is alive, and has stored my log so far',
-    say: '{{node}} hears that {{from}} still follows it, so it goes on leading.',
+    say: '{{node}} hears that {{from}} still follows it.',
   },
   BR1: {
     group: 'On anything from the leader',

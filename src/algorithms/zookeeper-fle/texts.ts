@@ -7,7 +7,7 @@ const roles = {
   'role.elected': 'elected',
   'role.leading': 'leading',
   'badge.epoch': 'epoch',
-  'fle.votes': 'vote as it does; hatched: otherwise',
+  'fle.votes': 'who votes as it does; hatched: who does not',
   'fle.joined': 'joined it',
   'wait.finalize': 'waits for better votes',
   'wait.resend': 'until it says its vote again',
@@ -25,7 +25,7 @@ const roles = {
 };
 
 const messages = {
-  'word.looking': 'Looking: votes for',
+  'word.looking': 'I vote for',
   'word.following': 'Following',
   'word.leading': 'Leading',
   'word.followerInfo': 'May I join?',

@@ -40,7 +40,7 @@ export const en: { readonly [key: string]: string } = {
   'wait.reconnect': 'reconnection timer',
   'wait.reply': 'answer timer',
   'wait.idle': 'ping timer',
-  'quiet.wait.tick': '{{node}} looks whether a session has run out: none has.',
+  'quiet.wait.tick': '{{node}} looks whether a session has run out: none has since it last looked.',
   'quiet.wait.touch': '{{node}} has no word of a candidate to pass on to the head of the servers.',
   'wait.tick': 'tick timer',
   'wait.touch': 'report timer',

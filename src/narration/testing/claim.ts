@@ -54,6 +54,7 @@ export function cross(
 const NOBODY: Seen = {
   up: false,
   paused: false,
+  hangs: false,
   role: '',
   leader: null,
   attempt: null,

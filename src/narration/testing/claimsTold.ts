@@ -97,6 +97,15 @@ const rivals: readonly Claim[] = [
     words: rx(`^${N} still believes it leads(?: \\w+ (\\d+))?, but it has lost its majority`),
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
+  { words: rx('nobody really leads'), holds: ({ now }) => now.seats.length === 0 },
+  {
+    words: rx(`${N} still believes it leads: [^.]*that it lost the lead`),
+    holds: ({ now }, node = '') => !seated(now, node),
+  },
+  {
+    words: rx(`The disk of ${N} is stuck, so it answers nobody`),
+    holds: ({ now }, node = '') => nodeIn(now, node).hangs,
+  },
   {
     words: rx('^Nobody leads yet: they are choosing'),
     holds: (court) => leaders(court).length === 0,
@@ -205,7 +214,7 @@ const standing: readonly Claim[] = [
     holds: (court, node = '', list = '') =>
       lists(
         list,
-        live(court).filter((id) => isCutOff(court, node, id)),
+        court.ids.filter((id) => nodeIn(court.now, id).up && isCutOff(court, node, id)),
       ),
   },
   {
@@ -373,6 +382,13 @@ const standing: readonly Claim[] = [
         )
       );
     },
+  },
+  {
+    words: rx('(\\d+) nodes must agree, and that is more than the (\\d+) of'),
+    holds: (court, needed, up) =>
+      Number(needed) === majority(court) &&
+      Number(up) === live(court).length &&
+      Number(up) < Number(needed),
   },
   {
     words: rx(`^Nobody leads yet: a majority has accepted ${N}, but ${N} has not heard of it`),

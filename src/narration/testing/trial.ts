@@ -49,7 +49,7 @@ const drawn = new WeakMap<Algorithm, Map<string, Trial>>();
 function trialOf(algorithm: Algorithm, seed: string): Trial {
   const known = drawn.get(algorithm) ?? new Map<string, Trial>();
   drawn.set(algorithm, known);
-  const trial = known.get(seed) ?? drawTrial(algorithm, seed);
+  const trial = known.get(seed) ?? drawTrial(algorithm, seed, { disks: true });
   known.set(seed, trial);
   return trial;
 }

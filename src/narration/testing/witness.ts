@@ -10,6 +10,8 @@ import type { Trace } from '../../engine/trace';
 export interface Seen {
   readonly up: boolean;
   readonly paused: boolean;
+  /** In a write to a disk that is stuck. */
+  readonly hangs: boolean;
   readonly role: string;
   readonly leader: NodeId | null;
   readonly attempt: number | null;
@@ -194,11 +196,12 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
   else list.push(value);
 }
 
-function seenOf({ up, paused, role, belief, state }: NodeView): Seen {
+function seenOf({ up, paused, diskStuck, writingUntilUs, role, belief, state }: NodeView): Seen {
   const { currentTerm, maxVBal } = state.stable as { currentTerm?: number; maxVBal?: number };
   return {
     up,
     paused,
+    hangs: up && diskStuck && writingUntilUs !== null,
     role,
     leader: up ? belief.leader : null,
     attempt: up ? belief.attempt : null,

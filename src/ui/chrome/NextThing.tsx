@@ -99,6 +99,10 @@ function takeWay({ controls, session }: App, { wayOn, node }: DeadEnd): void {
       controls.intervene(intervention(wayOn), node ?? null);
       controls.play();
       return;
+    case 'freeDisk':
+      if (node !== undefined) controls.act({ do: 'set', disk: { node, stuck: false } });
+      controls.play();
+      return;
     case 'heal':
       controls.act({ do: 'heal' });
       controls.play();

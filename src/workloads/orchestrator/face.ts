@@ -72,6 +72,10 @@ export const face: WorkloadFace = {
     const worn: Ornament[] = watchedBy(worker, world, node).map((to) => ({
       ...{ kind: 'sight', to, label: 'orchestrator.mark.watches' },
     }));
+    const { wrong } = (world.params as Over<OrchestratorParams>).workload;
+    if (world.candidates.indexOf(node) + 1 === wrong) {
+      worn.push({ kind: 'count', word: 'orchestrator.count.faulty', alarm: true });
+    }
     if (worker.mending.length > 0) {
       const value = worker.mending.join(' ');
       worn.push({ kind: 'count', word: 'orchestrator.count.mending', value });
@@ -81,6 +85,6 @@ export const face: WorkloadFace = {
   ornaments: (state) =>
     (state as ApiState).serves
       ? []
-      : [{ kind: 'count', word: 'orchestrator.count.service', value: 'off', alarm: true }],
+      : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
   texts: { en },
 };

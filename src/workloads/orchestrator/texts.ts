@@ -7,9 +7,10 @@ export const en: { readonly [key: string]: string } = {
 
   'orchestrator.word.Check': 'are you there?',
   'orchestrator.word.CheckReply': 'here',
+  'quiet.orchestrator.word.CheckReply': '{{node}} hears that {{from}} is still there.',
   'orchestrator.count.mending': 'starts',
-  'orchestrator.count.service': 'service',
-  'orchestrator.off': 'off',
+  'orchestrator.count.stopped': 'told to stop',
+  'orchestrator.count.faulty': 'faulty',
   'orchestrator.word.Order': 'order',
   'orchestrator.word.Switch': 'as ordered',
   'orchestrator.role.switchedOff': 'switched off',

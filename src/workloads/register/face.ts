@@ -68,7 +68,13 @@ export const face: WorkloadFace = {
     const { stable, queue } = app as ServerState;
     // Where work takes time, what matters is who waits for it.
     if ((params as Over<RegisterParams>).workload.workUs > 0) {
-      return [{ kind: 'count', word: 'register.count.queue', value: queue.length }];
+      const { length: value } = queue;
+      if (value === 0) return [{ kind: 'count', word: 'register.count.idle' }];
+      const users = [...new Set(queue.map(({ user }) => user))];
+      return [
+        { kind: 'count', word: 'register.count.queue', value, alarm: value > 1 },
+        ...users.map((to): Ornament => ({ kind: 'tie', to, label: 'register.mark.waits' })),
+      ];
     }
     return [{ kind: 'count', word: 'register.count.value', value: stable.value }];
   },

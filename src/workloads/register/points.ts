@@ -48,7 +48,7 @@ export const points: Points = {
     rule: 'app:RL8',
     node: 'n1',
     afterMs: 800,
-    say: 'Everybody waits at n1, which works on one request after the other. Four servers do nothing.',
+    say: 'Users wait in line at n1, which works on one request after the other. Four servers do nothing.',
   },
   relieved: {
     when: 'applies',

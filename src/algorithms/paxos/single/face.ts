@@ -128,11 +128,12 @@ function awaits({ candidates, node }: WorldView): Awaited | null {
   const newest = seen.filter(({ is }) => is.stable.maxVBal === b);
   const needed = majority(candidates.length);
   const value = newest[0]?.is.stable.maxVal ?? null;
-  if (value === null) return null;
-  if (newest.length >= needed) {
+  if (value !== null && newest.length >= needed) {
     return node(value).up ? { key: 'awaits.news', values: { value } } : null;
   }
-  if (asking.length === 0) return null;
+  const up = candidates.filter((id) => node(id).up).length;
+  if (up < needed) return { key: 'awaits.few', values: { up, total: candidates.length, needed } };
+  if (value === null || asking.length === 0) return null;
   const [askers, nodes] = [asking, newest].map((all) => all.map(({ id }) => id).join(', '));
   const values = { count: asking.length, askers: askers ?? '', nodes: nodes ?? '', needed, b };
   return { key: 'awaits.accepted', values };

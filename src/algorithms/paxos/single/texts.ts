@@ -10,7 +10,7 @@ export const sharedTexts: { readonly [key: string]: string } = {
   'variant.lease': 'PaxosLease',
   'word.prepare': 'Prepare',
   'word.promise': 'Promise',
-  'word.promiseBound': 'Promise, had',
+  'word.promiseBound': 'Promise; I accepted',
   'word.accept': 'Accept',
   'word.accepted': 'Accepted',
   'word.nack': 'No',
@@ -49,6 +49,8 @@ const words = {
 
 /** Why a role changed. */
 const why = {
+  'awaits.few':
+    'Nobody leads: {{needed}} nodes must agree, and that is more than the {{up}} of {{total}} that are up.',
   'awaits.news':
     'Nobody leads yet: a majority has accepted {{value}}, but {{value}} has not heard of it.',
   'awaits.accepted_one':

@@ -8,7 +8,7 @@ export const disksExamples: Examples = {
   'forgotten-terms': {
     title: 'The log is kept, the term is not',
     watch:
-      'All servers restart with their log, but without the number of their term, as an old release of PySyncObj did. They count from 1 again. n1 leads and writes, and a majority keeps the entry. n2 has heard nothing of it, yet its old log ends in term 5, which looks newer. So n2 is elected, and what it writes next takes the place of what was committed.',
+      'All servers restart with their log, but without the number of their term, as was reported of PySyncObj. They count from 1 again. n1 leads and writes, and a majority keeps the entry. n2 has heard nothing of it, yet its old log ends in term 5, which looks newer. So n2 is elected, and what it writes next takes the place of what was committed.',
     scenario: {
       algorithm: 'raft',
       nodes: 3,

@@ -71,7 +71,7 @@ export const membersExamples: Examples = {
     },
   },
   'removed-returns': {
-    title: 'A removed node disturbs the rest',
+    title: 'A removed node comes back',
     watch:
       'n5 is cut off, and removed while it is away. Nobody tells it. When the network heals it still believes that it belongs to the cluster, hears from no leader, and asks for votes in ever newer terms: each time a healthy leader steps down. Consul and Vault had this in 2022.',
     scenario: {
@@ -85,7 +85,7 @@ export const membersExamples: Examples = {
     },
   },
   'removed-ignored': {
-    title: 'A removed node that nobody listens to',
+    title: 'A removed node, with PreVote',
     watch:
       'The same again, but whoever has just heard from its leader does not answer others that want to lead, and n5 asks before it begins a term. It asks for ever, and n1 leads on.',
     scenario: {
@@ -99,7 +99,7 @@ export const membersExamples: Examples = {
     },
   },
   'added-empty': {
-    title: 'Added too soon: nothing can be decided',
+    title: 'A node is added too soon',
     watch:
       'n4 gets a vote at once, though it is out of reach and its log is empty. Four decide now, and three are a majority. Then n3 crashes: two are left that have the log, and the cluster, which could do without any one of its three nodes before, stands still. Had n4 first been a learner, n1 would have refused.',
     scenario: {
@@ -115,7 +115,7 @@ export const membersExamples: Examples = {
     },
   },
   'snapshot-sent': {
-    title: 'A snapshot instead of forty entries',
+    title: 'Forty entries behind',
     watch:
       'n5 is away while forty requests are decided. Each of the others has long written down what they come to, and dropped them. So when n5 is back and lacks them, n1 cannot send them any more: it sends the snapshot, and then only what came after it.',
     scenario: {
@@ -128,7 +128,7 @@ export const membersExamples: Examples = {
     },
   },
   'two-at-once': {
-    title: 'Two added at once: two leaders in one term',
+    title: 'Two nodes are added at once',
     watch:
       'Three nodes are the cluster. n3 leads and adds n4 and n5 in one careless step, just as it loses n1 and n2. For n1 and n2 three nodes still decide, and two are a majority. For the others five do, and three are one. So both sides elect a leader, in the same term. Raft forbids it: one at a time, or by way of both majorities.',
     scenario: {
@@ -144,7 +144,7 @@ export const membersExamples: Examples = {
     },
   },
   'changed-too-early': {
-    title: 'Changed too early: a committed entry is lost',
+    title: 'Members changed too early',
     watch:
       'Four decide. n1 adds n5, which only n5 hears of. n2 is elected by the others and at once, carelessly, removes n1, before it has committed anything of its own. Each change is of one node only, yet the two do not fit together: two of three (n2, n3) commit “paid”, and three of five (n1, n4, n5) elect n1, which has never heard of it. Diego Ongaro found this in 2015, a year after he had published the method. Since then a new leader commits an entry of its own first.',
     scenario: {

@@ -176,6 +176,11 @@ export const glossaryTexts = {
   'term.seed.text':
     'The number from which all chance in a run is drawn. The same seed and the same acts give the same run, everywhere.',
 
+  'term.snapshot.name': 'snapshot',
+  'term.snapshot.text':
+    'What the first entries of a log come to, written down so that they can be dropped. A node that lacks them is sent the snapshot instead.',
+  'term.snapshot.source': 'Raft thesis, section 5.1',
+
   'term.splitBrain.name': 'split brain',
   'term.splitBrain.text': 'Two nodes act as leader at the same time. It harms if both are obeyed.',
 

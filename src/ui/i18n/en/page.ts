@@ -106,6 +106,7 @@ export const page = {
   'way.restart': 'Restart {{node}}',
   'way.resume': 'Resume {{node}}',
   'way.timeout': 'Let {{node}} begin an election',
+  'way.freeDisk': 'Mend the disk of {{node}}',
   'way.heal': 'Heal the network',
   'way.unblock': 'Let messages through',
   'way.unhold': 'Let everything go',

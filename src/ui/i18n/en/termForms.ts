@@ -41,6 +41,7 @@ export const termForms: { readonly [id: string]: string } = {
   round: 'round|rounds',
   safety: 'safety',
   seed: '',
+  snapshot: 'snapshot|snapshots',
   splitBrain: 'split brain',
   splitVote: 'split vote|split votes|votes were split',
   term: 'term|terms',

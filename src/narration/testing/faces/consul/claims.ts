@@ -264,7 +264,7 @@ const clients: readonly Claim[] = [
       (field(court, 'session') === null || field(court, 'session') !== client(court).session),
   },
   {
-    words: rx(`^The lock is free, but ${N} waits ${MS} before`),
+    words: rx(`^Nobody holds the lock, but ${N} waits ${MS} before`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) && field(court, 'session') === null && params(court).retryUs === usOf(ms),
   },

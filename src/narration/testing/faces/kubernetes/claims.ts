@@ -165,7 +165,10 @@ const candidates: readonly Claim[] = [
 ];
 
 const servers: readonly Claim[] = [
-  { words: rx(`^${S} serves what is stored`), holds: (court, node = '') => acted(court, node) },
+  {
+    words: rx(`^${S} is up, with all that it had stored`),
+    holds: (court, node = '') => acted(court, node),
+  },
   {
     words: rx(`^${S} tells ${N} that (\\w+) holds the lease`),
     holds: (court, node = '', from = '', holder = '') =>

@@ -110,7 +110,7 @@ const voting: readonly Claim[] = [
       Number(asked) < Number(own),
   },
   {
-    words: rx('which leads term (\\d+): n\\d+ is in term (\\d+) already'),
+    words: rx('the older term (\\d+): n\\d+ is in term (\\d+) already'),
     holds: (court, asked, own) =>
       message(court)['term'] === Number(asked) && term(court) === Number(own),
   },
