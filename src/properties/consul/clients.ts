@@ -61,7 +61,8 @@ function overlaps(ledger: Ledger, params: ConsulParams): string {
   const heldUs = (params.ttlUs * 1_000_000) / ledger.slowestPpm;
   const keptUs = (2 * params.ttlUs * 1_000_000) / ledger.fastestPpm;
   if (heldUs >= keptUs) return 'clocks ran at rates further apart than twice';
-  if (heldUs + ledger.pauseUsMax >= keptUs) return 'a node was paused for too long';
+  if (heldUs + ledger.pauseUsMax >= keptUs)
+    return 'a node was paused, or its disk stuck, for too long';
   return forgotten(ledger) || staleServer(params, ledger) || unnoticed(params, ledger);
 }
 

@@ -124,7 +124,7 @@ export const stopsInTime: Property = {
 function clocksFail(ledger: Ledger): string {
   if (ledger.jumpUsMax > 0) return 'a clock jumped';
   if (ledger.fastestPpm > ledger.slowestPpm) return 'clocks ran at different rates';
-  if (ledger.pauseUsMax > 0) return 'a node was paused';
+  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stuck';
   return ledger.byHand + ledger.timersForced > 0 ? 'a person decided when things happened' : '';
 }
 

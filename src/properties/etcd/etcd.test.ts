@@ -66,7 +66,7 @@ describe('what it promises', () => {
 
   it('K7: two that believe are a lesson, which says why', () => {
     for (const [id, why] of [
-      ['pause', 'a node was paused'],
+      ['pause', 'a node was paused or its disk stuck'],
       ['drift', 'the program of n2 did not watch session.Done()'],
       ['cut-off', 'messages were lost on their way'],
     ] as const) {

@@ -114,7 +114,8 @@ function overlaps(ledger: Ledger, { leaseUs, deadlineUs }: KubernetesParams): st
   if (heldUs >= waitedUs) {
     return 'clocks ran at rates further apart than leaseDurationMs / renewDeadlineMs';
   }
-  if (heldUs + ledger.pauseUsMax >= waitedUs) return 'a node was paused for too long';
+  if (heldUs + ledger.pauseUsMax >= waitedUs)
+    return 'a node was paused, or its disk stuck, for too long';
   return forgotten(ledger);
 }
 

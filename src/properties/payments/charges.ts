@@ -76,7 +76,7 @@ export const onceEach: Property = {
           // Its token is lower than one of a leader before it: a number that does not grow is no fence.
           if (refused.now) return 'a fence turned the leader away';
           if (ledger.crashes > 0) return 'a node crashed';
-          if (ledger.pauseUsMax > 0) return 'a node was paused';
+          if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stuck';
           if (ledger.lost + ledger.cut + ledger.blocked > 0) return 'a message was lost';
           if (ledger.duplicated > 0) return 'a message was delivered twice';
           if (ledger.byHand > 0) return 'a hand decided what happened when';

@@ -61,7 +61,7 @@ export const leaderCompleteness: Property = {
     const lacks = (step: Step, led: Led, committed: Committed): Breach | null => {
       if (hasEntry(led.log, committed.index, committed.entry)) return null;
       const what = `entry ${committed.index} of term ${committed.entry.term}`;
-      const why = `${led.node} leads term ${led.term} without ${what}, committed in term ${committed.inTerm}`;
+      const why = `${led.node} became the leader of term ${led.term} without ${what}, committed in term ${committed.inTerm}`;
       return breach(step, why, [led.node]);
     };
 

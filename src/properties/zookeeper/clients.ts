@@ -75,7 +75,7 @@ function tooLate(params: ZooKeeperParams, ledger: Ledger): string {
   const { sessionTimeoutUs, silenceUs, replicas, careful } = params;
   const { delayUsMax, writeUsMax, slowestPpm, fastestPpm } = ledger;
   if (!careful) return 'candidates are not careful: they lead on while they are disconnected';
-  if (ledger.pauseUsMax > 0) return 'a node was paused';
+  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stuck';
   if (ledger.jumpUsMax > 0) return 'a clock jumped';
   if (ledger.byHand > 0) return 'a person decided when messages or timers happened';
   if (forgets(ledger)) return 'a disk was emptied';

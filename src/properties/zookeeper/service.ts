@@ -130,7 +130,7 @@ function disturbed(ledger: Ledger): string {
   const { lost, cut, blocked, pauseUsMax, byHand, timersForced, restarts } = ledger;
   if (lost + cut + blocked > 0) return 'messages were lost';
   if (restarts > 0) return 'a node came back';
-  if (pauseUsMax > 0) return 'a node was paused';
+  if (pauseUsMax > 0) return 'a node was paused or its disk stuck';
   if (byHand + timersForced > 0) return 'a person decided when something happened';
   return '';
 }
