@@ -120,7 +120,7 @@ test.describe('a dead end says so, and offers the one way on', () => {
         { atMs: 1000, do: 'partition', groups: [['n1', 'n2'], ['n3', 'n4'], ['n5']] },
       ]),
       us: 1_300_000,
-      says: 'The network is torn: no 3 of 5 nodes can talk to each other',
+      says: 'The network is torn: no part has the 3 of 5 nodes that are needed',
       way: 'Heal the network',
     },
     {

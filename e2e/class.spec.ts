@@ -52,7 +52,7 @@ const SCENES: readonly Wanted[] = [
     notes: 'Point at the arcs before anybody answers.',
   },
   {
-    ...{ find: 'raft split vote', title: 'A split vote', of: 'Raft, going on' },
+    ...{ find: 'raft split vote', title: 'A split vote', of: 'Raft, next steps' },
     say: 'Two servers ask for votes at the same instant.',
     notes: 'Ask why the waits are drawn by lot.',
     ask: 'Who will lead next?',

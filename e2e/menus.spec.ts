@@ -154,6 +154,7 @@ test('the menu of a node holds everything that can be done to it', async ({ page
     'Disk',
     'Client request',
     'Ask it to',
+    'Membership',
     'Hold and choose',
     'Move by keys',
   ]);
@@ -161,6 +162,7 @@ test('the menu of a node holds everything that can be done to it', async ({ page
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
   const down = await names('n2');
   expect(down).toContain('Restart');
+  expect(down, 'a dead node can be removed').toContain('Membership');
   expect(down).not.toContain('Crash');
 });
 

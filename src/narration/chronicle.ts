@@ -83,6 +83,7 @@ export interface NodeTracks {
   readonly paused: Track<boolean>;
   /** True from the emptying of its disk until it crashes again. */
   readonly wiped: Track<boolean>;
+  readonly diskStuck: Track<boolean>;
   readonly role: Track<string>;
   readonly belief: Track<Belief>;
 }
@@ -102,6 +103,7 @@ function freshTracks(): NodeTracks {
     up: new Track(true),
     paused: new Track(false),
     wiped: new Track(false),
+    diskStuck: new Track(false),
     role: new Track(''),
     belief: new Track(NOBODY),
   };
@@ -279,10 +281,11 @@ export class Chronicle {
         return this.rules.push(fact, { ...this.rules.last, blocked: fact.blocked });
       case 'wiped':
         return this.node(fact.node).wiped.push(fact, fact.keep.length === 0);
+      case 'disk':
+        return this.node(fact.node).diskStuck.push(fact, fact.stuck);
       case 'holding':
         return this.holding.push(fact, fact.kinds);
       case 'clock':
-      case 'disk':
       case 'params':
       case 'command':
         return;

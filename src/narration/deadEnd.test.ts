@@ -49,7 +49,7 @@ describe('deadEnd', () => {
       },
     ).goOn(1.01e6);
     expect(words(cut)).toBe(
-      'The network is torn: no 3 of 5 nodes can talk to each other. n5 still believes it leads, but can decide nothing.',
+      'The network is torn: no part has the 3 of 5 nodes that are needed. n5 still believes it leads, but can decide nothing.',
     );
     expect(deadEnd(cut)).toMatchObject({ wayOn: 'heal' });
   });

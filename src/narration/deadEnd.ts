@@ -56,6 +56,9 @@ function waitsFor(run: RunView): DeadEnd | null {
   if (candidates.some((id) => world.node(id).belief.leader === id)) return null;
   const node = lastToFall(run, downOf(run));
   if (node !== null) {
+    const own = algorithm.face.awaits?.(world);
+    if (own?.values?.['node'] === node && !own.until)
+      return { phrase: own, wayOn: 'restart', node };
     const isRing = algorithm.face.layout === 'ring';
     const key = isRing ? 'endRingBroken' : 'endAnswerLost';
     return { phrase: phrase(key, { node }), wayOn: 'restart', node };

@@ -22,9 +22,9 @@ const ends = {
   endMajorityPausedLed_other:
     'Only {{count}} of {{total}} nodes are awake and {{needed}} must agree: {{leader}} still believes it leads, but can decide nothing.',
   endMajorityCut:
-    'The network is torn: no {{needed}} of {{total}} nodes can talk to each other, so nobody can be elected.',
+    'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed, so nobody can be elected.',
   endMajorityCutLed:
-    'The network is torn: no {{needed}} of {{total}} nodes can talk to each other. {{leader}} still believes it leads, but can decide nothing.',
+    'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed. {{leader}} still believes it leads, but can decide nothing.',
   endVotersDown:
     'Too few of the nodes that have a vote are up, so nobody can decide anything. Down: {{missing}}.',
   endVotersPaused:

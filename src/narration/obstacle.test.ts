@@ -54,6 +54,13 @@ describe('a disk that is stuck', () => {
   });
 });
 
+it('says of a removed node that it does not know', async () => {
+  const run = await open('raft', [
+    { atMs: 1000, do: 'act', node: 'leader', action: 'remove', args: 'n2' },
+  ]);
+  expect(told(run, 1080)).toMatch(/^n\d leads\. n2 has lost its vote and does not know it/);
+});
+
 describe('whoever waits for one that is gone sees how long still', () => {
   it.each([
     ['kubernetes', 25_000, 'Nobody leads: n1 is down, but its lease'],

@@ -13,30 +13,45 @@ import { list, phrase, word } from './words';
 /** Null where nothing special is in the way. */
 export function obstacle(run: RunView): Phrase | null {
   const { world } = run;
-  if (world.seats.length > 0) return cutLeader(run) ?? stuckDisk(run);
-  if (isClaimed(world)) return null;
+  if (world.seats.length > 0) return cutLeader(run) ?? stuckDisk(run) ?? unaware(run);
+  if (claimants(world).length > 0) return null;
   const known = lacking(run)?.phrase ?? awaited(run) ?? held(run);
   return known ?? serversChoose(run) ?? votes(run) ?? stuckDisk(run) ?? firstToAsk(run);
 }
 
-/** True if somebody that is up believes that it leads. */
-function isClaimed(world: WorldView): boolean {
-  return world.candidates.some((id) => world.node(id).belief.leader === id);
+/** Who is up and believes that it leads. */
+function claimants(world: WorldView): readonly NodeId[] {
+  return world.candidates.filter((id) => world.node(id).belief.leader === id);
 }
 
-/** A node that hangs in a write, beside the only leader or none. */
+/** A disk that is stuck, beside whoever believes to lead. */
 function stuckDisk(run: RunView): Phrase | null {
   const { world } = run;
   const node = hanging(run);
-  if (node === undefined) return null;
-  const [leader, rival] = world.candidates.filter((id) => world.node(id).belief.leader === id);
+  const [leader, rival] = claimants(world);
+  if (node === undefined) {
+    const isDoomed = leader !== undefined && rival === undefined && world.node(leader).diskStuck;
+    return isDoomed ? phrase('hangsSoon', { node: leader }) : null;
+  }
   if (rival !== undefined) return null;
   return leader === undefined ? phrase('hangs', { node }) : phrase('hangsLed', { node, leader });
 }
 
+/** A node that has a vote by its own log and none by that of the only leader. */
+function unaware({ world, algorithm }: RunView): Phrase | null {
+  const [leader, rival] = claimants(world);
+  if (leader === undefined || rival !== undefined) return null;
+  const votes = (id: NodeId, by: NodeId): boolean =>
+    algorithm.voters?.(world, by)?.flat().includes(id) ?? true;
+  const node = world.candidates.find(
+    (id) => world.node(id).up && !votes(id, leader) && votes(id, id),
+  );
+  return node === undefined ? null : phrase('unaware', { node, leader });
+}
+
 /** What must run out before anybody new may lead, while nobody does; null: nothing. */
 export function heldNow({ world, algorithm }: RunView): Held | null {
-  if (world.seats.length > 0 || isClaimed(world)) return null;
+  if (world.seats.length > 0 || claimants(world).length > 0) return null;
   return algorithm.face.heldBy?.(world) ?? null;
 }
 

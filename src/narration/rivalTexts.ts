@@ -15,6 +15,7 @@ const REASONS: { readonly [key: string]: string } = {
   Torn: ': it has not heard of {news}, the network is torn between them.',
   OneWay: ': it has not heard of {news}, the way from {{node}} to {{other}} is cut.',
   Paused: ': it is paused and has not heard of {news}.',
+  Stuck: ': its disk is stuck, and it has not heard of {news}.',
   Untold: ': {{node}} has not told it.',
   Unserved: ': no server has told it yet.',
   Yet: ': it has not heard of {news} yet.',

@@ -19,6 +19,7 @@ type Reason =
   | 'Torn'
   | 'OneWay'
   | 'Paused'
+  | 'Stuck'
   | 'Untold'
   | 'Unserved'
   | 'Yet'
@@ -52,6 +53,8 @@ function reasonOf(run: RunView, { ahead, behind }: Pair, events: number): Reason
     return chronicle.linked(behind.node, ahead.node, events) ? 'OneWay' : 'Torn';
   }
   if (isPaused) return 'Paused';
+  const isStuck = chronicle.node(behind.node).diskStuck.after(events);
+  if (isStuck && !canBothLead(run, chronicle.seats.after(events))) return 'Stuck';
   if (hearsay.hasTold(behind.node, events)) return 'Yet';
   return serversOf(run).length > 0 ? 'Unserved' : 'Untold';
 }

@@ -23,10 +23,11 @@ const states = {
   stateAgreedIn: '{{node}} leads in {{word}} {{attempt}}; everyone agrees.',
   stateAgreedUp: '{{node}} leads; everyone who is up agrees.',
   stateAgreedUpIn: '{{node}} leads in {{word}} {{attempt}}; everyone who is up agrees.',
-  stateAllButOne: '{{node}} leads; only {{other}} does not know it yet.',
-  stateAllButOneIn: '{{node}} leads in {{word}} {{attempt}}; only {{other}} does not know it yet.',
-  stateAllBut: '{{node}} leads; {{others}} do not know it yet.',
-  stateAllButIn: '{{node}} leads in {{word}} {{attempt}}; {{others}} do not know it yet.',
+  stateAllButOne: '{{node}} leads; only {{other}} does not follow it now.',
+  stateAllButOneIn:
+    '{{node}} leads in {{word}} {{attempt}}; only {{other}} does not follow it now.',
+  stateAllBut: '{{node}} leads; {{others}} do not follow it now.',
+  stateAllButIn: '{{node}} leads in {{word}} {{attempt}}; {{others}} do not follow it now.',
   stateAgreedCut: '{{node}} leads. Links are cut, but all that are up follow it.',
   stateAgreedCutIn:
     '{{node}} leads in {{word}} {{attempt}}. Links are cut, but all that are up follow it.',
@@ -61,6 +62,10 @@ const states = {
   stateLapsed:
     '{{node}} still believes it leads, but its lease no longer holds: nobody really leads.',
   hangs: 'Nobody leads. The disk of {{node}} is stuck, so it answers nobody.',
+  hangsSoon:
+    '{{node}} leads. Its disk is stuck: it will stop as soon as it has something to write.',
+  unaware:
+    '{{leader}} leads. {{node}} has lost its vote and does not know it, so it may still ask for votes.',
   hangsLed: '{{leader}} leads. The disk of {{node}} is stuck, so it answers nobody.',
   stateElected: '{{node}} is elected and tells the others.',
   stateElectedIn: '{{node}} is elected in {{word}} {{attempt}} and tells the others.',

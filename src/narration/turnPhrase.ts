@@ -28,6 +28,9 @@ export const turnTexts = {
   takesLeadUnheard: '{{node}} takes the lead; the others do not know yet.',
   takesLeadUnheardIn:
     '{{node}} takes the lead in {{word}} {{attempt}}; the others do not know yet.',
+  acceptedByVoters: '{{node}} leads: a majority of those with a vote agrees.',
+  acceptedByVotersIn:
+    '{{node}} leads in {{word}} {{attempt}}: a majority of those with a vote agrees.',
   accepted_one: '{{node}} leads: {{count}} of {{total}} nodes agrees.',
   accepted_other: '{{node}} leads: {{count}} of {{total}} nodes agree.',
   acceptedIn_one: '{{node}} leads in {{word}} {{attempt}}: {{count}} of {{total}} nodes agrees.',
@@ -103,7 +106,11 @@ function accepted(run: RunView, happening: Happening): Told | null {
     if (leadsBy !== undefined) {
       return told('accepted', [node], phrase('granted', { node, why: word(leadsBy) }));
     }
-    const said = attemptPhrase(run, 'accepted', attempt, { node, count, total });
+    const said = attemptPhrase(run, allVote(run) ? 'accepted' : 'acceptedByVoters', attempt, {
+      node,
+      count,
+      total,
+    });
     return told('accepted', [node], said);
   }
   const said = rivalsAfter(run, happening.until);

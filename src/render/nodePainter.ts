@@ -2,6 +2,7 @@
  * Nodes: disc, glyph, number, signs at the rim; their rings by ringPainter and votesPainter. Every node
  * is a button of its own; the words that name it for a screen reader come from outside.
  */
+import { PLATE_BELOW, showsPlate } from '../scene/ornaments';
 import type { NodeMark, Scene } from '../scene/types';
 import type { Maker, Painted } from './elements';
 import { child, tenth } from './elements';
@@ -11,8 +12,6 @@ import { RingPainter } from './ringPainter';
 import { VotesPainter, bandOf } from './votesPainter';
 
 const n = tenth;
-/** Smallest disc in which a glyph and a number have room, px. */
-const PLATE_BELOW = 19;
 /** Smallest disc in which the mark of a plain server is worth drawing, px. */
 const SERVER_FROM = 17;
 const PLATE_FONT_PX = 14;
@@ -186,7 +185,7 @@ export class NodePainter {
 function paintGlyph({ glyph, plate }: NodeParts, node: NodeMark, radius: number): void {
   const plain = node.glyph === 'plain' || node.glyph === 'keeps';
   const small = radius < PLATE_BELOW;
-  const shown = node.up && node.plate !== null && (!small || plain) ? node.plate : null;
+  const shown = showsPlate(node, radius) ? node.plate : null;
   const drawn = plain
     ? shown !== null && small
       ? ''
@@ -273,7 +272,8 @@ function sameButRing(last: NodeMark, node: NodeMark): boolean {
 function classOf(node: NodeMark): string {
   let name = 'node';
   if (!node.up) name += ' is-down';
-  if (node.seated) name += node.split ? ' is-seated is-split' : ' is-seated';
+  if (node.superseded) name += ' is-superseded';
+  else if (node.seated) name += node.split ? ' is-seated is-split' : ' is-seated';
   if (node.elected) name += ' is-elected';
   if (node.paused) name += ' is-paused';
   if (node.writing) name += ' is-writing';

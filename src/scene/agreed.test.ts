@@ -36,6 +36,16 @@ describe('a crown', () => {
     expect(told(buildScene(session, viewOf()))).toEqual(['leads ']);
   });
 
+  it('is no longer full on a paused leader once a majority has another', async () => {
+    const session = await sessionOf({ commands: [{ atMs: 1200, do: 'pause', node: 'leader' }] });
+    const supersededAt = (us: number) => {
+      session.seekUs(us);
+      return crowns(buildScene(session, viewOf())).filter(({ superseded }) => superseded);
+    };
+    expect(supersededAt(1_250_000)).toEqual([]);
+    expect(supersededAt(3_000_000)).toMatchObject([{ paused: true }]);
+  });
+
   it('tells how many in reach agree, of the majority that is needed, and nothing of one just elected', async () => {
     const session = await sessionOf(TORN);
     session.seekUs(1_200_000);

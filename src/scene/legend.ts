@@ -2,6 +2,7 @@
  * Which kinds of mark stand in a picture: the line under the stage explains these and no others. Keys
  * and, where the algorithm has its own name for a mark, the key of that; the words are the page's.
  */
+import { showsPlate } from './ornaments';
 import type { LegendKey } from './legendKey';
 import type { MessageMark, NodeMark, RingMark, Scene } from './types';
 
@@ -69,8 +70,8 @@ function seeRing(seen: Seen, ring: RingMark): void {
   }
 }
 
-function crownKey({ seated, elected, split }: NodeMark): LegendKey {
-  if (seated) return split ? 'split' : 'leader';
+function crownKey({ seated, superseded, elected, split }: NodeMark): LegendKey {
+  if (seated && !superseded) return split ? 'split' : 'leader';
   return elected ? 'elected' : 'claims';
 }
 
@@ -93,7 +94,7 @@ function seeNode(seen: Seen, node: NodeMark): void {
   else if (node.glyph === 'keeps') seen.add('keeps', node.roleDoes);
   if (node.kindWord !== '' && node.glyph === 'plain') seen.add(`kind.${node.kind}`, node.kindWord);
   if (node.ring !== null) seeRing(seen, node.ring);
-  if (node.plate !== null) {
+  if (node.plate !== null && showsPlate(node, node.radius)) {
     seen.add(node.plate.what, node.plate.word);
     if (node.plate.spent) seen.add('spent');
     if (node.plate.what === 'token' && node.plate.text.length <= PLATE_SHORT) {

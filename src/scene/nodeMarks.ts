@@ -247,6 +247,11 @@ function isSplit({ run, world, seated }: Instant, { id, up }: NodeView): boolean
   return up && seated.has(id) && canBothLead(run, world.seats);
 }
 
+function isSuperseded({ run, world, seated }: Instant, { id, belief }: NodeView): boolean {
+  if (run.algorithm.mandate !== 'majority' || !seated.has(id)) return false;
+  return world.seats.some(({ attempt }) => attempt > (belief.attempt ?? 0));
+}
+
 function badgeOf(at: Instant, node: NodeView, view: SceneView): string {
   if (!node.up) return '';
   const badge = (at.face.kinds?.[node.kind]?.badge ?? at.face.badge)(node.state);
@@ -327,6 +332,7 @@ export function nodeMark(
     roleDoes: role?.does ?? roleWord,
     roleSaid: roleWord === '' ? '' : view.words(roleWord),
     seated: node.up && at.seated.has(node.id),
+    superseded: isSuperseded(at, node),
     elected,
     split: isSplit(at, node),
     up: node.up,

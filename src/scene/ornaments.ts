@@ -4,7 +4,7 @@
  */
 import type { Ornament } from '../engine/protocol';
 import { ornamentOf } from './rings';
-import type { ChipMark, PlateMark } from './types';
+import type { ChipMark, NodeMark, PlateMark } from './types';
 
 /** So many characters fit a plate or a mark. */
 const PLATE_CHARS = 4;
@@ -30,6 +30,14 @@ export function plateOf(ornaments: readonly Ornament[]): PlateMark | null {
   const queue = ornamentOf(ornaments, 'queue');
   if (queue?.number === undefined) return null;
   return { what: 'queue', text: plateText(queue.number), word: queue.label ?? '' };
+}
+
+/** A disc of a smaller radius has room for a glyph or a number, not for both. */
+export const PLATE_BELOW = 19;
+
+/** In a small disc the number gives way to the glyph of a role. */
+export function showsPlate({ up, glyph }: NodeMark, radius: number): boolean {
+  return up && (radius >= PLATE_BELOW || glyph === 'plain' || glyph === 'keeps');
 }
 
 /** Figures and struck-out numbers, in the order in which the algorithm names them. */

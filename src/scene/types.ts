@@ -262,6 +262,8 @@ export interface NodeMark {
   readonly roleSaid: string;
   /** Holds its mandate: the amber fill. */
   readonly seated: boolean;
+  /** Seated, but a majority has gone over to a later leader: it is drawn as one that only thinks it leads. */
+  readonly superseded: boolean;
   /** It has just won, and the others have yet to hear of it. */
   readonly elected: boolean;
   /** Another holds its mandate at the same time: split brain. */

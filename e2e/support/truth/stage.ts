@@ -42,7 +42,7 @@ function marksOf(
   const unmarked = classes.includes('is-keeping') ? 'keeps' : 'plain';
   const claims: Claim[] = [
     { by, on: 'up', node, is: !classes.includes('is-down') },
-    { by, on: 'seated', node, is: seated },
+    { by, on: 'seated', node, is: seated || classes.includes('is-superseded') },
     { by, on: 'paused', node, is: classes.includes('is-paused') },
     // Without a role to tell, a node wears the mark of its kind.
     { by, on: 'glyph', node, is: glyph === 'kind' ? unmarked : glyph },

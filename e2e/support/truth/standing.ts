@@ -58,6 +58,8 @@ export function standingOf(algorithm: Algorithm, world: WorldView): Standing {
   );
   const crownOf = ({ id, belief }: NodeView): Crown => {
     if (world.seats.some(({ node }) => node === id)) {
+      const isBehind = world.seats.some(({ attempt }) => attempt > (belief.attempt ?? 0));
+      if (mandate === 'majority' && isBehind) return 'claims';
       return mandate === 'component' && world.seats.length > 1 ? 'split' : 'leads';
     }
     const reached = near(id);

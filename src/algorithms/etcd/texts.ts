@@ -74,7 +74,7 @@ export const en: { readonly [key: string]: string } = {
     'Nobody leads: the lease of {{of}} runs for another {{left}}, and {{next}}, the next in the queue, is paused.',
   'mark.held': 'time until the old leader’s place is free',
   'mark.lease': 'lease runs out: outer ring for the store, inner for the node',
-  'mark.key': 'its number: higher is newer (fencing token)',
+  'mark.key': 'inside a node: its fencing token; higher is newer',
   'mark.queue': 'place in the queue',
   'mark.sight': 'watches this one: waits for it to leave',
   'mark.tie': 'connected to',

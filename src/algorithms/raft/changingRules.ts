@@ -151,10 +151,10 @@ export const changingRules = {
 } satisfies Rules<RaftState, RaftParams>;
 
 export const changingTexts = {
-  'action.add': 'add to the cluster, with a vote',
-  'action.addLearner': 'add to the cluster as a learner, without a vote',
+  'action.add': 'add with a vote',
+  'action.addLearner': 'add as a learner',
   'action.promote': 'give the learner a vote',
-  'action.demote': 'take its vote away: a learner from now on',
+  'action.demote': 'take its vote away',
   'action.remove': 'remove from the cluster',
   'action.change': 'change several members at once',
   'role.learner': 'learner',

@@ -54,7 +54,7 @@ export function cross(
 const NOBODY: Seen = {
   up: false,
   paused: false,
-  hangs: false,
+  disk: 'works',
   role: '',
   leader: null,
   attempt: null,

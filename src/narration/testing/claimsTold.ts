@@ -97,6 +97,24 @@ const rivals: readonly Claim[] = [
     words: rx(`^${N} still believes it leads(?: \\w+ (\\d+))?, but it has lost its majority`),
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
+  {
+    words: rx(`${N} leads\\. ${N} has lost its vote and does not know it`),
+    holds: ({ now }, leader = '', node = '') =>
+      nodeIn(now, leader).voters?.flat().includes(node) === false &&
+      nodeIn(now, node).voters?.flat().includes(node) === true,
+  },
+  {
+    words: rx(`${N} leads\\. Its disk is stuck: it will stop`),
+    holds: ({ now }, node = '') => nodeIn(now, node).disk === 'stuck',
+  },
+  {
+    words: rx(`${N} still believes it leads: its disk is stuck`),
+    holds: ({ now }, node = '') => nodeIn(now, node).disk !== 'works',
+  },
+  {
+    words: rx(`^Nobody leads: ${N} was chosen and is down`),
+    holds: ({ now }, node = '') => !nodeIn(now, node).up,
+  },
   { words: rx('nobody really leads'), holds: ({ now }) => now.seats.length === 0 },
   {
     words: rx(`${N} still believes it leads: [^.]*that it lost the lead`),
@@ -104,7 +122,7 @@ const rivals: readonly Claim[] = [
   },
   {
     words: rx(`The disk of ${N} is stuck, so it answers nobody`),
-    holds: ({ now }, node = '') => nodeIn(now, node).hangs,
+    holds: ({ now }, node = '') => nodeIn(now, node).disk === 'hangs',
   },
   {
     words: rx('^Nobody leads yet: they are choosing'),
@@ -197,7 +215,7 @@ const standing: readonly Claim[] = [
         })),
   },
   {
-    words: rx(`${N} leads.*; (?:only )?${L} (?:does|do) not know it yet`),
+    words: rx(`${N} leads.*; (?:only )?${L} (?:does|do) not (?:know it yet|follow it now)`),
     holds: (court, node, list = '') =>
       lists(
         list,
@@ -487,7 +505,7 @@ const ends: readonly Claim[] = [
   },
   { words: rx('can decide nothing'), holds: ({ now }) => now.seats.length === 0 },
   {
-    words: rx('no (\\d+) of \\d+ nodes can talk to each other'),
+    words: rx('no part has the (\\d+) of \\d+ nodes that are needed'),
     holds: (court, needed) => live(court).every((id) => reach(court, id) < Number(needed)),
   },
   {

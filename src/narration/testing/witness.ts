@@ -10,8 +10,8 @@ import type { Trace } from '../../engine/trace';
 export interface Seen {
   readonly up: boolean;
   readonly paused: boolean;
-  /** In a write to a disk that is stuck. */
-  readonly hangs: boolean;
+  /** `hangs`: stuck, in the middle of a write. */
+  readonly disk: 'works' | 'stuck' | 'hangs';
   readonly role: string;
   readonly leader: NodeId | null;
   readonly attempt: number | null;
@@ -201,7 +201,7 @@ function seenOf({ up, paused, diskStuck, writingUntilUs, role, belief, state }: 
   return {
     up,
     paused,
-    hangs: up && diskStuck && writingUntilUs !== null,
+    disk: !diskStuck ? 'works' : writingUntilUs === null ? 'stuck' : 'hangs',
     role,
     leader: up ? belief.leader : null,
     attempt: up ? belief.attempt : null,

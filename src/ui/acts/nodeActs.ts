@@ -1,6 +1,7 @@
 /** What can be done to a node beyond the one-press acts of its toolbar. */
 import type { NodeView } from '../../engine/protocol';
 import { hasConnections, readsWallClock } from '../../scenario/traits';
+import type { Deed } from '../../scenario/types';
 import type { RunView } from '../../session/types';
 import type { Subject } from '../../stores/actStore';
 import { takesRequests } from '../interventions';
@@ -215,17 +216,29 @@ const ask: Act<'node'> = {
     );
     const { aboutNodes = {} } = run.algorithm.face;
     return names
-      .filter((action) => aboutNodes[action]?.(run.world, subject.node) !== false)
-      .map((action): Choice => ({
-        id: action,
-        words: { key: 'act.ask.one', values: { action: `@action.${action}` } },
-        deed:
-          aboutNodes[action] === undefined
-            ? { do: 'act', node: target(subject), action }
-            : { do: 'act', node: 'leader', action, args: subject.node },
-      }));
+      .filter((action) => !(action in aboutNodes))
+      .map((action) => actionChoice(action, { do: 'act', node: target(subject), action }));
   },
 };
+
+/** What the leader can be asked to do about a node: add it, remove it, give it a vote. */
+const membership: Act<'node'> = {
+  id: 'membership',
+  of: 'node',
+  labelKey: 'act.membership',
+  choices: ({ algorithm, world }, { node }) =>
+    Object.entries(algorithm.face.aboutNodes ?? {})
+      .filter(([, applies]) => world.node(node).candidate && applies(world, node))
+      .map(([action]) => actionChoice(action, { do: 'act', node: 'leader', action, args: node })),
+};
+
+function actionChoice(action: string, deed: Deed): Choice {
+  return {
+    id: action,
+    words: { key: 'act.ask.one', values: { action: `@action.${action}` } },
+    deed,
+  };
+}
 
 const linkTo: Act<'node'> = {
   id: 'linkTo',
@@ -291,6 +304,7 @@ export const NODE_ACTS: readonly Act<'node'>[] = [
   disk,
   request,
   ask,
+  membership,
   holdHere,
   unhold,
   move,

@@ -6,7 +6,10 @@ import type { RunView } from '../../session/types';
 import type { Subject } from '../../stores/actStore';
 import { useApp } from '../app';
 import type { AnyAct, Words } from './act';
-import { spaceOf } from '../i18n/setup';
+import { actTexts } from '../i18n/en/acts';
+import { addPageTexts, spaceOf } from '../i18n/setup';
+
+addPageTexts(actTexts);
 
 export interface ActWords {
   readonly act: (act: AnyAct) => string;

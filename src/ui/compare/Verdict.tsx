@@ -70,7 +70,8 @@ function useSaid(): readonly { readonly side: Side; readonly said: Said | null }
 
 /** Of one of them, by its place. */
 export function Verdict({ index }: { readonly index: number }): ReactNode {
-  const { how, text, why } = useSaid()[index]?.said ?? {};
+  const all = useSaid();
+  const { how, text, why } = all[index]?.said ?? {};
   const Icon = how && ICONS[how];
   return (
     <>
@@ -81,6 +82,13 @@ export function Verdict({ index }: { readonly index: number }): ReactNode {
         </p>
       )}
       <p className="compare__why">{why}</p>
+      {all
+        .filter((_, at) => at !== index)
+        .map(({ side, said: other }) => (
+          <p key={side.name} className="compare__why compare__why--other" aria-hidden>
+            {other?.why && `${side.short}: ${other.why}`}
+          </p>
+        ))}
     </>
   );
 }

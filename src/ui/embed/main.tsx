@@ -27,7 +27,6 @@ import { showTheme } from '../chrome/theme';
 import { frameTexts } from '../i18n/en/frame';
 import { page } from '../i18n/en/page';
 import { stage } from '../i18n/en/stage';
-import { twinTexts } from '../i18n/en/twin';
 import { startWords } from '../i18n/words';
 import '../share/points';
 import { Frame, FrameTrouble } from './Frame';
@@ -61,7 +60,7 @@ async function shown(fragment: string): Promise<ReactNode> {
 }
 
 async function boot(): Promise<void> {
-  startWords({ ...page, ...stage, ...twinTexts, ...frameTexts }, texts);
+  startWords({ ...page, ...stage, ...frameTexts }, texts);
   pageStore.setState({ framed: true });
   showTheme();
   const root = document.getElementById('root');

@@ -1,11 +1,9 @@
 /** The words of the page: what it says before a panel or a dialog is opened. */
 import { pageActTexts } from '../acts/pageActs';
-import { actTexts } from './en/acts';
 import { noticeTexts } from './en/notices';
 import { page } from './en/page';
 import { shortWords } from './en/shortWords';
 import { stage } from './en/stage';
-import { twinTexts } from './en/twin';
 import type { Texts } from './words';
 import { startWords } from './words';
 
@@ -17,9 +15,7 @@ const catalogue: Texts = {
   ...shortWords,
   ...stage,
   ...pageActTexts,
-  ...actTexts,
   ...noticeTexts,
-  ...twinTexts,
 };
 
 /** Makes `t` work for the page. */

@@ -127,6 +127,7 @@ export function PresentBar(): ReactNode {
         <Steps />
         <Acts />
         <Looks />
+        <ActButton act="scenarios" />
         <ActButton act="notes" icon={NotebookText} />
         <ActButton act="present" label={t('present.leave')} icon={Minimize} />
       </div>

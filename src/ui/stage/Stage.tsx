@@ -66,11 +66,13 @@ interface KnifeLineProps {
 function KnifeLine({ stroke, gathered }: KnifeLineProps): ReactNode {
   const { t } = useTranslation();
   if (stroke === null || stroke.points.length < 2) {
-    const ready = gathered.length > 0;
+    const nodes = gathered.join(', ');
     return (
       <p className="knife-line">
-        {ready ? t('stage.knife.gathered', { nodes: gathered.join(', ') }) : t('stage.knife.hint')}
-        {!ready && <span className="knife-line__keys"> {t('stage.knife.keys')}</span>}
+        {t('stage.knife.hint')}{' '}
+        <span className="knife-line__keys" data-gathered={nodes !== ''}>
+          {nodes === '' ? t('stage.knife.keys') : t('stage.knife.gathered', { nodes })}
+        </span>
       </p>
     );
   }

@@ -17,8 +17,12 @@ import type { SceneView } from '../../scene/types';
 import type { RunView } from '../../session/types';
 import { useApp, useTick } from '../app';
 import { instant } from '../format';
+import { twinTexts } from '../i18n/en/twin';
+import { addPageTexts } from '../i18n/words';
 import { nodesTold } from './nodesTold';
 import { faceWords, nodeWords } from './words';
+
+addPageTexts(twinTexts);
 
 /** Lines of one kind; what is more is counted. */
 const MOST = 40;

@@ -21,7 +21,7 @@ export const points: Points = {
     rule: 'PB3',
     node: 'b1',
     afterMs: 1240,
-    say: 'n1 slept and did not look again: the bank charges the same invoice twice.',
+    say: 'n1 woke up and did not check whether it still leads: the bank charges the same invoice twice.',
   },
   'fenced-bank': {
     when: 'applies',

@@ -129,7 +129,9 @@ function awaits({ candidates, node }: WorldView): Awaited | null {
   const needed = majority(candidates.length);
   const value = newest[0]?.is.stable.maxVal ?? null;
   if (value !== null && newest.length >= needed) {
-    return node(value).up ? { key: 'awaits.news', values: { value } } : null;
+    return node(value).up
+      ? { key: 'awaits.news', values: { value } }
+      : { key: 'awaits.down', values: { node: value } };
   }
   const up = candidates.filter((id) => node(id).up).length;
   if (up < needed) return { key: 'awaits.few', values: { up, total: candidates.length, needed } };

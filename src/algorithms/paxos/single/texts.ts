@@ -51,6 +51,8 @@ const words = {
 const why = {
   'awaits.few':
     'Nobody leads: {{needed}} nodes must agree, and that is more than the {{up}} of {{total}} that are up.',
+  'awaits.down':
+    'Nobody leads: {{node}} was chosen and is down. This Paxos chooses only once; Multi-Paxos chooses anew.',
   'awaits.news':
     'Nobody leads yet: a majority has accepted {{value}}, but {{value}} has not heard of it.',
   'awaits.accepted_one':

@@ -10,7 +10,6 @@ export const actTexts = {
   'menu.title': '{{subject}}: {{act}}',
   'menu.atOnce': 'At one press',
   'menu.back': 'Back',
-  'menu.held': 'Held at {{nodes}}',
 
   'act.linkTo': 'Link to',
   'act.linkTo.node': '{{node}}',
@@ -41,6 +40,7 @@ export const actTexts = {
   'act.requestOf': 'Client request',
   'act.requestOf.put': 'put x = {{value}}',
   'act.requestOf.get': 'get x',
+  'act.membership': 'Membership',
   'act.ask': 'Ask it to',
   'act.ask.one': '{{action}}',
 
@@ -82,7 +82,6 @@ export const actTexts = {
   'act.delayOne': 'Delay by',
   'act.delayOne.by': '{{ms}} ms',
   'message.delayMs': 'Delay in ms',
-  'message.none': 'No message is on its way now.',
   'message.ended': 'It has ended.',
 
   'rules.cut': 'cut',

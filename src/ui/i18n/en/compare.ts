@@ -2,7 +2,7 @@
 export const compareTexts = {
   'compare.title': 'Compare',
   'compare.intro':
-    'All get the same faults at the same time. You see who has a leader again first, and what it costs.',
+    'All get the same faults at the same time. You see who has a leader again first, and what it costs. One run can be luck: Many runs shows how it goes as a rule.',
   'compare.with': 'Compare with',
   'compare.algorithms': 'Another algorithm',
   'compare.variants': 'Another variant of the same algorithm',
@@ -42,9 +42,9 @@ export const compareTexts = {
 
   'compare.figures':
     'What each cluster has cost since {{since}}, when all had a leader. Less is better.',
-  'compare.since': 'Since {{since}}, when all had a leader:',
+  'compare.since': 'In this one run, since all had a leader ({{since}}):',
   'compare.best': 'Best: less is better',
-  'compare.figure.noticed': 'Notices a crash within',
+  'compare.figure.noticed': 'At worst notices after',
   'compare.tip.noticed': 'How long a dead leader can go unnoticed at most, by its parameters',
   'compare.figure.leaderlessMs': 'Without a leader',
   'compare.figure.splitBrainMs': 'Two think they lead',

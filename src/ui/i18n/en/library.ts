@@ -7,7 +7,7 @@ export const libraryTexts = {
   'library.level': 'Level',
   'library.anyLevel': 'Any level',
   'library.level.first': 'first steps',
-  'library.level.next': 'going on',
+  'library.level.next': 'next steps',
   'library.level.deep': 'in depth',
   'library.of': '{{shelf}}, {{level}}',
   'library.count_one': '{{count}} scenario',

@@ -10,6 +10,7 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.forked_other':
     'You changed the past: {{count}} things you did later are undone. “What you did” can bring them back.',
   'notice.nothingCut': 'Every link is whole.',
+  'message.none': 'No message is on its way now.',
   'notice.noLeader': 'Nobody leads now. Select a node first.',
   'notice.noReign': 'No new leader until the run ends, or for 60 s.',
   'notice.noBeat': 'Nothing new until the run ends, or for 60 s.',

@@ -21,6 +21,7 @@ export const stage = {
   'stage.node.believes': 'believes {{leader}} leads',
   'stage.node.believesNone': 'knows of no leader',
   'stage.toolbar': 'What to do to {{node}}',
+  'menu.held': 'Held at {{nodes}}',
   'stage.knife.count_one': '{{count}} link',
   'stage.knife.count_other': '{{count}} links',
   'stage.knife.groups': '{{links}}, {{groups}} groups',
