@@ -345,11 +345,15 @@ export class Effects implements Host {
     this.persisted = true;
     const { world } = this;
     const { loUs, hiUs } = actor.writeTime;
-    const writeUs = loUs === hiUs ? loUs : actor.disk.between(loUs, hiUs);
+    const drawnUs = loUs === hiUs ? loUs : actor.disk.between(loUs, hiUs);
+    // A write of no time is one that is done within its step, which none is on a stuck disk.
+    const writeUs = actor.stuck ? Math.max(1, drawnUs) : drawnUs;
+    // What a leader writes may change whose votes count.
+    if (actor.leader === actor.id && world.spec.algorithm.voters) world.seatsDirty = true;
     world.hash.word(HASH.persist);
     world.effects?.push({ do: 'persist', writeUs });
     const durables = actor.parts.map((runtime) => ({ ...runtime.state.stable }));
-    if (writeUs === 0 && !actor.stuck) {
+    if (writeUs === 0) {
       actor.parts.forEach((runtime, part) => {
         runtime.durable = durables[part] as object;
       });

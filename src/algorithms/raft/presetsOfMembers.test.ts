@@ -112,6 +112,8 @@ describe('presets of membership', () => {
     const run = opened('changed-too-early').to(440);
     expect(run.state('n2').machine).toEqual({ x: 'paid' });
     expect(run.state('n3').machine).toEqual({ x: 'paid' });
+    // Without n1 two are a majority, so n2 leads from its change on.
+    expect(run.kernel.view.seats).toMatchObject([{ node: 'n2', sinceUs: 350_000 }]);
     run.to(600);
     expect(run.in('leader')).toContain('n1');
     expect(run.state('n1').machine).toEqual({ x: 'one' });
