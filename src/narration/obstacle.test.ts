@@ -58,7 +58,7 @@ it('says of a removed node that it does not know', async () => {
   const run = await open('raft', [
     { atMs: 1000, do: 'act', node: 'leader', action: 'remove', args: 'n2' },
   ]);
-  expect(told(run, 1080)).toMatch(/^n\d leads\. n2 has lost its vote and does not know it/);
+  expect(told(run, 1080)).toMatch(/^n\d leads\. n2 is no voter any more and does not know it/);
 });
 
 describe('whoever waits for one that is gone sees how long still', () => {
@@ -100,7 +100,7 @@ describe('says what a leader still waits for', () => {
       'paxos',
       'duel-ends',
       37,
-      /^Nobody leads yet: n1, n2 ask to, .* in ballot 2, .* only n2 did\.$/,
+      /^Nobody leads yet: n1, n2 ask to, .* only n2 did in ballot 2, and nobody in a later one\.$/,
     ],
     ['zookeeper-fle', 'longest-log', 247, /n2 is elected, but leads only once enough have joined/],
   ] as const)('%s, %s', async (id, preset, ms, says) => {

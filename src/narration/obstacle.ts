@@ -7,7 +7,7 @@ import type { Held, NodeId, Phrase, WorldView } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { hanging, lacking } from './lacking';
 import { firstDue, leftIn } from './left';
-import { cutLeader, serversChoose } from './service';
+import { cutLeader, serversChoose, untaken } from './service';
 import { list, phrase, word } from './words';
 
 /** Null where nothing special is in the way. */
@@ -16,7 +16,9 @@ export function obstacle(run: RunView): Phrase | null {
   if (world.seats.length > 0) return cutLeader(run) ?? stuckDisk(run) ?? unaware(run);
   if (claimants(world).length > 0) return null;
   const known = lacking(run)?.phrase ?? awaited(run) ?? held(run);
-  return known ?? serversChoose(run) ?? votes(run) ?? stuckDisk(run) ?? firstToAsk(run);
+  return (
+    known ?? serversChoose(run) ?? votes(run) ?? stuckDisk(run) ?? untaken(run) ?? firstToAsk(run)
+  );
 }
 
 /** Who is up and believes that it leads. */

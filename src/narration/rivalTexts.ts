@@ -56,6 +56,8 @@ export const rivalTexts: { readonly [key: string]: string } = {
     'Split brain: {{node}} and {{other}} both lead, and neither notices the other.',
   rivalsSplitYet:
     'Split brain: {{node}} and {{other}} both lead, until {{other}} hears of {{node}}.',
+  rivalsSplitMembers:
+    'Split brain: {{node}} and {{other}} both lead, each by a majority of the members that it knows of.',
   rivalsSplitPlain: 'Split brain: {{node}} and {{other}} both lead.',
   manySplit: 'Split brain: {{nodes}} all lead or think so.',
   manyLeaders: '{{nodes}} all believe that they lead.',

@@ -8,6 +8,7 @@ import { attemptPhrase, badgeWord } from './attempts';
 import { chronicleOf } from './chronicle';
 import type { Believer } from './chronicle';
 import { hearsayOf } from './hearsay';
+import { allVote } from './members';
 import { serversOf } from './service';
 import { list, phrase } from './words';
 
@@ -91,6 +92,7 @@ export function rivalsAfter(run: RunView, events: number, head?: RivalHead): Phr
   const isSeated = holds(ahead);
   const values = { node: ahead.node, other: behind.node };
   if (isSeated && holds(behind) && canBothLead(run, seats)) {
+    if (!allVote(run)) return phrase('rivalsSplitMembers', values);
     return phrase(`rivalsSplit${reasonOf(run, pair, events)}`, values);
   }
   // Who is behind by number but claimed last does not "still" believe it.

@@ -48,6 +48,18 @@ export function cutLeader(run: RunView): Phrase | null {
   return left === null ? phrase(key, values) : phrase(`${key}Until`, { ...values, left });
 }
 
+/** While nobody believes to lead: whom the servers have as the leader all the same. */
+export function untaken(run: RunView): Phrase | null {
+  const { world, algorithm, reigns, playhead } = run;
+  const named = serversOf(run).length > 0 ? algorithm.authority(world) : null;
+  if (named === null || !world.node(named.leader).up) return null;
+  const hasLed = reigns.some(
+    ({ leader, attempt, fromEvent }) =>
+      leader === named.leader && attempt === named.token && fromEvent < playhead.event,
+  );
+  return phrase(hasLed ? 'turnOver' : 'turnUntaken', { node: named.leader });
+}
+
 /** The servers have no leader of their own yet: until then nobody is made leader. */
 export function serversChoose(run: RunView): Phrase | null {
   const { world, algorithm } = run;

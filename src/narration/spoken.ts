@@ -81,16 +81,15 @@ export function captionWords(
 }
 
 /**
- * An event of the story stands before how things stand; what only recurs behind it, and gives way to it. Where both
- * are too long, the first sentence of how things stand is kept, or at least who leads.
+ * An event of the story stands before how things stand; where both are too long, the first sentence of that is kept, or
+ * at least who leads. What only recurs stands behind it, and gives way to it.
  */
 function beside(run: RunView, text: string, stands: string, most: number): string {
-  const isStory = isStoryEvent(run, run.playhead.event - 1);
   const [brief = stands] = stands.split(/(?<=\.) (?=[A-Z])/);
-  const bare = isStory ? brief.replace(/^(Nobody leads[^:]*|\S+ leads): .*/, '$1.') : brief;
-  for (const state of [stands, brief, bare]) {
-    const all = isStory ? `${text} ${state}` : `${state} ${text}`;
-    if (all.length < most) return all;
+  const bare = brief.replace(/^(Nobody leads[^:.]*|\S+ leads)[:.] .*/, '$1.');
+  const fits = (all: string): boolean => all.length < most;
+  if (!isStoryEvent(run, run.playhead.event - 1)) {
+    return [`${stands} ${text}`, stands, `${brief} ${text}`].find(fits) ?? stands;
   }
-  return isStory ? text : stands;
+  return [stands, brief, bare].map((state) => `${text} ${state}`).find(fits) ?? text;
 }

@@ -65,7 +65,7 @@ const states = {
   hangsSoon:
     '{{node}} leads. Its disk is stuck: it will stop as soon as it has something to write.',
   unaware:
-    '{{leader}} leads. {{node}} has lost its vote and does not know it, so it may still ask for votes.',
+    '{{leader}} leads. {{node}} is no voter any more and does not know it, so it can still begin elections.',
   hangsLed: '{{leader}} leads. The disk of {{node}} is stuck, so it answers nobody.',
   stateElected: '{{node}} is elected and tells the others.',
   stateElectedIn: '{{node}} is elected in {{word}} {{attempt}} and tells the others.',
@@ -98,6 +98,9 @@ const states = {
     '{{node}} leads until its lease ends: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
   leadsFewUntil:
     '{{node}} leads until its lease ends, in {{left}} at the latest: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
+  turnUntaken:
+    'Nobody leads yet: the servers have chosen {{node}}, which has not taken the lead yet.',
+  turnOver: 'Nobody leads: the servers still have {{node}} as the leader, but it has stopped.',
   serversChoose:
     'Nobody leads: the servers, which make the leader, still choose a head of their own.',
   serversWait:

@@ -82,12 +82,16 @@ function lease(danger: boolean): ReactNode {
   );
 }
 
+/** So many characters have room in the disc of a drawing; more stand without it. */
+const PLATE_SHORT = 2;
+
 function plate(text: string, look = ''): ReactNode {
-  return disc(
+  const word = (
     <text className={`node-plate ${look}`} y={4}>
       {text}
-    </text>,
+    </text>
   );
+  return text.length <= PLATE_SHORT ? disc(word) : word;
 }
 
 function struck(): ReactNode {

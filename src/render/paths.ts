@@ -78,11 +78,9 @@ export function breakPath(kind: BreakKind, age: number): string {
   const out = 5 + 7 * age;
   switch (kind) {
     case 'tear':
-    case 'rim': {
-      // Two halves that fall apart, and the cross between them.
-      const gap = 4 + 6 * age;
-      return `M-5 -5L5 5M5 -5L-5 5M${n(-gap - 6)} ${n(-gap)}l4 -3M${n(-gap - 6)} ${n(gap)}l4 3`;
-    }
+    case 'rim':
+      // A bare cross: strokes at its ends would read as hooks.
+      return 'M-5 -5L5 5M5 -5L-5 5';
     case 'loss': {
       let d = '';
       for (let i = 0; i < 6; i++) {

@@ -75,9 +75,6 @@ function crownKey({ seated, superseded, elected, split }: NodeMark): LegendKey {
   return elected ? 'elected' : 'claims';
 }
 
-/** So much of what stands in a disc has room in the drawing that explains it, characters. */
-const PLATE_SHORT = 2;
-
 function seeNode(seen: Seen, node: NodeMark): void {
   if (node.heldTimer) seen.add('held');
   if (node.clock !== null) seen.add(node.clock);
@@ -97,9 +94,7 @@ function seeNode(seen: Seen, node: NodeMark): void {
   if (node.plate !== null && showsPlate(node, node.radius)) {
     seen.add(node.plate.what, node.plate.word);
     if (node.plate.spent) seen.add('spent');
-    if (node.plate.what === 'token' && node.plate.text.length <= PLATE_SHORT) {
-      seen.initials.token ??= node.plate.text;
-    }
+    if (node.plate.what === 'token') seen.initials.token ??= node.plate.text;
   }
   if (node.place > 0) seen.add('queue');
   if (node.label === null) return;

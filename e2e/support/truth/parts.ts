@@ -17,7 +17,7 @@ const STANDS = new RegExp(
     String.raw`^The (?:old )?\w+ of ${NODE} runs for another`,
     String.raw`^${NODE} is (?:down: without it|paused: until it goes on) nobody can`,
     String.raw`^No node that is up reaches a server|^The network is torn`,
-    String.raw`^The disk of ${NODE} is stuck, so|^Its disk is stuck|^${NODE} has lost its vote and`,
+    String.raw`^The disk of ${NODE} is stuck, so|^Its disk is stuck|^${NODE} is no voter any more and`,
     // Beside a cut: who leads, and what the others can do without it.
     String.raw`^${NODE} leads(?: in \w+ \d+)?\.$`,
     String.raw`^(?:${NODE}, )*${NODE} cannot talk with `,

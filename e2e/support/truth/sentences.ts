@@ -51,7 +51,7 @@ const SENTENCES: readonly Sentence[] = [
   follows('^NODE (?:already follows|takes) NODE(?: for its leader| in term)'),
   follows('^NODE hears from its leader NODE'),
   follows('^NODE hears that NODE leads by ballot'),
-  follows('^NODE learns that NODE leads\\b'),
+  follows('^NODE learns that NODE has won\\b'),
   follows('^NODE serves, following NODE in epoch'),
   [/^Nobody leads\b/, () => [{ on: 'leaders', sure: [], maybe: [] }]],
   [/Every node is down/, () => [{ on: 'live', count: 0 }]],

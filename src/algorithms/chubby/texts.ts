@@ -121,7 +121,7 @@ export const en: { readonly [key: string]: string } = {
   'quiet.word.RENEW_ACK':
     '{{from}} promises {{node}} to elect nobody else for a while, so {{node}} stays master.',
   'quiet.word.WRITE_ACK':
-    '{{from}} tells {{node}} that it keeps a copy of who has a session, and who the lock.',
+    '{{from}} tells {{node}} that it keeps a copy of who has a session, and of who has the lock.',
   'quiet.word.CONTENTS_SET.yes':
     '{{node}} hears from {{from}} that the lock file now names {{node}}, so that all can read who has the lock.',
   'quiet.word.LOCK.no': '{{node}} hears from {{from}} that the lock is not free for it yet.',
@@ -148,7 +148,8 @@ export const en: { readonly [key: string]: string } = {
   'say.cannotWrite':
     'Too many replicas have seen a higher ballot: nobody would store what {{node}} writes, so it asks for votes again.',
   'say.leaseOver': 'The lease of {{node}} is over by its own clock: it stops at once.',
-  'say.stores': '{{node}} stores what {{from}} has written: who has a session, and who the lock.',
+  'say.stores':
+    '{{node}} stores what {{from}} has written: who has a session, and who has the lock.',
   'say.written': 'A majority has stored what {{node}} has written: it is safe now.',
   'say.newEpoch': '{{node}} begins epoch {{epoch}} and has that stored first.',
   'say.takesOver':

@@ -199,7 +199,7 @@ const client = {
     ...onRenewed,
     if: ['it answers my renewal', 'the session is renewed'],
     do: 'sessionEnd := tSend + ttlMs',
-    say: '{{node}} may trust its session for {{ttlMs}} ms from when it asked.',
+    say: '{{node}} may trust its session for {{ttlMs}} ms from when it asked to renew it.',
     tell: (told) => ({ ttlMs: ttlMs(told) }),
   },
   CL5: {

@@ -107,7 +107,7 @@ export const points: Points = {
     when: 'seated',
     node: 'n2',
     afterMs: 5200,
-    say: 'The servers have a new head that can write, and n2 leads at last.',
+    say: 's3 hangs on its stuck disk, so s2 has taken its place as the head of the servers. n2 leads at last.',
   },
   'pre-vote': {
     when: 'applies',

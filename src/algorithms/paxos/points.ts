@@ -18,7 +18,7 @@ export const points: Points = {
     when: 'applies',
     rule: 'AC2',
     node: 'n2',
-    say: 'n2 has promised a newer ballot and refuses n1. So it goes on: nobody leads.',
+    say: 'n2 has promised ballot 2 and refuses ballot 1 of n1, which already tries again with 4. So it goes on: nobody leads.',
   },
   'duel-ends': {
     when: 'seated',

@@ -164,7 +164,7 @@ export const changingTexts = {
   'param.members':
     'So many nodes are the cluster at the start, the first of the list. The others stand outside until they are added. Off: all belong to it.',
   'mark.learner': 'learner: is sent the log, has no vote',
-  'mark.outside': 'out: does not belong to the cluster',
+  'mark.outside': 'does not belong to the cluster',
   'count.old': 'old votes',
   'count.new': 'new votes',
   'var.members': 'Who has a vote, as far as this node knows: the last configuration in its log.',

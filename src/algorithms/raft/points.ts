@@ -159,9 +159,9 @@ export const points: Points = {
     say: 'n5 has missed forty entries that n1 no longer keeps. In their place it has just got the snapshot of n1.',
   },
   'two-at-once': {
-    when: 'rivals',
-    afterMs: 300,
-    say: 'Two of three elected n1, three of five elected n4: two leaders in the same term.',
+    when: 'seated',
+    node: 'n4',
+    say: 'n1 and n2 never heard that n4 and n5 were added, so two are a majority for them.',
   },
   'changed-too-early': {
     when: 'seated',
@@ -179,6 +179,6 @@ export const points: Points = {
     when: 'seated',
     node: 'n2',
     afterMs: 600,
-    say: 'n2 leads, though it lacks what n1 had committed: its log ends in term 5, from before the terms were lost.',
+    say: 'n2 leads, though it lacks what n1 had committed: all forgot their terms, so its old entry of term 5 looks newest.',
   },
 };

@@ -128,7 +128,7 @@ const election = {
   'say.idReturned':
     'Id {{id}} has come back to {{node}}, which stood for it: {{holder}} leads. {{node}} tells {{next}}.',
   'say.passesOn': '{{node}} does not stand, so it passes id {{id}} on to {{next}}.',
-  'say.learns': '{{node}} learns that {{holder}} leads, and tells {{next}}.',
+  'say.learns': '{{node}} learns that {{holder}} has won, and tells {{next}}.',
   'say.over': 'The announcement is back at {{node}}: the election is over.',
   'say.joinsList': '{{node}} puts itself on the list of {{initiator}} and sends it to {{next}}.',
   'say.joinsList.down':
@@ -137,7 +137,7 @@ const election = {
     'The list is back at {{node}} with {{list}} on it: {{leader}} is the best of them and leads. {{node}} tells {{next}}.',
   'say.dropsList':
     '{{node}} is on this list already: it has gone past {{initiator}}, who began it, so {{node}} drops it.',
-  'say.learnsList': '{{node}} learns that {{leader}} leads, and tells {{next}}.',
+  'say.learnsList': '{{node}} learns that {{leader}} has won, and tells {{next}}.',
   'say.probeOn': 'Id {{id}} beats the {{own}} of {{node}}, so the question goes on to {{next}}.',
   'say.probeEnds':
     'Id {{id}} beats the {{own}} of {{node}} and has come as far as it was to: {{node}} lets {{holder}} go on.',

@@ -25,7 +25,7 @@ const roles = {
 };
 
 const messages = {
-  'word.looking': 'I vote for',
+  'word.looking': 'My vote',
   'word.following': 'Following',
   'word.leading': 'Leading',
   'word.followerInfo': 'May I join?',

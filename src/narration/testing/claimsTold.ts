@@ -98,7 +98,7 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
-    words: rx(`${N} leads\\. ${N} has lost its vote and does not know it`),
+    words: rx(`${N} leads\\. ${N} is no voter any more and does not know it`),
     holds: ({ now }, leader = '', node = '') =>
       nodeIn(now, leader).voters?.flat().includes(node) === false &&
       nodeIn(now, node).voters?.flat().includes(node) === true,
@@ -114,6 +114,15 @@ const rivals: readonly Claim[] = [
   {
     words: rx(`^Nobody leads: ${N} was chosen and is down`),
     holds: ({ now }, node = '') => !nodeIn(now, node).up,
+  },
+  {
+    words: rx(`the servers (?:have chosen|still have) ${N}`),
+    holds: ({ now }, node = '') => nodeIn(now, node).up && !believes(now, node),
+  },
+  {
+    words: rx(`the servers still have ${N}`),
+    holds: ({ witness, events }, node = '') =>
+      (witness.claimedAt.get(node)?.[0] ?? events) < events,
   },
   { words: rx('nobody really leads'), holds: ({ now }) => now.seats.length === 0 },
   {
@@ -384,9 +393,9 @@ const standing: readonly Claim[] = [
   },
   {
     words: rx(
-      `^Nobody leads yet: ${L} asks? to, and (\\d+) nodes must accept in the same ballot; in ballot (\\d+), the newest, only ${L} did`,
+      `^Nobody leads yet: ${L} asks? to, and (\\d+) nodes must accept in the same ballot; only ${L} did in ballot (\\d+), and nobody in a later one`,
     ),
-    holds: (court, askers = '', needed, ballot, list = '') => {
+    holds: (court, askers = '', needed, list = '', ballot) => {
       const { ids, now } = court;
       const accepted = ids.map((id) => nodeIn(now, id).accepted ?? 0);
       const asks = live(court).filter((id) => /^(preparing|accepting)$/.test(nodeIn(now, id).role));

@@ -32,7 +32,7 @@ export const points: Points = {
     rule: 'OA2',
     node: 'a1',
     afterMs: 2500,
-    say: 'The faulty n1 had ordered all API servers to stop. Under the new leader a1 serves again.',
+    say: 'The faulty n1 had ordered all API servers to stop. Now n2 leads, and a1 serves again.',
   },
   'majority-gone': {
     when: 'applies',

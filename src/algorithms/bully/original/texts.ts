@@ -106,9 +106,9 @@ const election = {
   'say.stopped': '{{from}} has stopped and yields to {{node}}, which halts {{to}} next.',
   'say.lowerSilent': '{{down}} does not answer {{node}} and counts as down. {{node}} halts {{to}}.',
   'say.appoints':
-    '{{from}} has stopped as the last: {{node}} is coordinator from now on and tells those that stopped, {{to}} first.',
+    '{{from}} is the last to yield: {{node}} has won and tells those that yielded, {{to}} first.',
   'say.appointsAfterSilence':
-    '{{down}} does not answer and counts as down: {{node}} is coordinator from now on and tells those that stopped, {{to}} first.',
+    '{{down}} does not answer and counts as down: {{node}} has won and tells those that yielded, {{to}} first.',
   'say.allBelowSilent': 'Nobody below {{node}} has answered, so it leads alone.',
   'say.agrees': '{{from}} has answered {{node}}, the new coordinator, which tells {{to}} next.',
   'say.handsOut':

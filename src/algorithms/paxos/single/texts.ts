@@ -56,9 +56,9 @@ const why = {
   'awaits.news':
     'Nobody leads yet: a majority has accepted {{value}}, but {{value}} has not heard of it.',
   'awaits.accepted_one':
-    'Nobody leads yet: {{askers}} asks to, and {{needed}} nodes must accept in the same ballot; in ballot {{b}}, the newest, only {{nodes}} did.',
+    'Nobody leads yet: {{askers}} asks to, and {{needed}} nodes must accept in the same ballot; only {{nodes}} did in ballot {{b}}, and nobody in a later one.',
   'awaits.accepted_other':
-    'Nobody leads yet: {{askers}} ask to, and {{needed}} nodes must accept in the same ballot; in ballot {{b}}, the newest, only {{nodes}} did.',
+    'Nobody leads yet: {{askers}} ask to, and {{needed}} nodes must accept in the same ballot; only {{nodes}} did in ballot {{b}}, and nobody in a later one.',
   'why.start': 'it started',
   'why.restart': 'it is back',
   'why.turn': 'its turn to propose has come',

@@ -68,7 +68,7 @@ const electing: readonly Claim[] = [
       came(court, 'HaltReply', whom) && after(court).up.includes(whom) && calls(court, 'Halt', to),
   },
   {
-    words: rx(`${N} is coordinator from now on and tells those that stopped, ${N} first`),
+    words: rx(`${N} has won and tells those that yielded, ${N} first`),
     holds: (court, node = '', to = '') =>
       isCoordinator(court, node) && after(court).up[0] === to && calls(court, 'NewCoordinator', to),
   },

@@ -207,7 +207,7 @@ const comparing: readonly Claim[] = [
     holds: (court, _id, to = '') => gave(court, to),
   },
   {
-    words: rx(`^${N} learns that ${N} leads`),
+    words: rx(`^${N} learns that ${N} has won`),
     holds: (court, node = '', leader) => nodeIn(court.now, node).leader === leader,
   },
   {
