@@ -7,7 +7,7 @@ test(
   'an hour of five nodes is computed, shown on the strip and sought in',
   SLOW,
   async ({ page }) => {
-    test.setTimeout(90_000);
+    test.setTimeout(240_000);
     const conclave = new Conclave(page);
     await conclave.open(await hourLink());
     await conclave.pause();

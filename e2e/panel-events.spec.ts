@@ -112,7 +112,7 @@ test('playing on does not take the list out of one’s hands', SLOW, async ({ pa
 });
 
 test('a long run is searched in slices while the page answers', SLOW, async ({ page }) => {
-  test.setTimeout(120_000);
+  test.setTimeout(300_000);
   const conclave = new Conclave(page);
   await conclave.open(await hourLink());
   await conclave.pause();

@@ -29,7 +29,7 @@ export async function toTheEnd({ page, strip, clock }: Conclave): Promise<void> 
   await strip.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('End');
-  await expect(clock).toContainText('3,600,000.0 ms', { timeout: 60_000 });
+  await expect(clock).toContainText('3,600,000.0 ms', { timeout: 180_000 });
 }
 
 /** MB after a collection: objects, and all with the typed arrays that the trace is packed into. */

@@ -27,5 +27,10 @@ export function pageWidth(): number {
 
 /** A phone, upright or on its side, or a page of that size because text is large. */
 export function isSmallPage(): boolean {
-  return pageWidth() < 640 || window.innerHeight / textScale() < 480;
+  return pageWidth() < 640 || isSideways();
+}
+
+/** A phone on its side. */
+export function isSideways(): boolean {
+  return pageWidth() >= 640 && window.innerHeight / textScale() < 480;
 }

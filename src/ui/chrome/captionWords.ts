@@ -12,13 +12,15 @@ import { nameNodes } from '../../stores/viewStore';
 import { useApp, useTick } from '../app';
 import { instant } from '../format';
 import { isAsked, isTold } from '../lesson/lessonStore';
-import { isSmallPage } from '../pageWidth';
+import { isSideways, isSmallPage } from '../pageWidth';
 import { useWords } from '../story';
 import { useStopped } from '../strip/useStopped';
 
 /** Characters that fit: two lines beside the way on, or three on a phone. Measured with the widest text. */
 const FITS = 176;
 const FITS_NARROW = 116;
+/** On a phone on its side the timeline takes most of the width. */
+const FITS_SQUEEZED = 68;
 
 /** What the caption says now. */
 export interface CaptionWords {
@@ -41,6 +43,7 @@ export function useCaption(room = Infinity): CaptionWords {
   useTick();
   const seated = useStore(stores.view, ({ panel }) => panel === 'choosing');
   const present = useStore(pageStore, (state) => state.present);
+  const timeline = useStore(stores.view, (state) => state.timeline);
   const stopped = useStopped();
   const told = useStore(stores.lesson, isTold);
   const asked = useStore(stores.lesson, ({ standing }) => standing !== null && isAsked(standing));
@@ -58,7 +61,8 @@ export function useCaption(room = Infinity): CaptionWords {
   if (spoken === null) return { ...silent, text: t('caption.start') };
   const { us, beat, phrase } = spoken;
   const isNarrow = present || isSmallPage();
-  const fits = Math.min(room, isNarrow ? FITS_NARROW : FITS) - stopped.length;
+  const most = timeline && isSideways() ? FITS_SQUEEZED : isNarrow ? FITS_NARROW : FITS;
+  const fits = Math.min(room, most) - stopped.length;
   return {
     text: `${stopped} ${captionWords(session, spoken, say, fits)}`.trim(),
     when: us === null ? '' : instant(us, i18n.language),

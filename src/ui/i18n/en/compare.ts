@@ -28,7 +28,7 @@ export const compareTexts = {
   'compare.why.unnoticed': 'Nobody has noticed yet.',
   'compare.why.choosing': 'Noticed after {{noticed}}. Now they choose.',
   'compare.why.chosen': 'Noticed after {{noticed}}, then chosen in {{chosen}}.',
-  'compare.why.served': 'A new one must wait until the old one’s time is up.',
+  'compare.why.served': 'The old one’s time must run out first.',
   'compare.told': 'Who has a leader again',
 
   'compare.next': 'Show {{name}}',
