@@ -188,7 +188,7 @@ export interface Held {
   readonly what: string;
   /** Whose it is; null: it is kept from everybody. */
   readonly of: NodeId | null;
-  /** True if not even that node can use it again: it has started anew since. */
+  /** True if not even that node can use it again: it has started anew or given it up since. */
   readonly isOld?: boolean;
   readonly until: Until;
   readonly wholeUs: Micros;

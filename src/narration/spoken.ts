@@ -86,7 +86,7 @@ export function captionWords(
  */
 function beside(run: RunView, text: string, stands: string, most: number): string {
   const [brief = stands] = stands.split(/(?<=\.) (?=[A-Z])/);
-  const bare = brief.replace(/^(Nobody leads[^:.]*|\S+ leads)[:.] .*/, '$1.');
+  const bare = brief.replace(/^(Nobody leads[^:.]*|\S+ leads)(?:[:.]|, because) .*/, '$1.');
   const fits = (all: string): boolean => all.length < most;
   if (!isStoryEvent(run, run.playhead.event - 1)) {
     return [`${stands} ${text}`, stands, `${brief} ${text}`].find(fits) ?? stands;

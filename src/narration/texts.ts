@@ -28,9 +28,9 @@ const states = {
     '{{node}} leads in {{word}} {{attempt}}; only {{other}} does not follow it now.',
   stateAllBut: '{{node}} leads; {{others}} do not follow it now.',
   stateAllButIn: '{{node}} leads in {{word}} {{attempt}}; {{others}} do not follow it now.',
-  stateAgreedCut: '{{node}} leads. Links are cut, but all that are up follow it.',
+  stateAgreedCut: '{{node}} leads. Links are cut, but all that could lead follow it.',
   stateAgreedCutIn:
-    '{{node}} leads in {{word}} {{attempt}}. Links are cut, but all that are up follow it.',
+    '{{node}} leads in {{word}} {{attempt}}. Links are cut, but all that could lead follow it.',
   stateApart: '{{node}} leads. {{others}} cannot talk with {{whom}}.',
   stateApartIn: '{{node}} leads in {{word}} {{attempt}}. {{others}} cannot talk with {{whom}}.',
   stateApartFewIn:
@@ -88,7 +88,7 @@ const states = {
   heldDown:
     'Nobody leads: {{node}} is down, but its {{what}} runs for another {{left}}, and until then nobody else may lead.',
   heldOld:
-    'Nobody leads. The old {{what}} of {{node}} runs for another {{left}}: until then nobody may lead, not even {{node}}, which has restarted and counts as somebody new.',
+    'Nobody leads. The old {{what}} of {{node}} runs for another {{left}}: until then nobody may lead, not even {{node}}, which has left it behind and counts as somebody new.',
   heldBack:
     'Nobody leads. Nobody gets the {{what}} for another {{left}}, in case its last holder is still at work.',
   leadsApart: '{{node}} leads, but cannot reach {{servers}}.',

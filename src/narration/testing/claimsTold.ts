@@ -232,7 +232,7 @@ const standing: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`${N} leads.*\\. Links are cut, but all that are up follow it`),
+    words: rx(`${N} leads.*\\. Links are cut, but all that could lead follow it`),
     holds: (court, node) =>
       court.now.cuts.size > 0 && live(court).every((id) => nodeIn(court.now, id).leader === node),
   },
