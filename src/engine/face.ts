@@ -190,6 +190,8 @@ export interface Held {
   readonly of: NodeId | null;
   /** True if not even that node can use it again: it has started anew or given it up since. */
   readonly isOld?: boolean;
+  /** The type of message that ends it sooner: while one is on its way, nobody can say how long it lasts. */
+  readonly endedBy?: string;
   readonly until: Until;
   readonly wholeUs: Micros;
   /** Key of what the legend says of its arc. */

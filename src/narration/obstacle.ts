@@ -52,9 +52,12 @@ function unaware({ world, algorithm }: RunView): Phrase | null {
 }
 
 /** What must run out before anybody new may lead, while nobody does; null: nothing. */
-export function heldNow({ world, algorithm }: RunView): Held | null {
+export function heldNow(run: RunView): Held | null {
+  const { world, algorithm } = run;
   if (world.seats.length > 0 || claimants(world).length > 0) return null;
-  return algorithm.face.heldBy?.(world) ?? null;
+  const found = algorithm.face.heldBy?.(world) ?? null;
+  if (found?.endedBy === undefined) return found;
+  return run.flights().some(({ message }) => message.type === found.endedBy) ? null : found;
 }
 
 function held(run: RunView): Phrase | null {

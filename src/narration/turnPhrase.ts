@@ -129,7 +129,10 @@ function followersOf(run: RunView, leader: NodeId, events: number): number {
 function unseated(run: RunView, happening: Happening): Told | null {
   const seat = happening.unseated.at(-1);
   if (seat === undefined) return null;
-  const { node, attempt, why } = seat;
+  const { node, attempt } = seat;
+  // A lease may end at the very instant at which its holder gives it up.
+  const knows = happening.after.every((one) => one.node !== node);
+  const why = seat.why === 'leaseLost' && knows ? 'steppedDown' : seat.why;
   const kind = why === 'leaseLost' ? 'leaseLost' : 'unseated';
   const reason = why === 'steppedDown' ? reasonOf(run, happening, node) : null;
   if (reason !== null) {

@@ -32,8 +32,10 @@ const leading = {
       other:
         '{{node}} tells the others that it still leads term {{term}}: whoever hears it does not ask for votes.',
     },
-    tell: ({ after: { members } }) => ({
-      isAlone: members.voters.length + members.learners.length === 1 && members.old === null,
+    tell: ({ step, after: { members } }) => ({
+      isAlone: [...members.voters, ...members.learners, ...(members.old ?? [])].every(
+        (id) => id === step.node,
+      ),
     }),
   },
 } satisfies Rules<RaftState, RaftParams>;

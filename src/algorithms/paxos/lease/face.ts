@@ -113,7 +113,7 @@ function heldBy(world: WorldView): Held | null {
     const until = protectedUntil(world, of);
     if (until === null || !('timer' in until) || until.timer !== 'accepted') continue;
     const { leaseUs: wholeUs } = world.params as LeaseParams;
-    return { what: 'held.lease', of, until, wholeUs, label: 'lease.left' };
+    return { what: 'held.lease', of, until, wholeUs, label: 'lease.left', endedBy: 'Release' };
   }
   return null;
 }

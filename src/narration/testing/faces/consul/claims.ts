@@ -48,7 +48,12 @@ const servers: readonly Claim[] = [
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       server(court).ready &&
-      server(court).timers.every(({ endUs }) => endUs === now(court) + usOf(ms)) &&
+      // What is told when a write ends was reckoned when it began.
+      server(court).timers.every(({ endUs }) =>
+        court.step?.event.kind === 'written'
+          ? endUs < now(court) + usOf(ms)
+          : endUs === now(court) + usOf(ms),
+      ) &&
       usOf(ms) === 2 * params(court).ttlUs,
   },
   {

@@ -296,7 +296,7 @@ const serving: readonly Claim[] = [
     words: rx(`^${N} comes back with its session: ${S} (asks the head|first ends)`),
     holds: (court, from, node = '', how) =>
       acted(court, node, from) &&
-      (sends(court, 'Revalidate').length === 1) === (how === 'asks the leader') &&
+      (sends(court, 'Revalidate').length === 1) === (how === 'asks the head') &&
       server(court).conns.some((one) => one.client === from && !one.ready),
   },
   {
