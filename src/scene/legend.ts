@@ -40,8 +40,8 @@ function seeMessage(seen: Seen, mark: MessageMark): void {
   seen.keys.add(key);
   if (mark.heldBack) seen.add('held');
   if (mark.form === 'pill' && mark.word === '') seen.written.add(key);
+  else seen.bare.add(key);
   if (mark.word === '') return;
-  seen.bare.add(key);
   const same = (seen.words[key] ?? mark.word) === mark.word;
   seen.words[key] = same ? mark.word : '';
   if (mark.form !== 'pill') return;
