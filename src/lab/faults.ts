@@ -274,8 +274,11 @@ const request: DrawFault = (theatre, atMs) => {
 
 const act: DrawFault = (theatre, atMs) => {
   const { algorithm, draws, setting } = theatre;
-  const action = draws.pick(actionNames(algorithm));
-  if (algorithm.face.aboutNodes?.[action] === undefined) {
+  const changes = actionNames(algorithm).filter((name) => algorithm.face.aboutNodes?.[name]);
+  const others = actionNames(algorithm).filter((name) => !changes.includes(name));
+  // However many ways there are to change the members, they do not crowd out the other actions.
+  if (changes.length === 0 || (others.length > 0 && draws.chance(1, 2))) {
+    const action = draws.pick(others);
     return [{ atMs, do: 'act', node: someone(theatre), action }];
   }
   // One change after the other, mostly about the same node: what one leaves undone the next may find.
@@ -284,9 +287,7 @@ const act: DrawFault = (theatre, atMs) => {
   let args: Json = draws.pick(setting.ids);
   for (let count = draws.whole(1, 4); count > 0; count--) {
     if (draws.chance(1, 4)) args = [...draws.some(setting.ids, 3)];
-    const next =
-      commands.length === 0 ? action : draws.pick(Object.keys(algorithm.face.aboutNodes));
-    commands.push({ atMs: at, do: 'act', node: 'leader', action: next, args });
+    commands.push({ atMs: at, do: 'act', node: 'leader', action: draws.pick(changes), args });
     at = soonAfter(theatre, at);
   }
   return commands;

@@ -30,6 +30,17 @@ export function refusedByAll(algorithm: string): Runs {
   ]);
 }
 
+/** A replica that slept through two elections asks who would vote for it in a term that is over. */
+export function termsBehind(algorithm: string): Runs {
+  return three(algorithm, { preVote: true }, [
+    { atMs: 50, do: 'crash', node: 's3' },
+    { atMs: 3500, do: 'crash', node: ['s1', 's2'] },
+    { atMs: 3600, do: 'restart', node: ['s1', 's2'] },
+    { atMs: 8000, do: 'restart', node: 's3' },
+    { atMs: 8001, do: 'timeout', node: 's3' },
+  ]);
+}
+
 /** What the old store leader wrote is on all disks, and only the next one hears so. */
 export function writtenBefore(algorithm: string): Runs {
   return three(algorithm, {}, [

@@ -1,5 +1,5 @@
 /** Where the swarm hardly ever comes to by chance with Consul, and what leads there. */
-import { refusedByAll, writtenBefore } from '../../cells/raftInside';
+import { refusedByAll, termsBehind, writtenBefore } from '../../cells/raftInside';
 import type { Sights } from '../../cells/types';
 import { crashesStanding, hearsOfLoss } from './cells';
 
@@ -7,6 +7,7 @@ export const sights: Sights = {
   elsewhere: {
     'rule:LK6': hearsOfLoss,
     'restart:storeCandidate': crashesStanding,
+    'rule:raft:PV2': termsBehind('consul'),
     'rule:raft:PVR4': refusedByAll('consul'),
     'rule:raft:C2': writtenBefore('consul'),
   },

@@ -1,5 +1,5 @@
 /** Where the swarm hardly ever comes to by chance with etcd, and what leads there. */
-import { refusedByAll, writtenBefore } from '../../cells/raftInside';
+import { refusedByAll, termsBehind, writtenBefore } from '../../cells/raftInside';
 import type { Sights } from '../../cells/types';
 import { crashesStanding, proclaimsTooLate } from './cells';
 
@@ -9,6 +9,7 @@ export const sights: Sights = {
     'restart:outside': crashesStanding,
     'restart:campaigning': crashesStanding,
     'restart:storeCandidate': crashesStanding,
+    'rule:raft:PV2': termsBehind('etcd'),
     'rule:raft:PVR4': refusedByAll('etcd'),
     'rule:raft:C2': writtenBefore('etcd'),
   },

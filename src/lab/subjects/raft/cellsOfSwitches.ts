@@ -121,3 +121,12 @@ export function askedWhileHanding(seed: string): Scenario {
     put(450, 'n1', 'refused'),
   ]);
 }
+
+/** The successor is told twice to stand: the second time it has a newer term. */
+export function toldTwice(seed: string): Scenario {
+  return five(seed, {}, [
+    { atMs: 300, do: 'set', network: { duplicate: 1 } },
+    { atMs: 400, do: 'act', node: 'n1', action: 'transfer', args: { to: 'n3' } },
+    { atMs: 450, do: 'set', network: { duplicate: 0 } },
+  ]);
+}

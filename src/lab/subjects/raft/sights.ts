@@ -4,7 +4,7 @@ import type { Command, Scenario } from '../../../scenario/types';
 import { Roles, applied, sight, together } from '../../cells/lookouts';
 import type { Lookout, Sights } from '../../cells/types';
 import { minorityCut } from './cells';
-import { askedWhileHanding } from './cellsOfSwitches';
+import { askedWhileHanding, toldTwice } from './cellsOfSwitches';
 
 const ofRaft: Lookout = (_run, saw) => {
   const roles = new Roles();
@@ -68,6 +68,7 @@ export const sights: Sights = {
   elsewhere: {
     'rule:CR3': askedWhileHanding,
     'rule:TL4': askedWhileHanding,
+    'rule:TN1': toldTwice,
     // Few random changes are made of the right node at the right time.
     'rule:MC2': newcomers,
     'rule:MC3': newcomers,
