@@ -16,7 +16,7 @@ import { openExample, useExamples } from '../library/examples';
 import { take } from './doing';
 import { finder } from './find';
 import { pageActs, shownKeys } from './pageActs';
-import { actLines } from './paletteLines';
+import { actLines, meantBy } from './paletteLines';
 import { useActWords } from './words';
 import './acts.css';
 
@@ -55,7 +55,7 @@ function useLessonLines(): readonly Line[] {
   );
 }
 
-/** Everything that fits what was typed, the best first; asked of the run anew with every letter. */
+/** Everything that fits what was typed, the best first. */
 function useLines(typed: string): readonly Line[] {
   const app = useApp();
   const { t } = useTranslation();
@@ -74,7 +74,9 @@ function useLines(typed: string): readonly Line[] {
     [app, found, t],
   );
   const lessons = useLessonLines();
-  const all = useMemo(() => {
+  const { ids, events } = app.session.world;
+  const meant = JSON.stringify(meantBy(typed, ids));
+  const find = useMemo(() => {
     const page = pageActs
       .filter(({ unlisted }) => unlisted !== true)
       .map((act): Line => ({
@@ -98,15 +100,13 @@ function useLines(typed: string): readonly Line[] {
         go: () => take(app, choice, true),
       };
     });
-    return [...acts, ...page, ...lessons, ...examples];
-  }, [app, t, typed, words, lessons, examples]);
-  return useMemo(() => {
-    const find = finder(all, ({ title, choice, more }) => ({
+    return finder([...acts, ...page, ...lessons, ...examples], ({ title, choice, more }) => ({
       title: `${title} ${choice}`,
       ...(more !== undefined && { more, weight: EXAMPLE_WEIGHT }),
     }));
-    return find(typed).slice(0, MOST);
-  }, [typed, all]);
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the index is dear, and most letters change no line of it
+  }, [app, t, meant, events, words, lessons, examples]);
+  return useMemo(() => find(typed).slice(0, MOST), [find, typed]);
 }
 
 const STEPS: { readonly [key: string]: number } = {

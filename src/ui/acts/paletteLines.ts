@@ -42,12 +42,16 @@ function inRole(role: 'leader' | 'store-leader', node: NodeId | null): readonly 
   return node === null ? [] : [{ of: 'node', node, role }];
 }
 
+/** All of a text that decides which lines there are: the nodes that it names, and its figure. */
+export function meantBy(typed: string, ids: readonly NodeId[]) {
+  const words = typed.toLowerCase().split(/[\s>–-]+/);
+  return { named: words.filter((word) => ids.includes(word)), asked: askedIn(typed) };
+}
+
 /** What can be done to whom, as far as `typed` can mean it. */
 export function actLines(run: RunView, placed: Placed, typed: string): readonly ActLine[] {
   const { ids } = run.world;
-  const asked = askedIn(typed);
-  const words = typed.toLowerCase().split(/[\s>–-]+/);
-  const named = words.filter((word) => ids.includes(word));
+  const { named, asked } = meantBy(typed, ids);
   const subjects: readonly Subject[] = [
     ...inRole('leader', leaderNow(run.world)),
     // The replica that leads the service which the candidates ask.
