@@ -5,7 +5,7 @@
 import type { Algorithm } from '../engine/protocol';
 import type { Result } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
-import { workloadKinds } from '../workloads/registry';
+import { loadWorkload, workloadKinds } from '../workloads/registry';
 import { oneOf, quote, refuseAt } from './problems';
 
 /** The kind of workload a document asks for; undefined: none. Refuses what is no workload of ours. */
@@ -31,7 +31,7 @@ export async function loadWithWorkload(id: string, kind?: string): Promise<Algor
   if (algorithm === null || kind === undefined) return algorithm;
   const [{ withWorkload }, workload] = await Promise.all([
     import('../workloads/withWorkload'),
-    import('../workloads/registry').then(({ loadWorkload }) => loadWorkload(kind)),
+    loadWorkload(kind),
   ]);
   return withWorkload(algorithm, workload);
 }
