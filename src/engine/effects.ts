@@ -417,9 +417,9 @@ export class Effects implements Host {
 
   rule(actor: Actor, part: number, id: string): void {
     if (this.begun !== null) this.begun.effects.push({ do: 'rule', part, id });
-    else {
+    else if (this.world.effects !== null) {
       const name = actor.parts[part]?.name ?? '';
-      this.world.effects?.push({ do: 'rule', id: part === 0 ? id : `${name}:${id}`, part: name });
+      this.world.effects.push({ do: 'rule', id: part === 0 ? id : `${name}:${id}`, part: name });
     }
   }
 

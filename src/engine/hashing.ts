@@ -28,6 +28,8 @@ type HashField = (sink: Sink, value: unknown) => void;
 export interface CompiledSchema {
   readonly fields: readonly string[];
   readonly hash: readonly HashField[];
+  /** After so many fields all may be missing. */
+  readonly needed: number;
 }
 
 function hashInt(sink: Sink, value: unknown): void {
@@ -75,6 +77,8 @@ function hashAny(kind: FieldKind | Schema): HashField {
   return (sink, value) => hashFields(sink, compiled, value as object);
 }
 
+const isMaybe = (kind: FieldKind): boolean => typeof kind === 'object' && 'maybe' in kind;
+
 /** Compiles a schema; the order of its fields is the order in which it was written. */
 export function compileSchema(schema: Schema): CompiledSchema {
   // The one place where key order counts: a schema is a literal in the algorithm's source.
@@ -83,6 +87,7 @@ export function compileSchema(schema: Schema): CompiledSchema {
   return {
     fields: entries.map(([name]) => name),
     hash: entries.map(([, kind]) => hashAny(kind)),
+    needed: entries.findLastIndex(([name, kind]) => name === 'type' || !isMaybe(kind)) + 1,
   };
 }
 
@@ -97,15 +102,17 @@ export function hashFields(sink: Sink, schema: CompiledSchema, value: object): v
   for (const name in record) {
     if (at < fields.length && name === fields[at]) {
       const field = record[name];
-      // Most fields are whole numbers; they are spared the call.
+      // Plain values are spared a call that V8 cannot see through.
       if (typeof field === 'number') sink.number(field);
+      else if (typeof field === 'boolean') hashBool(sink, field);
+      else if (typeof field === 'string' || field === null) hashTextField(sink, field);
       else (hash[at] as HashField)(sink, field);
       at++;
     } else if (name !== 'type') isPassedOver = true;
   }
+  if (!isPassedOver && at >= schema.needed) return;
   for (; at < fields.length; at++) {
-    const name = fields[at] as string;
-    const field = isPassedOver || name === 'type' ? record[name] : undefined;
+    const field = record[fields[at] as string];
     if (typeof field === 'number') sink.number(field);
     else (hash[at] as HashField)(sink, field);
   }

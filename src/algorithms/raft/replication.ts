@@ -78,10 +78,9 @@ export function onHeartbeat(s: RaftState, ctx: RaftContext): void {
   setTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
   sendToAll(s, 0, ctx);
 
-  s.overdue = NO_FLAGS;
-  for (const peer of others(s, ctx)) {
-    if (lacksEntries(s, peer)) s.overdue = { ...s.overdue, [peer]: true };
-  }
+  const overdue: { [peer: string]: boolean } = {};
+  for (const peer of others(s, ctx)) if (lacksEntries(s, peer)) overdue[peer] = true;
+  s.overdue = overdue;
   goOn(s, ctx);
 }
 
