@@ -14,7 +14,7 @@ import type { Bench, BenchResult } from './types';
 import { runYardstickTrial } from './yardstick';
 
 const TRIALS = 10_000;
-const ROUNDS = 5;
+const ROUNDS = 8;
 const CRASH_MS = 1000;
 const END_MS = 2000;
 /**
@@ -37,28 +37,29 @@ const SCENARIO: Scenario = {
 const order = (runs: number) =>
   ({ scenario: SCENARIO, runs, firstSeed: 1, election: 'last' }) as const;
 
-/** The trials in ten parts; each part's first seed. */
-const PART = TRIALS / 10;
-const PARTS = Array.from({ length: 10 }, (_, part) => 1 + part * PART);
+/** The trials in parts as large as a job of the lab; each part's first seed. */
+const PART = 250;
+const PARTS = Array.from({ length: TRIALS / PART }, (_, part) => 1 + part * PART);
 
 /**
- * Seconds of all trials: the sum, over the parts, of each part's quickest round. Small parts, because
- * whatever else the machine does hits some of them and spares others.
+ * Seconds of all trials, for each way to do them: the sum, over the parts, of each part's quickest round. Small parts, and
+ * the ways in turn, because whatever else the machine does hits some moments and spares others.
  */
-function secondsOfAll(work: (firstSeed: number) => number): number {
-  work(1);
-  const best = PARTS.map(() => Infinity);
+function secondsOfAll(ways: readonly ((firstSeed: number) => number)[]): readonly number[] {
+  const timed = ways.map((work) => ({ work, best: PARTS.map(() => Infinity) }));
   for (let round = 0; round < ROUNDS; round += 1) {
-    PARTS.forEach((firstSeed, part) => {
-      let elected = 0;
-      const seconds = secondsOf(() => {
-        elected = work(firstSeed);
-      });
-      if (elected < 0.99 * PART) throw new Error(`only ${elected} of ${PART} trials elected`);
-      best[part] = Math.min(best[part] ?? Infinity, seconds);
-    });
+    for (const [part, firstSeed] of PARTS.entries()) {
+      for (const { work, best } of timed) {
+        let elected = 0;
+        const seconds = secondsOf(() => {
+          elected = work(firstSeed);
+        });
+        if (elected < 0.99 * PART) throw new Error(`only ${elected} of ${PART} trials elected`);
+        best[part] = Math.min(best[part] ?? Infinity, seconds);
+      }
+    }
   }
-  return best.reduce((sum, seconds) => sum + seconds, 0);
+  return timed.map(({ best }) => best.reduce((sum, seconds) => sum + seconds, 0));
 }
 
 /** One part by the yardstick; how many trials elected again. */
@@ -99,8 +100,7 @@ async function threaded(workers: number): Promise<void> {
 export const bench: Bench = {
   name: 'lab',
   run: async () => {
-    const yardstick = secondsOfAll(yardstickPart);
-    const lab = secondsOfAll(labPart);
+    const [yardstick = NaN, lab = NaN] = secondsOfAll([yardstickPart, labPart]);
     const results: BenchResult[] = [
       { id: 'lab/yardstick/10000-trials', value: 1000 * yardstick, unit: 'ms' },
       { id: 'lab/raft-5/10000-trials', value: 1000 * lab, unit: 'ms' },
