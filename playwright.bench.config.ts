@@ -15,6 +15,7 @@ export default defineConfig(base, {
     trace: 'off',
     alone: true,
     hurry: 1,
+    rests: true,
     launchOptions: { ...base.use?.launchOptions, args: LAUNCH_ARGS },
   },
 });

@@ -7,14 +7,15 @@ const port = Number(process.env['E2E_PORT'] ?? 4174);
 /**
  * `npm test` leaves out what is marked `@slow` (more ways or sizes of a thing of which another test stays
  * behind) or `@deep` (every size and theme, a thousand random instants): `npm run test:deep` runs them as
- * `slow` and `matrix`, `npm run test:slice` some of all that is `left`.
+ * `slow` and `matrix`, `npm run test:slice` some of all that is `left`. Both run what is `@long`.
  */
 const which = process.env['E2E_DEEP'] ?? 'quick';
 const chosen = {
   slow: { grep: /@slow/, grepInvert: /@deep/ },
   matrix: { grep: /@deep/ },
+  long: { grep: /@long/ },
   left: { grep: /@slow|@deep/ },
-}[which] ?? { grepInvert: /@slow|@deep/ };
+}[which] ?? { grepInvert: /@slow|@deep|@long/ };
 const executablePath = findBrowser();
 if (executablePath === null) throw new Error(HOW_TO_GET_ONE);
 
@@ -48,6 +49,7 @@ export default defineConfig<Guard>({
     baseURL: `http://127.0.0.1:${port}/`,
     viewport: { width: 1280, height: 800 },
     hurry: 6,
+    rests: which !== 'quick',
     locale: 'en-US',
     timezoneId: 'UTC',
     trace: { mode: 'on-first-retry', screenshots: false, sources: false },

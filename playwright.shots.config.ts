@@ -23,6 +23,11 @@ export default defineConfig(base, {
   timeout: 120_000,
   globalTimeout: 1_800_000,
   reporter: [['list']],
-  use: { trace: 'off', hurry: 1, launchOptions: { ...base.use?.launchOptions, args: LAUNCH_ARGS } },
+  use: {
+    trace: 'off',
+    hurry: 1,
+    rests: true,
+    launchOptions: { ...base.use?.launchOptions, args: LAUNCH_ARGS },
+  },
   projects: process.env['SHOTS_README'] ? [forReadme] : matrix,
 });

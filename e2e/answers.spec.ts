@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { CLASS_LESSON, classPile } from '../src/lessons/testing/answers';
 import { Conclave } from './support/conclave';
-import { expect, test } from './support/test';
+import { expect, LONG, test } from './support/test';
 
 const start = promisify(execFile);
 
@@ -24,50 +24,51 @@ async function graded(answers: string, base: string): Promise<string> {
   }
 }
 
-test('an answer is copied, a class is checked, and a row opens its run', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const conclave = new Conclave(page);
-  await conclave.open();
-  await page.keyboard.press('s');
-  const buffer = Buffer.from(JSON.stringify(CLASS_LESSON));
-  await page
-    .locator('input[type=file]')
-    .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
-  const lesson = page.getByRole('complementary', { name: 'Lesson' });
-  await expect(lesson).toContainText('0 of 2 changes used');
-  await expect(conclave.button('Hand in unfinished'), 'nothing was done').toHaveCount(0);
-  await page.keyboard.press('h');
-  await page.keyboard.press('p');
-  await conclave.button('Hand in unfinished').click();
-  await expect(lesson).toContainText('Not solved yet. The link shows how far you got.');
-  await page.keyboard.press('c');
-  await expect(lesson).toContainText('Solved. The link shows all that you did.');
-  await lesson.getByRole('textbox', { name: 'Your name, if you like' }).fill('Ada =1+1');
-  await conclave.button('Copy my answer').click();
-  await expect(lesson.getByRole('button', { name: 'Copied' })).toBeVisible();
-  const copied = await page.evaluate(() => navigator.clipboard.readText());
+test(
+  'an answer is copied, a class is checked, and a row opens its run',
+  LONG,
+  async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const conclave = new Conclave(page);
+    await conclave.open();
+    await page.keyboard.press('s');
+    const buffer = Buffer.from(JSON.stringify(CLASS_LESSON));
+    await page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
+    const lesson = page.getByRole('complementary', { name: 'Lesson' });
+    await expect(lesson).toContainText('0 of 2 changes used');
+    await expect(conclave.button('Hand in unfinished'), 'nothing was done').toHaveCount(0);
+    await page.keyboard.press('h');
+    await page.keyboard.press('p');
+    await conclave.button('Hand in unfinished').click();
+    await expect(lesson).toContainText('Not solved yet. The link shows how far you got.');
+    await page.keyboard.press('c');
+    await expect(lesson).toContainText('Solved. The link shows all that you did.');
+    await lesson.getByRole('textbox', { name: 'Your name, if you like' }).fill('Ada =1+1');
+    await conclave.button('Copy my answer').click();
+    await expect(lesson.getByRole('button', { name: 'Copied' })).toBeVisible();
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
 
-  const { text, expected } = await classPile();
-  const answers = `Hello,\nhere is mine: ${copied}.\n${text}`;
-  await conclave.button('For teachers: check answers').click();
-  await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(answers);
-  await conclave.button('Check').click();
-  const rows = conclave.dialog.getByRole('row');
-  await expect(rows).toHaveCount(expected.length + 2);
-  await expect(rows.nth(1)).toContainText(/Ada =1\+1.*Crash it.*Solved/);
-  const table = await conclave.dialog.locator('textarea[readonly]').inputValue();
-  expect(table).toBe((await graded(answers, page.url())).replaceAll('\r\n', '\n'));
-  const solved = expected.filter((one) => one.solved).length + 1;
-  await expect(conclave.dialog).toContainText(`${solved} of ${expected.length + 1} solved`);
+    const { text, expected } = await classPile();
+    const answers = `Hello,\nhere is mine: ${copied}.\n${text}`;
+    await conclave.button('For teachers: check answers').click();
+    await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(answers);
+    await conclave.button('Check').click();
+    const rows = conclave.dialog.getByRole('row');
+    await expect(rows).toHaveCount(expected.length + 2);
+    await expect(rows.nth(1)).toContainText(/Ada =1\+1.*Crash it.*Solved/);
+    const table = await conclave.dialog.locator('textarea[readonly]').inputValue();
+    expect(table).toBe((await graded(answers, page.url())).replaceAll('\r\n', '\n'));
+    const solved = expected.filter((one) => one.solved).length + 1;
+    await expect(conclave.dialog).toContainText(`${solved} of ${expected.length + 1} solved`);
 
-  await conclave.dialog
-    .getByRole('button', { name: 'Open the run: Student 1', exact: true })
-    .click();
-  await expect(conclave.notices).toContainText('This is the answer of Student 1.');
-  await expect(conclave.leaders).toHaveCount(2);
-  await conclave.button('All answers').click();
-  await expect(rows).toHaveCount(expected.length + 2);
-});
+    await conclave.dialog
+      .getByRole('button', { name: 'Open the run: Student 1', exact: true })
+      .click();
+    await expect(conclave.notices).toContainText('This is the answer of Student 1.');
+    await expect(conclave.leaders).toHaveCount(2);
+    await conclave.button('All answers').click();
+    await expect(rows).toHaveCount(expected.length + 2);
+  },
+);

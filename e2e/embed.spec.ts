@@ -9,7 +9,7 @@ import { workloadKinds } from '../src/workloads/registry';
 import { Conclave } from './support/conclave';
 import { linkTo, momentOf } from './support/moments';
 import { siteOfHtml, siteOfPage } from './support/site';
-import { expect, SLOW, test } from './support/test';
+import { expect, LONG, SLOW, test } from './support/test';
 
 /** Two sites are needed beside the page that every test has. */
 test.use({ tolerated: [/^request left: http:\/\/127\.0\.0\.1:/] });
@@ -86,40 +86,42 @@ test('the code from Share shows the run in another site, at any width, and leads
   await site.close();
 });
 
-test('its address says which part is played, and how; what makes no sense is told', async ({
-  page,
-}) => {
-  const link = await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
-  const open = async (fragment: string): Promise<void> => {
-    await page.goto('about:blank');
-    await page.goto(`./embed.html${fragment}`);
-  };
-  await open(`${link}&from=400&to=600&theme=dark`);
-  await expect(toldBy(page)).toContainText('At 400 ms');
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'night');
-  await page.keyboard.press('End');
-  await expect(toldBy(page)).toContainText('At 600 ms');
-  // From its end it plays anew, and rests there again.
-  await page.keyboard.press('Space');
-  await expect(toldBy(page)).not.toContainText('At 600 ms');
-  await expect(toldBy(page)).toContainText('At 600 ms');
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+test(
+  'its address says which part is played, and how; what makes no sense is told',
+  LONG,
+  async ({ page }) => {
+    const link = await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
+    const open = async (fragment: string): Promise<void> => {
+      await page.goto('about:blank');
+      await page.goto(`./embed.html${fragment}`);
+    };
+    await open(`${link}&from=400&to=600&theme=dark`);
+    await expect(toldBy(page)).toContainText('At 400 ms');
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'night');
+    await page.keyboard.press('End');
+    await expect(toldBy(page)).toContainText('At 600 ms');
+    // From its end it plays anew, and rests there again.
+    await page.keyboard.press('Space');
+    await expect(toldBy(page)).not.toContainText('At 600 ms');
+    await expect(toldBy(page)).toContainText('At 600 ms');
+    await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
 
-  await open(`${link}&controls=no`);
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-  await expect(page.getByRole('slider')).toHaveCount(0);
+    await open(`${link}&controls=no`);
+    await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+    await expect(page.getByRole('slider')).toHaveCount(0);
 
-  const problems = [
-    ['', 'This frame was given no run to show.'],
-    [`${link.slice(0, 30)}`, 'The link is damaged'],
-    [`${link}&from=soon`, 'Write a time in ms'],
-    [`${link}&loop=yes`, 'This run never ends'],
-  ] as const;
-  for (const [fragment, said] of problems) {
-    await open(fragment);
-    await expect(page.getByRole('alert')).toContainText(said);
-  }
-});
+    const problems = [
+      ['', 'This frame was given no run to show.'],
+      [`${link.slice(0, 30)}`, 'The link is damaged'],
+      [`${link}&from=soon`, 'Write a time in ms'],
+      [`${link}&loop=yes`, 'This run never ends'],
+    ] as const;
+    for (const [fragment, said] of problems) {
+      await open(fragment);
+      await expect(page.getByRole('alert')).toContainText(said);
+    }
+  },
+);
 
 test('every algorithm and every workload runs in it', SLOW, async ({ page }) => {
   const site = await siteOfPage();

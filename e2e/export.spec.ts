@@ -4,7 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Download, Page } from 'playwright/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
-import { expect, SLOW, test } from './support/test';
+import { expect, LONG, SLOW, test } from './support/test';
 
 async function openAt(page: Page, state: 'election' | 'crashed'): Promise<Conclave> {
   const conclave = new Conclave(page);
@@ -130,7 +130,7 @@ async function played(page: Page, type: string, bytes: Buffer) {
   }
 }
 
-test('a marked part becomes a GIF and a video while the page goes on', async ({ page }) => {
+test('a marked part becomes a GIF and a video while the page goes on', LONG, async ({ page }) => {
   const conclave = await openAt(page, 'election');
   // At a pace of its own it is short.
   for (let step = 0; step < 4; step++) await page.keyboard.press('+');

@@ -11,50 +11,51 @@ import {
   PRESSES_MAX,
   presentToEnd,
 } from './support/lecture';
-import { expect, SLOW, test } from './support/test';
+import { expect, LONG, SLOW, test } from './support/test';
 
-test('one key presents a lesson, another goes back, and two windows keep in step', async ({
-  page,
-  context,
-}) => {
-  await openLesson(page, 'ring');
-  const notes = await openNotes(page, context);
-  await page.keyboard.press('f');
-  const room = page.getByRole('complementary', { name: 'Lesson' });
-  const answer = room.getByRole('listitem').filter({ hasText: 'Right.' });
-  const seen = await presentToEnd(page, notes);
-  expect(seen.filter((one) => seen.includes(answerOf(one)))).toHaveLength(3);
-  await expect(room).toContainText(LESSON_END);
+test(
+  'one key presents a lesson, another goes back, and two windows keep in step',
+  LONG,
+  async ({ page, context }) => {
+    await openLesson(page, 'ring');
+    const notes = await openNotes(page, context);
+    await page.keyboard.press('f');
+    const room = page.getByRole('complementary', { name: 'Lesson' });
+    const answer = room.getByRole('listitem').filter({ hasText: 'Right.' });
+    const seen = await presentToEnd(page, notes);
+    expect(seen.filter((one) => seen.includes(answerOf(one)))).toHaveLength(3);
+    await expect(room).toContainText(LESSON_END);
 
-  // Back from the other window: the end of the scene before, then whatever was shown in it.
-  const isFirst = notes.getByText('Scene 1 of 4');
-  for (let presses = 0; presses < PRESSES_MAX; presses++) {
-    await nextPress(notes);
-    if ((await isFirst.count()) > 0) break;
-    await notes.keyboard.press('PageUp');
-  }
-  await expect(answer, 'as it was left').toHaveCount(1);
+    // Back from the other window: the end of the scene before, then whatever was shown in it.
+    const isFirst = notes.getByText('Scene 1 of 4');
+    for (let presses = 0; presses < PRESSES_MAX; presses++) {
+      await nextPress(notes);
+      if ((await isFirst.count()) > 0) break;
+      await notes.keyboard.press('PageUp');
+    }
+    await expect(answer, 'as it was left').toHaveCount(1);
 
-  await notes.getByRole('navigation', { name: 'Scenes' }).getByRole('button').nth(1).click();
-  await expect(room).toContainText('2 of 4');
-  await expect(answer).toHaveCount(0);
-  await notes.reload();
-  await expect(notes.getByText('Scene 2 of 4')).toBeVisible();
-  await page.reload();
-  await expect(room).toContainText('2 of 4');
-  await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
-  await notes.keyboard.press('b');
-  await expect(page.getByRole('status', { name: /^The screen is black/ })).toBeVisible();
-  await notes.close();
-  await page.keyboard.press('PageDown');
-  await expect(page.getByRole('status', { name: /^The screen is black/ })).toHaveCount(0);
-  await page.keyboard.press('Escape');
-  await expect(
-    room.getByRole('button', { name: 'Again' }),
-    'the lesson, where it stood',
-  ).toBeVisible();
-  await expect(room).toContainText('2 of 4');
-});
+    await notes.getByRole('navigation', { name: 'Scenes' }).getByRole('button').nth(1).click();
+    await expect(room).toContainText('2 of 4');
+    await expect(answer).toHaveCount(0);
+    await notes.reload();
+    await expect(notes.getByText('Scene 2 of 4')).toBeVisible();
+    await page.reload();
+    await expect(room).toContainText('2 of 4');
+    await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+    await notes.keyboard.press('b');
+    await expect(page.getByRole('status', { name: /^The screen is black/ })).toBeVisible();
+    await notes.close();
+    await page.keyboard.press('PageDown');
+    await expect(page.getByRole('status', { name: /^The screen is black/ })).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect(
+      room.getByRole('button', { name: 'Again' }),
+      'the lesson, where it stood',
+    ).toBeVisible();
+    await expect(room).toContainText('2 of 4');
+  },
+);
 
 for (const [width, height, colorScheme] of [
   [1024, 768, 'dark'],

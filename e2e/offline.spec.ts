@@ -8,7 +8,7 @@ import type { Page } from 'playwright/test';
 import { Conclave } from './support/conclave';
 import type { Site } from './support/site';
 import { siteOfPage } from './support/site';
-import { expect, SLOW, test } from './support/test';
+import { expect, LONG, SLOW, test } from './support/test';
 
 /** The page stands at an address of its own; what looks there for a newer version gets no answer once it is gone. */
 const TOLERATED = [
@@ -62,52 +62,53 @@ function deploy({ folder }: Site): void {
 const courseOf = (page: Page): Promise<string> =>
   page.evaluate(async () => (await fetch('course.json', { mode: 'same-origin' })).text());
 
-test('a new version waits to be taken; then the server goes, and two versions work on without it', async ({
-  page,
-  context,
-}) => {
-  const site = await siteOfPage();
-  writeFileSync(join(site.folder, 'course.json'), '"a lesson"');
-  const isNew = async (one: Page): Promise<boolean> =>
-    (await one.locator('script[type=module]').getAttribute('src'))?.endsWith('-new.js') === true;
-  const old = await visit(page, site);
-  await old.pause();
-  expect(await courseOf(page)).toBe('"a lesson"');
-  deploy(site);
+test(
+  'a new version waits to be taken; then the server goes, and two versions work on without it',
+  LONG,
+  async ({ page, context }) => {
+    const site = await siteOfPage();
+    writeFileSync(join(site.folder, 'course.json'), '"a lesson"');
+    const isNew = async (one: Page): Promise<boolean> =>
+      (await one.locator('script[type=module]').getAttribute('src'))?.endsWith('-new.js') === true;
+    const old = await visit(page, site);
+    await old.pause();
+    expect(await courseOf(page)).toBe('"a lesson"');
+    deploy(site);
 
-  const second = await context.newPage();
-  const conclave = new Conclave(second);
-  await second.goto(addressOf(site));
-  await conclave.leader();
-  await second.keyboard.press('c');
-  await conclave.expectNobody();
-  await expect(conclave.notices).toContainText('There is a new version of Conclave', {
-    timeout: KEEPING_MS,
-  });
-  expect(await isNew(second)).toBe(false);
-  await expect.poll(() => conclave.acts().length).toBe(1);
-  await conclave.notices.getByRole('button', { name: 'Take it' }).click();
-  await expect.poll(() => isNew(second)).toBe(true);
-  await expect(conclave.nodes.first()).toBeVisible();
-  expect(conclave.acts()).toHaveLength(1);
-  await site.close();
+    const second = await context.newPage();
+    const conclave = new Conclave(second);
+    await second.goto(addressOf(site));
+    await conclave.leader();
+    await second.keyboard.press('c');
+    await conclave.expectNobody();
+    await expect(conclave.notices).toContainText('There is a new version of Conclave', {
+      timeout: KEEPING_MS,
+    });
+    expect(await isNew(second)).toBe(false);
+    await expect.poll(() => conclave.acts().length).toBe(1);
+    await conclave.notices.getByRole('button', { name: 'Take it' }).click();
+    await expect.poll(() => isNew(second)).toBe(true);
+    await expect(conclave.nodes.first()).toBeVisible();
+    expect(conclave.acts()).toHaveLength(1);
+    await site.close();
 
-  // The first page was asked nothing: it still finds parts of its own that it never used.
-  expect(await isNew(page)).toBe(false);
-  await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
-  await expect(old.node('c1')).toBeVisible();
-  // It would go on playing, on the same thread as the other.
-  await page.close();
+    // The first page was asked nothing: it still finds parts of its own that it never used.
+    expect(await isNew(page)).toBe(false);
+    await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
+    await expect(old.node('c1')).toBeVisible();
+    // It would go on playing, on the same thread as the other.
+    await page.close();
 
-  await second.goto('about:blank');
-  await second.goto(addressOf(site));
-  await conclave.leader();
-  expect(await courseOf(second)).toBe('"a lesson"');
-  await second.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
-  await expect(conclave.node('c1')).toBeVisible();
-  await conclave.button('Start here').click();
-  await expect(second.getByRole('complementary', { name: 'Lesson' })).toContainText('leader');
-});
+    await second.goto('about:blank');
+    await second.goto(addressOf(site));
+    await conclave.leader();
+    expect(await courseOf(second)).toBe('"a lesson"');
+    await second.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
+    await expect(conclave.node('c1')).toBeVisible();
+    await conclave.button('Start here').click();
+    await expect(second.getByRole('complementary', { name: 'Lesson' })).toContainText('leader');
+  },
+);
 
 test('a page that was taken off its host is forgotten', SLOW, async ({ page }) => {
   const site = await siteOfPage();

@@ -104,7 +104,7 @@ function told(walk: Walk, { us }: Painted, said: readonly string[]): readonly st
 }
 
 for (let share = 0; share < SHARES; share += 1) {
-  const deep = { tag: share === 0 && USUAL < 200 ? [] : ['@deep'] };
+  const deep = { tag: share === 0 && USUAL < 200 ? ['@long'] : ['@deep'] };
   const name = `everything on the page says the same, and it is so (${share + 1} of ${SHARES})`;
   test(name, deep, async ({ page }) => {
     test.setTimeout(400_000);

@@ -3,7 +3,7 @@ import { decodeLink } from '../src/scenario/link';
 import { Conclave } from './support/conclave';
 import { expect, test } from './support/test';
 
-test.use({ colorScheme: 'dark' });
+test.use({ colorScheme: 'dark', rests: true });
 
 test('a printed page is one sheet with the picture, its sentence and its link', async ({
   page,

@@ -1,68 +1,69 @@
 /** A lesson that is written on the page is kept while it is typed, played, saved and opened again. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
+import { expect, LONG, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 
 const panelOf = (page: Page): Locator =>
   page.getByRole('complementary', { name: 'Write a lesson' });
 
-test('what is written is there after the tab was killed, in another tab, and where nothing can be kept', async ({
-  page,
-  context,
-}) => {
-  const conclave = new Conclave(page);
-  await conclave.open();
-  await conclave.leader();
-  await page.keyboard.press('c');
-  await conclave.expectNobody();
-  await page.keyboard.press('Shift+L');
-  const panel = panelOf(page);
-  await panel.getByRole('button', { name: 'Who will lead next?' }).click();
-  await expect(panel).toContainText('The run decides which answer is right.');
-  await expect(panel.getByText('right', { exact: true })).toHaveCount(1);
-  await panel.getByRole('textbox', { name: 'Text for the class' }).fill('Look at the arcs.');
-  await page.close({ runBeforeUnload: false });
+test(
+  'what is written is there after the tab was killed, in another tab, and where nothing can be kept',
+  LONG,
+  async ({ page, context }) => {
+    const conclave = new Conclave(page);
+    await conclave.open();
+    await conclave.leader();
+    await page.keyboard.press('c');
+    await conclave.expectNobody();
+    await page.keyboard.press('Shift+L');
+    const panel = panelOf(page);
+    await panel.getByRole('button', { name: 'Who will lead next?' }).click();
+    await expect(panel).toContainText('The run decides which answer is right.');
+    await expect(panel.getByText('right', { exact: true })).toHaveCount(1);
+    await panel.getByRole('textbox', { name: 'Text for the class' }).fill('Look at the arcs.');
+    await page.close({ runBeforeUnload: false });
 
-  const open = async (): Promise<Locator> => {
-    const tab = await context.newPage();
-    await tab.goto('./');
-    await tab.getByRole('button', { name: 'Write a lesson' }).click();
-    await panelOf(tab).getByRole('button', { name: 'Add scene' }).click();
-    return panelOf(tab);
-  };
-  const one = await open();
-  await one.getByRole('listitem', { name: /^1: / }).getByRole('button').last().click();
-  const said = one.getByRole('textbox', { name: 'Text for the class' });
-  await expect(said).toHaveValue('Look at the arcs.');
-  const two = await open();
-  await expect(one.getByRole('listitem', { name: /^3: / })).toBeVisible();
-  await expect(one).toContainText('changed in another tab');
-  await one.getByRole('textbox', { name: 'Name of the lesson' }).fill('Week 3');
-  await expect(two.getByRole('textbox', { name: 'Name of the lesson' })).toHaveValue('Week 3');
-  const text = two.getByRole('textbox', { name: 'Text for the class' });
-
-  await two.page().evaluate(() => {
-    const refuse = (): never => {
-      throw new DOMException('full', 'QuotaExceededError');
+    const open = async (): Promise<Locator> => {
+      const tab = await context.newPage();
+      await tab.goto('./');
+      await tab.getByRole('button', { name: 'Write a lesson' }).click();
+      await panelOf(tab).getByRole('button', { name: 'Add scene' }).click();
+      return panelOf(tab);
     };
-    Storage.prototype.setItem = refuse;
-  });
-  await text.fill('Who is first?');
-  await expect(two.getByRole('alert')).toContainText('Save it as a file');
-  await two.getByRole('button', { name: 'Save, share' }).click();
-  const [download] = await Promise.all([
-    two.page().waitForEvent('download'),
-    two.getByRole('button', { name: 'Save as a file' }).click(),
-  ]);
-  expect(download.suggestedFilename()).toBe('week-3.json');
-  const saved = JSON.parse(await readFile(await download.path(), 'utf8')) as unknown;
-  expect(saved).toMatchObject({
-    v: 1,
-    title: 'Week 3',
-    scenes: [{ say: 'Look at the arcs.' }, {}, { say: 'Who is first?' }],
-  });
-});
+    const one = await open();
+    await one.getByRole('listitem', { name: /^1: / }).getByRole('button').last().click();
+    const said = one.getByRole('textbox', { name: 'Text for the class' });
+    await expect(said).toHaveValue('Look at the arcs.');
+    const two = await open();
+    await expect(one.getByRole('listitem', { name: /^3: / })).toBeVisible();
+    await expect(one).toContainText('changed in another tab');
+    await one.getByRole('textbox', { name: 'Name of the lesson' }).fill('Week 3');
+    await expect(two.getByRole('textbox', { name: 'Name of the lesson' })).toHaveValue('Week 3');
+    const text = two.getByRole('textbox', { name: 'Text for the class' });
+
+    await two.page().evaluate(() => {
+      const refuse = (): never => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
+      Storage.prototype.setItem = refuse;
+    });
+    await text.fill('Who is first?');
+    await expect(two.getByRole('alert')).toContainText('Save it as a file');
+    await two.getByRole('button', { name: 'Save, share' }).click();
+    const [download] = await Promise.all([
+      two.page().waitForEvent('download'),
+      two.getByRole('button', { name: 'Save as a file' }).click(),
+    ]);
+    expect(download.suggestedFilename()).toBe('week-3.json');
+    const saved = JSON.parse(await readFile(await download.path(), 'utf8')) as unknown;
+    expect(saved).toMatchObject({
+      v: 1,
+      title: 'Week 3',
+      scenes: [{ say: 'Look at the arcs.' }, {}, { say: 'Who is first?' }],
+    });
+  },
+);
 
 test(
   'scenes are taken from a lesson, moved, tried out, cut to length and taken away',

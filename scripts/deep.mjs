@@ -1,7 +1,7 @@
 /**
  * `npm run test:deep`: what takes minutes. The swarm with two thousand trials of each algorithm and some of
  * each workload on each, the links under a hundred thousand random documents, every mutant on every seed, every cell of the table
- * of faults, the other engines, and of the browser tests the slow ones and the matrix: every size and
+ * of faults, the other engines, and of the browser tests the long ones, the slow ones and the matrix: every size and
  * theme, a thousand instants.
  * Each stage runs even if one before it failed. Arguments choose stages by name.
  */
@@ -42,6 +42,7 @@ const rounds = [
     ],
   ],
   [[{ ...stage('engines', join(ROOT, 'scripts/engines.mjs')), tells: true }]],
+  [[page('long')]],
   [[page('slow')]],
   [[page('matrix')]],
 ];

@@ -3,8 +3,9 @@
  * of them for every commit: the seeds of the swarm and the order of the browser tests that `npm test` leaves
  * out are drawn from its name. What fails is tried again on the newest commit that is at least four hours
  * older. If it fails there too, it is reported with the command that shows it, and does not stop this change.
- * Without such a commit all that fails is new. Three things are asked every time: whether all engines compute the
- * same runs, whether the package works where it is installed, and the unit tests of which `npm test` does only a part.
+ * Without such a commit all that fails is new. Four things are asked every time: whether all engines compute the
+ * same runs, whether the package works where it is installed, the unit tests that `npm test` leaves out or cuts short,
+ * and the long browser tests.
  */
 import './lib/node-version.mjs';
 import { createHash } from 'node:crypto';
@@ -13,6 +14,7 @@ import { join } from 'node:path';
 
 const { OVERDUE, ROOT, node, run, tool } = await import('./lib/project.mjs');
 const { layOutEarlier } = await import('./lib/earlier.mjs');
+const { LONG_TESTS } = await import('./lib/longTests.mjs');
 const { testsIn } = await import('./lib/playwright.mjs');
 const { performAll, stage } = await import('./lib/stages.mjs');
 const { WENT_WRONG, WORKLOADS, check } = await import('./lib/swarm.mjs');
@@ -29,7 +31,7 @@ const { WENT_WRONG, WORKLOADS, check } = await import('./lib/swarm.mjs');
  */
 const LOT = { trials: 48, loaded: 12, tests: 8 };
 
-const minutes = Number(process.argv[2] ?? 6);
+const minutes = Number(process.argv[2] ?? 3);
 if (!(minutes > 0)) {
   console.error('The time must be a number of minutes above 0: `npm run test:slice -- 8`.');
   process.exit(1);
@@ -138,7 +140,7 @@ async function failedBefore({ failsIn }) {
 }
 
 /**
- * Does one lot after the other until its time is over; the last one is finished.
+ * Does one lot after the other while one more is likely to end in time; one at least.
  * @param {string} name
  * @param {number} share of the time
  * @param {() => Promise<(number: number) => Promise<Lot | null>>} begin
@@ -151,8 +153,10 @@ function inLots(name, share, begin) {
     /** @type {string[]} */
     const lines = [];
     let [told, code] = ['nothing', 0];
-    for (let number = 0; performance.now() < end; number += 1) {
+    for (let number = 0, lotMs = 0; number === 0 || performance.now() + lotMs < end; number += 1) {
+      const from = performance.now();
       const lot = await next(number);
+      lotMs = performance.now() - from;
       if (lot === null) break;
       told = lot.told;
       for (const failure of lot.failures) {
@@ -168,14 +172,19 @@ function inLots(name, share, begin) {
   return { name, run, tells: true };
 }
 
-/** The unit tests of which `npm test` does a part: they import `amount.ts`. */
+/** The unit tests that `npm test` leaves out, and those of which it does a part: they import `amount.ts`. */
 const longTests = () =>
   node(
-    [tool('vitest/vitest.mjs'), 'related', '--run', '--reporter=dot', 'src/lib/testing/amount.ts'],
+    [
+      ...[tool('vitest/vitest.mjs'), 'related', '--run', '--reporter=dot'],
+      ...['src/lib/testing/amount.ts', ...LONG_TESTS],
+    ],
     {
       env: { CONCLAVE_WHOLE: '1' },
     },
   );
+
+const longPages = () => node([join(ROOT, 'scripts/e2e.mjs')], { env: { E2E_DEEP: 'long' } });
 
 const workload = WORKLOADS[drawn % WORKLOADS.length] ?? '';
 const { failed } = await performAll([
@@ -183,6 +192,7 @@ const { failed } = await performAll([
     { ...stage('engines', join(ROOT, 'scripts/engines.mjs')), tells: true },
     stage('package', join(ROOT, 'scripts/packed.mjs')),
     { name: 'long unit tests', run: longTests },
+    { name: 'long page tests', run: longPages },
     inLots('swarm', 0.4, async () => trials(LOT.trials, [])),
     inLots(workload, 0.1, async () => trials(LOT.loaded, ['--workload', workload])),
     inLots('page', 0.5, shuffledPages),

@@ -1,5 +1,5 @@
 /**
- * `npm test`: every check there is, a real browser included. Each stage runs even if one before it
+ * `npm test`: all checks but the long ones, a real browser included. Each stage runs even if one before it
  * failed; what failed shows its output. The last line counts every test and every stage.
  */
 import './lib/node-version.mjs';
@@ -7,6 +7,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 const { ROOT, node, tool } = await import('./lib/project.mjs');
+const { LONG_TESTS } = await import('./lib/longTests.mjs');
 const { ensureParallel } = await import('./lib/parallel.mjs');
 const { performAll, stage } = await import('./lib/stages.mjs');
 
@@ -46,6 +47,7 @@ async function unitTests() {
   const result = await node([
     ...[tool('vitest/vitest.mjs'), 'run', '--allowOnly=false', '--reporter=dot'],
     ...['--reporter=json', `--outputFile.json=${UNIT_RESULTS}`],
+    ...LONG_TESTS.map((file) => `--exclude=${file}`),
   ]);
   const report = readJson(UNIT_RESULTS);
   if (!report) return { ...result, code: result.code || 1 };

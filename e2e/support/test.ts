@@ -20,7 +20,10 @@ export const expect = Object.assign(slowly.configure({}), {
 /** Marks a test that `npm test` leaves to the deep ones. */
 export const SLOW = { tag: '@slow' };
 
-/** Marks it but for the one of several that stays behind. */
+/** Marks one that takes too long for `npm test` and has no other in its stead: the slice runs it every time. */
+export const LONG = { tag: '@long' };
+
+/** Marks it as slow but for the one of several that stays behind. */
 export const slowUnless = (stays: boolean): { readonly tag?: string } => (stays ? {} : SLOW);
 
 export interface Guard {
@@ -31,6 +34,8 @@ export interface Guard {
   readonly alone: boolean;
   /** So many times faster than the wall the page plays and glides: nobody watches. */
   readonly hurry: number;
+  /** False: the page is taken for busy, and fetches the parts that nobody asked for as late as it may. */
+  readonly rests: boolean;
   /** Descriptions of troubles that this test provokes on purpose. */
   readonly tolerated: readonly RegExp[];
   /** The troubles seen so far, one line each. */
@@ -54,6 +59,7 @@ const LOCAL = /^(about|blob|data):/;
 export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
   alone: [false, { option: true }],
   hurry: [1, { option: true }],
+  rests: [true, { option: true }],
   tolerated: [[], { option: true }],
 
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of the fixtures from this pattern
@@ -79,10 +85,14 @@ export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
     await use(JSON.stringify(all));
   },
 
-  context: async ({ browser, kept, looks, alone, baseURL, hurry, troubles, tolerated }, use) => {
-    const key = `${hurry} ${looks}`;
+  context: async (
+    { browser, kept, looks, alone, baseURL, hurry, rests, troubles, tolerated },
+    use,
+  ) => {
+    const key = `${hurry} ${rests} ${looks}`;
     const one =
-      (alone ? undefined : kept.get(key)) ?? (await newContext(browser, baseURL, hurry, !alone));
+      (alone ? undefined : kept.get(key)) ??
+      (await newContext(browser, baseURL, { hurry, rests }, !alone));
     if (!alone) kept.set(key, one);
     const seen = troubles as string[];
     one.troubles = seen;
@@ -97,7 +107,7 @@ export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
 async function newContext(
   browser: Browser,
   baseURL = '',
-  hurry: number,
+  { hurry, rests }: Pick<Guard, 'hurry' | 'rests'>,
   outlives: boolean,
 ): Promise<Kept> {
   // With all options of the test that asks for it.
@@ -107,6 +117,7 @@ async function newContext(
   const one: Kept = { context, keeper, troubles: [] };
   await watch(context, new URL(baseURL).origin, (trouble) => one.troubles.push(trouble));
   await context.addInitScript(hurryPage, hurry);
+  if (!rests) await context.addInitScript(neverIdle);
   return one;
 }
 
@@ -128,6 +139,13 @@ function hurryPage(times: number): void {
   const sooner = (callback: unknown, ms = 0, ...given: unknown[]): number =>
     timer(callback, ms > 600 && ms < 3000 ? ms / times : ms, ...given);
   window.setTimeout = sooner as typeof window.setTimeout;
+}
+
+/** In the page: what waits for an idle moment waits as long as it is willing to. */
+function neverIdle(): void {
+  const deadline = { didTimeout: true, timeRemaining: () => 0 };
+  window.requestIdleCallback = (callback, options) =>
+    window.setTimeout(() => callback(deadline), options?.timeout);
 }
 
 async function watch(

@@ -37,7 +37,7 @@ async function perform({ name, run, tells = false }) {
     ? `  ${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`
     : '';
   console.log(
-    `${code === 0 ? 'ok    ' : 'FAILED'}  ${name.padEnd(14)} ${seconds.padStart(6)} s${details}`,
+    `${code === 0 ? 'ok    ' : 'FAILED'}  ${name.padEnd(15)} ${seconds.padStart(6)} s${details}`,
   );
   return code === 0
     ? { passed: passed + 1, failed, skipped }

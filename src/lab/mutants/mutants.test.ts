@@ -1,6 +1,6 @@
 /**
  * The mutants are found: the swarm finds every mutant within its seeds, and nothing of a mistake is left
- * behind. Each hunt begins with the seed that the table of README.md names, and ends at the first find; `npm test`
+ * behind. Each hunt begins with the seed that the table of README.md names, and ends at the first find; `npm run unit`
  * hunts every third of them. With CONCLAVE_DEEP=1 (`npm run test:deep`) it goes through all seeds, prints the table and holds
  * that of README.md against it. UPDATE_MUTANTS=1 as well writes it anew; alone it hunts only the mutants that the
  * table does not have yet, and adds them.
@@ -91,7 +91,7 @@ describe('the swarm finds', () => {
       rows.push(rowOf(hunted));
       expect(hunted.firstSeed, rowOf(hunted)).not.toBeNull();
     },
-    isDeep || isUpdate ? 600_000 : 20_000,
+    isDeep || isUpdate ? 600_000 : 60_000,
   );
 });
 

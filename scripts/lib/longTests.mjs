@@ -1,0 +1,23 @@
+/** Unit tests that go through hundreds of runs or pictures. `npm test` leaves them to the slice, which runs them every time. */
+export const LONG_TESTS = [
+  'scripts/engines.test.ts',
+  'src/algorithms/conformance.test.ts',
+  'src/algorithms/rules.test.ts',
+  'src/lab/mutants/mutants.test.ts',
+  'src/lab/published.test.ts',
+  'src/lab/schedule.test.ts',
+  'src/lab/swarm.test.ts',
+  'src/narration/point.test.ts',
+  'src/narration/truth.test.ts',
+  'src/narration/truthOfOthers.test.ts',
+  'src/properties/bully/bully.test.ts',
+  'src/scene/layout.test.ts',
+  'src/scene/layouts.test.ts',
+  'src/scene/messageMarks.test.ts',
+  'src/session/forks.test.ts',
+  'src/session/seek.test.ts',
+  'src/session/walks.test.ts',
+  'src/ui/stage/legend.test.ts',
+  'src/workloads/conformance.test.ts',
+  'src/workloads/guards.test.ts',
+];
