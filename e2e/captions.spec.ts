@@ -41,7 +41,7 @@ test('two leaders of a torn network: who leads, and what the other one has not h
   );
   await conclave.open(fragment);
   const why =
-    'n1 leads in term 2. n5 still believes it leads: it has not heard of term 2, the network is torn between them.';
+    'n1 leads in term 2. n5 still believes it leads: it has not heard of term 2, because the network is torn between them.';
   await expect(seen(page)).toContainText(why);
   await expect(conclave.caption).toContainText(why);
 });
@@ -57,7 +57,7 @@ test.describe('at the pace of a person', () => {
     await conclave.button('Play').click();
     await expect(seen(page)).toContainText('The network is split');
     await expect(seen(page)).toContainText(
-      'n1 takes the lead in term 2. n5 still believes it leads: it has not heard of term 2, the network is torn between them.',
+      'n1 takes the lead in term 2. n5 still believes it leads: it has not heard of term 2, because the network is torn between them.',
       { timeout: 30_000 },
     );
     await conclave.pause();

@@ -267,6 +267,8 @@ export interface Face {
   readonly heldBy?: (world: WorldView) => Held | null;
   /** While nobody leads: what is still missing, where only the algorithm knows; null: nothing of its own. */
   readonly awaits?: (world: WorldView) => Awaited | null;
+  /** While one node leads: what is out of the ordinary under it, said in place of why it leads; null: nothing. */
+  readonly underLeader?: (world: WorldView, leader: NodeId) => Phrase | null;
   /** Asked while one node leads and nothing but routine is on its way; null: all is well, or mends itself. */
   readonly stranded?: (world: WorldView, leader: NodeId) => Stranded | null;
   /**

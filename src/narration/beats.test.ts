@@ -61,7 +61,8 @@ describe('beats', () => {
     const leader = run.reigns[0]?.leader ?? '';
     expect(beat?.kind).toBe('partition');
     expect(spoken(beat)).toContain(`${leader} has no majority left.`);
-    expect(spoken(beat)).toContain(run.world.groups.map((group) => group.join(', ')).join(' | '));
+    const [one, other] = run.world.groups.map((group) => group.join(', '));
+    expect(spoken(beat)).toContain(`${one} on one side, ${other} on the other`);
   });
 
   it('tell an election whole: opened, tried, decided, accepted', () => {

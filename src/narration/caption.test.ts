@@ -84,7 +84,7 @@ describe('stateSentence', () => {
     );
     const winner = run.reigns[1]?.leader ?? '';
     expect(stateAt(run, (run.reigns[1]?.fromUs ?? 0) - 15_000)).toBe(
-      `Nobody leads: ${winner} wants to, but that is not decided yet.`,
+      `Nobody leads: ${winner} wants to. Nothing is decided yet.`,
     );
   });
 
@@ -95,7 +95,7 @@ describe('stateSentence', () => {
       `${old?.leader} still believes it leads term ${old?.attempt}, but reaches only 1 of 5 nodes and needs 3.`,
     );
     expect(stateAt(run, 3.9e6)).toBe(
-      `${fresh?.leader} leads in term ${fresh?.attempt}. ${old?.leader} still believes it leads: it has not heard of term ${fresh?.attempt}, the network is torn between them.`,
+      `${fresh?.leader} leads in term ${fresh?.attempt}. ${old?.leader} still believes it leads: it has not heard of term ${fresh?.attempt}, because the network is torn between them.`,
     );
   });
 

@@ -152,7 +152,9 @@ function pause(targets: readonly NodeId[], deed: Deed & { do: 'pause' }): Phrase
 
 function split(targets: readonly NodeId[], happening: Happening): Phrase {
   const { sides, between } = sidesOf(happening.groups ?? [targets]);
-  const groups = sides.map(list).join(' | ');
+  const [one, other, third] = sides.map(list);
+  const isTwo = other !== undefined && third === undefined;
+  const groups = isTwo ? `${one} on one side, ${other} on the other` : sides.map(list).join(' | ');
   const said =
     between.length === 0
       ? phrase('partition', { groups })

@@ -11,6 +11,7 @@ import { deadEnd } from './deadEnd';
 import { plainly } from './testing/plainly';
 import { say } from './words';
 import { examplesOf } from '../scenario/examples';
+import { findEntry } from '../scenario/library';
 
 const LEADER: Command = { atMs: 20_000, do: 'crash', node: 'leader' };
 
@@ -51,6 +52,33 @@ describe('a disk that is stuck', () => {
     const run = await open('raft', [stuck('n1', 'n2', 'n3')]);
     run.seekUs(5_000_000);
     expect(deadEnd(run)).toMatchObject({ wayOn: 'freeDisk', node: 'n1' });
+  });
+});
+
+describe('what is out of the ordinary under a leader', () => {
+  /** All that is said of how things stand in a scenario of the library, looked at every 10 ms. */
+  async function saidIn(id: string): Promise<string> {
+    const loaded = (await findEntry(id))?.load();
+    if (loaded?.ok !== true) throw new Error(`There is no scenario ${id}`);
+    const run = createSession(loaded.value.scenario, loaded.value.algorithm, 0, () => []);
+    const said = new Set<string>();
+    for (let ms = 5; ms < 4000; ms += 10) said.add(told(run, ms));
+    return [...said].join('\n');
+  }
+
+  it.each([
+    ['raft/learner-joins', /n1 leads\. n4 is no member[^]*n1 leads\. n4 is a learner/],
+    ['raft/both-majorities', /The members are changing/],
+    ['raft/snapshot-sent', /n5 is 40 entries shorter than its own: only a snapshot/],
+    ['raft/removed-returns', /Nobody leads\. n5 is no voter any more/],
+    ['orchestrator/bad-leader', /n1 leads and has a fault[^]*n2 leads\. Not all API servers serve/],
+    ['register/bottleneck', /n1 leads\. Users wait in line/],
+  ])('is told in %s', async (id, words) => {
+    expect(await saidIn(id)).toMatch(words);
+  });
+
+  it.each(['orchestrator/respawn', 'register/calm'])('is not made up in %s', async (id) => {
+    expect(await saidIn(id)).not.toMatch(/leads(\.| and) /);
   });
 });
 

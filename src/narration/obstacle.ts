@@ -13,11 +13,18 @@ import { list, phrase, word } from './words';
 /** Null where nothing special is in the way. */
 export function obstacle(run: RunView): Phrase | null {
   const { world } = run;
-  if (world.seats.length > 0) return cutLeader(run) ?? stuckDisk(run) ?? unaware(run);
+  if (world.seats.length > 0)
+    return cutLeader(run) ?? stuckDisk(run) ?? unaware(run) ?? underLeader(run);
   if (claimants(world).length > 0) return null;
   const known = lacking(run)?.phrase ?? awaited(run) ?? held(run);
   return (
-    known ?? serversChoose(run) ?? votes(run) ?? stuckDisk(run) ?? untaken(run) ?? firstToAsk(run)
+    known ??
+    serversChoose(run) ??
+    unawareAsks(run) ??
+    votes(run) ??
+    stuckDisk(run) ??
+    untaken(run) ??
+    firstToAsk(run)
   );
 }
 
@@ -32,8 +39,10 @@ function stuckDisk(run: RunView): Phrase | null {
   const node = hanging(run);
   const [leader, rival] = claimants(world);
   if (node === undefined) {
-    const isDoomed = leader !== undefined && rival === undefined && world.node(leader).diskStuck;
-    return isDoomed ? phrase('hangsSoon', { node: leader }) : null;
+    if (leader === undefined || rival !== undefined) return null;
+    if (world.node(leader).diskStuck) return phrase('hangsSoon', { node: leader });
+    const doomed = world.ids.find((id) => world.node(id).up && world.node(id).diskStuck);
+    return doomed === undefined ? null : phrase('hangsSoonLed', { node: doomed, leader });
   }
   if (rival !== undefined) return null;
   return leader === undefined ? phrase('hangs', { node }) : phrase('hangsLed', { node, leader });
@@ -49,6 +58,20 @@ function unaware({ world, algorithm }: RunView): Phrase | null {
     (id) => world.node(id).up && !votes(id, leader) && votes(id, id),
   );
   return node === undefined ? null : phrase('unaware', { node, leader });
+}
+
+/** The same while nobody leads: it asks for votes, and has none by the configuration in force. */
+function unawareAsks(run: RunView): Phrase | null {
+  const voters = run.algorithm.voters?.(run.world, null)?.flat();
+  const asker = voters && tallies(run).find(({ node }) => !voters.includes(node));
+  return asker === undefined ? null : phrase('unawareAsks', { node: asker.node });
+}
+
+/** What algorithm or workload have to say under an undisputed leader. A torn network matters more. */
+function underLeader({ world, algorithm }: RunView): Phrase | null {
+  const [leader, rival] = claimants(world);
+  if (leader === undefined || rival !== undefined || world.groups.length > 1) return null;
+  return world.node(leader).paused ? null : (algorithm.face.underLeader?.(world, leader) ?? null);
 }
 
 /** What must run out before anybody new may lead, while nobody does; null: nothing. */

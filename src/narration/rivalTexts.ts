@@ -12,8 +12,8 @@ const HEADS: { readonly [key: string]: string } = {
 
 /** `{news}` is what has not been heard of: the attempt, or the claim itself. */
 const REASONS: { readonly [key: string]: string } = {
-  Torn: ': it has not heard of {news}, the network is torn between them.',
-  OneWay: ': it has not heard of {news}, the way from {{node}} to {{other}} is cut.',
+  Torn: ': it has not heard of {news}, because the network is torn between them.',
+  OneWay: ': it has not heard of {news}, because the way from {{node}} to {{other}} is cut.',
   Paused: ': it is paused and has not heard of {news}.',
   Stuck: ': its disk is stuck, and it has not heard of {news}.',
   Untold: ': {{node}} has not told it.',
@@ -29,7 +29,7 @@ function combined(): { readonly [key: string]: string } {
   for (const [head, begins] of Object.entries(HEADS)) {
     for (const [reason, ends] of Object.entries(REASONS)) {
       const still = '{{other}} still believes it leads';
-      all[`rivals_${head}_${reason}`] = `${begins}. ${still}${ends.replace('{news}', 'that')}`;
+      all[`rivals_${head}_${reason}`] = `${begins}. ${still}${ends.replace('{news}', '{{node}}')}`;
       all[`rivals_${head}_${reason}In`] =
         `${begins} in {{word}} {{attempt}}. ${still}${ends.replace('{news}', '{{word}} {{attempt}}')}`;
     }

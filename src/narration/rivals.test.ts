@@ -34,7 +34,7 @@ describe('two believed leaders in Raft', () => {
 
   it('tells of a torn network which term the old one has not heard of', () => {
     expect(saidOf(run)).toBe(
-      `${fresh?.leader} leads in term ${term}. ${old?.leader} still believes it leads: it has not heard of term ${term}, the network is torn between them.`,
+      `${fresh?.leader} leads in term ${term}. ${old?.leader} still believes it leads: it has not heard of term ${term}, because the network is torn between them.`,
     );
   });
 

@@ -100,7 +100,7 @@ describe('the beats of bully', () => {
     const texts = beatsOf(run).all.map(({ phrase }) => words(run, phrase));
     expect(texts).toContain('n5, the leader, crashes.');
     expect(texts).toContain(
-      'n5 restarts and takes the lead. n4 still believes it leads: it has not heard of that yet.',
+      'n5 restarts and takes the lead. n4 still believes it leads: it has not heard of n5 yet.',
     );
   });
 
@@ -113,7 +113,7 @@ describe('the beats of bully', () => {
     run.seekUs(5e6);
     const texts = beatsOf(run).all.map(({ phrase }) => words(run, phrase));
     expect(texts).toContain(
-      'n3 takes the lead. n5 still believes it leads: it has not heard of that, the network is torn between them.',
+      'n3 takes the lead. n5 still believes it leads: it has not heard of n3, because the network is torn between them.',
     );
     expect(words(run, captionAt(run, 5e6, 50).phrase)).toBe(
       'Split brain: n3 and n5 both lead, and neither notices the other.',

@@ -43,7 +43,7 @@ describe('the caption of a paused run with two believed leaders', () => {
     const session = open(raft, torn, 2900);
     const text = words(session, 400);
     expect(text).toMatch(/^n\d .*\. n\d leads in term \d+\. n\d still believes it leads: /);
-    expect(text).toMatch(/has not heard of term \d+, the network is torn between them\.$/);
+    expect(text).toMatch(/has not heard of term \d+, because the network is torn between them\.$/);
   });
 
   it('tells them in place of an event that changed nothing, where there is no room for both', () => {

@@ -2,7 +2,7 @@
  * How things stand, in one sentence: who leads at an instant, who agrees, or why nobody does. Read from
  * the facts, so that it can be said of any instant of the run. Also each node in a few phrases.
  */
-import type { NodeId, NodeView, Phrase, Micros } from '../engine/protocol';
+import type { Attempt, NodeId, NodeView, Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { ledApart } from './apart';
 import { attemptPhrase } from './attempts';
@@ -11,7 +11,7 @@ import type { Believer, Chronicle } from './chronicle';
 import { rivalsAfter } from './rivals';
 import { allVote, belonging } from './members';
 import { serversOf } from './service';
-import { list, phrase, word } from './words';
+import { NAMESPACE, list, phrase, word } from './words';
 
 /** Live candidates at an instant; those outside the cluster count only where nobody else is up. */
 function liveAt(run: RunView, chronicle: Chronicle, us: Micros): readonly NodeId[] {
@@ -62,6 +62,13 @@ function led(
   return tell(isWhole ? 'stateAgreed' : 'stateAgreedUp');
 }
 
+/** True if the node was seated in this attempt at some time until `us`. */
+export function hasLed(run: RunView, node: NodeId, attempt: Attempt | null, us: Micros): boolean {
+  return run.reigns.some(
+    (reign) => reign.leader === node && reign.attempt === attempt && reign.fromUs <= us,
+  );
+}
+
 /** One node believes it leads, without the mandate that would seat it. */
 function unheard(
   run: RunView,
@@ -76,10 +83,7 @@ function unheard(
   if (run.algorithm.mandate === 'majority' && reached < needed && allVote(run)) {
     return attemptPhrase(run, 'stateMinority', attempt, { node, reached, total, needed });
   }
-  const hasLed = run.reigns.some(
-    (reign) => reign.leader === node && reign.attempt === attempt && reign.fromUs <= us,
-  );
-  if (run.algorithm.mandate === 'majority' && hasLed && !allVote(run)) {
+  if (run.algorithm.mandate === 'majority' && hasLed(run, node, attempt, us)) {
     return attemptPhrase(run, 'stateLostMajority', attempt, { node });
   }
   if (run.algorithm.mandate === 'granted') {
@@ -104,6 +108,12 @@ function isChoosing(run: RunView, chronicle: Chronicle, us: Micros): boolean {
   return chronicle.factsIn(open.startEvent, events).some(({ fact }) => fact === 'attempt');
 }
 
+/** What it takes to win, as a sentence. */
+function toWin(run: RunView): string {
+  if ('toWin' in run.algorithm.face.texts.en) return word('toWin');
+  return word(`${NAMESPACE}:${serversOf(run).length > 0 ? 'serversDecide' : 'undecided'}`);
+}
+
 function leaderless(
   run: RunView,
   chronicle: Chronicle,
@@ -115,8 +125,10 @@ function leaderless(
     const glyph = roles[chronicle.node(id).role.at(us)]?.glyph;
     return glyph === 'hand' || glyph === 'electing';
   });
-  if (standing.length === 1) return phrase('stateCandidate', { node: standing[0] ?? '' });
-  if (standing.length > 1) return phrase('stateCandidates', { nodes: list(standing) });
+  if (standing.length > 0) {
+    const key = standing.length === 1 ? 'stateCandidate' : 'stateCandidates';
+    return phrase(key, { nodes: list(standing), how: toWin(run) });
+  }
   const leaders = new Set<NodeId>();
   for (const id of live) {
     const { leader } = chronicle.node(id).belief.at(us);
@@ -124,7 +136,7 @@ function leaderless(
   }
   const [leader] = leaders;
   if (leader === undefined) {
-    if (isChoosing(run, chronicle, us)) return phrase('stateChoosing');
+    if (isChoosing(run, chronicle, us)) return phrase('stateChoosing', { how: toWin(run) });
     // Who needs a service for it asks that for a session or for a look long before it asks for the lead.
     return phrase(run.algorithm.face.layout === 'tiers' ? 'stateVacant' : 'stateNobody');
   }

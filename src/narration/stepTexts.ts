@@ -10,7 +10,7 @@ const messages = {
   nothing: 'Nothing changes.',
   dropLost: '“{{message}}” from {{from}} to {{to}} is lost on the way.',
   dropCut: '“{{message}}” from {{from}} does not reach {{to}}: the link is cut.',
-  dropCrashed: '“{{message}}” from {{from}} is gone: {{to}} is down.',
+  dropCrashed: '“{{message}}” from {{from}} is never read: {{to}} is down.',
   dropBlocked: '“{{message}}” from {{from}} to {{to}} is stopped: such messages are blocked.',
   dropOwnBlocked: '“{{message}}” of {{from}} to itself is stopped: such messages are blocked.',
   dropOwn: '{{from}} is down and never handles its own “{{message}}”.',

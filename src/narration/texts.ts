@@ -49,7 +49,7 @@ const states = {
   leadsFromStart: '{{node}} leads from the start: {{why}}.',
   leadsFromStartIn: '{{node}} leads from the start: {{why}} in {{word}} {{attempt}}.',
   whyGiven: 'the scenario begins so',
-  whyFromStart: 'the run began with it as the leader, and nobody has taken its place',
+  whyFromStart: 'it was the leader when the run began',
   stateMinority:
     '{{node}} still believes it leads, but reaches only {{reached}} of {{total}} nodes and needs {{needed}}.',
   stateMinorityIn:
@@ -64,20 +64,26 @@ const states = {
   hangs: 'Nobody leads. The disk of {{node}} is stuck, so it answers nobody.',
   hangsSoon:
     '{{node}} leads. Its disk is stuck: it will stop as soon as it has something to write.',
+  hangsSoonLed:
+    '{{leader}} leads. The disk of {{node}} is stuck: that node will stop as soon as it has something to write.',
+  unawareAsks:
+    'Nobody leads. {{node}} is no voter any more and does not know it, so it goes on asking for votes.',
   unaware:
     '{{leader}} leads. {{node}} is no voter any more and does not know it, so it can still begin elections.',
   hangsLed: '{{leader}} leads. The disk of {{node}} is stuck, so it answers nobody.',
   stateElected: '{{node}} is elected and tells the others.',
   stateElectedIn: '{{node}} is elected in {{word}} {{attempt}} and tells the others.',
-  stateChoosing: 'Nobody leads yet: they are choosing.',
+  stateChoosing: 'Nobody leads yet: they are choosing. {{how}}',
   stateUnheard: '{{node}} believes it leads; {{count}} of {{total}} nodes agree.',
   stateUnheardIn:
     '{{node}} believes it leads in {{word}} {{attempt}}; {{count}} of {{total}} nodes agree.',
   stateUnheardByAll: '{{node}} believes it leads, but no other node follows it.',
   stateUnheardByAllIn:
     '{{node}} believes it leads in {{word}} {{attempt}}, but no other node follows it.',
-  stateCandidate: 'Nobody leads: {{node}} wants to, but that is not decided yet.',
-  stateCandidates: 'Nobody leads: {{nodes}} want to, but nothing is decided yet.',
+  stateCandidate: 'Nobody leads: {{nodes}} wants to. {{how}}',
+  stateCandidates: 'Nobody leads: {{nodes}} want to. {{how}}',
+  undecided: 'Nothing is decided yet.',
+  serversDecide: 'Only the servers can make one the leader.',
   stateSomeBelieve: 'Nobody leads, but {{nodes}} take {{leader}} for the leader.',
   stateSomeBelieveDown: 'Nobody leads: {{leader}} is down, but {{nodes}} have not noticed yet.',
   stateOneBelieves: 'Nobody leads, but {{node}} takes {{leader}} for the leader.',
@@ -100,7 +106,8 @@ const states = {
     '{{node}} leads until its lease ends, in {{left}} at the latest: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
   turnUntaken:
     'Nobody leads yet: the servers have chosen {{node}}, which has not taken the lead yet.',
-  turnOver: 'Nobody leads: the servers still have {{node}} as the leader, but it has stopped.',
+  turnOver:
+    'Nobody leads: {{node}} has given the lead up, but the servers still have it as the leader.',
   serversChoose:
     'Nobody leads: the servers, which make the leader, still choose a head of their own.',
   serversWait:

@@ -27,7 +27,7 @@ function amongServers(algorithm: Algorithm): Algorithm {
 }
 
 /** Rules to which no store comes: requests, reads and transfers end at Raft itself. */
-const ALONE = /^say\.(?:CR|RD|LL|TL|MC|SN|ST2|PV4)/;
+const ALONE = /^(?:say\.(?:CR|RD|LL|TL|MC|SN|ST2|PV4)|under\.)/;
 
 /** The same sentences read as if they were about leaders, which is what Raft's claims are about. */
 const asOfLeaders: Spoil = ({ key }, text) => {

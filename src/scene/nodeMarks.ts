@@ -16,6 +16,7 @@ import type {
 import { chronicleOf } from '../narration/chronicle';
 import { heldNow } from '../narration/obstacle';
 import { canBothLead } from '../narration/rivals';
+import { hasLed } from '../narration/state';
 import type { RunView } from '../session/types';
 import type { LabelForm } from './labelDetail';
 import type { LabelPlace } from './labels';
@@ -156,7 +157,7 @@ export function flagOf(at: Instant, node: NodeView): FlagMark | null {
   if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
   const leader = node.belief.leader;
   const common = at.common.get(node.id);
-  return { leader, differs: common !== undefined && leader !== common };
+  return { leader, differs: common !== undefined && common !== null && leader !== common };
 }
 
 export function cellsOf(node: NodeView, ornaments: readonly Ornament[]): CellsMark | null {
@@ -227,9 +228,10 @@ function agreed({ run, world, seated }: Instant, { id, belief }: NodeView): stri
  * True if it has just won and the others have yet to hear of it: enough of them are in its reach, and none knows of a
  * newer attempt. An old leader that has lost them looks otherwise.
  */
-function isElected({ run, world, seated }: Instant, { id, belief }: NodeView): boolean {
+function isElected({ run, world, us, seated }: Instant, { id, belief }: NodeView): boolean {
   const { mandate } = run.algorithm;
   if (belief.leader !== id || seated.has(id) || mandate === 'granted') return false;
+  if (hasLed(run, id, belief.attempt, us)) return false;
   const near = world.candidates
     .filter((one) => one !== id && world.linked(id, one) && world.linked(one, id))
     .map((one) => world.node(one))

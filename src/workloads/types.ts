@@ -13,6 +13,7 @@ import type {
   Ornament,
   Part,
   PartState,
+  Phrase,
   Preset,
   RuleText,
   WorldView,
@@ -40,6 +41,8 @@ export interface WorkloadFace {
   readonly sentences: Face['sentences'];
   /** What a candidate wears beside the algorithm's marks. */
   readonly onCandidate: (app: PartState, world: WorldView, node: NodeId) => readonly Ornament[];
+  /** What is out of the ordinary under the leader; it goes before what the algorithm has to say. */
+  readonly underLeader?: (app: PartState, world: WorldView, leader: NodeId) => Phrase | null;
   /** What the workload's own nodes wear. */
   readonly ornaments: Face['ornaments'];
   readonly texts: { readonly en: { readonly [key: string]: string } };

@@ -37,6 +37,10 @@ function joined(face: Face, { face: own, kinds }: Workload): Face {
       const marks = face.ornaments(state, world, node);
       return candidate ? [...marks, ...own.onCandidate(world.part(node, APP), world, node)] : marks;
     },
+    underLeader: (world, leader) =>
+      own.underLeader?.(world.part(leader, APP), world, leader) ??
+      face.underLeader?.(world, leader) ??
+      null,
     texts: { en: { ...face.texts.en, ...own.texts.en } },
   };
 }

@@ -164,6 +164,7 @@ const about = {
 
 /** The English texts of Bully by key. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'A node wins if nobody above it answers.',
   ...words,
   ...why,
   ...electedTexts,

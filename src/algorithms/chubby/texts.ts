@@ -1,5 +1,6 @@
 /** All words of Chubby in English. Plain sentences; what happened and why, never more than the step did. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'A replica wins once a majority has voted for it.',
   'kind.replica': 'replica',
   'kind.client': 'client',
 

@@ -45,7 +45,7 @@ export const en: { readonly [key: string]: string } = {
   'attempt.lock': 'LockIndex',
   'mark.leader': 'leads: it holds the lock',
   'mark.claims': 'believes it leads: the lock is not its own',
-  'mark.storeCandidate': 'asks to lead the store',
+  'mark.storeCandidate': 'wants to be head of the servers',
   'mark.spent': 'has lost the lock, does not know yet',
   'held.session': 'session',
   'held.lock': 'lock',

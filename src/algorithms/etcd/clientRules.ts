@@ -192,8 +192,14 @@ export const clientRules = {
     group: 'Resign, or close',
     source: ELECTION,
     do: 'lead no more; then tell the store',
-    say: { by: 'queued', true: '{{node}} stops leading, or waiting, and then leaves the queue.' },
-    tell: ({ before }) => ({ queued: before.rev !== null }),
+    say: {
+      by: 'was',
+      leader: '{{node}} resigns: it stops leading, and then leaves the queue.',
+      queued: '{{node}} stops waiting, and then leaves the queue.',
+    },
+    tell: ({ before: { role, rev } }) => ({
+      was: rev === null ? 'outside' : role === 'leader' ? 'leader' : 'queued',
+    }),
   },
   RE2: {
     group: 'On ResignReply',

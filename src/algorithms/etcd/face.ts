@@ -224,7 +224,7 @@ export const face: Face = {
     waiting: { glyph: 'waiting', word: 'role.waiting' },
     leader: { glyph: 'crown', word: 'role.leader' },
     storeFollower: { glyph: 'plain', word: 'role.storeFollower' },
-    storeCandidate: { glyph: 'electing', word: 'role.storeCandidate', does: 'mark.storeCandidate' },
+    storeCandidate: { glyph: 'electing', word: 'role.storeCandidate' },
     storeLeader: { glyph: 'keeps', word: 'role.storeLeader' },
   },
   kinds: {

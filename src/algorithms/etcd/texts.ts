@@ -4,11 +4,11 @@ export const en: { readonly [key: string]: string } = {
   'kind.candidate': 'candidate',
 
   'role.outside': 'not in the queue',
-  'role.campaigning': 'joins the queue',
+  'role.campaigning': 'joins or leaves the queue',
   'role.waiting': 'in the queue',
   'role.leader': 'leader',
-  'role.storeFollower': 'follows in the store',
-  'role.storeCandidate': 'stands in the store',
+  'role.storeFollower': 'server',
+  'role.storeCandidate': 'wants to be head of the servers',
   'role.storeLeader': 'head of the servers',
 
   'word.LeaseGrant': 'A lease, please',
@@ -66,15 +66,14 @@ export const en: { readonly [key: string]: string } = {
 
   'mark.leader': 'leads: first in the queue',
   'mark.claims': 'believes it leads: another is first',
-  'mark.storeCandidate': 'asks to lead the store',
   'mark.spent': 'has lost its place, does not know yet',
   'held.lease': 'lease',
   'awaits.first': 'Nobody leads: {{next}} is first in the queue, but it is paused.',
   'awaits.next':
     'Nobody leads: the lease of {{of}} runs for another {{left}}, and {{next}}, the next in the queue, is paused.',
   'mark.held': 'time until the old leader’s place is free',
-  'mark.lease': 'lease runs out: outer ring for the store, inner for the node',
-  'mark.key': 'inside a node: its fencing token; higher is newer',
+  'mark.lease': 'lease runs out: outer ring for the servers, inner for the node',
+  'mark.key': 'its fencing token: higher is newer',
   'mark.queue': 'place in the queue',
   'mark.sight': 'watches this one: waits for it to leave',
   'mark.tie': 'connected to',

@@ -27,6 +27,7 @@ import { table } from './rules';
 import { snapshotMessages } from './snapshotRules';
 import { transferMessages } from './transferRules';
 import { en } from './texts';
+import { underLeader, underLeaderTexts } from './underLeader';
 import type {
   Answer,
   AppendEntriesReply,
@@ -265,6 +266,7 @@ export const face: Face = {
     return { routineUs: heartbeatUs, detectionUs: electionTimeoutUsMax };
   },
   electedBy: ({ began }) => (began ? null : 'why.elected'),
+  underLeader,
   aboutNodes: {
     add: isNow('outside'),
     addLearner: isNow('outside'),
@@ -283,5 +285,5 @@ export const face: Face = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
   layout: 'circle',
-  texts: { en },
+  texts: { en: { ...en, ...underLeaderTexts } },
 };

@@ -28,7 +28,7 @@ const leading = {
     do: ['send an empty AppendEntries to all others', 'restart the heartbeat timer'],
     say: {
       by: 'isAlone',
-      true: '{{node}} leads alone: there is no other to tell that it is alive.',
+      true: '{{node}} leads alone: there is no other node to send a heartbeat to.',
       other:
         '{{node}} tells the others that it still leads term {{term}}: whoever hears it does not ask for votes.',
     },
@@ -142,7 +142,7 @@ const answers = {
     say: {
       by: 'role',
       leader: '{{node}} ignores the answer of {{from}}, which is of an older term.',
-      other: '{{node}} does not lead any more: the answer of {{from}} comes late.',
+      other: '{{node}} does not lead any more, so the answer of {{from}} changes nothing.',
     },
   },
   AER2: {

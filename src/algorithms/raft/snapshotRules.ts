@@ -42,6 +42,6 @@ export const snapshotTexts = {
   'word.snapshot': 'snapshot',
   'param.snapshotAfter':
     'After so many entries a node writes down what they come to, and drops them. Who lacks them is sent that instead. Off: logs are kept whole.',
-  'mark.snapshot': 'snapshot of so many entries',
+  'mark.snapshot': 'snapshot in place of that many entries',
   'var.snapshot': 'How many entries its snapshot stands for. They are no longer in the log.',
 };

@@ -5,7 +5,7 @@
 
 const words = {
   'role.idle': 'waiting for a message',
-  'role.running': 'standing',
+  'role.running': 'wants to lead',
   'role.outbid': 'passing on',
   'role.follower': 'follower',
   'role.leader': 'leader',
@@ -15,7 +15,7 @@ const words = {
   'word.first': 'I stand for',
   'word.second': 'Before me',
   'word.reply': 'Go on',
-  'word.elected': 'Leads',
+  'word.elected': 'Leader is',
   'word.ack': 'Got it',
   'word.ping': 'There?',
   'word.pong': 'Here',
@@ -252,6 +252,7 @@ const about = {
 
 /** The English texts of the ring elections by key. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'The winner is known once a message has been all the way round.',
   ...words,
   ...why,
   ...beginning,

@@ -28,11 +28,14 @@ const connecting = {
       '  if an epoch has been proposed: answer with LEADERINFO(epoch)',
     ],
     say: {
-      by: 'isLate',
-      false: '{{from}} has connected to {{node}}, which waits for a quorum.',
-      true: '{{from}} has connected to {{node}} and is told of epoch {{epoch}}.',
+      by: 'who',
+      itself: '{{node}} counts itself among those that have joined it.',
+      early: '{{from}} has connected to {{node}}, which waits for a quorum.',
+      late: '{{from}} has connected to {{node}} and is told of epoch {{epoch}}.',
     },
-    tell: ({ after }) => ({ isLate: after.epoch > 0 }),
+    tell: ({ after, step }) => ({
+      who: step.from === step.node ? 'itself' : after.epoch > 0 ? 'late' : 'early',
+    }),
   },
   FI3: {
     ...onInfo,

@@ -236,10 +236,9 @@ const deciding = {
     say: {
       by: 'how',
       other:
-        '{{node}} has heard of no better vote for long enough: it follows {{leader}}, and asks it whether it may join.',
+        '{{node}} has heard of no better vote for long enough: it picks {{leader}} and asks to join it.',
       self: '{{node}} has heard of no better vote for long enough: it is elected, but leads only once a quorum has joined.',
-      'other, by hand':
-        '{{node}} is made to decide: it follows {{leader}}, and asks it whether it may join.',
+      'other, by hand': '{{node}} is made to decide: it picks {{leader}} and asks to join it.',
       'self, by hand':
         '{{node}} is made to decide: it is elected, but leads only once a quorum has joined.',
     },

@@ -129,6 +129,7 @@ const about = {
 
 /** The English texts by key. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'A majority must agree on one: the newest log wins, then the highest number.',
   ...roles,
   ...messages,
   'why.joined': 'a majority of the servers joined it',

@@ -52,7 +52,7 @@ export const en: { readonly [key: string]: string } = {
   'mark.tie': 'the server it is connected to',
   'mark.queue': 'place in the queue',
   'mark.sight': 'watches this one: waits for it to leave',
-  'mark.token': 'inside a node: its fencing token; higher is newer',
+  'mark.token': 'its fencing token: higher is newer',
   'held.session': 'session',
   'mark.held': 'time until the old leader’s place is free',
   'mark.session': 'session runs out: outer ring for the service, inner for the node',

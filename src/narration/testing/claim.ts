@@ -60,6 +60,7 @@ const NOBODY: Seen = {
   attempt: null,
   term: null,
   accepted: null,
+  log: { length: 0, compacted: 0 },
   voters: null,
 };
 

@@ -14,7 +14,7 @@ const all = (court: Court): readonly string[] =>
 const FATES: { readonly [words: string]: string } = {
   'is lost on the way': 'lost',
   'does not reach': 'cut',
-  'is gone': 'crashed',
+  'is never read': 'crashed',
   'is stopped': 'blocked',
   'is dropped by hand': 'byHand',
 };

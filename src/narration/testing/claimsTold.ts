@@ -104,6 +104,35 @@ const rivals: readonly Claim[] = [
       nodeIn(now, node).voters?.flat().includes(node) === true,
   },
   {
+    words: rx(`${N} is no voter any more and does not know it, so it goes on asking`),
+    holds: (court, node = '') =>
+      wants(court, node) && court.now.voters?.flat().includes(node) === false,
+  },
+  {
+    words: rx(`${N} leads\\. ${N} is (?:a learner|no member of its cluster)`),
+    holds: ({ now }, leader = '', node = '') =>
+      nodeIn(now, leader).voters?.flat().includes(node) === false,
+  },
+  {
+    words: rx(`${N} leads\\. The members are changing`),
+    holds: ({ now }, leader = '') => nodeIn(now, leader).voters?.length === 2,
+  },
+  {
+    words: rx(
+      `${N} leads\\. The log of ${N} is (\\d+) entries shorter than its own(: only a snap)?`,
+    ),
+    holds: ({ now }, leader = '', node = '', count, needsSnapshot) => {
+      const [own, short] = [nodeIn(now, leader).log, nodeIn(now, node).log.length];
+      return (
+        own.length - short === Number(count) && own.compacted > short === (needsSnapshot !== '')
+      );
+    },
+  },
+  {
+    words: rx(`The disk of ${N} is stuck: that node will stop`),
+    holds: ({ now }, node = '') => nodeIn(now, node).disk === 'stuck',
+  },
+  {
     words: rx(`${N} leads\\. Its disk is stuck: it will stop`),
     holds: ({ now }, node = '') => nodeIn(now, node).disk === 'stuck',
   },
@@ -116,11 +145,11 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '') => !nodeIn(now, node).up,
   },
   {
-    words: rx(`the servers (?:have chosen|still have) ${N}`),
+    words: rx(`(?:the servers have chosen |(?=\\w+ has given the lead up))${N}`),
     holds: ({ now }, node = '') => nodeIn(now, node).up && !believes(now, node),
   },
   {
-    words: rx(`the servers still have ${N}`),
+    words: rx(`${N} has given the lead up`),
     holds: ({ witness, events }, node = '') =>
       (witness.claimedAt.get(node)?.[0] ?? events) < events,
   },
@@ -168,7 +197,7 @@ const rivals: readonly Claim[] = [
       (nodeIn(court.now, other).term ?? -1) < Number(term) && unheard(court, node, other),
   },
   {
-    words: rx(`^(n\\d+) .*?(n\\d+) still believes it leads: it has not heard of that`),
+    words: rx(`^(n\\d+) .*?(n\\d+) still believes it leads: it has not heard of n\\d+`),
     holds: (court, node = '', other = '') => unheard(court, node, other),
   },
   {
@@ -267,9 +296,7 @@ const standing: readonly Claim[] = [
     holds: ({ now }, node = '', attempt) => seated(now, node, attempt),
   },
   {
-    words: rx(
-      `${N} leads[:,] [^.]*run began with it as the leader, and nobody has taken its place`,
-    ),
+    words: rx(`${N} leads[:,] [^.]*it was the leader when the run began`),
     holds: ({ witness, now }, node = '') =>
       seated(now, node) && witness.after[(witness.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
   },
@@ -595,13 +622,16 @@ const deeds: readonly Claim[] = [
     words: rx('The network is split: ([^.]+)\\.(?: Every side still reaches ([^.]+)\\.)?'),
     holds: ({ now }, groups = '', between = '') =>
       `${groups}${between}`.includes('…') ||
-      groups.split(' | ').every((group) => {
-        const [first = ''] = group.split(', ');
-        const near = [...now.nodes.keys()].filter(
-          (id) => !now.cuts.has(`${first}>${id}`) && !now.cuts.has(`${id}>${first}`),
-        );
-        return same([...group.split(', '), ...between.split(', ').filter(Boolean)], near);
-      }),
+      groups
+        .split(/ on (?:one side|the other)(?:, |$)| \| /)
+        .filter(Boolean)
+        .every((group) => {
+          const [first = ''] = group.split(', ');
+          const near = [...now.nodes.keys()].filter(
+            (id) => !now.cuts.has(`${first}>${id}`) && !now.cuts.has(`${id}>${first}`),
+          );
+          return same([...group.split(', '), ...between.split(', ').filter(Boolean)], near);
+        }),
   },
   { words: rx('The network is whole again'), holds: ({ now }) => now.cuts.size === 0 },
   {

@@ -19,6 +19,8 @@ export interface Seen {
   readonly term: number | null;
   /** The ballot in which it last accepted a value, of Paxos; null for others. */
   readonly accepted: number | null;
+  /** How long its log is, and how much of it a snapshot stands for; of Raft. */
+  readonly log: { readonly length: number; readonly compacted: number };
   /** Who has a vote as this node knows it, where it knows of members: one group, or two that must both agree. */
   readonly voters: Voters;
 }
@@ -197,7 +199,12 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
 }
 
 function seenOf({ up, paused, diskStuck, writingUntilUs, role, belief, state }: NodeView): Seen {
-  const { currentTerm, maxVBal } = state.stable as { currentTerm?: number; maxVBal?: number };
+  const { currentTerm, maxVBal, log, snapshot } = state.stable as {
+    currentTerm?: number;
+    maxVBal?: number;
+    log?: { length?: number };
+    snapshot?: { index: number } | null;
+  };
   return {
     up,
     paused,
@@ -207,6 +214,7 @@ function seenOf({ up, paused, diskStuck, writingUntilUs, role, belief, state }: 
     attempt: up ? belief.attempt : null,
     term: currentTerm ?? null,
     accepted: maxVBal ?? null,
+    log: { length: log?.length ?? 0, compacted: snapshot?.index ?? 0 },
     voters: groupsOf((state as unknown as Partial<Server>).members),
   };
 }

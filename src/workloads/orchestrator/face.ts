@@ -1,5 +1,13 @@
 /** How the orchestrator looks: API servers beside the workers, and what each worker is mending. */
-import type { Face, Json, NodeId, Ornament, WorldView } from '../../engine/protocol';
+import type {
+  Face,
+  Json,
+  NodeId,
+  Ornament,
+  PartState,
+  Phrase,
+  WorldView,
+} from '../../engine/protocol';
 import type { Over, WorkloadFace } from '../types';
 import { sentences } from './sentences';
 import { en } from './texts';
@@ -45,6 +53,19 @@ function watchedBy({ mine }: WorkerState, world: WorldView, self: NodeId): reado
   return [...careOf(self, all, apis, workers), ...others];
 }
 
+function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
+  return candidates.indexOf(node) + 1 === (params as Over<OrchestratorParams>).workload.wrong;
+}
+
+/** A leader that orders the wrong thing, or API servers that still do what one ordered. */
+function underLeader(_app: PartState, world: WorldView, leader: NodeId): Phrase | null {
+  if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
+  const isOff = world.ids
+    .map((id) => world.node(id))
+    .some(({ kind, up, state }) => kind === 'api' && up && !(state as ApiState).serves);
+  return isOff ? { key: 'orchestrator.under.stopped', values: { leader } } : null;
+}
+
 export const face: WorkloadFace = {
   roles: {
     inService: { glyph: 'plain', word: 'orchestrator.role.inService' },
@@ -72,8 +93,7 @@ export const face: WorkloadFace = {
     const worn: Ornament[] = watchedBy(worker, world, node).map((to) => ({
       ...{ kind: 'sight', to, label: 'orchestrator.mark.watches' },
     }));
-    const { wrong } = (world.params as Over<OrchestratorParams>).workload;
-    if (world.candidates.indexOf(node) + 1 === wrong) {
+    if (isFaulty(world, node)) {
       worn.push({ kind: 'count', word: 'orchestrator.count.faulty', alarm: true });
     }
     if (worker.mending.length > 0) {
@@ -86,5 +106,6 @@ export const face: WorkloadFace = {
     (state as ApiState).serves
       ? []
       : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
+  underLeader,
   texts: { en },
 };

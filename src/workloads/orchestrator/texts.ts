@@ -13,13 +13,13 @@ export const en: { readonly [key: string]: string } = {
   'orchestrator.count.stopped': 'told to stop',
   'orchestrator.count.faulty': 'faulty',
   'orchestrator.word.Order': 'order',
-  'orchestrator.word.Switch': 'as ordered',
+  'orchestrator.word.Switch': 'passes the order on',
   'orchestrator.role.switchedOff': 'switched off',
   'orchestrator.told': 'it was told to stop',
   'orchestrator.var.serves': 'whether it serves users',
   'orchestrator.mark.watches': 'watches it, and restarts it if it dies',
   'orchestrator.figure.apiUptime': 'API uptime {{percent}}',
-  'orchestrator.figure.apisUp': '{{value}} not crashed',
+  'orchestrator.figure.apisUp': 'API servers up {{value}}',
   'orchestrator.figure.respawns': 'restarts {{value}}',
   'orchestrator.amount.apiUptime': 'of all time with the API servers up (1 is always)',
   'orchestrator.amount.apiDownMs': 'with an API server down, added up',
@@ -39,6 +39,11 @@ export const en: { readonly [key: string]: string } = {
     'Which candidate has a fault, 1 for the first: while it leads, it orders all API servers to stop. None: no orders are given.',
   'orchestrator.param.elect':
     'The leader watches the workers. Off: the first worker does, and nobody ever replaces it.',
+
+  'orchestrator.under.faulty':
+    '{{leader}} leads and has a fault: it orders all API servers to stop, and nobody questions a leader.',
+  'orchestrator.under.stopped':
+    '{{leader}} leads. Not all API servers serve again yet: an earlier leader had them stopped.',
 
   'orchestrator.say.asks': '{{node}} asks its API servers whether they are there.',
   'orchestrator.say.asksAll': '{{node}} leads: it asks its API servers and all other workers.',

@@ -91,5 +91,9 @@ export const face: WorkloadFace = {
     }
     return worn;
   },
+  underLeader: (app, _world, leader) => {
+    const { queue } = app as ServerState;
+    return queue.length > 1 ? { key: 'register.under.line', values: { leader } } : null;
+  },
   texts: { en },
 };

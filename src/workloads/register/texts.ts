@@ -21,7 +21,7 @@ export const en: { readonly [key: string]: string } = {
   'register.figure.reads': 'reads {{value}}',
   'register.figure.writes': 'writes {{value}}',
   'register.alarm.staleReads': 'wrong answers {{value}}',
-  'register.figure.unavailableMs': 'waited in vain {{value}} ms',
+  'register.alarm.unavailableMs': 'waited in vain {{value}} ms',
   'register.amount.reads': 'reads that were answered',
   'register.amount.writes': 'writes that were answered',
   'register.amount.staleReads': 'wrong answers',
@@ -54,6 +54,9 @@ export const en: { readonly [key: string]: string } = {
   'register.param.reads.leader': 'the leader',
   'register.param.reads.lease': 'the leader, by its lease',
   'register.param.reads.readIndex': 'the leader, asking a majority',
+
+  'register.under.line':
+    '{{leader}} leads. Users wait in line for it: it can only work on one request at a time.',
 
   'register.say.asks': '{{node}} leads and asks who follows it.',
   'register.say.begins':

@@ -29,7 +29,7 @@ const words = {
   'wait.callWait': 'wait for an answer',
   'wait.coordWait': 'wait for the election to end',
   'until.check': 'the leader asks if the others are well',
-  'until.silence': 'time until it gives its leader up',
+  'until.silence': 'patience with its leader',
   'until.callWait': 'time those above have to answer',
   'until.pingWait': 'time its leader has to answer',
   'until.coordWait': 'time until it begins an election itself',
@@ -183,6 +183,7 @@ const about = {
 
 /** The English texts of the paper's variant by key. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'A node wins once all below it have yielded or are silent.',
   ...words,
   ...why,
   ...electedTexts,

@@ -164,6 +164,7 @@ const about = {
 
 /** The English texts of PaxosLease by key. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'A node wins once a majority has granted it the lease.',
   ...sharedTexts,
   ...words,
   ...why,

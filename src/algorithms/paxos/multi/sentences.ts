@@ -40,11 +40,12 @@ function commandOf(step: Step): string | null {
   return typeof command === 'string' ? command : null;
 }
 
-/** A command in words: `put x 1`. */
+/** A command in words: `“x = 1”`, `“read x”`. */
 function inWords(command: string | null): string {
   if (command === null) return 'a no-op';
   const [, verb = '', rest = ''] = /^\{"(\w+)":(.*)\}$/.exec(command) ?? [];
-  return `${verb} ${rest.replace(/["[\]]/g, '').replace(',', ' ')}`;
+  const named = rest.replace(/["[\]]/g, '');
+  return verb === 'put' ? `“${named.replace(',', ' = ')}”` : `“read ${named}”`;
 }
 
 /** The slots that this step asks all to accept. */

@@ -72,9 +72,9 @@ const phase2 = {
   'say.requestElsewhere':
     '{{node}} does not lead, so it refuses the request: {{leader}} would be asked.',
   'say.accepts':
-    '{{node}} accepts {{value}} in slot {{slot}}, in ballot {{b}}, and tells {{from}}.',
+    '{{node}} accepts {{value}} for slot {{slot}} of the log, in ballot {{b}}, and tells {{from}}.',
   'say.accepts.writes':
-    '{{node}} accepts {{value}} in slot {{slot}}, in ballot {{b}}, and writes it down before it says so.',
+    '{{node}} accepts {{value}} for slot {{slot}} of the log, in ballot {{b}}, and writes it down before it says so.',
   'say.refusesValue':
     '{{node}} does not accept slot {{slot}} in ballot {{b}} and says why: it has promised ballot {{maxBal}}.',
   'say.ignoresValue':
@@ -138,6 +138,7 @@ const about = {
 
 /** The English texts of Multi-Paxos by key. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'A node wins once a majority has promised to follow it.',
   ...sharedTexts,
   ...words,
   ...why,

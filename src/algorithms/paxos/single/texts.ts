@@ -174,6 +174,7 @@ const about = {
 
 /** The English texts of single-decree Paxos by key. */
 export const en: { readonly [key: string]: string } = {
+  toWin: 'A node wins once a majority has accepted it.',
   ...sharedTexts,
   ...words,
   ...why,

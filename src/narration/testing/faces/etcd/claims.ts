@@ -291,8 +291,9 @@ const campaigns: readonly Claim[] = [
       endsLease(court, node) && wasClient(court).rev !== null && field(court, 'done') === false,
   },
   {
-    words: rx(`^${N} stops leading, or waiting, and then leaves`),
-    holds: (court, node = '') =>
+    words: rx(`^${N} (resigns: it stops leading|stops waiting), and then leaves`),
+    holds: (court, node = '', how = '') =>
+      believes(court.was, node) === how.startsWith('resigns') &&
       acted(court, node) &&
       !believes(court.now, node) &&
       sentTo(court, 'Resign').length + sentTo(court, 'LeaseRevoke').length === 1,

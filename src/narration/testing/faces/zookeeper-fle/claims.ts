@@ -219,7 +219,7 @@ const decisions: readonly Claim[] = [
     holds: (court) => before(court).finalizing && court.step?.event.timer?.name === 'finalize',
   },
   {
-    words: rx(`follows ${N}, and asks it whether it may join`),
+    words: rx(`picks ${N} and asks to join it`),
     holds: (court, leader = '') => joins(court, leader) && before(court).vote.leader === leader,
   },
   {
@@ -239,6 +239,10 @@ const decisions: readonly Claim[] = [
     holds: (court, sender = '', node = '') =>
       !['elected', 'leading'].includes(nodeIn(court.was, node).role) &&
       sentTo(court, 'CLOSE').includes(sender),
+  },
+  {
+    words: rx(`^${N} counts itself among those`),
+    holds: (court, node = '') => from(court) === node && after(court).learners[node] !== undefined,
   },
   {
     words: rx(`^${N} has connected to ${N}`),

@@ -110,7 +110,7 @@ const multi: readonly Claim[] = [
     holds: (court, leader) => logBefore(court).leader === leader,
   },
   {
-    words: rx(`accepts .* in slot ${B}, in ballot ${B}`),
+    words: rx(`accepts .* for slot ${B} of the log, in ballot ${B}`),
     holds: (court, slot = '', b = '') =>
       carries(court, 'slot', slot) &&
       carries(court, 'b', b) &&

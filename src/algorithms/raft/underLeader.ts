@@ -1,0 +1,40 @@
+/** What is out of the ordinary under a leader of Raft: members that change, and a log that is far behind. */
+import type { NodeId, Phrase, WorldView } from '../../engine/protocol';
+import { lastIndex } from './log';
+import { belongs } from './members';
+import type { RaftState } from './types';
+
+/** A few entries are on their way at any time; from so many on, a log is behind. */
+const BEHIND = 5;
+
+export const underLeaderTexts = {
+  'under.joint':
+    '{{leader}} leads. The members are changing: it needs a majority of the old ones and of the new ones.',
+  'under.behind':
+    '{{leader}} leads. The log of {{node}} is {{count}} entries shorter than its own.',
+  'under.snapshot':
+    '{{leader}} leads. The log of {{node}} is {{count}} entries shorter than its own: only a snapshot can bring it up to date.',
+  'under.learner': '{{leader}} leads. {{node}} is a learner: it is sent the log, but has no vote.',
+  'under.outside': '{{leader}} leads. {{node}} is no member of its cluster, so it has no vote.',
+};
+
+export function underLeader(world: WorldView, leader: NodeId): Phrase | null {
+  const stateOf = (id: NodeId): RaftState => world.node(id).state as RaftState;
+  const { members, stable } = stateOf(leader);
+  const tell = (key: string, values = {}): Phrase => ({
+    key: `under.${key}`,
+    values: { leader, ...values },
+  });
+  if (members.old !== null) return tell('joint');
+  const others = world.candidates.filter((id) => id !== leader);
+  for (const node of others.filter((id) => belongs(members, id))) {
+    const last = lastIndex(stateOf(node).stable.log);
+    const count = lastIndex(stable.log) - last;
+    const isCompacted = (stable.snapshot?.index ?? 0) > last;
+    if (count >= BEHIND) return tell(isCompacted ? 'snapshot' : 'behind', { node, count });
+  }
+  const [learner] = members.learners.filter((id) => id !== leader);
+  if (learner !== undefined) return tell('learner', { node: learner });
+  const outside = others.find((id) => world.node(id).up && !belongs(members, id));
+  return outside === undefined ? null : tell('outside', { node: outside });
+}
