@@ -4,7 +4,9 @@ import { SvgPainter } from '../render/svgPainter';
 import { buildScene } from '../scene/buildScene';
 import { figuresAt } from '../scene/figures';
 import { textWidth } from '../scene/fontMetrics';
-import type { LegendKey } from '../scene/legendKey';
+import type { LegendEntry } from '../scene/legend';
+import { entriesAtRest } from '../scene/legend';
+import { fitEntries } from '../scene/legendFit';
 import { entryWords } from '../scene/legendWords';
 import type { Scene, SceneView } from '../scene/types';
 import type { RunView } from '../session/types';
@@ -51,7 +53,7 @@ const QUIET = { fill: 'var(--muted)' };
 /** What the workload has come to, and the marks that have room, side by side. */
 function entriesOf(
   scene: Scene,
-  keys: readonly LegendKey[],
+  legend: readonly LegendEntry[],
   run: RunView,
   { t, words }: Speech,
   width: number,
@@ -61,24 +63,20 @@ function entriesOf(
     ...{ mark: new Shape('g'), wide: 0, words: said },
     look: { fill: alarm ? 'var(--alarm-text)' : 'var(--ink)', 'font-weight': 700 },
   }));
-  const marks = keys.map((key) => {
-    const initial = scene.legendInitials[key] ?? '';
+  const marks = legend.map(({ key, of }) => {
+    const initial = of.legendInitials[key] ?? '';
     const mark = new Shape('g');
     drawInto(mark, Mark({ of: key, initial, dots }));
-    const said = entryWords(key, scene.legendWords, run.algorithm, t, words);
+    const said = entryWords(key, of, run.algorithm, t, words);
     return { mark, wide: drawingWidth(initial) + 4, words: said, look: QUIET };
   });
-  const entries: Entry[] = [];
-  let [x, line] = [0, 0];
-  for (const entry of [...figures, ...marks]) {
-    if (entries.some((one) => one.words === entry.words)) continue;
-    const room = entry.wide + textWidth(entry.words, LEGEND_PX, entry.wide === 0);
-    if (x > 0 && x + room > width) [x, line] = [0, line + 1];
-    if (line === LEGEND_LINES) break;
-    entries.push({ ...entry, x, line });
-    x += room + 16;
-  }
-  return entries;
+  const entries = [...figures, ...marks].filter(
+    (entry, at, all) => all.findIndex((one) => one.words === entry.words) === at,
+  );
+  const widths = entries.map((one) => one.wide + textWidth(one.words, LEGEND_PX, one.wide === 0));
+  return fitEntries(widths, { width, lines: LEGEND_LINES, gap: 16, morePx: 0 }).map(
+    ({ index, x, line }) => ({ ...entries[index]!, x, line }),
+  );
 }
 
 function addLegend(parent: Shape, entries: readonly Entry[], y: number): void {
@@ -133,7 +131,7 @@ export function paintedStage(run: RunView, view: SceneView): Painted {
 }
 
 /**
- * Puts legend and sentence under a stage that is painted. `height`: of all together; null: as much as it needs. `keys`:
+ * Puts legend and sentence under a stage that is painted. `height`: of all together; null: as much as it needs. `legend`:
  * which marks are explained.
  */
 export function stageSheet(
@@ -142,13 +140,13 @@ export function stageSheet(
   caption: Caption,
   { scene, shape: stage }: Painted,
   height: number | null,
-  keys: readonly LegendKey[] = scene.legend,
+  legend: readonly LegendEntry[] = entriesAtRest(scene),
 ): Drawing {
   const { width } = scene;
   const shape = new Shape('g', { class: 'stage-svg' });
   delete stage.attribs['viewBox'];
   shape.appendChild(stage);
-  const entries = entriesOf(scene, keys, run, speech, width - 2 * MARGIN);
+  const entries = entriesOf(scene, legend, run, speech, width - 2 * MARGIN);
   const lines = height === null ? (entries.at(-1)?.line ?? -1) + 1 : LEGEND_LINES;
   addLegend(shape, entries, scene.height);
   const saidY = scene.height + lines * LEGEND_LINE + GAP;

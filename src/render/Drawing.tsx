@@ -13,7 +13,8 @@ const TOP = -Math.PI / 2;
 /** Width of a drawing, and of one with an initial on it, px. */
 const WIDE = 28;
 const WIDER = 36;
-export const drawingWidth = (initial = ''): number => (initial === '' ? WIDE : WIDER);
+export const drawingWidth = (initial = ''): number =>
+  initial === '' ? WIDE : Math.max(WIDER, 9 * initial.length);
 
 function pill(shape: MessageShape, tone: string, initial = ''): ReactNode {
   const plain = initial === '';
@@ -112,12 +113,13 @@ function sign(what: keyof typeof SIGNS): ReactNode {
   );
 }
 
-function tally(): ReactNode {
+function tally(text = ''): ReactNode {
+  const wide = drawingWidth(text) - 4;
   return (
     <g>
-      <rect className="tally" x={-13} y={-9} width={26} height={18} />
+      <rect className="tally" x={-wide / 2} y={-9} width={wide} height={18} />
       <text className="tally-word" y={5}>
-        2/3
+        {text}
       </text>
     </g>
   );
@@ -173,9 +175,9 @@ const DRAWN: { readonly [K in LegendKey]: (initial?: string) => ReactNode } = {
   refused: struck,
   queue: () => (
     <g>
-      <circle className="place-disc" r={8} />
-      <text className="place-word" y={4.7}>
-        2
+      <rect className="place-disc" x={-13} y={-8} width={26} height={16} rx={8} />
+      <text className="place-word" y={4.7} transform="scale(0.85)">
+        2nd
       </text>
     </g>
   ),
@@ -225,7 +227,12 @@ const DRAWN: { readonly [K in LegendKey]: (initial?: string) => ReactNode } = {
   refusal: (initial) => pill('refusal', 'no', initial),
   answer: (initial) => pill('answer', 'quiet', initial),
   announce: (initial) => pill('announce', 'lead', initial),
-  tick: () => <path className="tick tone-quiet" d="M-5 0H5" />,
+  tick: (initial = '') =>
+    initial === '' ? (
+      <path className="tick tone-quiet" d="M-5 0H5" />
+    ) : (
+      pill('routine', 'quiet', initial)
+    ),
   broken: () => <path className="stage-break stage-break--tear" d={breakPath('tear', 0)} />,
   lost: () => <path className="stage-break stage-break--loss" d={breakPath('loss', 0)} />,
   tear: () => <path className="stage-tear-edge" d="M-6 -8L-2 -3L-6 2L-2 8M2 -8L6 -3L2 2L6 8" />,
@@ -283,7 +290,7 @@ export function Drawing({ of, initial = '', dots }: DrawingProps): ReactNode {
   const wide = drawingWidth(initial);
   return (
     <svg width={wide} height={20} viewBox={`${-wide / 2} -10 ${wide} 20`} aria-hidden="true">
-      {(dots ? DOTS[of] : undefined) ?? DRAWN[of](initial)}
+      {(dots && initial === '' ? DOTS[of] : undefined) ?? DRAWN[of](initial)}
     </svg>
   );
 }

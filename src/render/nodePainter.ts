@@ -124,7 +124,7 @@ export class NodePainter {
       bars: part('path', 'pause-bars'),
       corner: this.sign(root),
       held: this.sign(root),
-      place: part('circle', 'place-disc'),
+      place: part('rect', 'place-disc'),
       placeWord: part('text', 'place-word'),
       last: null,
       spoken: '',
@@ -222,7 +222,10 @@ function paintPause({ badge, bars }: NodeParts, node: NodeMark): void {
     .set('transform', `translate(${n(away)} ${n(away)}) scale(${n(size / 9)})`);
 }
 
-/** The place in a queue, at the upper left. */
+const ORDINAL = new Intl.PluralRules('en', { type: 'ordinal' });
+const ENDINGS: { readonly [rule: string]: string } = { one: 'st', two: 'nd', few: 'rd' };
+
+/** The place in a queue, at the upper left: "2nd", so that nobody takes it for the number in a disc. */
 function paintPlace({ place, placeWord }: NodeParts, node: NodeMark): void {
   const shown = node.place > 0;
   place.show(shown);
@@ -230,12 +233,21 @@ function paintPlace({ place, placeWord }: NodeParts, node: NodeMark): void {
   if (!shown) return;
   const away = -node.radius * 0.8;
   const first = node.place === 1 ? ' is-first' : '';
-  place.set('class', `place-disc${first}`).set('cx', away).set('cy', away).set('r', 10);
+  const word = `${node.place}${ENDINGS[ORDINAL.select(node.place)] ?? 'th'}`;
+  const wide = 7 * word.length + 10;
+  const x = away + 10 - wide / 2;
+  place
+    .set('class', `place-disc${first}`)
+    .set('x', n(x - wide / 2))
+    .set('y', n(away - 10))
+    .set('width', wide)
+    .set('height', 20)
+    .set('rx', 10);
   placeWord
     .set('class', `place-word${first}`)
-    .set('x', away)
-    .set('y', away + 4.7)
-    .text(String(node.place));
+    .set('x', n(x))
+    .set('y', n(away + 4.7))
+    .text(word);
 }
 
 /** The clock or the disk at the lower left, what is held back at the top. */

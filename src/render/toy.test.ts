@@ -214,7 +214,7 @@ describe('a toy service', () => {
     );
     const svg = painted(scene);
     expect(textsOf(svg, 'node-plate')).toEqual(['40', 'abcd', '40']);
-    expect(textsOf(svg, 'place-word')).toEqual(['2']);
+    expect(textsOf(svg, 'place-word')).toEqual(['2nd']);
     expect(textsOf(svg, 'chip-word')).toEqual(['3', '1', 'charged 1']);
     expect(shown(svg, 'chip-strike')).toHaveLength(2);
     expect(textsOf(svg, 'cell-term').slice(0, 3)).toEqual(['40', '50', '']);

@@ -45,6 +45,7 @@ interface Part {
 }
 
 const CHIP_PAD = 6;
+const ALONE_WIDER = 1.4;
 
 function widthOf(parts: readonly Part[]): number {
   return parts.reduce((sum, part) => sum + part.w, 0) + Math.max(0, parts.length - 1) * PART_GAP;
@@ -89,6 +90,12 @@ function linesOf(id: string, label: LabelMark): readonly (readonly Part[])[] {
   if (beside !== undefined && !has(second, chips) && has(first, [beside])) {
     first.push(beside);
     chips.shift();
+  }
+  const [left] = chips;
+  const isAlarm = label.chips[label.chips.length - chips.length]?.alarm === true;
+  // Alone on its line it may stand out a little, and what is wrong matters more than a term.
+  if (left !== undefined && (isAlarm || second.length === 0) && !isRows && !has(second, [left])) {
+    return [first, left.w <= label.box.w * ALONE_WIDER ? [left] : second];
   }
   for (const chip of chips) {
     // What does not fit is left to the Node panel.

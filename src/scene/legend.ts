@@ -7,7 +7,17 @@ import type { LegendKey } from './legendKey';
 import type { MessageMark, NodeMark, RingMark, Scene } from './types';
 
 /** What the line under the stage explains. */
-export type Explained = Pick<Scene, 'legend' | 'legendWords' | 'legendInitials'>;
+export type Explained = Pick<Scene, 'legend' | 'legendWords' | 'legendInitials' | 'legendLetters'>;
+
+export interface LegendEntry {
+  readonly key: LegendKey;
+  /** The last picture that had its mark: what is gone keeps its words. */
+  readonly of: Explained;
+}
+
+/** The entries of a picture at rest. */
+export const entriesAtRest = (of: Explained): readonly LegendEntry[] =>
+  of.legend.map((key) => ({ key, of }));
 
 type Words = { [K in LegendKey]?: string };
 
@@ -19,6 +29,8 @@ class Seen {
   readonly bare = new Set<LegendKey>();
   readonly words: Words = {};
   readonly initials: Words = {};
+  /** Of each kind of message whose marks bear initials: one of them for each word. */
+  readonly letters = new Map<LegendKey, Map<string, string>>();
 
   /** Marks of one look share one entry: it says what each of them means. */
   add(key: LegendKey, word = ''): void {
@@ -45,7 +57,10 @@ function seeMessage(seen: Seen, mark: MessageMark): void {
   const same = (seen.words[key] ?? mark.word) === mark.word;
   seen.words[key] = same ? mark.word : '';
   if (mark.form !== 'pill') return;
-  seen.initials[key] = same && (seen.initials[key] ?? mark.text) === mark.text ? mark.text : '';
+  const letters = seen.letters.get(key) ?? new Map<string, string>();
+  if (![...letters.values()].includes(mark.word)) letters.set(mark.text, mark.word);
+  seen.letters.set(key, letters);
+  seen.initials[key] = same ? (seen.initials[key] ?? mark.text) : '';
 }
 
 function seeRing(seen: Seen, ring: RingMark): void {
@@ -98,7 +113,11 @@ function seeNode(seen: Seen, node: NodeMark): void {
   }
   if (node.place > 0) seen.add('queue');
   if (node.label === null) return;
-  if (node.label.tally !== '') seen.add(node.ring?.kind === 'voters' ? 'tally' : 'agreed');
+  if (node.label.tally !== '') {
+    const key = node.ring?.kind === 'voters' ? 'tally' : 'agreed';
+    seen.add(key);
+    seen.initials[key] ??= node.label.tally;
+  }
   if (node.label.cells !== null) seen.add('cells');
   for (const chip of node.label.chips) if (chip.what !== 'count') seen.add(chip.what, chip.word);
   const { flag } = node.label;
@@ -127,10 +146,14 @@ export function legendOf(scene: Omit<Scene, keyof Explained>): Explained {
   if (seen.keys.size > MOST_KEYS) {
     for (const key of seen.written) if (!seen.bare.has(key)) seen.keys.delete(key);
   }
+  // Nobody can guess what a letter stands for.
+  const order = new Set([...NEWS, ...ORDER.filter((key) => seen.letters.has(key)), ...ORDER]);
+  const mixed = [...seen.letters].filter(([key]) => seen.words[key] === '');
   return {
-    legend: ORDER.filter((key) => seen.keys.has(key)),
+    legend: [...order].filter((key) => seen.keys.has(key)),
     legendWords: seen.words,
     legendInitials: seen.initials,
+    legendLetters: Object.fromEntries(mixed),
   };
 }
 

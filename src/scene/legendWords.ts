@@ -1,23 +1,34 @@
 /** What stands beside a mark in the legend: the algorithm's own words for it, or those for what makes its leader. */
 import type { Algorithm } from '../engine/protocol';
+import type { Explained } from './legend';
 import type { LegendKey } from './legendKey';
 import type { SceneView } from './types';
 
 /** Marks for which an algorithm may have words of its own, by the mark's name. */
 const OWN: readonly LegendKey[] = ['leader', 'claims', 'spent', 'cells', 'tick'];
 
-/** `own`: the scene's `legendWords`; `page`: texts of the page; `words`: those of the algorithm. */
+/** So many initials are spelt out in one entry. */
+const LETTERS_MAX = 3;
+
+/** `page`: texts of the page; `words`: those of the algorithm. */
 export function entryWords(
   key: LegendKey,
-  own: { readonly [K in LegendKey]?: string },
+  { legendWords, legendInitials, legendLetters }: Explained,
   { mandate, face }: Pick<Algorithm, 'mandate' | 'face'>,
   page: SceneView['words'],
   words: SceneView['words'],
 ): string {
-  const { en } = face.texts;
-  const said = own[key] ?? (OWN.includes(key) && en[`mark.${key}`] ? `mark.${key}` : undefined);
-  return said === undefined || said === ''
-    ? page(`legend.${key}`, { context: mandate })
-    : // One look, several meanings.
-      [...new Set(said.split(' ').map((one) => words(one)))].join(page('legend.or'));
+  const letters = [...(legendLetters[key] ?? [])].slice(0, LETTERS_MAX);
+  if (letters.length > 0) {
+    return letters
+      .map(([letter, id]) => page('legend.letter', { letter, word: words(id) }))
+      .join(', ');
+  }
+  const isOwn = OWN.includes(key) && `mark.${key}` in face.texts.en;
+  const said = legendWords[key] ?? (isOwn ? `mark.${key}` : '');
+  // One look, several meanings.
+  if (said !== '')
+    return [...new Set(said.split(' ').map((id) => words(id)))].join(page('legend.or'));
+  const [have = '', need = ''] = legendInitials[key]?.split('/') ?? [];
+  return page(`legend.${key}`, { context: mandate, have, need });
 }

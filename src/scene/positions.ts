@@ -20,7 +20,7 @@ import {
   widthOf,
 } from './roundPositions';
 import type { Circle } from './roundPositions';
-import { gridPositions, sidePositions, tierPositions } from './rowPositions';
+import { gridPositions, shelfPositions, sidePositions, tierPositions } from './rowPositions';
 import type { Rows } from './rowPositions';
 import { ovalPoints } from './lines';
 import type { Box, Detail, Point, SceneView, TableMark, TearMark } from './types';
@@ -40,6 +40,11 @@ const SIDE_SHARE_LOW = 0.24;
 /** So many times as wide as high, a narrow stage has more room at its sides than above and below. */
 const LOW_FROM = 1.4;
 const SHELF_SHARE = 0.2;
+/** Where there is only one of them, it has room for what is written beside its nodes. */
+const ONLY_SHELF_SHARE = 0.27;
+/** So few have their words beside them, and need only so much of the height, px. */
+const SHELF_FEW = 2;
+const SHELF_LOW = 58;
 /** Where nothing is kept free for the panel, the tabs that open it stand at the right edge. */
 const TABS_PX = 40;
 /** Of the height, what each of two tiers takes. */
@@ -119,12 +124,16 @@ function regionsOf(cast: Cast, width: number, height: number, tabs: number): Reg
       resource = { ...main, x: main.x + main.w, w };
     }
   } else {
-    const h = height * SHELF_SHARE;
+    const share = calls && acts ? SHELF_SHARE : ONLY_SHELF_SHARE;
+    const highFor = (place: KindPlace): number =>
+      Math.min(height * share, of(cast, place).length <= SHELF_FEW ? SHELF_LOW : Infinity);
     if (calls) {
+      const h = highFor('callers');
       callers = { ...main, y: main.y + main.h - h, h };
       main = { ...main, h: main.h - h };
     }
     if (acts) {
+      const h = highFor('resource');
       resource = { ...main, h };
       main = { ...main, y: main.y + h, h: main.h - h };
     }
@@ -188,21 +197,15 @@ function rowsOf(
   const rows: Rows[] = [];
   const { main, service, callers, resource, aside } = regions;
   if (service !== null) rows.push(tierPositions(of(cast, 'service'), service, true, detail, label));
-  if (callers !== null) {
-    const ids = of(cast, 'callers');
-    rows.push(
-      aside
-        ? sidePositions(ids, callers, detail, label)
-        : tierPositions(ids, callers, false, detail, label),
-    );
-  }
-  if (resource !== null) {
-    const ids = of(cast, 'resource');
-    rows.push(
-      aside
-        ? sidePositions(ids, resource, detail, label)
-        : tierPositions(ids, resource, true, detail, label),
-    );
+  for (const [place, box] of [
+    ['callers', callers],
+    ['resource', resource],
+  ] as const) {
+    if (box === null) continue;
+    const ids = of(cast, place);
+    if (aside) rows.push(sidePositions(ids, box, detail, label));
+    else if (ids.length <= SHELF_FEW) rows.push(shelfPositions(ids, box, detail));
+    else rows.push(tierPositions(ids, box, place === 'resource', detail, label));
   }
   if (round === null && cast.main.length > 0) {
     const tiers = cast.layout === 'tiers';

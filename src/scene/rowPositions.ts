@@ -83,6 +83,16 @@ export function tierPositions(
   return { positions, nodeRadius };
 }
 
+/** One row with the words beside its nodes, towards the edges: for so few that there is room between them. */
+export function shelfPositions(ids: readonly NodeId[], box: Box, detail: Detail): Rows {
+  const pitch = box.w / (ids.length + 1);
+  const positions = ids.map((id, index): RowPosition => {
+    const x = box.x + pitch * (index + 1);
+    return { id, x, y: box.y + box.h / 2, out: { x: 2 * index + 1 < ids.length ? -1 : 1, y: 0 } };
+  });
+  return { positions, nodeRadius: fitting(box.h - EDGE, pitch, detail) };
+}
+
 /** A column at one side, words below its nodes; more columns where one is not enough. */
 export function sidePositions(
   ids: readonly NodeId[],

@@ -382,6 +382,8 @@ export interface Scene {
   readonly legend: readonly LegendKey[];
   /** Words of the algorithm's own for a mark, by its key. */
   readonly legendWords: { readonly [K in LegendKey]?: string };
-  /** What is written on the marks of a kind of message, where it is an initial. */
+  /** What is written on a mark, for its drawing: the initial of a message, a number, a tally. */
   readonly legendInitials: { readonly [K in LegendKey]?: string };
+  /** Where messages of one shape bear several initials: the key of the word for each. */
+  readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
 }

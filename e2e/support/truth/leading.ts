@@ -185,7 +185,7 @@ export function readLegend({ marks, playing }: Painted): readonly Claim[] {
   const are = crowns.map(({ look }) => crownOf(look.split(' ')));
   const asks = marks.legend.some(({ words }) => /^asks? for the lead/.test(words));
   const cut = marks.legend.some(({ words }) =>
-    /^(network is cut|cut link|only open way)/.test(words),
+    /^(network is cut|cut link|link open one way)/.test(words),
   );
   return [
     { by, on: 'crowns', are },

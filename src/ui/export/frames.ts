@@ -89,11 +89,10 @@ export async function* framesOf(
     picture.paint(session, view, wallMs);
     const { scene } = picture;
     if (scene === null) return;
-    legend = staying(legend, scene.legend, wallMs);
+    legend = staying(legend, scene, wallMs);
     const caption = captionOf(session, speech, pace);
-    const keys = legend.map(({ key }) => key);
     const painted = { scene, shape: shape.cloneNode(true) };
-    const sheet = stageSheet(session, speech, caption, painted, height, keys);
+    const sheet = stageSheet(session, speech, caption, painted, height, legend);
     yield svgOf(sheet, { look, transparent: false }, SLIDE.width / width);
     if (session.playhead.us >= toUs || going.exactUs >= toUs) return;
     if (pace === 'auto') going = cruise(session, going, 1 / perSecond, Infinity, advanceTo);

@@ -9,7 +9,8 @@ import { useTranslation } from 'react-i18next';
 import { Drawing } from '../../render/Drawing';
 import { useApp } from '../app';
 import { WithTerms } from '../glossary/WithTerms';
-import type { LegendKey } from '../../scene/legendKey';
+import type { Explained, LegendEntry } from '../../scene/legend';
+import { fitEntries } from '../../scene/legendFit';
 import { entryWords } from '../../scene/legendWords';
 import { legendTexts } from '../i18n/en/legend';
 import { addPageTexts } from '../i18n/words';
@@ -20,22 +21,42 @@ import type { SceneView } from '../../scene/types';
 addPageTexts(legendTexts);
 
 export interface LegendProps {
-  readonly keys: readonly LegendKey[];
+  readonly of: Explained;
   /** Messages are drawn as shaped dots, not as pills. */
   readonly dots: boolean;
-  /** The algorithm's own words for a mark: keys of its texts, and what puts them into words. */
-  readonly own: { readonly [K in LegendKey]?: string };
-  /** Initials on the marks of messages. */
-  readonly initials: { readonly [K in LegendKey]?: string };
+  /** What puts the algorithm's own texts into words. */
   readonly words: SceneView['words'];
 }
 
 /** Room for the button that shows the rest, px. */
-const MORE_PX = 92;
+const MORE_PX = 80;
 
-/** How many entries fit: an entry is there whole or not at all. All of them once it is opened. */
-function useFit(list: RefObject<HTMLUListElement | null>, shown: string, open: boolean): number {
-  const [fit, setFit] = useState(Infinity);
+/** The places of the entries that have no room: an entry is there whole or not at all. */
+function leftOutOf(list: HTMLElement): readonly number[] {
+  const items = [...list.querySelectorAll<HTMLElement>('.figures, [data-entry]')];
+  const before = items.filter((one) => !one.hasAttribute('data-entry')).length;
+  const { paddingLeft, paddingRight, columnGap } = getComputedStyle(list);
+  const fitted = fitEntries(
+    items.map((one) => one.offsetWidth + 1),
+    {
+      width: list.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight),
+      lines: Math.max(1, Math.round(list.clientHeight / (items.at(-1)?.offsetHeight || 1))),
+      gap: parseFloat(columnGap),
+      morePx: MORE_PX,
+    },
+  );
+  return [...items.keys()]
+    .filter((at) => !fitted.some(({ index }) => index === at))
+    .map((at) => at - before);
+}
+
+/** The same, measured whenever the line or an entry changes; as it last was while the legend is open. */
+function useLeftOut(
+  list: RefObject<HTMLUListElement | null>,
+  shown: string,
+  open: boolean,
+): readonly number[] {
+  const [leftOut, setLeftOut] = useState<readonly number[]>([]);
   const closedPx = useRef(0);
   useLayoutEffect(() => {
     const element = list.current;
@@ -46,58 +67,46 @@ function useFit(list: RefObject<HTMLUListElement | null>, shown: string, open: b
     }
     element.style.marginTop = '';
     const measure = (): void => {
-      const entries = [...element.querySelectorAll<HTMLElement>('[data-entry]')];
-      // Figures may stand before them.
-      const head = element.firstElementChild;
-      const first = head instanceof HTMLElement ? head.offsetTop : 0;
-      const high = element.clientHeight;
-      const inside = entries.filter((one) => one.offsetTop - first + one.offsetHeight <= high + 1);
-      let fits = inside.length;
-      if (fits < entries.length) {
-        const right = element.offsetLeft + element.clientWidth - MORE_PX;
-        const line = inside.at(-1)?.offsetTop;
-        const isUnder = (one: HTMLElement | undefined): boolean =>
-          one?.offsetTop === line && (one?.offsetLeft ?? 0) + (one?.offsetWidth ?? 0) > right;
-        while (fits > 1 && isUnder(inside[fits - 1])) fits--;
-      }
-      closedPx.current = high;
-      setFit(fits);
+      closedPx.current = element.clientHeight;
+      const now = leftOutOf(element);
+      setLeftOut((was) => (was.join() === now.join() ? was : now));
     };
     measure();
     const size = new ResizeObserver(measure);
     size.observe(element);
     // Their words may come later, or in another type.
-    for (const entry of element.querySelectorAll('[data-entry]')) size.observe(entry);
+    for (const item of element.children) size.observe(item);
     return () => size.disconnect();
   }, [list, shown, open]);
-  return fit;
+  return leftOut;
 }
 
-export function Legend({ keys: now, dots, own, initials, words }: LegendProps): ReactNode {
+export function Legend({ of, dots, words }: LegendProps): ReactNode {
   const { t } = useTranslation();
-  const entries = useEntries(now);
+  const now = of.legend;
+  const entries = useEntries(of);
   const { frames, session } = useApp();
-  const wordsOf = (key: LegendKey): string =>
-    entryWords(key, own, session.algorithm, (id, values = {}) => t(id, values), words);
+  const wordsOf = ({ key, of: last }: LegendEntry): string =>
+    entryWords(key, last, session.algorithm, (id, values = {}) => t(id, values), words);
   // What has gone does not say again what something else says.
-  const keys = entries.filter(
-    (key) => now.includes(key) || !now.some((other) => wordsOf(other) === wordsOf(key)),
+  const shown = entries.filter(
+    (one) => now.includes(one.key) || !now.some((key) => wordsOf({ key, of }) === wordsOf(one)),
   );
   // The picture that was painted before this was loaded named no marks; a run at rest paints no other.
   useEffect(() => frames.invalidate(), [frames]);
   const list = useRef<HTMLUListElement>(null);
   const [wanted, want] = useState(false);
-  const fits = useFit(list, `${keys.join()} ${Object.values(initials).join()}`, wanted);
-  const left = keys.length - fits;
+  const leftOut = useLeftOut(list, shown.map(({ key }) => key).join(), wanted);
+  const left = leftOut.length;
   const open = wanted && left > 0;
   return (
     <ul ref={list} className={open ? 'legend is-open' : 'legend'} aria-label={t('legend.region')}>
       <Figures words={words} />
-      {keys.map((key, index) => (
-        <li key={key} data-entry className={index < fits || open ? '' : 'is-left-out'}>
-          <Drawing of={key} initial={initials[key]} dots={dots} />
+      {shown.map((one, at) => (
+        <li key={one.key} data-entry className={leftOut.includes(at) && !open ? 'is-left-out' : ''}>
+          <Drawing of={one.key} initial={one.of.legendInitials[one.key]} dots={dots} />
           <span>
-            <WithTerms text={wordsOf(key)} />
+            <WithTerms text={wordsOf(one)} />
           </span>
         </li>
       ))}

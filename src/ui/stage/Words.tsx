@@ -24,9 +24,7 @@ export function Words({ told, words, legend: Legend }: Props): ReactNode {
       ) : (
         <Suspense fallback={room}>
           <Legend
-            keys={scene.legend}
-            own={scene.legendWords}
-            initials={scene.legendInitials}
+            of={scene}
             words={words}
             dots={scene.messages.some((mark) => mark.form === 'dot')}
           />

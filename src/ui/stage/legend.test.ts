@@ -8,7 +8,9 @@ import { textWidth } from '../../scene/fontMetrics';
 import { sessionOf, viewOf } from '../../scene/testing/runs';
 import type { Algorithm } from '../../engine/protocol';
 import type { LegendKey } from '../../scene/legendKey';
-import type { Scene } from '../../scene/types';
+import { entryWords } from '../../scene/legendWords';
+import { fill } from '../../narration/testing/plainly';
+import type { Scene, SceneView } from '../../scene/types';
 import type { Command } from '../../scenario/types';
 import { legendTexts } from '../i18n/en/legend';
 import { isWhole } from '../../lib/testing/amount';
@@ -31,18 +33,11 @@ const HOLD: Command = { atMs: 2000, do: 'pause', node: 'any' };
 
 const texts: { readonly [key: string]: string } = legendTexts;
 
-/** What the page writes beside a mark: the algorithm's own words, or those for its mandate. */
-function wordsOf(
-  key: LegendKey,
-  scene: Scene,
-  { face, mandate }: Pick<Algorithm, 'face' | 'mandate'>,
-): string {
-  const said = scene.legendWords[key];
-  if (said !== undefined && said !== '') {
-    const words = said.split(' ').map((one) => face.texts.en[one] ?? one);
-    return words.join(texts['legend.or']);
-  }
-  return texts[`legend.${key}_${mandate}`] ?? texts[`legend.${key}`] ?? '';
+/** What the page writes beside a mark. */
+function wordsOf(key: LegendKey, scene: Scene, algorithm: Algorithm): string {
+  const page: SceneView['words'] = (id, values = {}) =>
+    fill(texts[`${id}_${algorithm.mandate}`] ?? texts[id] ?? '', values);
+  return entryWords(key, scene, algorithm, page, (id) => algorithm.face.texts.en[id] ?? id);
 }
 
 /** Every mark that is drawn, by the key that explains it. */
