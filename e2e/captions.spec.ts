@@ -77,7 +77,7 @@ test('two leaders in Bully, torn and after healing', async ({ page }) => {
   const whole = await momentOf(scenario, ({ us }) => us > healUs + 1_000_000);
   await conclave.openAfresh(whole.fragment);
   await expect(seen(page)).toContainText(
-    'Split brain: n3 and n5 both lead, and neither notices the other.',
+    'Split brain: n3 and n5 both lead. They could talk, but nobody tells n5 of n3.',
   );
 });
 

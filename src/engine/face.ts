@@ -269,6 +269,8 @@ export interface Face {
   readonly awaits?: (world: WorldView) => Awaited | null;
   /** While one node leads: what is out of the ordinary under it, said in place of why it leads; null: nothing. */
   readonly underLeader?: (world: WorldView, leader: NodeId) => Phrase | null;
+  /** Key of what a paused node that believes it leads will do when it wakes up, without asking; null: nothing. */
+  readonly onWaking?: (world: WorldView, node: NodeId) => string | null;
   /** Asked while one node leads and nothing but routine is on its way; null: all is well, or mends itself. */
   readonly stranded?: (world: WorldView, leader: NodeId) => Stranded | null;
   /**

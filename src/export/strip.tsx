@@ -4,6 +4,7 @@ import type { Micros } from '../engine/protocol';
 import { Patterns } from '../render/strip/Patterns';
 import { Axis, Believers, Marks, StripBody, TALL } from '../render/strip/StripBody';
 import { moments } from '../scene/strip/moments';
+import { canBothLead } from '../narration/rivals';
 import { stripPicture } from '../scene/strip/stripGeometry';
 import type { StripPicture } from '../scene/strip/stripTypes';
 import { countedUsOf } from '../session/runEnd';
@@ -47,6 +48,7 @@ export function strip(
     reigns: run.reigns,
     selfBeliefs: run.selfBeliefs,
     facts: run.facts,
+    canBothLead: (reigns) => canBothLead(run, reigns),
     moments: moments(run),
     spanUs,
     frontierUs: run.frontier.us,

@@ -102,6 +102,8 @@ export class Beats {
       if (beat.us <= fromUs) break;
       if (beat.gravity < floor || (floor > 0 && beat.gravity === BEATS.point.gravity)) continue;
       if (best === null || beat.gravity > best.gravity) best = beat;
+      // Not even two leaders are told with a reason that has been mended since.
+      if (BEATS[beat.kind].deed && BEATS[beat.kind].sign === 'mend') break;
       if (BEATS[beat.kind].deed) floor = BEATS.twoLeaders.gravity;
     }
     return best;

@@ -21,6 +21,15 @@ describe('captionAt', () => {
   const [first, second] = run.reigns;
   const fresh = second?.fromUs ?? 0;
 
+  it('tells no two leaders of a torn network once it is healed', () => {
+    const healed = runOf([
+      { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] },
+      { atMs: 1600, do: 'heal' },
+    ]);
+    expect(say(captionAt(healed, 1_599_000, 1000).phrase, inWords)).toContain('network is torn');
+    expect(captionAt(healed, 1_600_000, 1000).beat?.kind).toBe('heal');
+  });
+
   it('tells the gravest beat of the last 1.8 s of wall time, with its instant', () => {
     const during = captionAt(run, 1e6 + 80_000, 50);
     expect(during.us).toBe(1e6);

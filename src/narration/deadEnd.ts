@@ -25,6 +25,9 @@ export function deadEnd(run: RunView): DeadEnd | null {
   return over(run) ?? stuck(run);
 }
 
+/** True if it is only that the scenario has come to its end. */
+export const isOver = (end: DeadEnd): boolean => end.phrase.key === phrase('endUntil').key;
+
 function over(run: RunView): DeadEnd | null {
   const { ended, playhead, trace } = run;
   if (ended === null || playhead.event < trace.length) return null;

@@ -23,6 +23,8 @@ const ends = {
     'Only {{count}} of {{total}} nodes are awake and {{needed}} must agree: {{leader}} still believes it leads, but can decide nothing.',
   endMajorityCut:
     'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed, so nobody can be elected.',
+  endMajorityCutDown:
+    'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed, so nobody can be elected. Down: {{missing}}.',
   endMajorityCutLed:
     'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed. {{leader}} still believes it leads, but can decide nothing.',
   endVotersDown:

@@ -95,7 +95,11 @@ function fewNodes(run: RunView): DeadEnd | null {
     return { phrase: told('endMajorityPaused', values), wayOn: 'resume', node: asleep };
   }
   if (hasMeeting(run, live, needed)) return null;
-  return { phrase: told('endMajorityCut', { needed, total }), wayOn: 'heal' };
+  const said =
+    down.length > 0 && leader === undefined
+      ? phrase('endMajorityCutDown', { needed, total, missing: list(down) })
+      : told('endMajorityCut', { needed, total });
+  return { phrase: said, wayOn: 'heal' };
 }
 
 /** True if some node has links both ways with so many of them, itself included. */

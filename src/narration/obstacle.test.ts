@@ -72,6 +72,10 @@ describe('what is out of the ordinary under a leader', () => {
     ['raft/snapshot-sent', /n5 is 40 entries shorter than its own: only a snapshot/],
     ['raft/removed-returns', /Nobody leads\. n5 is no voter any more/],
     ['orchestrator/bad-leader', /n1 leads and has a fault[^]*n2 leads\. Not all API servers serve/],
+    [
+      'payments/twice',
+      /n1 leads, but it is paused\. When[^]*n2 leads\. .* it will charge the invoice/,
+    ],
     ['register/bottleneck', /n1 leads\. Users wait in line/],
   ])('is told in %s', async (id, words) => {
     expect(await saidIn(id)).toMatch(words);
@@ -128,7 +132,7 @@ describe('says what a leader still waits for', () => {
       'paxos',
       'duel-ends',
       37,
-      /^Nobody leads yet: n1, n2 ask to, .* only n2 did in ballot 2, and nobody in a later one\.$/,
+      /^Nobody leads yet: n1, n2 ask to\. .* in ballot 2 only n2 did so far\.$/,
     ],
     ['zookeeper-fle', 'longest-log', 247, /n2 is elected, but leads only once enough have joined/],
   ] as const)('%s, %s', async (id, preset, ms, says) => {

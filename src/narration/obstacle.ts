@@ -14,7 +14,7 @@ import { list, phrase, word } from './words';
 export function obstacle(run: RunView): Phrase | null {
   const { world } = run;
   if (world.seats.length > 0)
-    return cutLeader(run) ?? stuckDisk(run) ?? unaware(run) ?? underLeader(run);
+    return sleeper(run) ?? cutLeader(run) ?? stuckDisk(run) ?? unaware(run) ?? underLeader(run);
   if (claimants(world).length > 0) return null;
   const known = lacking(run)?.phrase ?? awaited(run) ?? held(run);
   return (
@@ -31,6 +31,18 @@ export function obstacle(run: RunView): Phrase | null {
 /** Who is up and believes that it leads. */
 function claimants(world: WorldView): readonly NodeId[] {
   return world.candidates.filter((id) => world.node(id).belief.leader === id);
+}
+
+/** One that believes it leads is paused in the middle of its work. */
+function sleeper({ world, algorithm }: RunView): Phrase | null {
+  const node = claimants(world).find((id) => world.node(id).paused);
+  const what = node === undefined ? null : (algorithm.face.onWaking?.(world, node) ?? null);
+  if (node === undefined || what === null) return null;
+  const leader = world.seats.findLast((seat) => seat.node !== node)?.node;
+  const values = { node, what: word(what) };
+  return leader === undefined
+    ? phrase('sleeps', values)
+    : phrase('sleepsLed', { ...values, leader });
 }
 
 /** A disk that is stuck, beside whoever believes to lead. */

@@ -18,6 +18,7 @@ import type { Beat } from './beat';
 import { beatsOf, marking, POINT } from './beats';
 import { captionAt } from './caption';
 import { tellPoints } from './point';
+import { captionNow, captionWords } from './spoken';
 import { plainly } from './testing/plainly';
 import { say } from './words';
 
@@ -182,6 +183,28 @@ describe('the points of the library', () => {
     expect(marking.said?.(session, until)).toEqual(phrase);
     expect(stops(0, (events) => beats.next(events))).toContain(until);
     expect(stops(session.trace.length + 1, (events) => beats.previous(events))).toContain(until);
+  });
+});
+
+describe('a point', () => {
+  it('of the scenario before does not stop the next one', async () => {
+    const session = await opened('bully/short-wait');
+    const event = playToPoint(session);
+    expect(marking.reached?.(session, 0, Infinity)).toBeGreaterThan(event);
+    const next = await opened('raft/old-leader');
+    session.open(next.scenario, next.algorithm);
+    session.seekEvent(event + 10);
+    expect(marking.reached?.(session, 0, Infinity)).toBeNull();
+  });
+
+  it('is said beside two leaders, however little room there is', async () => {
+    const session = await opened('bully/original-split');
+    session.seekEvent(playToPoint(session) + 1);
+    const words = plainly(session.algorithm.face.texts.en);
+    const spoken = captionNow(session, false, 'auto')!;
+    expect(captionWords(session, spoken, (one) => say(one, words), 100)).toBe(
+      session.scenario.point?.say,
+    );
   });
 });
 

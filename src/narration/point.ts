@@ -58,7 +58,11 @@ export function tellPoints(eventOf: (run: RunView) => number): void {
   };
   marking.mark = (run, among) => {
     const event = eventOf(run);
-    if (event < 0) return among;
+    if (event < 0) {
+      // The same session may have had another scenario, or another past.
+      marked.delete(run);
+      return among;
+    }
     const { revision } = run;
     const before = marked.get(run);
     const isSame = before?.revision === revision && before.event === event;

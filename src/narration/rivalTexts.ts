@@ -53,7 +53,7 @@ export const rivalTexts: { readonly [key: string]: string } = {
   rivalsSplitPaused:
     'Split brain: {{node}} and {{other}} both lead. {{other}} is paused and knows nothing of it.',
   rivalsSplitUntold:
-    'Split brain: {{node}} and {{other}} both lead, and neither notices the other.',
+    'Split brain: {{node}} and {{other}} both lead. They could talk, but nobody tells {{other}} of {{node}}.',
   rivalsSplitYet:
     'Split brain: {{node}} and {{other}} both lead, until {{other}} hears of {{node}}.',
   rivalsSplitMembers:

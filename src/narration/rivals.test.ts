@@ -93,7 +93,7 @@ describe('two believed leaders in Bully', () => {
       'Split brain: n3 and n5 both lead, because the network is torn between them.',
     );
     expect(saidOf(run.goOn(healUs + 500_000))).toBe(
-      'Split brain: n3 and n5 both lead, and neither notices the other.',
+      'Split brain: n3 and n5 both lead. They could talk, but nobody tells n5 of n3.',
     );
     const brief = rivalsInBrief(run, run.trace.length);
     expect(say(brief ?? { key: '' }, plainly({}))).toBe('n5 and n3 both believe they lead.');

@@ -116,7 +116,7 @@ describe('the beats of bully', () => {
       'n3 takes the lead. n5 still believes it leads: it has not heard of n3, because the network is torn between them.',
     );
     expect(words(run, captionAt(run, 5e6, 50).phrase)).toBe(
-      'Split brain: n3 and n5 both lead, and neither notices the other.',
+      'Split brain: n3 and n5 both lead. They could talk, but nobody tells n5 of n3.',
     );
   });
 });

@@ -38,8 +38,8 @@ export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'
   const phrase = point ?? stepSentence(run, event - 1);
   const full = rivalsAfter(run, event);
   const brief = rivalsInBrief(run, event);
-  const isSaid = full === null || brief === null || /:(rivals|manyLeaders)/.test(phrase.key);
-  const rivals = isSaid ? null : { full, brief };
+  const isSaid = point !== null || /:(rivals|manyLeaders)/.test(phrase.key);
+  const rivals = isSaid || full === null || brief === null ? null : { full, brief };
   const isAbout = point !== null || full !== null || makesLeader(run, event - 1);
   const stands = isAbout ? null : standing(run);
   return {

@@ -58,19 +58,18 @@ function agree(a: Belief, b: Belief): boolean {
 }
 
 /**
- * True if a message is story as known at the playhead: not routine; or routine, but on its way to a
+ * True if a message is story as known after `event` events: not routine; or routine, but on its way to a
  * node that does not yet believe what its sender does (the first of a reign), or lost, or, once
  * handled, the cause of a change of role, belief or attempt. Routine that ends at a node which was
  * down already when it was sent is no news.
  */
-export function story(run: RunView, message: Sent | Flight): boolean {
+export function story(run: RunView, message: Sent | Flight, event = run.playhead.event): boolean {
   if ('message' in message) {
     if (kindOf(run, message.sent, message.message) === SPECIAL) return true;
-    return isNews(run, message.from, message.to, run.playhead.event);
+    return isNews(run, message.from, message.to, event);
   }
   if (kindOf(run, message.index) === SPECIAL) return true;
   const { endedBy, fate, from, to } = message;
-  const { event } = run.playhead;
   if (endedBy < 0 || endedBy >= event) return isNews(run, from, to, event);
   const chronicle = chronicleOf(run);
   if (fate === 'crashed') return chronicle.node(to).up.after(message.sentBy + 1);

@@ -61,6 +61,9 @@ const states = {
     '{{node}} still believes it leads, but the servers no longer back it: nobody really leads.',
   stateLapsed:
     '{{node}} still believes it leads, but its lease no longer holds: nobody really leads.',
+  sleeps: '{{node}} leads, but it is paused. When it wakes up, {{what}}.',
+  sleepsLed:
+    '{{leader}} leads. {{node}} still believes it leads: it is paused, and when it wakes up {{what}}.',
   hangs: 'Nobody leads. The disk of {{node}} is stuck, so it answers nobody.',
   hangsSoon:
     '{{node}} leads. Its disk is stuck: it will stop as soon as it has something to write.',

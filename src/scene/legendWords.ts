@@ -5,7 +5,7 @@ import type { LegendKey } from './legendKey';
 import type { SceneView } from './types';
 
 /** Marks for which an algorithm may have words of its own, by the mark's name. */
-const OWN: readonly LegendKey[] = ['leader', 'claims', 'spent', 'cells', 'tick'];
+const OWN: readonly LegendKey[] = ['leader', 'claims', 'spent', 'danger', 'cells', 'tick'];
 
 /** So many initials are spelt out in one entry. */
 const LETTERS_MAX = 3;

@@ -45,9 +45,9 @@ export function linkMarks(
       const whole = there && back;
       const isPicked = picked !== null && picked.includes(a) && picked.includes(b);
       if (whole && !isPicked && (plan.detail !== 'words' || !idle(a, b))) continue;
-      // That a node is cut off from everybody is drawn around it.
-      if (!isPicked && strangers(a, b) && (isCutOff(a) || isCutOff(b))) continue;
       const apart = areApart(plan, a, b);
+      // That nodes are on different sides, or one is cut off from everybody, is drawn around them.
+      if (!isPicked && strangers(a, b) && (apart || isCutOff(a) || isCutOff(b))) continue;
       if (!whole && plan.detail !== 'words' && (apart || ++broken > BROKEN_MAX)) continue;
       const state = whole ? 'whole' : there === back ? 'cut' : 'oneWay';
       // A one-way link runs from the end that can still send.

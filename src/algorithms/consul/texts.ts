@@ -46,6 +46,7 @@ export const en: { readonly [key: string]: string } = {
   'mark.leader': 'leads: it holds the lock',
   'mark.claims': 'believes it leads: the lock is not its own',
   'mark.storeCandidate': 'wants to be head of the servers',
+  'mark.danger': 'its session ends sooner than it thinks',
   'mark.spent': 'has lost the lock, does not know yet',
   'held.session': 'session',
   'held.lock': 'lock',

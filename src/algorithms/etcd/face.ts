@@ -12,6 +12,7 @@ import type {
   NodeId,
   Ornament,
   PartState,
+  Phrase,
   WorldView,
 } from '../../engine/protocol';
 import { embeddedFace } from '../raft/embedded';
@@ -126,6 +127,18 @@ function awaits(world: WorldView): Awaited | null {
   if (held?.of === next) return null;
   if (held === null) return { key: 'awaits.first', values: { next } };
   return { key: 'awaits.next', values: { of: held.of ?? '', next }, until: held.until };
+}
+
+/** Who waits for its turn, though its key has gone with its lease. */
+function underLeader(world: WorldView, leader: NodeId): Phrase | null {
+  const database = latest(world);
+  if (database === null) return null;
+  const node = world.candidates.find((id) => {
+    const { up, role, state } = world.node(id);
+    const { rev } = state as ClientState;
+    return up && role === 'waiting' && !queue(database).some(({ createRev }) => createRev === rev);
+  });
+  return node === undefined ? null : { key: 'under.dropped', values: { leader, node } };
 }
 
 function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Ornament[] {
@@ -256,6 +269,7 @@ export const face: Face = {
   leadsBy: 'why.first',
   heldBy,
   awaits,
+  underLeader,
   badge: () => null,
   sentences: { ...sentencesOf(table), ...raft.sentences },
   variables: clientVariables,

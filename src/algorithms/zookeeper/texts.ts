@@ -48,6 +48,7 @@ export const en: { readonly [key: string]: string } = {
   'attempt.transaction': 'transaction',
   'mark.leader': 'leads: first in the queue',
   'mark.claims': 'believes it leads: another is first',
+  'mark.danger': 'its session ends sooner than it thinks',
   'mark.spent': 'has lost its place, does not know yet',
   'mark.tie': 'the server it is connected to',
   'mark.queue': 'place in the queue',

@@ -86,6 +86,11 @@ const rivals: readonly Claim[] = [
     holds: (court, a = '', b = '') => both(court, a, b)[0] === true,
   },
   {
+    words: rx(`They could talk, but nobody tells ${N} of ${N}`),
+    holds: (court, other = '', node = '') =>
+      !both(court, node, other)[0] && unheard(court, node, other),
+  },
+  {
     words: rx(`both lead\\. ${N} is paused and knows nothing`),
     holds: ({ now }, node = '') => nodeIn(now, node).paused,
   },
@@ -112,6 +117,10 @@ const rivals: readonly Claim[] = [
     words: rx(`${N} leads\\. ${N} is (?:a learner|no member of its cluster)`),
     holds: ({ now }, leader = '', node = '') =>
       nodeIn(now, leader).voters?.flat().includes(node) === false,
+  },
+  {
+    words: rx(`${N} has lost its place in the queue, and goes on waiting`),
+    holds: ({ now }, node = '') => nodeIn(now, node).up && nodeIn(now, node).role === 'waiting',
   },
   {
     words: rx(`${N} leads\\. The members are changing`),
@@ -420,9 +429,9 @@ const standing: readonly Claim[] = [
   },
   {
     words: rx(
-      `^Nobody leads yet: ${L} asks? to, and (\\d+) nodes must accept in the same ballot; only ${L} did in ballot (\\d+), and nobody in a later one`,
+      `^Nobody leads yet: ${L} asks? to\\. (\\d+) must accept in one ballot; in ballot (\\d+) only ${L} did`,
     ),
-    holds: (court, askers = '', needed, list = '', ballot) => {
+    holds: (court, askers = '', needed, ballot, list = '') => {
       const { ids, now } = court;
       const accepted = ids.map((id) => nodeIn(now, id).accepted ?? 0);
       const asks = live(court).filter((id) => /^(preparing|accepting)$/.test(nodeIn(now, id).role));

@@ -123,7 +123,7 @@ export function settling(
     const found = firstDissent(world);
     if (found === null) return '';
     const { node, names, highest } = found;
-    return `${node} still ${told(names)} ${waitedUs / 1000} ms after the last fault, though ${highest} is up and higher`;
+    return `${node} still ${told(names)} ${Math.round(waitedUs / 1000)} ms after the last fault, though ${highest} is up and higher`;
   };
   const see = (step: Step, facts: readonly Fact[]): Breach | null => {
     around.see(step);

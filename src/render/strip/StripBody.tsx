@@ -5,6 +5,7 @@
 import type { ReactNode } from 'react';
 import type { Micros, Phrase } from '../../engine/protocol';
 import { believersOf } from '../../scene/strip/stripBeliefs';
+import type { Shared } from '../../scene/strip/stripTypes';
 import { SIGN_PX } from '../../scene/strip/stripGeometry';
 import type { StripPicture } from '../../scene/strip/stripTypes';
 import { MarkGlyph } from './MarkGlyph';
@@ -58,6 +59,12 @@ export function StripBody({ picture, rows, words, atUs, countedUs }: Body): Reac
       ? t('strip.reignOn', { node, from })
       : t('strip.reign', { node, from, to: words.instant(toUs) });
   };
+  const sharedWords = ({ nodes, outdated, said, toUs }: Omit<Shared, 'x'>): string => {
+    const [node = '', ...old] = nodes.toReversed();
+    if (outdated)
+      return said ? t(`strip.leadsOver${then(toUs)}`, { node, old: old.join(', ') }) : node;
+    return said ? t(`strip.lead${then(toUs)}`, { nodes: nodes.join(', ') }) : nodes.join(', ');
+  };
   return (
     <>
       {picture.gaps.map(({ x, width, said, ...gap }) => (
@@ -94,14 +101,14 @@ export function StripBody({ picture, rows, words, atUs, countedUs }: Body): Reac
           </g>
         );
       })}
-      {picture.shared.map(({ x, nodes, said, toUs }) => (
+      {picture.shared.map(({ x, ...shared }) => (
         <text
           key={`shared ${x}`}
           className="strip__nobody strip__shared"
           x={x + 8}
           y={band + bandHeight / 2 + 4.5}
         >
-          {said ? t(`strip.lead${then(toUs)}`, { nodes: nodes.join(', ') }) : nodes.join(', ')}
+          {sharedWords(shared)}
         </text>
       ))}
       {picture.crowds.map(({ x, width, count }) => (

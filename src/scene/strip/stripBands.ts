@@ -20,6 +20,7 @@ const labelPx = (name: string): number => 8 + name.length * 8;
 const MEANING_PX = 48;
 const NOBODY_PX = 92;
 const AT_ONCE_PX = 96;
+const OUTDATED_PX = 190;
 
 /** A stretch of time in which the same reigns stand. */
 export interface Piece {
@@ -135,19 +136,20 @@ export function bandsOf(pieces: readonly Piece[], input: StripInput, x: Scale): 
 /** Spans in which the same several lead, where there is room for their names. */
 export function sharedOf(
   pieces: readonly Piece[],
-  { frontierUs, spanUs }: StripInput,
+  { frontierUs, spanUs, canBothLead }: StripInput,
   x: Scale,
 ): Shared[] {
   return pieces
     .filter(({ reigns }) => reigns.length > 1)
     .flatMap(({ fromUs, toUs, reigns }) => {
-      const nodes = reigns.map(({ leader }) => leader);
+      const outdated = canBothLead?.(reigns) === false;
+      const inOrder = outdated ? reigns.toSorted((a, b) => a.attempt - b.attempt) : reigns;
+      const nodes = inOrder.map(({ leader }) => leader);
       const room = x(Math.min(toUs, frontierUs)) - x(fromUs) - labelPx(nodes.join(', '));
       if (room < 0) return [];
       const ends = toUs < spanUs ? toUs : null;
-      return [
-        { nodes, x: x(fromUs), width: x(toUs) - x(fromUs), toUs: ends, said: room >= AT_ONCE_PX },
-      ];
+      const said = room >= (outdated ? OUTDATED_PX : AT_ONCE_PX);
+      return [{ nodes, outdated, x: x(fromUs), width: x(toUs) - x(fromUs), toUs: ends, said }];
     });
 }
 

@@ -24,6 +24,8 @@ export interface StripInput {
   /** How far the run is known: a name is written only where it is seen whole. */
   readonly frontierUs: Micros;
   readonly widthPx: number;
+  /** Whether reigns that overlap can each decide something; absent: they can. */
+  readonly canBothLead?: (reigns: readonly Reign[]) => boolean;
   /** In list order: decides tints and patterns. */
   readonly nodes: readonly NodeId[];
 }
@@ -51,7 +53,10 @@ export interface Band {
 
 /** A span in which several lead at once: their bands are too low for names. */
 export interface Shared {
+  /** The newest reign last. */
   readonly nodes: readonly NodeId[];
+  /** Only the last of them can decide anything. */
+  readonly outdated: boolean;
   readonly x: number;
   readonly width: number;
   /** Null while it lasts. */

@@ -5,6 +5,7 @@
  */
 import type { Micros } from '../../engine/protocol';
 import { marking } from '../../narration/beats';
+import { chronicleOf } from '../../narration/chronicle';
 import { cruise } from '../../narration/cruise';
 import type { AutoPace } from '../../narration/pace';
 import { autoPace, eased } from '../../narration/pace';
@@ -25,6 +26,8 @@ const TIMES_PER_FRAME = 16;
 
 /** Panels look again at most this often while playing. */
 export const TICK_EVERY_MS = 250;
+/** So soon after the last time when a role or a belief has changed: the sentence must not stay behind its picture. */
+const TICK_NEWS_MS = 80;
 
 export interface Player {
   /**
@@ -144,13 +147,20 @@ function tickWhilePlaying(
   goalUs: () => Micros | null,
 ): () => void {
   let lastTickMs = -Infinity;
+  let lastEvent = 0;
   return frames.on('after', ({ wallMs }) => {
     const { playing, pace, tick } = stores.player.getState();
     // Standing still, the bar says what Auto would run at from here.
     if (!playing && pace === 'auto') tellAuto(stores, paceAt(session, session.playhead.us));
     const goal = goalUs();
-    if ((playing || goal !== null) && wallMs - lastTickMs >= TICK_EVERY_MS) {
+    if (!playing && goal === null) return;
+    const { event } = session.playhead;
+    const sinceMs = wallMs - lastTickMs;
+    const isNews = (): boolean =>
+      goal === null && chronicleOf(session).factsIn(Math.min(lastEvent, event), event).length > 0;
+    if (sinceMs >= TICK_EVERY_MS || (sinceMs >= TICK_NEWS_MS && isNews())) {
       lastTickMs = wallMs;
+      lastEvent = event;
       stores.player.setState({ tick: tick + 1, computing: percentTo(session, goal) });
     }
   });

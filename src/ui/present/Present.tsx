@@ -16,6 +16,7 @@ import { presentTexts } from '../i18n/en/present';
 import { addPageTexts } from '../i18n/setup';
 import { shortcutOf } from '../keys';
 import { hasPlace } from '../lesson/lessonStore';
+import { atEnd } from '../player/end';
 import type { Stores } from '../stores';
 import type { Click } from './clicks';
 import { hearClicks } from './clicks';
@@ -121,18 +122,37 @@ export function PresentBar(): ReactNode {
   usePresenting();
   useRest();
   return (
-    <header className="present-bar">
-      <h1 className="visually-hidden">{t('app.name')}</h1>
-      <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
-        <Steps />
-        <Acts />
-        <Looks />
-        <ActButton act="scenarios" />
-        <ActButton act="notes" icon={NotebookText} />
-        <ActButton act="present" label={t('present.leave')} icon={Minimize} />
-      </div>
-      {dark && <div className="present-dark" role="status" aria-label={t('present.dark')} />}
-    </header>
+    <>
+      <Cue />
+      <header className="present-bar">
+        <h1 className="visually-hidden">{t('app.name')}</h1>
+        <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
+          <Steps />
+          <Acts />
+          <Looks />
+          <ActButton act="scenarios" />
+          <ActButton act="notes" icon={NotebookText} />
+          <ActButton act="present" label={t('present.leave')} icon={Minimize} />
+        </div>
+        {dark && <div className="present-dark" role="status" aria-label={t('present.dark')} />}
+      </header>
+    </>
+  );
+}
+
+/** Where the buttons were, while they rest: what is open, and that a run stands still. A lesson says that itself. */
+function Cue(): ReactNode {
+  const { session, stores } = useApp();
+  const { t } = useTranslation();
+  const playing = useStore(stores.player, (state) => state.playing);
+  const inLesson = useStore(stores.lesson, hasPlace);
+  useTick();
+  if (inLesson) return null;
+  return (
+    <p className="present-cue" aria-hidden="true">
+      <b>{session.scenario.name}</b>
+      {!playing && !atEnd(session) && <span>{t('present.paused')}</span>}
+    </p>
   );
 }
 

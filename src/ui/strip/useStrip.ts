@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../app';
 import { useFail } from '../chrome/ErrorBoundary';
+import { canBothLead } from '../../narration/rivals';
 import { moments } from '../../scene/strip/moments';
 import { spanFor, stripPicture } from '../../scene/strip/stripGeometry';
 import type { StripPicture } from '../../scene/strip/stripTypes';
@@ -93,6 +94,7 @@ export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
       reigns: session.reigns,
       selfBeliefs: session.selfBeliefs,
       facts: session.facts,
+      canBothLead: (reigns) => canBothLead(session, reigns),
       moments: moments(session),
       spanUs,
       frontierUs: session.frontier.us,

@@ -165,5 +165,7 @@ export const face: WorkloadFace = {
     return [{ kind: 'count', word: 'payments.count.jobs', value }];
   },
   ornaments: (state, world, node) => ornaments(state, world, world.node(node).kind),
+  onWaking: (app) =>
+    (app as ServerState).jobs.some(({ stage }) => stage === 'work') ? 'payments.onWaking' : null,
   texts: { en },
 };

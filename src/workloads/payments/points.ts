@@ -21,13 +21,13 @@ export const points: Points = {
     rule: 'PB3',
     node: 'b1',
     afterMs: 1240,
-    say: 'n1 woke up and did not check whether it still leads: the bank charges the same invoice twice.',
+    say: 'n1 woke up and sent its charge before it heard of n2. But n2 has charged that invoice already: it is paid twice.',
   },
   'fenced-bank': {
     when: 'applies',
     rule: 'PB1',
     node: 'b1',
-    say: 'The bank has seen a newer token: it refuses the late charge of n1.',
+    say: 'The late charge of n1 bears its old term as a token, 1. The bank has seen 2 and refuses it: that is the fence.',
   },
   'fenced-database': {
     when: 'applies',

@@ -67,6 +67,8 @@ export const en: { readonly [key: string]: string } = {
   'payments.param.idempotency':
     'Charges bear a key made from the invoice, and the bank charges once for a key.',
 
+  'payments.onWaking': 'it will charge the invoice that it has in hand',
+
   'payments.say.takes':
     '{{node}} takes invoice {{invoice}} and asks the database whether it is paid.',
   'payments.say.knowsPaid':

@@ -56,9 +56,9 @@ const why = {
   'awaits.news':
     'Nobody leads yet: a majority has accepted {{value}}, but {{value}} has not heard of it.',
   'awaits.accepted_one':
-    'Nobody leads yet: {{askers}} asks to, and {{needed}} nodes must accept in the same ballot; only {{nodes}} did in ballot {{b}}, and nobody in a later one.',
+    'Nobody leads yet: {{askers}} asks to. {{needed}} must accept in one ballot; in ballot {{b}} only {{nodes}} did so far.',
   'awaits.accepted_other':
-    'Nobody leads yet: {{askers}} ask to, and {{needed}} nodes must accept in the same ballot; only {{nodes}} did in ballot {{b}}, and nobody in a later one.',
+    'Nobody leads yet: {{askers}} ask to. {{needed}} must accept in one ballot; in ballot {{b}} only {{nodes}} did so far.',
   'why.start': 'it started',
   'why.restart': 'it is back',
   'why.turn': 'its turn to propose has come',
@@ -174,6 +174,7 @@ const about = {
 
 /** The English texts of single-decree Paxos by key. */
 export const en: { readonly [key: string]: string } = {
+  'mark.leader': 'leads: a majority accepted it',
   toWin: 'A node wins once a majority has accepted it.',
   ...sharedTexts,
   ...words,

@@ -78,6 +78,8 @@ export const page = {
   'strip.leadsThen': '{{node}} led',
   'strip.lead': '{{nodes}} lead at once',
   'strip.leadThen': '{{nodes}} led at once',
+  'strip.leadsOver': '{{node}} leads, {{old}} believes that it leads',
+  'strip.leadsOverThen': '{{node}} led, {{old}} believed that it led',
   'strip.nobody': 'nobody leads',
   'strip.nobodyThen': 'nobody led',
   'strip.believes': '{{node}} believes that it leads',

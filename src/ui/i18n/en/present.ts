@@ -2,6 +2,7 @@
 export const presentTexts = {
   'present.bar': 'Present mode',
   'present.leave': 'Leave present mode',
+  'present.paused': 'Paused: Space goes on',
   'present.on': 'On',
   'present.back': 'Back',
   'present.crash': 'Crash the leader',
