@@ -188,6 +188,8 @@ test(
     expect(chart.toString()).toMatch(
       />Time without a leader<.*>Raft<.*>Bully<.*>A dot for each of/s,
     );
+    const [, wide, high] = /viewBox="0 0 (\d+) (\d+)"/.exec(chart.toString()) ?? [];
+    expect(Number(wide) * 9).toBe(Number(high) * 16);
     expect((await shown(page, addressOf('image/svg+xml', chart))).inks).toBeGreaterThan(20);
   },
 );

@@ -24,7 +24,7 @@ export async function link({ given, options }: Args, io: Io): Promise<ExitCode> 
   const base = options['base'] === undefined ? '' : baseOf(options['base']);
   const { scenario, algorithm } = await openSource(source, io);
   const encoded = encodeLink({ scenario, made: versionsNow(algorithm) });
-  if (!encoded.ok) throw refused('The scenario', encoded.problems);
+  if (!encoded.ok) throw refused('The scenario', encoded.problems, 'made a link');
   for (const note of encoded.notes ?? []) io.say(`Note: ${problemLine(note)}`);
   io.out(`${JSON.stringify({ link: base + encoded.value }, null, 2)}\n`);
   return EXIT.fine;

@@ -1,6 +1,8 @@
 /** The sentence under a picture, and how words are set in lines. */
-import { deadEnd } from '../narration/deadEnd';
+import { deadEnd, isOver } from '../narration/deadEnd';
 import { captionNow, captionWords } from '../narration/spoken';
+import { standing } from '../narration/standing';
+import { isStoryEvent } from '../narration/story';
 import { textWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';
 import type { Speech } from './speech';
@@ -21,11 +23,17 @@ export function captionOf(
   pace: number | 'auto' | null,
 ): Caption {
   const end = deadEnd(run);
-  if (end !== null) return { when: instant(run.playhead.us), text: say(end.phrase) };
+  const when = instant(run.playhead.us);
+  // That a scenario is over says nothing of its picture.
+  if (end !== null) return { when, text: say(isOver(end) ? standing(run) : end.phrase) };
   const spoken = captionNow(run, pace !== null, pace ?? 'auto');
   // Nothing has happened yet, and a picture has no button to press.
   if (spoken === null) return { when: '', text: '' };
   const { us } = spoken;
+  // A picture has no clock beside it: routine of some time ago would give it a wrong instant.
+  const isStale =
+    pace === null && us !== run.playhead.us && !isStoryEvent(run, run.playhead.event - 1);
+  if (isStale) return { when, text: say(standing(run)) };
   return { when: us === null ? '' : instant(us), text: captionWords(run, spoken, say, FITS) };
 }
 

@@ -32,6 +32,15 @@ describe('a sequence diagram', () => {
     expect(lines(run, 'mermaid', true).length).toBeGreaterThan(diagram.length);
   });
 
+  it('is the same wherever the playhead stands', async () => {
+    const run = await crashed();
+    const whole = lines(run, 'mermaid');
+    for (const us of [0, 1_000_000, 1_214_000]) {
+      run.seekUs(us);
+      expect(lines(run, 'mermaid')).toEqual(whole);
+    }
+  });
+
   it('takes whatever people write for text', async () => {
     expect(asText('end; #1 %% <b> "x"\n:y 🎉 שלום')).toBe(
       'end#59; #35;1 #37;#37; #60;b#62; #34;x#34; :y 🎉 שלום',

@@ -6,13 +6,12 @@ import { captionOf } from './caption';
 import type { ComparedRun } from './comparison';
 import { comparisonDrawing } from './comparison';
 import type { Drawing, Style } from './sheet';
-import { svgOf } from './sheet';
+import { inMiddle, svgOf } from './sheet';
 import { speechOf } from './speech';
 import type { StageLook } from './stage';
 import { paintedStage, stageHeightIn, stageSheet, viewOf } from './stage';
 import { stripDrawing } from './strip';
 import { timelineDrawing } from './timeline';
-import { Shape } from './tree';
 
 export const SUBJECTS = ['stage', 'strip', 'timeline'] as const;
 export type Subject = (typeof SUBJECTS)[number];
@@ -36,15 +35,6 @@ const STRIP_UNITS = { width: 720, height: 405 } as const;
 const USUAL = { width: 800, height: 480 } as const;
 const PLAIN: StageLook = { messages: 'focus', positions: {} };
 
-/** Puts what is low in the middle of a sheet. */
-function inMiddle(drawing: Drawing, height: number): Drawing {
-  const shape = new Shape('g');
-  const y = Math.max(0, Math.round((height - drawing.height) / 2));
-  drawing.shape.setAttribute('transform', `translate(0 ${y})`);
-  shape.appendChild(drawing.shape);
-  return { ...drawing, shape, height: Math.max(height, drawing.height) };
-}
-
 function drawingOf(run: RunView, wish: Wish): Drawing {
   const { subject, wide, look, size = USUAL } = wish;
   const speech = speechOf(run.algorithm);
@@ -57,7 +47,7 @@ function drawingOf(run: RunView, wish: Wish): Drawing {
     }
     case 'strip': {
       const drawing = stripDrawing(run, speech, wide ? STRIP_UNITS.width : size.width);
-      return wide ? inMiddle(drawing, STRIP_UNITS.height) : drawing;
+      return wide ? inMiddle(drawing, drawing.width, STRIP_UNITS.height) : drawing;
     }
     case 'timeline': {
       const window = wish.window ?? presetWindow('election', run, run.frontier.us);

@@ -58,7 +58,7 @@ export function sequenceOf(
 
   const arrow = (sent: number): void => {
     const message = trace.sent(sent);
-    if (message.from === message.to || !(all || story(run, message))) return;
+    if (message.from === message.to || !(all || story(run, message, to))) return;
     const { face } = looksOfSent(run, sent);
     const word = face.word === '' ? message.type : words(face.word);
     const line = ANSWERS.includes(face.shape) ? '--' : '-';

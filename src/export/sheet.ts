@@ -35,6 +35,21 @@ const LETTERS = [
   `@supports(display:grid){text{font-family:'${FAMILY}',${OTHERS};font-variant-numeric:tabular-nums}}`,
 ].join('');
 
+/** Puts a drawing in the middle of a larger sheet. */
+export function inMiddle(drawing: Drawing, width: number, height: number): Drawing {
+  const shape = new Shape('g');
+  const x = Math.max(0, Math.round((width - drawing.width) / 2));
+  const y = Math.max(0, Math.round((height - drawing.height) / 2));
+  drawing.shape.setAttribute('transform', `translate(${x} ${y})`);
+  shape.appendChild(drawing.shape);
+  return {
+    ...drawing,
+    shape,
+    width: Math.max(width, drawing.width),
+    height: Math.max(height, drawing.height),
+  };
+}
+
 /** The whole SVG as text. `scale`: px of the picture for each unit of the drawing. */
 export function svgOf(
   { shape, width, height, title, text }: Drawing,

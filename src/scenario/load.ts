@@ -56,7 +56,8 @@ export async function loadDocument(document: unknown, mode: Mode): Promise<Resul
     return named;
   });
   if (known.length === 0) return read;
-  if (read.ok) return { ...read, notes: [...known, ...(read.notes ?? [])].slice(0, PROBLEMS_MAX) };
+  // What is left out matters more than what was understood all the same.
+  if (read.ok) return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, PROBLEMS_MAX) };
   // What stands under a key that used to be left out as unknown may not fit the one that it is read as.
   const left = await loadWritten(document, mode);
   return left.ok ? left : read;

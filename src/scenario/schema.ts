@@ -37,6 +37,10 @@ export function algorithmOf(
     ? Reflect.get(document, 'algorithm')
     : undefined;
   const hint = `Write ${oneOf(known)}.`;
+  if (id === undefined && Object.hasOwn(document, 'scenes')) {
+    const way = 'Open its file on the page, or play it by the verb lesson.';
+    return refuseAt('', 'This is a lesson, not a scenario.', way);
+  }
   if (id === undefined) return refuseAt('algorithm', 'The algorithm is missing.', hint);
   const found = known.find((one) => one === id);
   if (found !== undefined) return { ok: true, value: found };

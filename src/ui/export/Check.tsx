@@ -1,5 +1,6 @@
 /** A choice that is on or off, large enough for a finger. */
 import type { ReactNode } from 'react';
+import './check.css';
 
 interface CheckProps {
   readonly label: string;

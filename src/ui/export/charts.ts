@@ -1,7 +1,7 @@
 /** Charts that stand on the page become one picture: what the browser has drawn is read back. */
 import type { Chart } from '../../export/chart';
 import { chartsPicture } from '../../export/chart';
-import type { Look } from '../../export/looks';
+import type { Style } from '../../export/sheet';
 import { Shape } from '../../export/tree';
 import { saveBlob, saveText } from '../chrome/saveText';
 import { pngOf } from './raster';
@@ -29,7 +29,7 @@ export interface ChartOrder {
   readonly title: string;
   /** How it is to be read; null: as the sheet says. */
   readonly how: string | null;
-  readonly look: Look;
+  readonly style: Style & { readonly wide: boolean };
   readonly as: 'svg' | 'png';
 }
 
@@ -41,12 +41,12 @@ export async function saveCharts({
   name,
   title,
   how,
-  look,
+  style,
   as,
 }: ChartOrder): Promise<void> {
   const charts = [...within.querySelectorAll<SVGSVGElement>('svg.many__plot')].map(chartOf);
   const told = how ?? within.querySelector('.many__told')?.textContent ?? '';
-  const svg = chartsPicture({ title, how: told, charts }, { look, transparent: false }, SCALE);
+  const svg = chartsPicture({ title, how: told, charts }, style, SCALE);
   if (as === 'svg') saveText(`${name}.svg`, svg, 'image/svg+xml');
   else saveBlob(`${name}.png`, await pngOf(svg));
 }

@@ -1,6 +1,7 @@
 /** The chart that stands on the sheet, saved as a picture. What draws it loads when it is wanted. */
 import { ImageDown } from 'lucide-react';
 import type { ReactNode, RefObject } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { notify } from '../../stores/noticeStore';
@@ -8,6 +9,7 @@ import { pageStore } from '../../stores/pageStore';
 import { loadExport } from '../chrome/lazyParts';
 import { Press } from '../chrome/Press';
 import { shownTheme, useDarkSystem } from '../chrome/theme';
+import { Check } from '../export/Check';
 
 interface Props {
   readonly within: RefObject<HTMLElement | null>;
@@ -17,22 +19,25 @@ interface Props {
 }
 
 const KINDS = ['svg', 'png'] as const;
+const WISHES = ['wide', 'night', 'transparent'] as const;
 
 export function ChartButtons({ within, title, how }: Props): ReactNode {
   const { t } = useTranslation();
   const theme = useStore(pageStore, (state) => state.theme);
-  const look = shownTheme(theme, useDarkSystem());
+  const shown = shownTheme(theme, useDarkSystem());
+  const [wish, setWish] = useState({ wide: true, night: shown === 'night', transparent: false });
+  const style = { ...wish, look: wish.night ? 'night' : 'paper' } as const;
   const save = async (as: (typeof KINDS)[number]): Promise<void> => {
     try {
       const { saveCharts } = await loadExport();
       if (within.current === null) return;
-      await saveCharts({ within: within.current, name: 'runs', title, how, look, as });
+      await saveCharts({ within: within.current, name: 'runs', title, how, style, as });
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       notify({ key: 'many.chart.failed', values: { why }, tone: 'alert', way: null });
     }
   };
-  return KINDS.map((kind) => (
+  const buttons = KINDS.map((kind) => (
     <Press
       key={kind}
       className="button--outlined"
@@ -44,4 +49,17 @@ export function ChartButtons({ within, title, how }: Props): ReactNode {
       {t(`many.chart.${kind}`)}
     </Press>
   ));
+  return (
+    <>
+      {buttons}
+      {WISHES.map((name) => (
+        <Check
+          key={name}
+          label={t(`many.chart.${name}`)}
+          isOn={wish[name]}
+          onTurn={(on) => setWish({ ...wish, [name]: on })}
+        />
+      ))}
+    </>
+  );
 }
