@@ -14,7 +14,7 @@ import type { Bench, BenchResult } from './types';
 import { runYardstickTrial } from './yardstick';
 
 const TRIALS = 10_000;
-const ROUNDS = 8;
+const ROUNDS = 16;
 const CRASH_MS = 1000;
 const END_MS = 2000;
 /**

@@ -61,7 +61,8 @@ function flyingOf(
 }
 
 function typeOf({ types }: PartRuntime, name: string): MessageType | undefined {
-  return types.find((type) => type.name === name);
+  for (const type of types) if (type.name === name) return type;
+  return undefined;
 }
 
 export class Effects implements Host {

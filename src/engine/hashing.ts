@@ -91,6 +91,14 @@ export function compileSchema(schema: Schema): CompiledSchema {
   };
 }
 
+/** The one word by which a flag, a text, null or an empty list enters; null for all else. */
+function plainWord(value: unknown): number | null {
+  if (typeof value === 'boolean') return value ? 1 : 2;
+  if (value === null) return NULL_WORD;
+  if (typeof value === 'string') return textWord(value);
+  return Array.isArray(value) && value.length === 0 ? 0 : null;
+}
+
 /** Adds the fields of a message (or of an entry in a list) to the sink. */
 export function hashFields(sink: Sink, schema: CompiledSchema, value: object): void {
   const record = value as Readonly<Record<string, unknown>>;
@@ -103,9 +111,9 @@ export function hashFields(sink: Sink, schema: CompiledSchema, value: object): v
     if (at < fields.length && name === fields[at]) {
       const field = record[name];
       // Plain values are spared a call that V8 cannot see through.
+      const word = typeof field === 'number' ? null : plainWord(field);
       if (typeof field === 'number') sink.number(field);
-      else if (typeof field === 'boolean') hashBool(sink, field);
-      else if (typeof field === 'string' || field === null) hashTextField(sink, field);
+      else if (word !== null) sink.word(word);
       else (hash[at] as HashField)(sink, field);
       at++;
     } else if (name !== 'type') isPassedOver = true;

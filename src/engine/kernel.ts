@@ -91,7 +91,7 @@ export class Kernel {
       return true;
     }
     if (item === null || this.isPast(item.time)) return false;
-    this.take(item);
+    this.take();
     this.moveTo(item.time);
     this.stepper.handleItem(item);
     return true;
@@ -143,7 +143,7 @@ export class Kernel {
   private nextItem(): Item | null {
     const { immediate, queue } = this.world;
     for (;;) {
-      const item = immediate[0] ?? queue.peek();
+      const item = immediate.length > 0 ? immediate[0] : queue.peek();
       if (item === undefined) return null;
       if (item.time > this.world.us && this.isPast(item.time)) return item;
       if (this.commandBefore(item) !== null) return item;
@@ -154,9 +154,10 @@ export class Kernel {
     }
   }
 
-  private take(item: Item): void {
+  /** Removes what `nextItem` has found. */
+  private take(): void {
     const { immediate, queue } = this.world;
-    if (immediate[0] === item) immediate.shift();
+    if (immediate.length > 0) immediate.shift();
     else queue.pop();
   }
 

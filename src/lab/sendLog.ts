@@ -25,7 +25,9 @@ export class SendLog {
   readonly add = (event: number, type: string): void => {
     const at = this.count++;
     if (at >= this.events.length) this.grow();
-    let id = this.names.findIndex((name) => name === type);
+    const { names } = this;
+    let id = names.length - 1;
+    while (id >= 0 && names[id] !== type) id--;
     if (id < 0) id = this.meet(type);
     this.events[at] = event;
     this.typeIds[at] = id;

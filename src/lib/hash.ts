@@ -43,8 +43,7 @@ export class Sink {
   number(value: number): void {
     this.word(value);
     // The upper word of a small number is its sign; only large ones need the division.
-    if ((value | 0) === value) this.word(value < 0 ? -1 : 0);
-    else this.word(Math.floor(value / 4294967296));
+    this.word((value | 0) === value ? value >> 31 : Math.floor(value / 4294967296));
   }
 
   save(): HashState {

@@ -11,23 +11,27 @@ it('gives twelve equal times back in the order they came in', () => {
   expect(queue.pop()).toBeUndefined();
 });
 
-it('agrees with a sorted array under any mix of pushes and pops', () => {
+it('agrees with a sorted array under any mix of pushes and pops, few or many', () => {
   fc.assert(
-    fc.property(fc.array(fc.option(fc.nat(20), { freq: 3, nil: null })), (steps) => {
-      const queue = new Queue<{ time: number; seq: number }>();
-      let sorted: { time: number; seq: number }[] = [];
-      steps.forEach((time, seq) => {
-        if (time === null) {
-          expect(queue.pop()).toEqual(sorted[0]);
-          sorted = sorted.slice(1);
-        } else {
-          queue.push({ time, seq });
-          sorted = [...sorted, { time, seq }].sort((a, b) => a.time - b.time || a.seq - b.seq);
-        }
-        expect(queue.peek()).toEqual(sorted[0]);
-        expect(queue.size).toBe(sorted.length);
-      });
-    }),
-    { seed: 1, numRuns: 300, markInterruptAsFailure: true },
+    fc.property(
+      fc.array(fc.option(fc.nat(20), { freq: 3, nil: null }), { maxLength: 300, size: 'max' }),
+      (steps) => {
+        const queue = new Queue<{ time: number; seq: number }>();
+        let sorted: { time: number; seq: number }[] = [];
+        steps.forEach((time, seq) => {
+          if (time === null) {
+            expect(queue.pop()).toEqual(sorted[0]);
+            sorted = sorted.slice(1);
+          } else {
+            queue.push({ time, seq });
+            sorted = [...sorted, { time, seq }].sort((a, b) => a.time - b.time || a.seq - b.seq);
+          }
+          if (seq % 50 === 49) queue.load(queue.save());
+          expect(queue.peek()).toEqual(sorted[0]);
+          expect(queue.size).toBe(sorted.length);
+        });
+      },
+    ),
+    { seed: 1, numRuns: 60, markInterruptAsFailure: true },
   );
 });

@@ -1,6 +1,6 @@
 /**
- * The ordered queue: a 4-ary heap on (time, sequence). A plain heap does not keep equal times in
- * order of insertion, so the sequence number is part of the key: two items never compare equal.
+ * The ordered queue, on (time, sequence). A plain heap does not keep equal times in order of insertion,
+ * so the sequence number is part of the key: two items never compare equal.
  */
 
 /** What the queue orders. Both fields must not change while the item is queued. */
@@ -13,18 +13,9 @@ function before(a: Queued, b: Queued): boolean {
   return a.time < b.time || (a.time === b.time && a.seq < b.seq);
 }
 
-/** A priority queue of items, smallest (time, seq) first. Push and pop are O(log n). */
-export class Queue<T extends Queued> {
-  private items: T[] = [];
-
-  get size(): number {
-    return this.items.length;
-  }
-
-  /** The first item, or undefined when empty; it stays in the queue. */
-  peek(): T | undefined {
-    return this.items[0];
-  }
+/** A 4-ary heap: push and pop are O(log n). */
+class Heap<T extends Queued> {
+  readonly items: T[] = [];
 
   push(item: T): void {
     const items = this.items;
@@ -69,18 +60,65 @@ export class Queue<T extends Queued> {
     }
     items[at] = item;
   }
+}
 
-  /** The items in heap order: enough to restore from, not sorted. */
+/** So many items are quicker kept in order than in a heap; a small cluster never has more. */
+const FEW = 32;
+
+/** A priority queue of items, smallest (time, seq) first. */
+export class Queue<T extends Queued> {
+  /** In order, the first one last. */
+  private readonly few: T[] = [];
+  /** What came while there was no room among the few. */
+  private readonly more = new Heap<T>();
+
+  get size(): number {
+    return this.few.length + this.more.items.length;
+  }
+
+  /** The first item, or undefined when empty; it stays in the queue. */
+  peek(): T | undefined {
+    const { few } = this;
+    if (this.isFirstOfMore()) return this.more.items[0];
+    return few.length === 0 ? undefined : few[few.length - 1];
+  }
+
+  push(item: T): void {
+    const { few } = this;
+    if (few.length >= FEW) return this.more.push(item);
+    let at = few.length;
+    few.push(item);
+    for (; at > 0 && before(few[at - 1] as T, item); at--) few[at] = few[at - 1] as T;
+    few[at] = item;
+  }
+
+  /** Removes and returns the first item, or undefined when empty. */
+  pop(): T | undefined {
+    return this.isFirstOfMore() ? this.more.pop() : this.few.pop();
+  }
+
+  private isFirstOfMore(): boolean {
+    const { few } = this;
+    const { items } = this.more;
+    return (
+      items.length > 0 && (few.length === 0 || before(items[0] as T, few[few.length - 1] as T))
+    );
+  }
+
+  /** The items, in no particular order: enough to restore from. */
   save(): readonly T[] {
-    return this.items.slice();
+    return [...this.few, ...this.more.items];
   }
 
   load(items: readonly T[]): void {
-    this.items = items.slice();
+    this.few.length = 0;
+    this.more.items.length = 0;
+    for (const item of items) this.push(item);
   }
 
   /** Visits every item, in no particular order. */
   forEach(visit: (item: T) => void): void {
-    for (const item of this.items) visit(item);
+    for (const item of this.few) visit(item);
+    for (const item of this.more.items) visit(item);
   }
 }

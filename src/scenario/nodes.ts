@@ -8,7 +8,12 @@ import type { Scenario } from './types';
 /** The ids of the nodes in list order: n1..nN for a count. */
 export function nodeIds(nodes: Scenario['nodes']): NodeId[] {
   if (typeof nodes !== 'number') return nodes.map((node) => node.id);
-  return Array.from({ length: nodes }, (_, index) => `n${index + 1}`);
+  return Array.from({ length: nodes }, (_, index) => interned(`n${index + 1}`));
+}
+
+/** The same text as the name of a property: V8 then compares it, and looks it up, by its address. */
+function interned(text: string): string {
+  return Object.keys({ [text]: true })[0] ?? text;
 }
 
 /** The priorities in list order; by default the position, from 1. Larger outranks. */

@@ -104,7 +104,7 @@ export function onRequestVoteReply(
   if (ctx.when('RVR1', isLate, { role, asked: m.term, currentTerm })) return;
 
   const ballot = countAnswer(s, m.granted, ctx);
-  ctx.rule('RVR2', { granted: m.granted, ...tallied(ballot) });
+  ctx.rule('RVR2', tallied(m.granted, ballot));
   const { have: yes, needed } = ballot.granted;
   const { have: left, needed: least } = ballot.possible;
   if (ctx.when('RVR3', yes >= needed, { yes, needed })) {

@@ -64,7 +64,7 @@ export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageCo
   if (ctx.when('PVR1', isLate, { role, answered: m.term, next })) return;
 
   const ballot = countAnswer(s, m.granted, ctx);
-  ctx.rule('PVR2', { granted: m.granted, ...tallied(ballot) });
+  ctx.rule('PVR2', tallied(m.granted, ballot));
   const { have: yes, needed } = ballot.granted;
   const { have: left, needed: least } = ballot.possible;
   if (ctx.when('PVR3', yes >= needed, { yes, needed })) {

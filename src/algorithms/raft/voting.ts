@@ -21,7 +21,7 @@ export function countAnswer(s: RaftState, granted: boolean, ctx: RaftMessageCont
 }
 
 /** What is noted of a vote where it is counted, decided and told. */
-export function tallied({ granted, possible }: Ballot) {
+export function tallied(isGranted: boolean, { granted, possible }: Ballot) {
   const { have: yes, needed: majority, voters } = granted;
-  return { yes, no: possible.voters - possible.have, majority, voters };
+  return { granted: isGranted, yes, no: possible.voters - possible.have, majority, voters };
 }
