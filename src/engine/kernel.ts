@@ -187,9 +187,9 @@ export class Kernel {
   private commandBefore(item: Item | null): Timed | null {
     if (this.fired >= this.timed.length) return null;
     const command = this.timed[this.fired] as Timed;
+    if (item !== null && command.us > item.time) return null;
     if (this.isPast(command.us)) return null;
     if (item === null || command.us < item.time) return command;
-    if (command.us > item.time) return null;
     const handled = this.world.us === item.time ? this.world.instantCount : 0;
     return command.spec.after <= handled ? command : null;
   }

@@ -67,58 +67,55 @@ const FEW = 32;
 
 /** A priority queue of items, smallest (time, seq) first. */
 export class Queue<T extends Queued> {
-  /** In order, the first one last. */
-  private readonly few: T[] = [];
+  /** The first `count` are in order, the earliest last. Its length never changes: growing it would cost more than the rest. */
+  private readonly few = new Array<T | null>(FEW).fill(null) as T[];
+  private count = 0;
   /** What came while there was no room among the few. */
   private readonly more = new Heap<T>();
 
   get size(): number {
-    return this.few.length + this.more.items.length;
+    return this.count + this.more.items.length;
   }
 
   /** The first item, or undefined when empty; it stays in the queue. */
   peek(): T | undefined {
-    const { few } = this;
     if (this.isFirstOfMore()) return this.more.items[0];
-    return few.length === 0 ? undefined : few[few.length - 1];
+    return this.count === 0 ? undefined : this.few[this.count - 1];
   }
 
   push(item: T): void {
     const { few } = this;
-    if (few.length >= FEW) return this.more.push(item);
-    let at = few.length;
-    few.push(item);
+    if (this.count === FEW) return this.more.push(item);
+    let at = this.count++;
     for (; at > 0 && before(few[at - 1] as T, item); at--) few[at] = few[at - 1] as T;
     few[at] = item;
   }
 
   /** Removes and returns the first item, or undefined when empty. */
   pop(): T | undefined {
-    return this.isFirstOfMore() ? this.more.pop() : this.few.pop();
+    if (this.isFirstOfMore()) return this.more.pop();
+    return this.count === 0 ? undefined : this.few[--this.count];
   }
 
   private isFirstOfMore(): boolean {
-    const { few } = this;
+    const { few, count } = this;
     const { items } = this.more;
-    return (
-      items.length > 0 && (few.length === 0 || before(items[0] as T, few[few.length - 1] as T))
-    );
+    return items.length > 0 && (count === 0 || before(items[0] as T, few[count - 1] as T));
   }
 
   /** The items, in no particular order: enough to restore from. */
   save(): readonly T[] {
-    return [...this.few, ...this.more.items];
+    return [...this.few.slice(0, this.count), ...this.more.items];
   }
 
   load(items: readonly T[]): void {
-    this.few.length = 0;
+    this.count = 0;
     this.more.items.length = 0;
     for (const item of items) this.push(item);
   }
 
   /** Visits every item, in no particular order. */
   forEach(visit: (item: T) => void): void {
-    for (const item of this.few) visit(item);
-    for (const item of this.more.items) visit(item);
+    for (const item of this.save()) visit(item);
   }
 }
