@@ -7,7 +7,7 @@ import type { Configuration, Log, Members, RaftParams } from '../../algorithms/r
 import { breach, history, remembering, stateless } from '../history';
 import type { Breach, Property } from '../types';
 import { DURABLE, forgotten } from './durability';
-import { entryAt, sharedLength, stepped } from './view';
+import { entryAt, isDropped, sharedLength, stepped } from './view';
 
 const HEAD = '{"members":';
 
@@ -47,10 +47,12 @@ export const knownMembers: Property = {
         const isBirth = step.event.kind === 'start' || step.event.kind === 'restart';
         if (!isBirth && log === before.stable.log && after.members === before.members) return null;
         const same = isBirth ? 0 : sharedLength(before.stable.log, log);
-        const known = last.get(node) ?? 0;
+        const noted = last.get(node) ?? 0;
+        // A leader's snapshot may have taken the place of an entry that was never committed.
+        const known = isDropped(log, noted) ? 0 : noted;
         const index =
           lastIn(log, log.length, same + 1) || (known > same ? lastIn(log, same, 1) : known);
-        if (index !== known) last.set(node, index);
+        if (index !== noted) last.set(node, index);
         // What it was is dropped with the entries that a snapshot stands for: R19 looks at those.
         if (
           after.members.index <= (after.stable.snapshot?.index ?? 0) &&
