@@ -69,7 +69,8 @@ describe('what is out of the ordinary under a leader', () => {
   it.each([
     ['raft/learner-joins', /n1 leads\. n4 is no member[^]*n1 leads\. n4 is a learner/],
     ['raft/both-majorities', /The members are changing/],
-    ['raft/snapshot-sent', /n5 is 40 entries shorter than its own: only a snapshot/],
+    ['raft/snapshot-sent', /n5 is 40 entries behind: only a snapshot/],
+    ['raft/forgotten-terms', /n2 leads\. Its log lacks an entry that n\d has committed/],
     ['raft/removed-returns', /Nobody leads\. n5 is no voter any more/],
     ['orchestrator/bad-leader', /n1 leads and has a fault[^]*n2 leads\. Not all API servers serve/],
     [

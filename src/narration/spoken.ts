@@ -10,7 +10,8 @@ import { captionAt } from './caption';
 import { rivalsAfter, rivalsInBrief } from './rivals';
 import { fromStart, standing } from './standing';
 import { stepSentence } from './stepSentence';
-import { isStoryEvent } from './story';
+import { isStoryEvent, story } from './story';
+import { phrase as plain } from './words';
 
 /** What the caption says now: a sentence and its instant; null for how things stand. */
 export interface Spoken {
@@ -71,7 +72,7 @@ export function captionWords(
     const why = say(more);
     return text.length + why.length < most ? `${text} ${why}` : text;
   }
-  if (stands !== null) return beside(run, text, say(stands), most);
+  if (stands !== null) return beside(run, text, say(stands), say(plain('nothingNew')), most);
   if (rivals === null) return text;
   const full = say(rivals.full);
   if (text.length + full.length < most) return `${text} ${full}`;
@@ -84,12 +85,14 @@ export function captionWords(
  * An event of the story stands before how things stand; where both are too long, the first sentence of that is kept, or
  * at least who leads. What only recurs stands behind it, and gives way to it.
  */
-function beside(run: RunView, text: string, stands: string, most: number): string {
+function beside(run: RunView, text: string, stands: string, calm: string, most: number): string {
   const [brief = stands] = stands.split(/(?<=\.) (?=[A-Z])/);
   const bare = brief.replace(/^(Nobody leads[^:.]*|\S+ leads)(?:[:.]|, because) .*/, '$1.');
   const fits = (all: string): boolean => all.length < most;
   if (!isStoryEvent(run, run.playhead.event - 1)) {
-    return [`${stands} ${text}`, stands, `${brief} ${text}`].find(fits) ?? stands;
+    const isCalm = !run.flights().some((flight) => story(run, flight));
+    const without = isCalm && run.world.seats.length > 0 ? [`${stands} ${calm}`, stands] : [stands];
+    return [`${stands} ${text}`, ...without, `${brief} ${text}`].find(fits) ?? stands;
   }
   return [stands, brief, bare].map((state) => `${text} ${state}`).find(fits) ?? text;
 }

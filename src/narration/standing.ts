@@ -12,7 +12,14 @@ import { NAMESPACE, phrase, word } from './words';
 
 /** How things stand at the playhead, with the reason. */
 export function standing(run: RunView): Phrase {
-  return obstacle(run) ?? leader(run) ?? stateSentence(run, run.playhead.us);
+  return obstacle(run) ?? leader(run) ?? withWinner(run, stateSentence(run, run.playhead.us));
+}
+
+/** Of one that has just won, why it has. */
+function withWinner(run: RunView, state: Phrase): Phrase {
+  const isElected = state.key.startsWith(`${NAMESPACE}:stateElected`);
+  const said = isElected ? leadsBy(run, 'hasWon', String(state.values?.['node'])) : state;
+  return said.values?.['why'] === word(`${NAMESPACE}:whyFromStart`) ? state : said;
 }
 
 /** Who leads from the start, told of the event by which all know it; null: any other event. */

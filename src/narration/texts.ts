@@ -70,12 +70,15 @@ const states = {
   hangsSoonLed:
     '{{leader}} leads. The disk of {{node}} is stuck: that node will stop as soon as it has something to write.',
   unawareAsks:
-    'Nobody leads. {{node}} is no voter any more and does not know it, so it goes on asking for votes.',
+    'Nobody leads. {{node}} is no voter any more and does not know it, so it goes on asking for votes: each newer term ends a leader.',
   unaware:
     '{{leader}} leads. {{node}} is no voter any more and does not know it, so it can still begin elections.',
   hangsLed: '{{leader}} leads. The disk of {{node}} is stuck, so it answers nobody.',
   stateElected: '{{node}} is elected and tells the others.',
   stateElectedIn: '{{node}} is elected in {{word}} {{attempt}} and tells the others.',
+  hasWon: '{{node}} has won: {{why}}. It leads once the others know.',
+  hasWonIn: '{{node}} has won: {{why}} in {{word}} {{attempt}}. It leads once the others know.',
+  nothingNew: 'Nothing new is happening.',
   stateChoosing: 'Nobody leads yet: they are choosing. {{how}}',
   stateUnheard: '{{node}} believes it leads; {{count}} of {{total}} nodes agree.',
   stateUnheardIn:
@@ -126,7 +129,8 @@ const states = {
     'Nobody leads yet: {{node}} has {{count}} of the {{needed}} votes it needs. Its questions do not reach {{others}}.',
   votesDeaf:
     'Nobody leads yet: {{node}} has {{count}} of the {{needed}} votes it needs. Its questions reach {{others}}, but the answers do not get back.',
-  votesOfEach: 'Nobody leads yet. Of the votes that each needs, {{counts}}.',
+  votesOfEach:
+    'Nobody leads yet. They disagree on who is a member, and so on how many votes win: {{counts}}.',
   votesOfMany: 'Nobody leads yet: {{needed}} votes are needed, but {{counts}}.',
   stateVacant: 'Nobody leads: the servers have made nobody leader yet.',
   nodeDown: 'down',

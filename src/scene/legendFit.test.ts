@@ -17,6 +17,10 @@ describe('the lines of the legend', () => {
     expect(linesOf([40, 90, 30, 60, 20])).toBe('0:0 2:0 3:1');
   });
 
+  it('take later entries into the first one where some are left out', () => {
+    expect(linesOf([40, 60, 90, 20])).toBe('0:0 1:1 3:0');
+  });
+
   it('always have the first entry', () => {
     expect(linesOf([150, 20])).toBe('0:0 1:1');
   });

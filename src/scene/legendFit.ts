@@ -15,27 +15,31 @@ export interface Fitted {
   readonly line: number;
 }
 
-/** Entries of these widths in their order; one that is too wide for what is left gives way to later ones. */
+/**
+ * Entries of these widths in their order. Where not all have room, each takes the first line that has some: one that is too
+ * wide gives way to later ones.
+ */
 export function fitEntries(widths: readonly number[], room: LegendRoom): readonly Fitted[] {
-  const all = flow(widths, room, 0);
-  return all.length === widths.length ? all : flow(widths, room, room.morePx);
+  const all = flow(widths, room, false);
+  return all.length === widths.length ? all : flow(widths, room, true);
 }
 
 function flow(
   widths: readonly number[],
-  { width, lines, gap }: LegendRoom,
-  keptPx: number,
+  { width, lines, gap, morePx }: LegendRoom,
+  isFull: boolean,
 ): readonly Fitted[] {
-  const endOf = (line: number): number => (line === lines - 1 ? width - keptPx : width);
+  const taken = new Array<number>(lines).fill(0);
   const fitted: Fitted[] = [];
-  let [x, line] = [0, 0];
   for (const [index, wide] of widths.entries()) {
-    if (index > 0 && x + wide > endOf(line)) {
-      if (line + 1 >= lines || wide > endOf(line + 1)) continue;
-      [x, line] = [0, line + 1];
-    }
+    const first = isFull ? 0 : (fitted.at(-1)?.line ?? 0);
+    const hasRoom = (x: number, line: number): boolean =>
+      line >= first && x + wide <= (isFull && line === lines - 1 ? width - morePx : width);
+    const line = index === 0 ? 0 : taken.findIndex(hasRoom);
+    const x = taken[line];
+    if (x === undefined) continue;
     fitted.push({ index, x, line });
-    x += wide + gap;
+    taken[line] = x + wide + gap;
   }
   return fitted;
 }

@@ -23,7 +23,7 @@ export const en: { readonly [key: string]: string } = {
   'word.WRITE_ACK': 'Written',
   'word.WHO_IS_MASTER': 'Who is master?',
   'word.MASTER': 'Master',
-  'word.MASTER.none': 'I know of none',
+  'word.MASTER.none': 'No master yet',
   'word.OPEN': 'Open session',
   'word.OPENED': 'Session',
   'word.KEEPALIVE': 'I am alive',

@@ -77,7 +77,7 @@ const server = {
     do: 'NotLeader{leader}',
     say: {
       by: 'knows',
-      true: '{{node}} is not the head of the servers and sends {{from}} on to {{leader}}, which is.',
+      true: '{{node}} is not the head of the servers and sends {{from}} on to {{leader}}, the head.',
       false: '{{node}} cannot help {{from}}: the servers have no head that it knows of.',
     },
     tell: ({ values }) => ({ knows: typeof values['leader'] === 'string' }),

@@ -39,7 +39,7 @@ export const storeRules = {
       by: 'leader',
       null: '{{node}} is not the head of the servers and does not know who is.',
       other:
-        '{{node}} is not the head of the servers and sends {{from}} on to {{leader}}, which is.',
+        '{{node}} is not the head of the servers and sends {{from}} on to {{leader}}, the head.',
     },
     tell: ({ before }) => ({ leader: before.leader }),
   },

@@ -30,7 +30,7 @@ export const en: { readonly [key: string]: string } = {
   'mark.spent': 'has lost the lease, does not know yet',
   'mark.lease': 'lease runs out: outer ring for the others, inner for the leader',
   'mark.observed': 'time until it may take the lease',
-  'mark.transitions': 'changes of leader after the first',
+  'mark.transitions': 'how often the leader has changed',
   'mark.tie': 'the API server it talks to',
 
   'param.leaseDurationMs':

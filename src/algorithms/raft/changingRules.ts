@@ -131,10 +131,11 @@ export const changingRules = {
     news: 2,
     say: {
       by: 'how',
-      cut: '{{node}} drops entries that contradict those of {{from}}, and a change of the members with them. Who decides, for {{node}}: {{members}}.',
+      cut: '{{node}} drops entries that contradict those of {{from}}, and a change of the members with them. For {{node}} the voters are now {{members}}.',
       joint:
         '{{node}} stores a change of several members: for {{node}}, the old voters and the new ones must now both agree.',
-      other: '{{node}} stores a change of the members. Who decides now, for {{node}}: {{members}}.',
+      other:
+        '{{node}} stores a change of the members. For {{node}} the voters are now {{members}}.',
     },
     tell: (told) => ({
       ...voters(told),

@@ -1,4 +1,4 @@
-/** What is out of the ordinary under a leader of Raft: members that change, and a log that is far behind. */
+/** What is out of the ordinary under a leader of Raft: a lost entry, members that change, a log that is far behind. */
 import type { NodeId, Phrase, WorldView } from '../../engine/protocol';
 import { lastIndex } from './log';
 import { belongs } from './members';
@@ -8,12 +8,13 @@ import type { RaftState } from './types';
 const BEHIND = 5;
 
 export const underLeaderTexts = {
+  'under.lost':
+    '{{leader}} leads. Its log lacks an entry that {{node}} has committed: what was promised is lost.',
   'under.joint':
     '{{leader}} leads. The members are changing: it needs a majority of the old ones and of the new ones.',
-  'under.behind':
-    '{{leader}} leads. The log of {{node}} is {{count}} entries shorter than its own.',
+  'under.behind': '{{leader}} leads. The log of {{node}} is {{count}} entries behind.',
   'under.snapshot':
-    '{{leader}} leads. The log of {{node}} is {{count}} entries shorter than its own: only a snapshot can bring it up to date.',
+    '{{leader}} leads. The log of {{node}} is {{count}} entries behind: only a snapshot can bring it up to date.',
   'under.learner': '{{leader}} leads. {{node}} is a learner: it is sent the log, but has no vote.',
   'under.outside': '{{leader}} leads. {{node}} is no member of its cluster, so it has no vote.',
 };
@@ -25,8 +26,13 @@ export function underLeader(world: WorldView, leader: NodeId): Phrase | null {
     key: `under.${key}`,
     values: { leader, ...values },
   });
-  if (members.old !== null) return tell('joint');
   const others = world.candidates.filter((id) => id !== leader);
+  const robbed = others.find((id) => {
+    const { commitIndex, stable: own } = stateOf(id);
+    return own.currentTerm <= stable.currentTerm && commitIndex > lastIndex(stable.log);
+  });
+  if (robbed !== undefined) return tell('lost', { node: robbed });
+  if (members.old !== null) return tell('joint');
   for (const node of others.filter((id) => belongs(members, id))) {
     const last = lastIndex(stateOf(node).stable.log);
     const count = lastIndex(stable.log) - last;

@@ -197,7 +197,7 @@ const deciding = {
       by: 'whom',
       self: 'A quorum of this round names {{leader}}: it is elected, but leads only once a quorum has joined.',
       other:
-        'A quorum of this round names {{leader}}, which says itself that it leads: {{node}} asks {{leader}} whether it may join.',
+        'A quorum of this round has elected {{leader}}, which says so too: {{node}} asks {{leader}} whether it may join.',
     },
     tell: forWhom,
   },
@@ -225,7 +225,7 @@ const deciding = {
       by: 'whom',
       self: 'A quorum follows {{leader}}: it is elected, but leads only once a quorum has joined.',
       other:
-        'A quorum follows {{leader}}, which says itself that it leads: {{node}} asks {{leader}} whether it may join.',
+        'A quorum has elected {{leader}}, which says so too: {{node}} asks {{leader}} whether it may join.',
     },
     tell: forWhom,
   },

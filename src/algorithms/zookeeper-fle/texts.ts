@@ -17,7 +17,7 @@ const roles = {
   'wait.ping': 'until it pings',
   'mark.looking': 'looks for a leader',
   'awaits.joined':
-    'Nobody leads yet: {{node}} is elected, but leads only once enough have joined it.',
+    'Nobody leads yet: {{node}} is elected, but leads only once enough have joined it. The newest log wins, then the highest number.',
   'mark.elected': 'elected: leads once enough have joined',
   'until.syncLimit': 'time until it gives its leader up',
   'until.finalize': 'enough agree: waits for better votes',

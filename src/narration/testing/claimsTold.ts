@@ -99,6 +99,15 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
+    words: rx(`^${N} has won: [^.]*?(?: in \\w+ (\\d+))?\\. It leads once the others know`),
+    holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
+  },
+  {
+    words: rx(`${N} leads\\. Its log lacks an entry that ${N} has committed`),
+    holds: ({ now }, leader = '', node = '') =>
+      nodeIn(now, node).log.length > nodeIn(now, leader).log.length,
+  },
+  {
     words: rx(`^${N} still believes it leads(?: \\w+ (\\d+))?, but it has lost its majority`),
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
@@ -127,9 +136,7 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, leader = '') => nodeIn(now, leader).voters?.length === 2,
   },
   {
-    words: rx(
-      `${N} leads\\. The log of ${N} is (\\d+) entries shorter than its own(: only a snap)?`,
-    ),
+    words: rx(`${N} leads\\. The log of ${N} is (\\d+) entries behind(: only a snap)?`),
     holds: ({ now }, leader = '', node = '', count, needsSnapshot) => {
       const [own, short] = [nodeIn(now, leader).log, nodeIn(now, node).log.length];
       return (

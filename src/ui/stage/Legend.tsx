@@ -31,8 +31,8 @@ export interface LegendProps {
 /** Room for the button that shows the rest, px. */
 const MORE_PX = 80;
 
-/** The places of the entries that have no room: an entry is there whole or not at all. */
-function leftOutOf(list: HTMLElement): readonly number[] {
+/** The line of each entry; -1: it has no room. An entry is there whole or not at all. */
+function linesOf(list: HTMLElement): readonly number[] {
   const items = [...list.querySelectorAll<HTMLElement>('.figures, [data-entry]')];
   const before = items.filter((one) => !one.hasAttribute('data-entry')).length;
   const { paddingLeft, paddingRight, columnGap } = getComputedStyle(list);
@@ -45,18 +45,16 @@ function leftOutOf(list: HTMLElement): readonly number[] {
       morePx: MORE_PX,
     },
   );
-  return [...items.keys()]
-    .filter((at) => !fitted.some(({ index }) => index === at))
-    .map((at) => at - before);
+  return items.map((_, at) => fitted.find(({ index }) => index === at)?.line ?? -1).slice(before);
 }
 
 /** The same, measured whenever the line or an entry changes; as it last was while the legend is open. */
-function useLeftOut(
+function useLines(
   list: RefObject<HTMLUListElement | null>,
   shown: string,
   open: boolean,
 ): readonly number[] {
-  const [leftOut, setLeftOut] = useState<readonly number[]>([]);
+  const [lines, setLines] = useState<readonly number[]>([]);
   const closedPx = useRef(0);
   useLayoutEffect(() => {
     const element = list.current;
@@ -68,8 +66,8 @@ function useLeftOut(
     element.style.marginTop = '';
     const measure = (): void => {
       closedPx.current = element.clientHeight;
-      const now = leftOutOf(element);
-      setLeftOut((was) => (was.join() === now.join() ? was : now));
+      const now = linesOf(element);
+      setLines((was) => (was.join() === now.join() ? was : now));
     };
     measure();
     const size = new ResizeObserver(measure);
@@ -78,7 +76,7 @@ function useLeftOut(
     for (const item of element.children) size.observe(item);
     return () => size.disconnect();
   }, [list, shown, open]);
-  return leftOut;
+  return lines;
 }
 
 export function Legend({ of, dots, words }: LegendProps): ReactNode {
@@ -96,14 +94,19 @@ export function Legend({ of, dots, words }: LegendProps): ReactNode {
   useEffect(() => frames.invalidate(), [frames]);
   const list = useRef<HTMLUListElement>(null);
   const [wanted, want] = useState(false);
-  const leftOut = useLeftOut(list, shown.map(({ key }) => key).join(), wanted);
-  const left = leftOut.length;
+  const lines = useLines(list, shown.map(({ key }) => key).join(), wanted);
+  const left = lines.filter((line) => line < 0).length;
   const open = wanted && left > 0;
   return (
     <ul ref={list} className={open ? 'legend is-open' : 'legend'} aria-label={t('legend.region')}>
       <Figures words={words} />
       {shown.map((one, at) => (
-        <li key={one.key} data-entry className={leftOut.includes(at) && !open ? 'is-left-out' : ''}>
+        <li
+          key={one.key}
+          data-entry
+          className={lines[at] === -1 && !open ? 'is-left-out' : ''}
+          style={{ order: open ? 0 : lines[at] }}
+        >
           <Drawing of={one.key} initial={one.of.legendInitials[one.key]} dots={dots} />
           <span>
             <WithTerms text={wordsOf(one)} />

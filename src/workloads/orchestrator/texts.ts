@@ -19,7 +19,7 @@ export const en: { readonly [key: string]: string } = {
   'orchestrator.var.serves': 'whether it serves users',
   'orchestrator.mark.watches': 'watches it, and restarts it if it dies',
   'orchestrator.figure.apiUptime': 'API uptime {{percent}}',
-  'orchestrator.figure.apisUp': 'API servers up {{value}}',
+  'orchestrator.figure.apisUp': '{{value}} API servers not crashed',
   'orchestrator.figure.respawns': 'restarts {{value}}',
   'orchestrator.amount.apiUptime': 'of all time with the API servers up (1 is always)',
   'orchestrator.amount.apiDownMs': 'with an API server down, added up',

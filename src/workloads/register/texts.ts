@@ -73,7 +73,7 @@ export const en: { readonly [key: string]: string } = {
   'register.say.follows': '{{node}} follows {{from}} and tells it what it has.',
   'register.say.refuses':
     '{{node}} refuses {{from}}: it follows a later leader, or is bound to one.',
-  'register.say.copies': '{{node}} takes over what {{from}} sent, unless it has something later.',
+  'register.say.copies': '{{node}} stores the value that {{from}} sent, unless it has a newer one.',
   'register.say.wantsToWrite': '{{node}} wants the value to be {{value}}.',
   'register.say.wantsToRead': '{{node}} asks for the value.',
   'register.say.isSentOn': '{{from}} sends {{node}} on to the leader it knows.',

@@ -8,7 +8,7 @@ const words = {
   'role.leader': 'coordinator',
   'role.appointing': 'reorganizing',
   'role.follower': 'normal',
-  'role.preparing': 'has a coordinator',
+  'role.preparing': 'knows the new leader',
   'role.asking': 'asks those above it',
   'role.halting': 'makes the others yield',
   'role.halted': 'yields',
@@ -28,8 +28,8 @@ const words = {
   'wait.pingWait': 'wait for the coordinator to answer',
   'wait.callWait': 'wait for an answer',
   'wait.coordWait': 'wait for the election to end',
-  'until.check': 'the leader asks if the others are well',
-  'until.silence': 'patience with its leader',
+  'until.check': 'time until it checks on the others',
+  'until.silence': 'time until it asks its leader',
   'until.callWait': 'time those above have to answer',
   'until.pingWait': 'time its leader has to answer',
   'until.coordWait': 'time until it begins an election itself',
@@ -113,7 +113,7 @@ const election = {
   'say.agrees': '{{from}} has answered {{node}}, the new coordinator, which tells {{to}} next.',
   'say.handsOut':
     '{{from}} has answered as the last: all that stopped know who coordinates. {{node}} hands out the task, to {{to}} first.',
-  'say.isReady': '{{from}} has answered. {{node}} hands the task to {{to}} next.',
+  'say.isReady': '{{from}} has answered. {{node}} hands {{to}} its share of the work next.',
   'say.begins': '{{from}} has answered as the last: the work under {{node}} begins.',
 };
 

@@ -175,7 +175,9 @@ function sentence(rule: string): (step: Step) => Phrase | null {
     const before = (step.before as LeaseState | null) ?? after;
     const said = SAY[rule]?.({ step, node, before, after });
     if (said === undefined) return null;
-    return { key: said.key, values: { node, ...said.values } };
+    // Each node is its own acceptor too.
+    const [whom, asker] = step.from === node ? ['itself', 'itself'] : [node, step.from ?? ''];
+    return { key: said.key, values: { node, whom, asker, ...said.values } };
   };
 }
 

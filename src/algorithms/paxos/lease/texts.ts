@@ -74,29 +74,29 @@ const proposing = {
     '{{from}} has given the lease back, so {{node}} asks all whether it may have it.',
   'say.waits.released': '{{from}} has given the lease back: {{node}} knows no holder now.',
   'say.open':
-    '{{from}} tells {{node}} that the lease is free: {{open}} of the {{needed}} it needs say so.',
-  'say.openOwn': '{{from}} lets {{node}} go on: {{open}} of the {{needed}} it needs do.',
+    '{{from}} tells {{whom}} that the lease is free: {{open}} of the {{needed}} it needs say so.',
+  'say.openOwn': '{{from}} lets {{whom}} go on: {{open}} of the {{needed}} it needs do.',
   'say.proposes':
     'A majority says that the lease is free. {{node}} starts its own timer of {{leaseMs}} ms, and only then takes it.',
   'say.proposesMore':
     'A majority lets {{node}} go on. It starts another timer of {{leaseMs}} ms and takes the lease again.',
-  'say.against': '{{from}} tells {{node}} that {{owner}} has the lease.',
+  'say.against': '{{from}} tells {{whom}} that {{owner}} has the lease.',
   'say.taken':
-    '{{from}} tells {{node}} that {{owner}} has the lease. No majority is left, so {{node}} tries again later.',
-  'say.refused': '{{from}} refuses {{node}}: it has promised a higher ballot.',
+    '{{from}} tells {{whom}} that {{owner}} has the lease. No majority is left, so {{node}} tries again later.',
+  'say.refused': '{{from}} refuses {{whom}}: it has promised a higher ballot.',
   'say.outbid':
-    '{{from}} refuses {{node}}: it has promised a higher ballot. No majority is left, so {{node}} tries again later.',
-  'say.late': '{{node}} does not wait for this answer of {{from}} any more.',
-  'say.accepted': '{{from}} has accepted {{node}}: {{accepts}} of the {{needed}} that it needs.',
+    '{{from}} refuses {{whom}}: it has promised a higher ballot. No majority is left, so {{node}} tries again later.',
+  'say.late': '{{node}} ignores a late answer of {{from}}.',
+  'say.accepted': '{{from}} has accepted {{whom}}: {{accepts}} of the {{needed}} that it needs.',
   'say.holds':
     'A majority has accepted {{node}}: it holds the lease for another {{leftMs}} ms, by its own timer.',
   'say.extends':
     'A majority has accepted {{node}} again: it holds the lease for another {{leftMs}} ms.',
-  'say.moreAcceptance': '{{from}} accepts {{node}} too, which holds the lease already.',
+  'say.moreAcceptance': '{{from}} accepts {{whom}} too, which holds the lease already.',
   'say.oldAcceptance': '{{from}} accepts an earlier try of {{node}}, which counts no more.',
-  'say.sameAcceptance': '{{from}} accepts {{node}} a second time, and that counts once.',
+  'say.sameAcceptance': '{{from}} accepts {{whom}} a second time, and that counts once.',
   'say.slowAcceptance':
-    '{{from}} accepts {{node}} too late: hardly anything would be left of the lease.',
+    '{{from}} accepts {{whom}} too late: hardly anything would be left of the lease.',
   'say.lateNack': '{{from}} refuses what {{node}} has given up already.',
   'say.ends': 'The timer of {{node}} has ended: it no longer holds the lease.',
   'say.proposalEnds': 'The timer of {{node}} has ended before a majority accepted: it gives up.',
@@ -105,21 +105,21 @@ const proposing = {
 };
 
 const accepting = {
-  'say.promises': '{{node}} tells {{from}} that the lease is free.',
-  'say.promisesHeld': '{{node}} tells {{from}} that {{owner}} has the lease.',
-  'say.refuses': '{{node}} refuses {{from}}: it has promised a higher ballot.',
-  'say.ignores': '{{node}} does not answer {{from}}: it has promised a higher ballot.',
+  'say.promises': '{{node}} tells {{asker}} that the lease is free.',
+  'say.promisesHeld': '{{node}} tells {{asker}} that {{owner}} has the lease.',
+  'say.refuses': '{{node}} refuses {{asker}}: it has promised a higher ballot.',
+  'say.ignores': '{{node}} does not answer {{asker}}: it has promised a higher ballot.',
   'say.accepts': '{{node}} accepts that {{owner}} holds the lease, for {{leaseMs}} ms from now on.',
   'say.expires':
     'The time that {{node}} gave {{owner}} has ended: for {{node}} the lease is free again.',
   'say.released': '{{from}} has given the lease back: for {{node}} it is free again.',
   'say.releasedOther': '{{from}} gives back a lease that {{node}} does not know of.',
   'say.silent':
-    '{{node}} has restarted and does not answer {{from}}: it may have forgotten a promise.',
+    '{{node}} has restarted and does not answer {{asker}}: it may have forgotten a promise.',
   'say.silenceEnds': '{{node}} has been silent for long enough and answers again.',
   'say.hears':
     '{{node}} hears that {{from}} holds the lease, so it follows and does not ask for it.',
-  'say.hearsNothingNew': '{{from}} tells {{node}} that it holds the lease: nothing changes.',
+  'say.hearsNothingNew': '{{from}} tells {{whom}} that it holds the lease: nothing changes.',
 };
 
 const panel = {

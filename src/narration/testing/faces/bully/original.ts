@@ -84,7 +84,7 @@ const electing: readonly Claim[] = [
       calls(court, 'NewCoordinator', to),
   },
   {
-    words: rx(`hands out the task, to ${N} first|hands the task to ${N} next`),
+    words: rx(`hands out the task, to ${N} first|hands ${N} its share of the work next`),
     holds: (court, a = '', b = '') => calls(court, 'Ready', a || b),
   },
   {

@@ -149,7 +149,7 @@ export const membersClaims: readonly Claim[] = [
       !votersOf(court).includes(node) && believes(court.was, node) && !believes(court.now, node),
   },
   {
-    words: rx(`Who decides(?: now)?, for ${N}: (.*)\\.`),
+    words: rx(`For ${N} the voters are now (.*)\\.`),
     holds: (court, node, names = '') =>
       self(court) === node && lists(names, configurationIn(after(court), court).voters),
   },

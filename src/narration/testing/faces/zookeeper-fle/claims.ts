@@ -231,7 +231,7 @@ const decisions: readonly Claim[] = [
     holds: (court) => isElected(court, self(court)),
   },
   {
-    words: rx(`^A quorum (?:of this round names|follows) ${N}`),
+    words: rx(`^A quorum (?:of this round )?has elected ${N}`),
     holds: (court, leader = '') => isConfirmed(court, leader),
   },
   {

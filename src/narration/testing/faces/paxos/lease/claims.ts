@@ -4,7 +4,7 @@ import type { AnyMessage } from '../../../../../engine/protocol';
 import type { Claim, Court } from '../../../claim';
 import { believes, majority, nodeIn, sentTo } from '../../../claim';
 
-const N = String.raw`(n\d+)`;
+const N = String.raw`(n\d+|itself)`;
 const COUNT = String.raw`(\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const rx = (source: string): RegExp => new RegExp(source, 'g');
@@ -138,7 +138,7 @@ const counting: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^${N} does not wait for this answer of ${N}`),
+    words: rx(`^${N} ignores a late answer of ${N}`),
     holds: (court, _node, whom) => from(court) === whom && sentTo(court, 'Propose').length === 0,
   },
   {
@@ -299,4 +299,8 @@ export const claims: readonly Claim[] = [
   ...endings,
   ...accepting,
   ...hints,
-];
+].map(({ words, holds }) => ({
+  words,
+  holds: (court, ...groups) =>
+    holds(court, ...groups.map((one) => (one === 'itself' ? self(court) : one))),
+}));
