@@ -265,6 +265,8 @@ export function makeRoom(app: App): void {
   const { standing } = stores.lesson.getState();
   const { onStage = null } = standing ?? {};
   if (standing === null || onStage === null || session.scenario === onStage) return;
+  // Its own run is still on its way to the stage.
+  if (standing.phase === 'opens') return;
   stores.lesson.setState({ standing: null, before: null });
   const { loaded, id, at, tried } = standing;
   const way = { key: 'lesson.return', go: () => openLesson(app, loaded, id, at, tried) };
