@@ -87,7 +87,9 @@ export function captionWords(
  */
 function beside(run: RunView, text: string, stands: string, calm: string, most: number): string {
   const [brief = stands] = stands.split(/(?<=\.) (?=[A-Z])/);
-  const bare = brief.replace(/^(Nobody leads[^:.]*|\S+ leads)(?:[:.]|, because) .*/, '$1.');
+  const bare = brief
+    .replace(/^(Nobody leads[^:.]*|\S+ leads|\S+ has won[^:]*)(?:[:.]|, because) .*/, '$1.')
+    .replace(/^(\S+ still believes it leads)[^:]*, but .*/, '$1.');
   const fits = (all: string): boolean => all.length < most;
   if (!isStoryEvent(run, run.playhead.event - 1)) {
     const isCalm = !run.flights().some((flight) => story(run, flight));

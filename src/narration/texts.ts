@@ -28,9 +28,9 @@ const states = {
     '{{node}} leads in {{word}} {{attempt}}; only {{other}} does not follow it now.',
   stateAllBut: '{{node}} leads; {{others}} do not follow it now.',
   stateAllButIn: '{{node}} leads in {{word}} {{attempt}}; {{others}} do not follow it now.',
-  stateAgreedCut: '{{node}} leads. Links are cut, but all that could lead follow it.',
+  stateAgreedCut: '{{node}} leads. Links are cut, but every candidate still follows it.',
   stateAgreedCutIn:
-    '{{node}} leads in {{word}} {{attempt}}. Links are cut, but all that could lead follow it.',
+    '{{node}} leads in {{word}} {{attempt}}. Links are cut, but every candidate still follows it.',
   stateApart: '{{node}} leads. {{others}} cannot talk with {{whom}}.',
   stateApartIn: '{{node}} leads in {{word}} {{attempt}}. {{others}} cannot talk with {{whom}}.',
   stateApartFewIn:
@@ -76,8 +76,8 @@ const states = {
   hangsLed: '{{leader}} leads. The disk of {{node}} is stuck, so it answers nobody.',
   stateElected: '{{node}} is elected and tells the others.',
   stateElectedIn: '{{node}} is elected in {{word}} {{attempt}} and tells the others.',
-  hasWon: '{{node}} has won: {{why}}. It leads once the others know.',
-  hasWonIn: '{{node}} has won: {{why}} in {{word}} {{attempt}}. It leads once the others know.',
+  hasWon: '{{node}} has won, and leads once the others know: {{why}}.',
+  hasWonIn: '{{node}} has won, and leads once the others know: {{why}} in {{word}} {{attempt}}.',
   nothingNew: 'Nothing new is happening.',
   stateChoosing: 'Nobody leads yet: they are choosing. {{how}}',
   stateUnheard: '{{node}} believes it leads; {{count}} of {{total}} nodes agree.',
@@ -111,7 +111,7 @@ const states = {
   leadsFewUntil:
     '{{node}} leads until its lease ends, in {{left}} at the latest: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
   turnUntaken:
-    'Nobody leads yet: the servers have chosen {{node}}, which has not taken the lead yet.',
+    'Nobody leads yet: the servers have chosen {{node}}, and it has yet to hear of that.',
   turnOver:
     'Nobody leads: {{node}} has given the lead up, but the servers still have it as the leader.',
   serversChoose:
@@ -132,7 +132,8 @@ const states = {
   votesOfEach:
     'Nobody leads yet. They disagree on who is a member, and so on how many votes win: {{counts}}.',
   votesOfMany: 'Nobody leads yet: {{needed}} votes are needed, but {{counts}}.',
-  stateVacant: 'Nobody leads: the servers have made nobody leader yet.',
+  stateVacant:
+    'Nobody leads: the servers have made nobody leader yet. A node has to ask them for it.',
   nodeDown: 'down',
   nodeRole: '{{role}}',
   nodeBadge: '{{word}} {{value}}',

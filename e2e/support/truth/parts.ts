@@ -18,16 +18,16 @@ const STANDS = new RegExp(
     String.raw`^${NODE} is (?:down: without it|paused: until it goes on) nobody can`,
     String.raw`^No node that is up reaches a server|^The network is torn`,
     String.raw`^The disk of ${NODE} is stuck, so|^Its disk is stuck|^${NODE} is no voter any more and`,
-    String.raw`^${NODE} has won: |^It leads once the others know|^Nothing new is happening`,
+    String.raw`^${NODE} has won, and leads once|^${NODE} still believes it leads\.|^A node has to ask them|^Nothing new is happening`,
     // What it takes to win, and what is out of the ordinary under a leader.
-    String.raw`^A (?:node|replica) wins |^The winner is known|^A majority must agree on one|^The newest log wins|^Nothing is decided yet|^Only the servers can|^They disagree on who`,
+    String.raw`^A (?:node|replica) wins |^The winner is known|^A majority must agree on one|^Among those in reach, the newest|^Nothing is decided yet|^Only the servers can|^They disagree on who`,
     String.raw`^The members are changing|^The log of ${NODE} is \d+ entries behind|^Its log lacks an entry|^${NODE} is (?:a learner:|no member of its)`,
     String.raw`^The disk of ${NODE} is stuck: that node|^${NODE} has lost its place in the queue, and goes on`,
     String.raw`^Users wait in line|^Not all API servers|^${NODE} leads and has a fault: .* nobody questions|^When it wakes up, `,
     // Beside a cut: who leads, and what the others can do without it.
     String.raw`^${NODE} leads(?: in \w+ \d+)?\.$`,
     String.raw`^(?:${NODE}, )*${NODE} cannot talk with `,
-    String.raw`^Links are cut, but all|^The ring is (?:torn|broken)`,
+    String.raw`^Links are cut, but every|^The ring is (?:torn|broken)`,
     String.raw`^${NODE} leads(?: on its side, but|, but| all the same:) (?:${NODE}, )*${NODE} (?:can|do)`,
   ].join('|'),
 );

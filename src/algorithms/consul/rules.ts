@@ -238,7 +238,7 @@ const client = {
     group: 'No answer',
     source: SESSION,
     do: 'ask the next server',
-    say: 'No answer: {{node}} asks {{store}}.',
+    say: '{{node}} got no answer in time, so it asks {{store}}.',
     tell: store,
   },
   CN2: {

@@ -160,7 +160,7 @@ const candidate = {
     source: RELEASE,
     if: 'it cleared my name',
     do: 'lead no more',
-    say: '{{node}} hears that the lease is free, and only now stops leading.',
+    say: '{{node}} hears that it has given the lease back, and only now stops leading.',
   },
 } satisfies Rules<CandidateState, KubernetesParams>;
 

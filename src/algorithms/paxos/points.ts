@@ -48,7 +48,7 @@ export const points: Points = {
     when: 'seated',
     node: 'n1',
     afterMs: 1000,
-    say: 'n1 leads now, with all that was chosen before.',
+    say: 'A majority has promised to follow n1: it leads now, and has every entry that was decided before.',
   },
   'multi-stable': {
     when: 'applies',

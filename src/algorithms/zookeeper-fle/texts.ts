@@ -7,7 +7,7 @@ const roles = {
   'role.elected': 'elected',
   'role.leading': 'leading',
   'badge.epoch': 'epoch',
-  'fle.votes': 'who votes as it does; hatched: who does not',
+  'fle.votes': 'votes as it does (hatched: otherwise)',
   'fle.joined': 'joined it',
   'wait.finalize': 'waits for better votes',
   'wait.resend': 'until it says its vote again',
@@ -17,7 +17,7 @@ const roles = {
   'wait.ping': 'until it pings',
   'mark.looking': 'looks for a leader',
   'awaits.joined':
-    'Nobody leads yet: {{node}} is elected, but leads only once enough have joined it. The newest log wins, then the highest number.',
+    'Nobody leads yet: {{node}} is elected, but leads only once enough have joined it. Among those in reach, the newest log wins, then the highest number.',
   'mark.elected': 'elected: leads once enough have joined',
   'until.syncLimit': 'time until it gives its leader up',
   'until.finalize': 'enough agree: waits for better votes',

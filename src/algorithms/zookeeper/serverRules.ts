@@ -65,7 +65,7 @@ const connections = {
     ...onConnect,
     if: 'I do not serve',
     do: 'Closed',
-    say: '{{node}} does not serve and turns {{from}} away.',
+    say: '{{node}} turns {{from}} away: it serves only once a head of the servers has taken over.',
   },
   CN1: {
     ...onConnect,

@@ -99,7 +99,7 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
-    words: rx(`^${N} has won: [^.]*?(?: in \\w+ (\\d+))?\\. It leads once the others know`),
+    words: rx(`^${N} has won, and leads once the others know: [^.]*?(?: in \\w+ (\\d+))?\\.`),
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
@@ -277,7 +277,7 @@ const standing: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`${N} leads.*\\. Links are cut, but all that could lead follow it`),
+    words: rx(`${N} leads.*\\. Links are cut, but every candidate still follows it`),
     holds: (court, node) =>
       court.now.cuts.size > 0 && live(court).every((id) => nodeIn(court.now, id).leader === node),
   },

@@ -39,7 +39,7 @@ const phase1 = {
     '{{node}} hears of no leader. It begins ballot {{b}} and writes the number down before it asks anybody.',
   'say.leadsAlready': '{{node}} leads already, so it has nothing to wait for.',
   'say.promises':
-    '{{node}} promises {{from}} to take part in no ballot below {{b}}. It has accepted nothing in the slots asked for.',
+    '{{node}} promises {{from}} to take part in no ballot below {{b}}. It has nothing to report.',
   'say.promisesBound_one':
     '{{node}} promises {{from}} to take part in no ballot below {{b}}, and reports the one slot that it has accepted.',
   'say.promisesBound_other':

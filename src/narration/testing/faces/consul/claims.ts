@@ -184,7 +184,7 @@ const clients: readonly Claim[] = [
       nodeIn(court.now, node).leader === null,
   },
   {
-    words: rx(`^No answer: ${N} asks ${S}`),
+    words: rx(`^${N} got no answer in time, so it asks ${S}`),
     holds: (court, node = '', to = '') => acted(court, node) && client(court).store === to,
   },
   {

@@ -155,7 +155,7 @@ const candidates: readonly Claim[] = [
       sentTo(court, 'Update', (m) => m['holder'] === null).length === 1,
   },
   {
-    words: rx(`^${N} hears that the lease is free, and only now stops leading`),
+    words: rx(`^${N} hears that it has given the lease back, and only now stops leading`),
     holds: (court, node = '') =>
       acted(court, node) &&
       before(court).pending?.what === 'release' &&

@@ -300,7 +300,7 @@ const serving: readonly Claim[] = [
       server(court).conns.some((one) => one.client === from && !one.ready),
   },
   {
-    words: rx(`^${S} does not serve and turns ${N} away`),
+    words: rx(`^${S} turns ${N} away: it serves only once`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && sends(court, 'Closed').includes(from),
   },

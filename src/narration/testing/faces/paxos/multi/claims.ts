@@ -53,7 +53,7 @@ const multi: readonly Claim[] = [
     holds: (court) => logBefore(court).role === 'leader' && sends(court) === 0,
   },
   {
-    words: rx('It has accepted nothing in the slots asked for'),
+    words: rx('It has nothing to report'),
     holds: (court) =>
       sentTo(court, 'Promise', ({ slots }) => (slots as unknown[]).length === 0).length > 0,
   },
