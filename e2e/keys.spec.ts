@@ -288,6 +288,14 @@ const PAGE: Readonly<Record<string, Check>> = {
     await press(page, 'Escape');
     await expect(conclave.details).toHaveCount(0);
   },
+  realNames: async (conclave, page) => {
+    await conclave.openAfresh((await stateOf('election', 'raft', 5)).fragment);
+    await expect(conclave.stage).toContainText('Vote for me?');
+    await press(page, 'Shift+N');
+    await expect(conclave.stage).toContainText('RequestVote');
+    await press(page, 'Shift+N');
+    await expect(conclave.stage).not.toContainText('RequestVote');
+  },
 };
 
 /** What other specs go through: the sheets of time, a lesson that is written. */

@@ -173,11 +173,11 @@ const DRAWN: { readonly [K in LegendKey]: (initial?: string) => ReactNode } = {
   swallowed: struck,
   door: () => plate('7'),
   refused: struck,
-  queue: () => (
+  queue: (text) => (
     <g>
-      <rect className="place-disc" x={-13} y={-8} width={26} height={16} rx={8} />
-      <text className="place-word" y={4.7} transform="scale(0.85)">
-        2nd
+      <rect className="place-disc" x={-16} y={-9} width={32} height={18} rx={9} />
+      <text className="place-word" y={4.7}>
+        {text}
       </text>
     </g>
   ),

@@ -11,6 +11,7 @@ import type { Flown, Member, Run, Written } from './collisions';
 import { STANDS_US, meet } from './collisions';
 import { looksOfSent } from './messageLooks';
 import type { Looks } from './messageLooks';
+import type { Naming } from './pillSizes';
 import { sizeOf, textOf } from './pillSizes';
 import type { Queues } from './queues';
 import type { Route, Routes } from './routes';
@@ -37,6 +38,7 @@ export interface Burst {
 
 const NO_LOOK: Looks = {
   face: { word: '', initial: '', shape: 'answer', colour: 'quiet' },
+  type: '',
   routine: false,
 };
 /** What waits by hand, as something that others must not meet. */
@@ -90,7 +92,7 @@ class Layout {
   constructor(
     private readonly detail: Written,
     private readonly routes: Routes,
-    private readonly words: SceneView['words'],
+    private readonly naming: Naming,
     private readonly standing: readonly Flown[],
   ) {}
 
@@ -127,7 +129,7 @@ class Layout {
 
   private sized(member: Member, detail = this.detail): readonly Route[] {
     const { face } = member.look;
-    const text = textOf(face, detail, this.words);
+    const text = textOf(member.look, detail, this.naming);
     const { w, h } = sizeOf(face.shape, text, detail);
     return this.routes.of(this.routes.paths.of(member.from, member.to), w, h);
   }
@@ -271,13 +273,13 @@ export function burstOf(
   const waiting = held ? standing(queues, run.flights()) : [];
   const stand = waiting.map(({ member }) => member.sent).join(' ');
   if (isStorm(members)) return DOTS;
-  const key = `${run.revision} ${most} ${all} ${stand}`;
+  const key = `${run.revision} ${most} ${all} ${view.realNames} ${stand}`;
   const last = memory.burst;
   const same = last?.key === key && last.routes === routes && last.run === run;
   let plan = same ? last?.plan : undefined;
   // What was laid out must be how this burst began.
   if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
-    const layout = (detail: Written): Layout => new Layout(detail, routes, view.words, waiting);
+    const layout = (detail: Written): Layout => new Layout(detail, routes, view, waiting);
     plan = new Plan(most, layout('words'), layout('initials'));
     memory.burst = { key, routes, run, plan };
   }

@@ -112,6 +112,7 @@ function seeNode(seen: Seen, node: NodeMark): void {
     if (node.plate.what === 'token') seen.initials.token ??= node.plate.text;
   }
   if (node.place > 0) seen.add('queue');
+  if (seen.keys.has('queue')) seen.initials.queue = '2nd';
   if (node.label === null) return;
   if (node.label.tally !== '') {
     const key = node.ring?.kind === 'voters' ? 'tally' : 'agreed';

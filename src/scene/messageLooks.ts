@@ -8,6 +8,8 @@ import type { Flight, RunView } from '../session/types';
 /** How a message looks, and whether it recurs when nothing is wrong. */
 export interface Looks {
   readonly face: MessageFace;
+  /** Its real name: `RequestVote`. */
+  readonly type: string;
   readonly routine: boolean;
 }
 
@@ -22,6 +24,7 @@ export function looksOf(run: RunView, message: AnyMessage): Looks {
   const describe = face.messages[message.type];
   const found: Looks = {
     face: describe === undefined ? PLAIN : describe(message),
+    type: message.type,
     routine: describe !== undefined && face.routine(message),
   };
   looks.set(message, found);

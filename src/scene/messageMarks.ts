@@ -147,7 +147,7 @@ class Scribe {
 
   /** A quiet message that was picked is in no burst. */
   private lone({ flight, look }: Chosen, detail: Exclude<Detail, 'dots'>): Drawn | null {
-    const text = textOf(look.face, detail, this.view.words);
+    const text = textOf(look, detail, this.view);
     const { w, h } = sizeOf(look.face.shape, text, detail);
     const [route] = this.routes.of(this.paths.of(flight.from, flight.to), w, h);
     return route === undefined ? null : { form: 'pill', route, text, along: null };
@@ -164,7 +164,7 @@ class Scribe {
     const { detail, runs } = this.burst;
     const planned = runs.get(flight.sent);
     if (detail !== 'dots' && planned !== undefined) {
-      const text = textOf(look.face, planned.detail, this.view.words);
+      const text = textOf(look, planned.detail, this.view);
       return { form: 'pill', route: routeAt(planned, this.us), text, along: null };
     }
     const lone = one.picked && detail !== 'dots' ? this.lone(one, detail) : null;
@@ -309,7 +309,7 @@ export function messageMarks(
   const { us } = run.playhead;
   const routes = routesOf(paths.plan, places, memory);
   const waiting: Waiting[] = chosen.filter((one) => one.story && isWaiting(one.flight, us));
-  const queues = queuesOf(waiting, most, routes, view.words);
+  const queues = queuesOf(waiting, most, routes, view);
   const flying = counts.shown > waiting.length;
   // One picture, one detail: nothing that flies says more than what it will queue up behind.
   const burst = burstOf(run, view, flying ? queues.detail : 'dots', all, routes, queues, memory);

@@ -231,7 +231,7 @@ function agreed({ run, world, seated }: Instant, { id, belief }: NodeView): stri
 function isElected({ run, world, us, seated }: Instant, { id, belief }: NodeView): boolean {
   const { mandate } = run.algorithm;
   if (belief.leader !== id || seated.has(id) || mandate === 'granted') return false;
-  if (hasLed(run, id, belief.attempt, us)) return false;
+  if (mandate === 'majority' && hasLed(run, id, belief.attempt, us)) return false;
   const near = world.candidates
     .filter((one) => one !== id && world.linked(id, one) && world.linked(one, id))
     .map((one) => world.node(one))

@@ -2,8 +2,9 @@
  * What is written on a message and how large its mark is, by detail of detail. The painter draws into
  * these sizes; where marks stand is decided elsewhere.
  */
-import type { MessageFace, MessageShape } from '../engine/protocol';
+import type { MessageShape } from '../engine/protocol';
 import { textWidth } from './fontMetrics';
+import type { Looks } from './messageLooks';
 import type { Detail, SceneView } from './types';
 
 export const PILL_FONT_PX = 14;
@@ -33,11 +34,15 @@ export interface Size {
   readonly h: number;
 }
 
+/** In which words messages are named. */
+export type Naming = Pick<SceneView, 'words' | 'realNames'>;
+
 /** What is written on a pill. */
-export function textOf(face: MessageFace, detail: Written, words: SceneView['words']): string {
+export function textOf({ face, type }: Looks, detail: Written, naming: Naming): string {
   const carries = face.carries === undefined ? '' : String(face.carries).slice(0, CARRIES_MAX);
   if (detail === 'initials') return carries === '' ? face.initial : carries;
-  const word = face.word === '' ? '' : words(face.word);
+  const plain = face.word === '' ? '' : naming.words(face.word);
+  const word = naming.realNames === true ? type : plain;
   return carries === '' ? word : `${word} ${carries}`;
 }
 

@@ -7,10 +7,11 @@ import type { Flight } from '../session/types';
 import { overlap } from './geometry';
 import type { FlightPath, FlightPaths } from './flightPaths';
 import type { Looks } from './messageLooks';
+import type { Naming } from './pillSizes';
 import { dotSize, sizeOf, textOf } from './pillSizes';
 import type { Route, Routes } from './routes';
 import { POINT, bareRoute, middleAt } from './routes';
-import type { Box, Detail, SceneView } from './types';
+import type { Box, Detail } from './types';
 
 export interface Waiting {
   readonly flight: Flight;
@@ -63,13 +64,13 @@ function queueAt(
   path: FlightPath,
   detail: Exclude<Detail, 'dots'>,
   routes: Routes,
-  words: SceneView['words'],
+  naming: Naming,
   choice: number,
 ): ReadonlyMap<number, Place> | null {
   const places = new Map<number, Place>();
   let last: Place | null = null;
   for (const { flight, look } of queue) {
-    const text = textOf(look.face, detail, words);
+    const text = textOf(look, detail, naming);
     const { w, h } = sizeOf(look.face.shape, text, detail);
     const route = routes.of(path, w, h)[choice];
     if (route === undefined) return null;
@@ -120,13 +121,13 @@ function written(
   lines: ReadonlyMap<FlightPath, readonly Waiting[]>,
   detail: Exclude<Detail, 'dots'>,
   routes: Routes,
-  words: SceneView['words'],
+  naming: Naming,
 ): ReadonlyMap<number, Place> | null {
   const row = new Row(1);
   for (const [path, queue] of lines) {
-    const found = CHOICES.map((choice) => queueAt(queue, path, detail, routes, words, choice)).find(
-      (places) => places !== null && row.isFree(places),
-    );
+    const found = CHOICES.map((choice) =>
+      queueAt(queue, path, detail, routes, naming, choice),
+    ).find((places) => places !== null && row.isFree(places));
     if (found === undefined || found === null) return null;
     row.add(found);
   }
@@ -170,13 +171,13 @@ export function queuesOf(
   waiting: readonly Waiting[],
   most: Detail,
   routes: Routes,
-  words: SceneView['words'],
+  naming: Naming,
 ): Queues {
   const lines = byPath(waiting, routes.paths);
   if (most !== 'dots' && waiting.length <= WRITTEN_MAX) {
     const details = most === 'words' ? (['words', 'initials'] as const) : (['initials'] as const);
     for (const detail of details) {
-      const places = written(lines, detail, routes, words);
+      const places = written(lines, detail, routes, naming);
       if (places !== null) return { detail, places };
     }
   }

@@ -42,6 +42,8 @@ export interface SceneView {
   /** Kept free at the right, so that opening the panel moves no node. */
   readonly reserveRight: number;
   readonly messages: 'focus' | 'all';
+  /** Messages bear their names of the paper or the source, not plain words. */
+  readonly realNames?: boolean;
   /** Shown large, to a room: words on messages however small the ring is in its own units. */
   readonly present?: boolean;
   /** Positions given by hand: fractions (0..1) of the stage less the reserve. */

@@ -41,7 +41,12 @@ export interface Standing {
   readonly order: readonly NodeId[];
 }
 
-export function standingOf(algorithm: Algorithm, world: WorldView): Standing {
+/** `hasLed`: true of a node that has been seated in this attempt before. */
+export function standingOf(
+  algorithm: Algorithm,
+  world: WorldView,
+  hasLed: (node: NodeId, attempt: number | null) => boolean,
+): Standing {
   const { mandate, face } = algorithm;
   const candidates = world.candidates.map((id) => world.node(id));
   const live = candidates.filter(({ up }) => up);
@@ -63,7 +68,8 @@ export function standingOf(algorithm: Algorithm, world: WorldView): Standing {
       return mandate === 'component' && world.seats.length > 1 ? 'split' : 'leads';
     }
     const reached = near(id);
-    const isEnough = mandate !== 'majority' || reached.length >= majority;
+    const isEnough =
+      mandate !== 'majority' || (reached.length >= majority && !hasLed(id, belief.attempt));
     const isNewest = reached.every(
       (one) => one.belief.leader === id || (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
     );
@@ -75,7 +81,8 @@ export function standingOf(algorithm: Algorithm, world: WorldView): Standing {
       (one) =>
         2 * side.filter((other) => other.belief.leader === one.belief.leader).length > side.length,
     );
-    return common !== undefined && belief.leader !== common.belief.leader;
+    const usual = common?.belief.leader ?? null;
+    return usual !== null && belief.leader !== usual;
   };
   return {
     mandate,

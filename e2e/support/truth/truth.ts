@@ -89,6 +89,9 @@ export class TrueRun {
   private last: Step | null = null;
   private readonly answers = new Answers();
 
+  /** The event by which a node was first seated in an attempt, by `node attempt`. */
+  private readonly seatedBy = new Map<string, number>();
+
   private constructor(
     readonly scenario: Scenario,
     private readonly algorithm: Algorithm,
@@ -153,6 +156,10 @@ export class TrueRun {
   private see(step: Step): void {
     this.last = step;
     this.answers.see(step);
+    for (const { node, attempt } of step.world.seats) {
+      const key = `${node} ${attempt}`;
+      if (!this.seatedBy.has(key)) this.seatedBy.set(key, step.event.number);
+    }
   }
 
   private keep(): void {
@@ -196,7 +203,11 @@ export class TrueRun {
       actor: this.last?.node ?? null,
       numbers,
       before,
-      standing: standingOf(this.algorithm, view),
+      standing: standingOf(
+        this.algorithm,
+        view,
+        (node, attempt) => (this.seatedBy.get(`${node} ${attempt}`) ?? events) < events,
+      ),
       heard: (voter, node, says) => this.answers.has(events, voter, node, says),
       setup: [algorithm, String(view.candidates.length), seed],
     };

@@ -473,6 +473,16 @@ export const PAGE_ACTS = {
     icon: ImageDown,
     go: opens('export'),
   },
+  realNames: {
+    group: 'page',
+    words: 'Real names on messages (RequestVote, ELECTION), or plain words again',
+    button: 'Real names on messages',
+    keys: ['Shift+n'],
+    go: ({ stores, frames }) => {
+      stores.view.setState(({ realNames }) => ({ realNames: !realNames }));
+      frames.invalidate();
+    },
+  },
   many: {
     group: 'page',
     words: 'Many runs: the same with a thousand other seeds',

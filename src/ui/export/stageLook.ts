@@ -4,6 +4,6 @@ import type { App } from '../app';
 
 /** A closer look is one at a stage of that very size, so `asSeen` alone has it. */
 export function stageLook({ stores }: App, asSeen = false): StageLook {
-  const { messages, positions, zoom, named } = stores.view.getState();
-  return { messages, positions, zoom: asSeen ? zoom : null, named };
+  const { messages, realNames, positions, zoom, named } = stores.view.getState();
+  return { messages, realNames, positions, zoom: asSeen ? zoom : null, named };
 }

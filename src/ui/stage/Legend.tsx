@@ -36,11 +36,15 @@ function linesOf(list: HTMLElement): readonly number[] {
   const items = [...list.querySelectorAll<HTMLElement>('.figures, [data-entry]')];
   const before = items.filter((one) => !one.hasAttribute('data-entry')).length;
   const { paddingLeft, paddingRight, columnGap } = getComputedStyle(list);
+  // On a phone what is longer than the screen goes on below: only the first one may, and takes a line more.
+  const linePx = Math.min(...items.map((one) => one.offsetHeight)) || 1;
+  const [isFirstTall, ...areTall] = items.map((one) => one.offsetHeight > linePx + 1);
+  const lines = Math.round(list.clientHeight / linePx) - Number(isFirstTall);
   const fitted = fitEntries(
-    items.map((one) => one.offsetWidth + 1),
+    items.map((one, at) => (areTall[at - 1] === true ? Infinity : one.offsetWidth + 1)),
     {
       width: list.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight),
-      lines: Math.max(1, Math.round(list.clientHeight / (items.at(-1)?.offsetHeight || 1))),
+      lines: Math.max(1, lines),
       gap: parseFloat(columnGap),
       morePx: MORE_PX,
     },

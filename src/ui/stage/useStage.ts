@@ -77,7 +77,7 @@ export function reserveOf(width: number): number {
 }
 
 function viewNow(stores: Stores, loose: Loose, words: SceneView['words']): View {
-  const { messages, positions, zoom, named } = stores.view.getState();
+  const { messages, realNames, positions, zoom, named } = stores.view.getState();
   const { present } = pageStore.getState();
   const { node, gathered, message, pointed } = stores.selection.getState();
   const { subject } = stores.acts.getState();
@@ -86,6 +86,7 @@ function viewNow(stores: Stores, loose: Loose, words: SceneView['words']): View 
     height: loose.height,
     reserveRight: reserveOf(loose.width),
     messages,
+    realNames,
     positions,
     zoom,
     named: loose.hovered === null ? named : [...named, loose.hovered],
