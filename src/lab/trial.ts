@@ -176,7 +176,9 @@ function hasOtherVoters({ spec, kernel }: ObservedRun): boolean {
 function stallOf(run: ObservedRun, trial: Trial, agreement: Agreement): string {
   const { core, demandUs, blowUs, deadlineUs } = trial;
   if (agreement.isThere && agreement.sinceUs <= deadlineUs) return '';
-  if (run.spec.algorithm.recovers === false || hasOtherVoters(run)) return '';
+  const { algorithm, params } = run.spec;
+  const isDoubted = (algorithm.doubts?.(params) ?? []).length > 0;
+  if (algorithm.recovers === false || isDoubted || hasOtherVoters(run)) return '';
   const { view } = run.kernel;
   const beliefs = core.map((id) => {
     const { up, belief } = view.node(id);

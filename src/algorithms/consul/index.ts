@@ -7,7 +7,7 @@ import { embeddedGuards, embeddedRaft } from '../raft/embedded';
 import { guardsOf } from '../shared/ruleTable';
 import { RAFT, authority, storeLeader } from './authority';
 import { face } from './face';
-import { otherNodes, params, resolveParams } from './params';
+import { doubts, otherNodes, params, resolveParams } from './params';
 import { clientPart, serverPart } from './parts';
 import { rules, table } from './rules';
 
@@ -25,6 +25,7 @@ export const algorithm: Algorithm = {
   candidates: 'candidate',
   otherNodes,
   resolveParams,
+  doubts,
   authority,
   storeLeader,
   rules,

@@ -79,6 +79,14 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
   }));
 }
 
+/** A head of the servers that looks for its quorum more often than it asks for one steps down again and again. */
+export function doubts(params: object): readonly string[] {
+  const { checkQuorum, replicas, heartbeatUs, quorumUs } = params as ConsulParams;
+  return checkQuorum && replicas > 1 && heartbeatUs >= (quorumUs ?? Infinity)
+    ? ['doubt.heartbeat']
+    : [];
+}
+
 /** Milliseconds to microseconds, once, when a run begins. */
 export function resolveParams(given: { readonly [name: string]: Json }): ConsulParams {
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);

@@ -144,6 +144,9 @@ function tooSlow(params: ConsulParams, ledger: Ledger): string {
   if ((heartbeatUs + trip) * 12 > electionTimeoutUsMin * 10) {
     return 'heartbeats are too rare for the election timeout';
   }
+  if (params.checkQuorum && (heartbeatUs + trip) * 12 > (params.quorumUs ?? Infinity) * 10) {
+    return 'heartbeats are too rare for the check of the quorum';
+  }
   if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * trip) {
     return 'the election timeouts lie so close together that votes keep splitting';
   }
