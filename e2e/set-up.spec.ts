@@ -61,6 +61,31 @@ test(
   },
 );
 
+test('the legend never speaks in the keys of the algorithm before', SLOW, async ({ page }) => {
+  const conclave = new Conclave(page);
+  await conclave.open();
+  const legend = page.getByRole('list', { name: 'Marks in the picture' });
+  await expect(legend).toBeVisible();
+  const seen = await page.evaluateHandle(() => {
+    const keys = new Set<string>();
+    new MutationObserver(() => {
+      for (const entry of document.querySelectorAll('.legend [data-entry] > span')) {
+        if (/^[a-z]+\.\w+/.test(entry.textContent)) keys.add(entry.textContent);
+      }
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
+    return keys;
+  });
+  for (const [name, mark] of [
+    ['bully', 'all in reach agreed'],
+    ['etcd', 'first in the queue'],
+    ['raft', 'a majority'],
+  ] as const) {
+    await page.getByRole('combobox', { name: 'Algorithm' }).selectOption(name);
+    await expect(legend).toContainText(mark);
+  }
+  expect(await seen.evaluate((keys) => [...keys])).toEqual([]);
+});
+
 test('a seed of one’s own, a new one by the die, and undo', async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();

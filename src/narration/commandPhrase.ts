@@ -171,9 +171,17 @@ function links(
   const direct = targets.length === 2 && a !== null && b !== null;
   const named = direct && targets.includes(a) && targets.includes(b);
   const base = deed.oneWay === true ? `${deed.do}OneWay` : deed.do;
-  const said = named
-    ? phrase(base, { from: a, to: b })
+  const [from, to] = [deed.from, deed.to].map((side) =>
+    targets.filter((id) => [side].flat().includes(id)),
+  ) as [NodeId[], NodeId[]];
+  const areSides =
+    base === 'cut' &&
+    from.length * to.length > 0 &&
+    targets.every((id) => from.includes(id) !== to.includes(id));
+  const many = areSides
+    ? phrase('cutSides', { from: list(from), to: list(to) })
     : phrase(`${deed.do}Some`, { nodes: list(targets) });
+  const said = named ? phrase(base, { from: a, to: b }) : many;
   return deed.do === 'cut' ? withRobbed(said, happening) : said;
 }
 

@@ -176,6 +176,8 @@ const usual = {
   cutRobs: 'The link between {{from}} and {{to}} is cut, and {{leader}} has no majority left.',
   cutOneWay: 'The way from {{from}} to {{to}} is cut; the way back is open.',
   cutOneWayRobs: 'The way from {{from}} to {{to}} is cut, and {{leader}} has no majority left.',
+  cutSides: '{{from}} can no longer talk with {{to}}.',
+  cutSidesRobs: '{{from}} can no longer talk with {{to}}, and {{leader}} has no majority left.',
   cutSome: 'Links between {{nodes}} are cut.',
   cutSomeRobs: 'Links between {{nodes}} are cut, and {{leader}} has no majority left.',
   join: 'The link between {{from}} and {{to}} is joined again.',

@@ -75,7 +75,7 @@ describe('what is out of the ordinary under a leader', () => {
     ['orchestrator/bad-leader', /n1 leads and has a fault[^]*n2 leads\. Not all API servers serve/],
     [
       'payments/twice',
-      /n1 leads, but it is paused\. When[^]*n2 leads\. .* it will charge the invoice/,
+      /n1 leads, but it is paused\. When[^]*n2 leads\. .* it will charge the invoice[^]*has been paid meanwhile/,
     ],
     ['register/bottleneck', /n1 leads\. Users wait in line/],
   ])('is told in %s', async (id, words) => {

@@ -110,8 +110,7 @@ const states = {
     '{{node}} leads until its lease ends: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
   leadsFewUntil:
     '{{node}} leads until its lease ends, in {{left}} at the latest: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
-  turnUntaken:
-    'Nobody leads yet: the servers have chosen {{node}}, and it has yet to hear of that.',
+  turnUntaken: 'Nobody leads yet: it is the turn of {{node}}, which has yet to hear of that.',
   turnOver:
     'Nobody leads: {{node}} has given the lead up, but the servers still have it as the leader.',
   serversChoose:

@@ -44,7 +44,7 @@ export interface WorkloadFace {
   /** What is out of the ordinary under the leader; it goes before what the algorithm has to say. */
   readonly underLeader?: (app: PartState, world: WorldView, leader: NodeId) => Phrase | null;
   /** Key of what a paused candidate will do when it wakes up; null: nothing. */
-  readonly onWaking?: (app: PartState) => string | null;
+  readonly onWaking?: (app: PartState, world: WorldView) => string | null;
   /** What the workload's own nodes wear. */
   readonly ornaments: Face['ornaments'];
   readonly texts: { readonly en: { readonly [key: string]: string } };

@@ -41,7 +41,7 @@ function joined(face: Face, { face: own, kinds }: Workload): Face {
       own.underLeader?.(world.part(leader, APP), world, leader) ??
       face.underLeader?.(world, leader) ??
       null,
-    onWaking: (world, node) => own.onWaking?.(world.part(node, APP)) ?? null,
+    onWaking: (world, node) => own.onWaking?.(world.part(node, APP), world) ?? null,
     texts: { en: { ...face.texts.en, ...own.texts.en } },
   };
 }

@@ -35,7 +35,7 @@ export const points: Points = {
     rule: 'PI2',
     node: 'n3',
     afterMs: 2500,
-    say: 'The network is whole again, but nobody asks: n3 and n5 both lead, for ever.',
+    say: 'The network is whole again. Each leader answers its followers, so nobody calls an election: n3 and n5 both lead.',
   },
   'highest-returns': {
     when: 'applies',

@@ -69,7 +69,7 @@ export const en: { readonly [key: string]: string } = {
   'mark.spent': 'has lost its place, does not know yet',
   'held.lease': 'lease',
   'under.dropped':
-    '{{leader}} leads. {{node}} has lost its place in the queue, and goes on waiting because it has not looked.',
+    '{{leader}} leads. {{node}} has lost its place in the queue, and has not noticed: its lease has ended.',
   'awaits.first': 'Nobody leads: {{next}} is first in the queue, but it is paused.',
   'awaits.next':
     'Nobody leads: the lease of {{of}} runs for another {{left}}, and {{next}}, the next in the queue, is paused.',

@@ -128,7 +128,7 @@ const rivals: readonly Claim[] = [
       nodeIn(now, leader).voters?.flat().includes(node) === false,
   },
   {
-    words: rx(`${N} has lost its place in the queue, and goes on waiting`),
+    words: rx(`${N} has lost its place in the queue, and has not noticed`),
     holds: ({ now }, node = '') => nodeIn(now, node).up && nodeIn(now, node).role === 'waiting',
   },
   {
@@ -161,7 +161,7 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '') => !nodeIn(now, node).up,
   },
   {
-    words: rx(`(?:the servers have chosen |(?=\\w+ has given the lead up))${N}`),
+    words: rx(`(?:it is the turn of |(?=\\w+ has given the lead up))${N}`),
     holds: ({ now }, node = '') => nodeIn(now, node).up && !believes(now, node),
   },
   {
@@ -658,6 +658,11 @@ const deeds: readonly Claim[] = [
   {
     words: rx(`The way from ${N} to ${N} is (cut|joined)`),
     holds: (court, a = '', b = '', what) => both(court, a, b)[0] === (what === 'cut'),
+  },
+  {
+    words: rx(`^${L} can no longer talk with ${L}`),
+    holds: (court, from = '', to = '') =>
+      each(from, (a) => each(to, (b) => both(court, a, b).every(Boolean))),
   },
   {
     words: rx(`Links between ${L} are (cut|joined)`),

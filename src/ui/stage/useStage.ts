@@ -7,7 +7,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
-import type { NodeId } from '../../engine/protocol';
+import type { Algorithm, NodeId } from '../../engine/protocol';
 import type { NodeMark, Point, Scene, SceneView } from '../../scene/types';
 import { closeActs } from '../../stores/actStore';
 import { pageStore } from '../../stores/pageStore';
@@ -36,6 +36,8 @@ const TELL_STROKE_MS = 60;
 /** What React knows of the picture: a scene up to a quarter of a second old. */
 export interface StageState {
   readonly scene: Scene | null;
+  /** Whose scene it is: for a moment that may be the one before. */
+  readonly algorithm: Algorithm | null;
   readonly width: number;
   /** CSS px per unit of the scene. */
   readonly unit: number;
@@ -127,7 +129,7 @@ function startPainting(
     if (wallMs - loose.toldMs < rest) return true;
     loose.toldMs = wallMs;
     countMessages(stores.view, scene.counts);
-    tell({ scene, width: loose.width, unit: loose.unit });
+    tell({ scene, algorithm: session.algorithm, width: loose.width, unit: loose.unit });
     return false;
   };
   const off = frames.on(
@@ -192,7 +194,7 @@ export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
     toldMs: 0,
   }));
   const [told] = useState(() =>
-    createStore<StageState>(() => ({ scene: null, width: 0, unit: 1 })),
+    createStore<StageState>(() => ({ scene: null, algorithm: null, width: 0, unit: 1 })),
   );
   const [toolbar, openToolbar] = useState<OpenToolbar | null>(null);
   const [scene] = useState(() => () => picture.current?.scene ?? null);

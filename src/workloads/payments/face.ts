@@ -9,8 +9,9 @@ import type {
   MessageFace,
   Ornament,
   PartState,
+  WorldView,
 } from '../../engine/protocol';
-import { total } from '../shared/counts';
+import { countAt, total } from '../shared/counts';
 import type { Over, WorkloadFace } from '../types';
 import { beyondFirst } from './figures';
 import { sentences } from './sentences';
@@ -108,6 +109,19 @@ function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `payments.var.${name}` };
 }
 
+/** The invoice that a server has checked and not yet charged; worse if the bank has charged it since. */
+function onWaking(app: PartState, world: WorldView): string | null {
+  const job = (app as ServerState).jobs.find(({ stage }) => stage === 'work');
+  if (job === undefined) return null;
+  const isCharged = world.ids
+    .map((id) => world.node(id))
+    .some(
+      ({ kind, state }) =>
+        kind === 'bank' && countAt((state as BankState).stable.charges, job.invoice - 1) > 0,
+    );
+  return isCharged ? 'payments.onWaking.again' : 'payments.onWaking';
+}
+
 export const face: WorkloadFace = {
   roles: {
     open: { glyph: 'plain', word: 'payments.role.open' },
@@ -165,7 +179,6 @@ export const face: WorkloadFace = {
     return [{ kind: 'count', word: 'payments.count.jobs', value }];
   },
   ornaments: (state, world, node) => ornaments(state, world, world.node(node).kind),
-  onWaking: (app) =>
-    (app as ServerState).jobs.some(({ stage }) => stage === 'work') ? 'payments.onWaking' : null,
+  onWaking,
   texts: { en },
 };

@@ -67,6 +67,7 @@ export const en: { readonly [key: string]: string } = {
   'payments.param.idempotency':
     'Charges bear a key made from the invoice, and the bank charges once for a key.',
 
+  'payments.onWaking.again': 'it will send a charge for an invoice that has been paid meanwhile',
   'payments.onWaking': 'it will charge the invoice that it has in hand',
 
   'payments.say.takes':
