@@ -5,7 +5,7 @@ import { buildScene } from '../scene/buildScene';
 import { figuresAt } from '../scene/figures';
 import { textWidth } from '../scene/fontMetrics';
 import type { LegendEntry } from '../scene/legend';
-import { entriesAtRest } from '../scene/legend';
+import { entriesAtRest, legendOf } from '../scene/legend';
 import { fitEntries } from '../scene/legendFit';
 import { entryWords } from '../scene/legendWords';
 import type { Scene, SceneView } from '../scene/types';
@@ -140,7 +140,7 @@ export function stageSheet(
   caption: Caption,
   { scene, shape: stage }: Painted,
   height: number | null,
-  legend: readonly LegendEntry[] = entriesAtRest(scene),
+  legend: readonly LegendEntry[] = entriesAtRest(legendOf(scene)),
 ): Drawing {
   const { width } = scene;
   const shape = new Shape('g', { class: 'stage-svg' });

@@ -3,6 +3,7 @@
  * every ornament, tiers with kinds of their own, a ring that closes up, words.
  */
 import { describe, expect, it } from 'vitest';
+import { legendOf } from '../scene/legend';
 import type { NodeId } from '../engine/protocol';
 import { stepSentence } from '../narration/stepSentence';
 import { SvgPainter } from './svgPainter';
@@ -97,10 +98,10 @@ describe('a toy service', () => {
       'client',
       'bank',
     ]);
-    expect(scene.legend).toEqual(
+    expect(legendOf(scene).legend).toEqual(
       expect.arrayContaining(['kind.store', 'kind.client', 'kind.bank', 'tie']),
     );
-    expect(scene.legendWords['kind.bank']).toBe('kind.bank');
+    expect(legendOf(scene).legendWords['kind.bank']).toBe('kind.bank');
     expect(scene.links.map(({ a, b }) => `${a}${b}`)).toEqual(['n1n2', 'n1n3', 'n2n3']);
     expect(nodeOf(scene, 'n1').label?.flag).toBeNull();
     expect(nodeOf(scene, 'n4').label?.flag).toEqual({ leader: null, differs: false });
@@ -131,7 +132,7 @@ describe('a toy service', () => {
     expect(before.filled).toBeCloseTo(-turn / 4, 9);
     const scene = sceneAt(ASKED_US + 5000);
     expect(nodeOf(scene, 'n4').label?.tally).toBe('0/2');
-    expect(scene.legendWords.votes).toBe('word.promises');
+    expect(legendOf(scene).legendWords.votes).toBe('word.promises');
     expect(textsOf(painted(scene), 'vote-name')).toEqual(STORES);
   });
 
@@ -182,7 +183,7 @@ describe('a toy service', () => {
       word: 'word.kept',
     });
     expect(nodeOf(scene, 'n3').ring).toMatchObject({ kind: 'arc', danger: true });
-    expect(scene.legendWords.arc).toBe('word.kept');
+    expect(legendOf(scene).legendWords.arc).toBe('word.kept');
   });
 
   it('shows tokens, doors, queues, figures, logs and lasting lines', () => {
@@ -219,7 +220,7 @@ describe('a toy service', () => {
     expect(shown(svg, 'chip-strike')).toHaveLength(2);
     expect(textsOf(svg, 'cell-term').slice(0, 3)).toEqual(['40', '50', '']);
     expect(shown(svg, 'sight')[0]?.attributes.get('d')).toMatch(/^M.*Q/);
-    expect(scene.legend).toEqual(
+    expect(legendOf(scene).legend).toEqual(
       expect.arrayContaining(['token', 'swallowed', 'door', 'refused', 'queue', 'sight', 'tie']),
     );
   });
@@ -269,7 +270,7 @@ describe('a toy ring', () => {
     ]);
     expect(scene.ring.some(({ closed }) => closed)).toBe(false);
     expect(scene.links).toHaveLength(7);
-    expect(scene.legend).toContain('ringStep');
+    expect(legendOf(scene).legend).toContain('ringStep');
   });
 
   it('closes up over dead nodes', () => {
@@ -282,7 +283,7 @@ describe('a toy ring', () => {
       'n7>n1',
     ]);
     expect(scene.ring.find(({ from }) => from === 'n2')?.closed).toBe(true);
-    expect(scene.legend).toContain('closed');
+    expect(legendOf(scene).legend).toContain('closed');
     expect(shown(painted(scene), 'ring-step--closed')[0]?.attributes.get('d')).toMatch(/^M/);
   });
 

@@ -1,5 +1,6 @@
 /** Shows why a crown is full or hollow, and what stands beside a voter that follows nobody yet. */
 import { describe, expect, it } from 'vitest';
+import { legendOf } from './legend';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildScene } from './buildScene';
@@ -51,7 +52,7 @@ describe('a crown', () => {
     session.seekUs(1_200_000);
     const torn = buildScene(session, viewOf());
     expect(told(torn)).toEqual(['claims 2/3']);
-    expect(torn.legend).toContain('agreed');
+    expect(legendOf(torn).legend).toContain('agreed');
     const seen = new Set([...pictures(session, 1_200_000, 1_600_000)].flatMap(told));
     expect([...seen].sort((a, b) => (a < b ? -1 : 1))).toEqual(['claims ', 'claims 2/3', 'leads ']);
   });
@@ -77,7 +78,7 @@ describe('a crown', () => {
     session.seekUs(2_400_000);
     const split = buildScene(session, viewOf());
     expect(crowns(split).map((node) => node.split)).toEqual([true, true]);
-    expect(split.legend).toContain('split');
+    expect(legendOf(split).legend).toContain('split');
     for (const line of seen) {
       for (const [, is, have, need] of line.matchAll(/(leads|claims) (\d+)\/(\d+)/g)) {
         expect(is === 'leads', line).toBe(have === need);
@@ -99,7 +100,7 @@ it('who has voted and follows nobody yet shows for whom, and no doubt', async ()
       expect(label?.flag, id).toBeNull();
       expect(belief).toBeNull();
       expect(scene.nodes.find((node) => node.id === chip.text)?.glyph).toMatch(/hand|crown/);
-      expect(scene.legend).toContain('backs');
+      expect(legendOf(scene).legend).toContain('backs');
       backed++;
     }
   }

@@ -3,6 +3,7 @@
  * the degrees of detail.
  */
 import { describe, expect, it } from 'vitest';
+import { legendOf } from './legend';
 import type { Session } from '../session/types';
 import { buildScene, createSceneMemory } from './buildScene';
 import { EVENTFUL, sessionOf, viewOf } from './testing/runs';
@@ -200,6 +201,6 @@ describe('buildScene', () => {
     session.seekUs(3_110_000);
     const scene = buildScene(session, viewOf(), memory);
     expect(scene.nodes.filter((node) => node.ring?.kind === 'window').length).toBeGreaterThan(1);
-    expect(scene.legend).toContain('window');
+    expect(legendOf(scene).legend).toContain('window');
   });
 });

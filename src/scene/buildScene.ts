@@ -14,7 +14,6 @@ import { networkRulesNow } from './networkRules';
 import { placeLabels } from './labels';
 import type { LabelPlace } from './labels';
 import { FlightPaths } from './flightPaths';
-import { legendOf } from './legend';
 import { addTies, ringSteps } from './lines';
 import { linkMarks } from './linkMarks';
 import { messageMarks } from './messageMarks';
@@ -277,7 +276,7 @@ export function buildScene(
     if (worn.length > 0) addTies(ties, run.world, node.id, worn, positions, plan);
     nodeMarks.push(nodeMark(at, node, worn, point, plan, places.get(node.id), view));
   }
-  const scene = {
+  return {
     us: run.playhead.us,
     width: view.width,
     height: view.height,
@@ -294,5 +293,4 @@ export function buildScene(
     stroke: view.stroke && strokeMark(run.world, positions, view.stroke),
     counts,
   };
-  return { ...scene, ...legendOf(scene) };
 }

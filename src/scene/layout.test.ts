@@ -3,6 +3,7 @@
  * large enough, every node can be hit; torn networks sit group by group.
  */
 import { describe, expect, it } from 'vitest';
+import { legendOf } from './legend';
 import { buildScene } from './buildScene';
 import { crossing, distance, inside, overlap } from './geometry';
 import { geometryOf } from './geometryOf';
@@ -142,6 +143,6 @@ describe('a single cut', () => {
     const broken = scene.links.filter((link) => link.state !== 'whole');
     expect(broken).toHaveLength(1);
     expect(broken[0]).toMatchObject({ a: 'n3', b: 'n1', state: 'oneWay' });
-    expect(scene.legend).toContain('oneWay');
+    expect(legendOf(scene).legend).toContain('oneWay');
   });
 });

@@ -7,7 +7,15 @@ import type { LegendKey } from './legendKey';
 import type { MessageMark, NodeMark, RingMark, Scene } from './types';
 
 /** What the line under the stage explains. */
-export type Explained = Pick<Scene, 'legend' | 'legendWords' | 'legendInitials' | 'legendLetters'>;
+export interface Explained {
+  readonly legend: readonly LegendKey[];
+  /** Words of the algorithm's own for a mark, by its key. */
+  readonly legendWords: { readonly [K in LegendKey]?: string };
+  /** What is written on a mark, for its drawing: the initial of a message, a number, a tally. */
+  readonly legendInitials: { readonly [K in LegendKey]?: string };
+  /** Where messages of one shape bear several initials: the key of the word for each. */
+  readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
+}
 
 export interface LegendEntry {
   readonly key: LegendKey;
@@ -130,7 +138,7 @@ function seeNode(seen: Seen, node: NodeMark): void {
 const MOST_KEYS = 9;
 
 /** Kinds of mark in the order of the legend: what is unusual first. */
-export function legendOf(scene: Omit<Scene, keyof Explained>): Explained {
+export function legendOf(scene: Scene): Explained {
   const seen = new Seen();
   if (scene.tear !== null) seen.add('tear');
   for (const { apart } of scene.grounds) seen.add(apart ? 'apart' : 'ground');

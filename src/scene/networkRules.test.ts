@@ -1,5 +1,6 @@
 /** Shows what commands have made of the network by the playhead, and that the picture marks it, forward and backward. */
 import { describe, expect, it } from 'vitest';
+import { legendOf } from './legend';
 import type { Deed } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildScene } from './buildScene';
@@ -32,7 +33,7 @@ describe('rules of links', () => {
         .links.filter((link) => link.altered)
         .map(({ a, b }) => `${a}-${b}`);
     expect(altered()).toEqual(['n1-n2']);
-    expect(buildScene(session, viewOf()).legend).toContain('altered');
+    expect(legendOf(buildScene(session, viewOf())).legend).toContain('altered');
     session.stepBack();
     expect(altered()).toEqual([]);
     expect(isAltered(networkRulesNow(session), 'n1', 'n2')).toBe(false);
@@ -67,7 +68,7 @@ describe('the picture', () => {
     expect(markOf(session, 'n1')?.clock).toBe('fast');
     expect(markOf(session, 'n2')?.clock).toBe('slow');
     expect(markOf(session, 'n3')?.wiped).toBe(true);
-    expect(buildScene(session, viewOf()).legend).toEqual(
+    expect(legendOf(buildScene(session, viewOf())).legend).toEqual(
       expect.arrayContaining(['fast', 'slow', 'wiped']),
     );
     session.act({ do: 'restart', node: 'n3' });
@@ -87,7 +88,7 @@ describe('the picture', () => {
     const scene = buildScene(session, viewOf());
     const held = scene.messages.filter((mark) => mark.heldBack);
     expect(held.length).toBe(flying.length);
-    expect(scene.legend).toContain('held');
+    expect(legendOf(scene).legend).toContain('held');
     expect(scene.nodes.some((node) => node.heldTimer)).toBe(true);
   });
 });

@@ -3,6 +3,7 @@
  * from the one it does not; and who keeps the store or a lock from both. What is written fits its label.
  */
 import { describe, expect, it } from 'vitest';
+import { legendOf } from './legend';
 import { loadAlgorithm, registry } from '../algorithms/registry';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
@@ -50,7 +51,9 @@ describe('two believe that they lead', () => {
       const [named] = crowns.filter(({ seated }) => seated);
       const ring = named?.ring;
       expect(ring?.kind === 'lease' && ring.service !== null && ring.danger === null).toBe(true);
-      expect(scene.legend).toEqual(expect.arrayContaining(['leader', 'claims', 'spent', 'lease']));
+      expect(legendOf(scene).legend).toEqual(
+        expect.arrayContaining(['leader', 'claims', 'spent', 'lease']),
+      );
     },
   );
 

@@ -12,7 +12,6 @@ import type {
   Micros,
 } from '../engine/protocol';
 import type { LabelForm } from './labelDetail';
-import type { LegendKey } from './legendKey';
 
 export interface Point {
   readonly x: number;
@@ -381,11 +380,4 @@ export interface Scene {
   readonly breaks: readonly BreakMark[];
   readonly stroke: StrokeMark | null;
   readonly counts: MessageCounts;
-  readonly legend: readonly LegendKey[];
-  /** Words of the algorithm's own for a mark, by its key. */
-  readonly legendWords: { readonly [K in LegendKey]?: string };
-  /** What is written on a mark, for its drawing: the initial of a message, a number, a tally. */
-  readonly legendInitials: { readonly [K in LegendKey]?: string };
-  /** Where messages of one shape bear several initials: the key of the word for each. */
-  readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
 }

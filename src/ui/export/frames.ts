@@ -14,6 +14,7 @@ import { Shape, asPainted, makeShape } from '../../export/tree';
 import { cruise } from '../../narration/cruise';
 import { autoPace } from '../../narration/pace';
 import { wallSeconds } from '../../narration/wallSeconds';
+import { legendOf } from '../../scene/legend';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { RunView, Session } from '../../session/types';
@@ -89,7 +90,7 @@ export async function* framesOf(
     picture.paint(session, view, wallMs);
     const { scene } = picture;
     if (scene === null) return;
-    legend = staying(legend, scene, wallMs);
+    legend = staying(legend, legendOf(scene), wallMs);
     const caption = captionOf(session, speech, pace);
     const painted = { scene, shape: shape.cloneNode(true) };
     const sheet = stageSheet(session, speech, caption, painted, height, legend);

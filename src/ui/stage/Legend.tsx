@@ -4,26 +4,25 @@
  * plays, what has gone keeps its place for a while: nobody reads a line whose words jump.
  */
 import type { ReactNode, RefObject } from 'react';
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Drawing } from '../../render/Drawing';
 import { useApp } from '../app';
 import { WithTerms } from '../glossary/WithTerms';
-import type { Explained, LegendEntry } from '../../scene/legend';
+import type { LegendEntry } from '../../scene/legend';
+import { legendOf } from '../../scene/legend';
 import { fitEntries } from '../../scene/legendFit';
 import { entryWords } from '../../scene/legendWords';
 import { legendTexts } from '../i18n/en/legend';
 import { addPageTexts } from '../i18n/words';
 import { Figures } from './Figures';
 import { useEntries } from './legendEntries';
-import type { SceneView } from '../../scene/types';
+import type { Scene, SceneView } from '../../scene/types';
 
 addPageTexts(legendTexts);
 
 export interface LegendProps {
-  readonly of: Explained;
-  /** Messages are drawn as shaped dots, not as pills. */
-  readonly dots: boolean;
+  readonly scene: Scene;
   /** What puts the algorithm's own texts into words. */
   readonly words: SceneView['words'];
 }
@@ -83,8 +82,10 @@ function useLines(
   return lines;
 }
 
-export function Legend({ of, dots, words }: LegendProps): ReactNode {
+export function Legend({ scene, words }: LegendProps): ReactNode {
   const { t } = useTranslation();
+  const of = useMemo(() => legendOf(scene), [scene]);
+  const dots = scene.messages.some(({ form }) => form === 'dot');
   const now = of.legend;
   const entries = useEntries(of);
   const { frames, session } = useApp();

@@ -27,11 +27,7 @@ export function Words({ told, words, legend: Legend }: Props): ReactNode {
         room
       ) : (
         <Suspense fallback={room}>
-          <Legend
-            of={scene}
-            words={words}
-            dots={scene.messages.some((mark) => mark.form === 'dot')}
-          />
+          <Legend scene={scene} words={words} />
         </Suspense>
       )}
     </Part>

@@ -3,6 +3,7 @@
  * desktop, in the states that everyone comes through.
  */
 import { describe, expect, it } from 'vitest';
+import { legendOf } from '../../scene/legend';
 import { buildScene } from '../../scene/buildScene';
 import { textWidth } from '../../scene/fontMetrics';
 import { sessionOf, viewOf } from '../../scene/testing/runs';
@@ -37,7 +38,13 @@ const texts: { readonly [key: string]: string } = legendTexts;
 function wordsOf(key: LegendKey, scene: Scene, algorithm: Algorithm): string {
   const page: SceneView['words'] = (id, values = {}) =>
     fill(texts[`${id}_${algorithm.mandate}`] ?? texts[id] ?? '', values);
-  return entryWords(key, scene, algorithm, page, (id) => algorithm.face.texts.en[id] ?? id);
+  return entryWords(
+    key,
+    legendOf(scene),
+    algorithm,
+    page,
+    (id) => algorithm.face.texts.en[id] ?? id,
+  );
 }
 
 /** Every mark that is drawn, by the key that explains it. */
@@ -94,14 +101,14 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
       session.seekUs(us);
       const scene = buildScene(session, viewOf());
       const marks = marksOf(scene);
-      for (const mark of marks) expect(scene.legend).toContain(mark);
+      for (const mark of marks) expect(legendOf(scene).legend).toContain(mark);
       let lines = 1;
       let wide = 0;
-      for (const key of scene.legend) {
+      for (const key of legendOf(scene).legend) {
         if (PLAIN.includes(key)) continue;
         const words = wordsOf(key, scene, session.algorithm);
         expect(words, key).not.toBe('');
-        const initial = scene.legendInitials[key] ?? '';
+        const initial = legendOf(scene).legendInitials[key] ?? '';
         const drawing = initial === '' ? DRAWING : DRAWING + 10;
         const entry = drawing + GAP + textWidth(words, TEXT_PX);
         if (wide + entry > DESK) {
@@ -110,7 +117,7 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
         }
         wide += entry + BETWEEN;
       }
-      expect(lines, scene.legend.join(' ')).toBeLessThanOrEqual(2);
+      expect(lines, legendOf(scene).legend.join(' ')).toBeLessThanOrEqual(2);
     }
   });
 });
