@@ -404,7 +404,7 @@ export interface Algorithm {
   readonly resolveParams: (params: { readonly [name: string]: Json }) => object;
   /**
    * What is doubtful about these parameters, as keys of the face's texts: the real system refuses them, or they undo
-   * what it promises. A scenario runs with them all the same.
+   * what it promises. A scenario runs with them all the same. `doubt.noLeader` says that no leader can last.
    */
   readonly doubts?: (params: object) => readonly string[];
   /** Who can still make an operation take effect, from ground truth. */

@@ -177,8 +177,8 @@ function stallOf(run: ObservedRun, trial: Trial, agreement: Agreement): string {
   const { core, demandUs, blowUs, deadlineUs } = trial;
   if (agreement.isThere && agreement.sinceUs <= deadlineUs) return '';
   const { algorithm, params } = run.spec;
-  const isDoubted = (algorithm.doubts?.(params) ?? []).length > 0;
-  if (algorithm.recovers === false || isDoubted || hasOtherVoters(run)) return '';
+  const keepsNone = algorithm.doubts?.(params).includes('doubt.noLeader') === true;
+  if (algorithm.recovers === false || keepsNone || hasOtherVoters(run)) return '';
   const { view } = run.kernel;
   const beliefs = core.map((id) => {
     const { up, belief } = view.node(id);

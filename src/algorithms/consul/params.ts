@@ -83,7 +83,7 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
 export function doubts(params: object): readonly string[] {
   const { checkQuorum, replicas, heartbeatUs, quorumUs } = params as ConsulParams;
   return checkQuorum && replicas > 1 && heartbeatUs >= (quorumUs ?? Infinity)
-    ? ['doubt.heartbeat']
+    ? ['doubt.noLeader']
     : [];
 }
 

@@ -67,7 +67,7 @@ export const en: { readonly [key: string]: string } = {
   'param.retryMs': 'How long a client that was refused the lock waits before it looks again.',
   'param.electionTimeoutMs': 'Raft: how long a server waits for its leader before it stands.',
   'param.heartbeatMs': 'Raft: how often the store leader says that it leads.',
-  'doubt.heartbeat':
+  'doubt.noLeader':
     'Heartbeats come no more often than the head of the servers looks whether a majority has answered, which is twice in the shortest election timeout: no head will last. Consul sends ten in that time.',
   'param.checkQuorum':
     'Raft: a store leader that no majority has answered for half of the shortest election timeout steps down.',
