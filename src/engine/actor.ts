@@ -241,8 +241,10 @@ interface Roster {
 const rosters = new WeakMap<readonly ActorSpec[], Roster>();
 
 function rosterOf(actors: readonly ActorSpec[]): Roster {
-  const known = rosters.get(actors);
-  if (known !== undefined) return known;
+  return rosters.get(actors) ?? newRoster(actors);
+}
+
+function newRoster(actors: readonly ActorSpec[]): Roster {
   const all = new Map<string, NodeId[]>();
   for (const { id, kind } of actors) all.set(kind, [...(all.get(kind) ?? []), id]);
   const ranks = new Map(actors.map((actor) => [actor.id, actor.priority]));

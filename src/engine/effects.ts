@@ -65,6 +65,13 @@ function typeOf({ types }: PartRuntime, name: string): MessageType | undefined {
   return undefined;
 }
 
+/** -1: there is none of that name. Among so few, looking at each is quicker than asking a map. */
+function positionOf(actors: readonly Actor[], id: NodeId): number {
+  let at = actors.length - 1;
+  while (at >= 0 && (actors[at] as Actor).id !== id) at--;
+  return at;
+}
+
 export class Effects implements Host {
   private readonly contexts: readonly (readonly PartContext[])[];
   private begun: Begun | null = null;
@@ -172,7 +179,7 @@ export class Effects implements Host {
     const { world } = this;
     const runtime = actor.parts[part] as Actor['parts'][number];
     const type = typeOf(runtime, bare.type);
-    const target = world.view.indexOf(to);
+    const target = positionOf(world.actors, to);
     if (type === undefined || target < 0) {
       throw new Error(`${actor.id} sent ${bare.type} to ${to}: no such message type or node`);
     }
@@ -238,7 +245,7 @@ export class Effects implements Host {
     const number = world.links.nextNumber(link);
     const doom = lossDraw < rules.loss ? FATE.lost : 0;
     const sent = world.sendCount++;
-    world.observer?.onSend?.(world.events - 1, type.wire);
+    world.observer?.sends?.add(world.events - 1, type.wire);
     this.launch(flyingOf(sent, actor, target, at, type, message, number, false, us, due, doom));
     if (ordered || duplicateDraw >= rules.duplicate) return;
     const late = us + delayOf(rules.delay, lateDraw);
@@ -353,13 +360,11 @@ export class Effects implements Host {
     if (actor.leader === actor.id && world.spec.algorithm.voters) world.seatsDirty = true;
     world.hash.word(HASH.persist);
     world.effects?.push({ do: 'persist', writeUs });
-    const durables = actor.parts.map((runtime) => ({ ...runtime.state.stable }));
     if (writeUs === 0) {
-      actor.parts.forEach((runtime, part) => {
-        runtime.durable = durables[part] as object;
-      });
+      for (const runtime of actor.parts) runtime.durable = { ...runtime.state.stable };
       return;
     }
+    const durables = actor.parts.map((runtime) => ({ ...runtime.state.stable }));
     const shown = actor.parts.map((runtime) => runtime.part.copyState(runtime.state));
     const untilUs = actor.stuck ? Infinity : world.us + writeUs;
     this.begun = { untilUs, writeUs, shown, durables, effects: [] };
@@ -389,7 +394,7 @@ export class Effects implements Host {
     }
     const { world } = this;
     world.hash.word(HASH.believes);
-    world.hash.word(leader === null ? -1 : world.view.indexOf(leader));
+    world.hash.word(leader === null ? -1 : positionOf(world.actors, leader));
     world.hash.number(attempt ?? -1);
     if (part !== 0) return;
     world.effects?.push({ do: 'believes', leader, attempt });

@@ -189,9 +189,9 @@ export class Kernel {
     const command = this.timed[this.fired] as Timed;
     if (item !== null && command.us > item.time) return null;
     if (this.isPast(command.us)) return null;
-    if (item === null || command.us < item.time) return command;
-    const handled = this.world.us === item.time ? this.world.instantCount : 0;
-    return command.spec.after <= handled ? command : null;
+    const { us, instantCount } = this.world;
+    const waits = command.spec.after > (us === command.us ? instantCount : 0);
+    return waits && item?.time === command.us ? null : command;
   }
 
   // ------------------------------------------------------------------------------ snapshots

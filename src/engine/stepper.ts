@@ -19,9 +19,12 @@ export class Stepper {
   readonly effects: Effects;
   /** The event under way happens when a person or a hold wants it, not when it was due. */
   private byHand = false;
+  /** A grant may run out with no belief changing: then the seats are reviewed after every event. */
+  private readonly isGranted: boolean;
 
   constructor(private readonly world: World) {
     this.effects = new Effects(world);
+    this.isGranted = world.spec.algorithm.mandate === 'granted';
   }
 
   // ---------------------------------------------------------------------- begin and finish
@@ -86,8 +89,11 @@ export class Stepper {
   }
 
   private reviewSeatsIfNeeded(): void {
+    if (this.world.seatsDirty || this.isGranted) this.changeSeats();
+  }
+
+  private changeSeats(): void {
     const { world } = this;
-    if (!world.seatsDirty && world.spec.algorithm.mandate !== 'granted') return;
     world.seatsDirty = false;
     const { spec, actors, links, us } = world;
     for (const change of reviewSeats(spec.algorithm, actors, links, world.seats, us, world.view)) {

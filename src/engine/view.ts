@@ -106,8 +106,11 @@ export class LiveWorld implements WorldView {
 
   constructor(private readonly kernel: Viewed) {
     const { actors } = kernel;
-    this.ids = actors.map((actor) => actor.id);
-    this.candidates = actors.filter((actor) => actor.candidate).map((actor) => actor.id);
+    this.ids = mapped(actors, (actor) => actor.id);
+    this.candidates = mapped(
+      actors.filter((actor) => actor.candidate),
+      (actor) => actor.id,
+    );
     this.views = mapped(actors, (actor) => new ActorView(actor, kernel));
     for (const { id, index } of actors) this.indices.set(id, index);
   }

@@ -57,8 +57,8 @@ export interface Observer {
   readonly onStep: ((step: Step) => void) | null;
   /** True: steps also say what their handlers decided, and upon which values. */
   readonly reasons?: boolean;
-  /** For those who only count: called at every send, copies aside, with its event and wire name. */
-  readonly onSend?: (event: number, type: string) => void;
+  /** For those who only count: told of every send, copies aside, with its event and wire name. */
+  readonly sends?: { add(event: number, type: string): void };
 }
 
 /** A fact before it is stamped with its event. */

@@ -6,7 +6,7 @@
 import { Kernel } from '../engine/kernel';
 import type { Ended } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
-import type { Observer } from '../engine/world';
+import { mapped } from '../lib/mapped';
 import { History } from '../properties/reigns';
 import type { Property } from '../properties/types';
 import type { RunSpec } from '../engine/spec';
@@ -85,8 +85,10 @@ export interface BatchResult {
   readonly broken: readonly Broken[];
 }
 
+type Figures = Omit<LabRow, keyof OfRun | 'messages'>;
+
 /** Stands for the election that a run does not have. */
-const NO_ELECTION = {
+const NO_ELECTION: Figures = {
   startMs: null,
   electedMs: null,
   endMs: null,
@@ -94,12 +96,30 @@ const NO_ELECTION = {
   doubtMs: null,
   rounds: 0,
   winner: null,
-  messages: {},
-} as const;
+};
 
 /** Figures of an election between those that name the run and those that sum it up. */
-function rowOf({ seed, traceHash, ...sums }: OfRun, election: Omit<LabRow, keyof OfRun>): LabRow {
-  return { seed, traceHash, ...election, ...sums };
+function rowOf(run: OfRun, election: Figures, messages: Counts): LabRow {
+  const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
+  const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
+  // Field by field: with a spread each row gets a shape of its own, which slows down all that reads rows.
+  const row: { -readonly [Key in keyof LabRow]: LabRow[Key] } = {
+    seed,
+    traceHash,
+    startMs,
+    electedMs,
+    endMs,
+    downtimeMs,
+    doubtMs,
+    rounds,
+    winner,
+    messages,
+    leaderlessMs,
+    splitBrainMs,
+  };
+  if (workload !== undefined) row.workload = workload;
+  if (compared !== undefined) row.compared = compared;
+  return row;
 }
 
 /** What is left of these spans from an instant on. */
@@ -115,14 +135,7 @@ export class Batch {
   private readonly complete: Scenario;
   /** What all runs share, from the first of them. */
   private first: RunSpec | null = null;
-  private readonly facts: Fact[] = [];
   private readonly log = new SendLog();
-  private readonly observer: Observer = {
-    trace: null,
-    facts: this.facts,
-    onStep: null,
-    onSend: this.log.add,
-  };
 
   /**
    * The scenario must have been checked against the algorithm. Without `untilMs`: 10 s, as `run`.
@@ -138,21 +151,24 @@ export class Batch {
 
   /** Runs one trial to its end. An error in a handler is thrown with the seed before it. */
   run(seed: string, selection: Selection, own?: Own): BatchResult {
-    this.facts.length = 0;
+    const facts: Fact[] = [];
     this.log.clear();
     const spec = this.specOf(seed, own);
     const kernel = new Kernel(spec);
-    const judge = this.properties.length > 0 ? new Judge(spec, this.properties, this.facts) : null;
-    kernel.observe(
-      judge === null ? this.observer : { ...this.observer, trace: judge.trace, onStep: judge.see },
-    );
+    const judge = this.properties.length > 0 ? new Judge(spec, this.properties, facts) : null;
+    kernel.observe({
+      trace: judge?.trace ?? null,
+      facts,
+      onStep: judge?.see ?? null,
+      sends: this.log,
+    });
     try {
       while (kernel.step());
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw new Error(`Seed ${seed}, at ${kernel.us / 1000} ms: ${why}`, { cause: error });
     }
-    return this.report(kernel, seed, selection, judge, own?.fromUs);
+    return this.report(kernel, facts, seed, selection, judge, own?.fromUs);
   }
 
   private specOf(seed: string, own?: Own): RunSpec {
@@ -168,6 +184,7 @@ export class Batch {
 
   private report(
     kernel: Kernel,
+    facts: readonly Fact[],
     seed: string,
     selection: Selection,
     judge: Judge | null,
@@ -175,11 +192,10 @@ export class Batch {
   ): BatchResult {
     const { ended, spec } = kernel;
     const endUs = ended === null ? kernel.us : countedUs(ended, spec.untilUs, kernel.us);
-    const candidates = spec.actors.filter((actor) => actor.candidate).map(({ id }) => id);
     const startsSeated = (spec.initial.seating?.leader ?? null) !== null;
-    const history = new History(candidates, startsSeated).upTo(this.facts, 0);
+    const history = new History(kernel.view.candidates, startsSeated).upTo(facts, 0);
     const leaderless = leaderlessSpans(history.reigns, endUs);
-    const workload = spec.algorithm.workload?.figures(kernel.view, this.facts, endUs);
+    const workload = spec.algorithm.workload?.figures(kernel.view, facts, endUs);
     const run: OfRun = {
       seed,
       traceHash: kernel.hash(),
@@ -193,16 +209,13 @@ export class Batch {
         },
       }),
     };
-    const rows = selected(history.elections, this.facts, selection).map((one) =>
-      rowOf(run, {
-        ...electionFigures(one, leaderless),
-        messages: this.log.between(one.startEvent, one.endEvent),
-      }),
+    const rows = mapped(selected(history.elections, facts, selection), (one) =>
+      rowOf(run, electionFigures(one, leaderless), this.log.between(one.startEvent, one.endEvent)),
     );
     const isStopped = ended?.reason === 'guardInstant' || ended?.reason === 'guardEvents';
     return {
       // A run in which the wanted election never began has a row too: nothing is dropped.
-      rows: rows.length === 0 ? [rowOf(run, NO_ELECTION)] : rows,
+      rows: rows.length === 0 ? [rowOf(run, NO_ELECTION, {})] : rows,
       stopped: ended !== null && isStopped ? [{ seed, reason: ended.reason }] : [],
       broken: judge?.broken(kernel, endUs, seed) ?? [],
     };

@@ -58,7 +58,7 @@ export function percentile(sorted: ArrayLike<number>, percent: number): number |
 /** The spread of these values, whatever their order. */
 export function measure(values: readonly number[]): Measure {
   // oxlint-disable-next-line conclave/no-restricted-syntax -- a typed array sorts by number
-  const sorted = Float64Array.from(values).sort();
+  const sorted = new Float64Array(values).sort();
   // Summed in sorted order, so that not even the last bit hangs on how they came in.
   const sum = sorted.reduce((total, value) => total + value, 0);
   return {

@@ -11,7 +11,8 @@ export class SendLog {
   private count = 0;
   private events = new Int32Array(FIRST_CAPACITY);
   private typeIds = new Uint8Array(FIRST_CAPACITY);
-  private readonly names: string[] = [];
+  /** Begins with a name that nothing has: V8 would take an empty list for one of numbers. */
+  private readonly names = [''];
   /** The numbers of all names in the order of the alphabet. */
   private alphabetical: readonly number[] = [];
   private readonly tally = new Uint32Array(256);
@@ -22,7 +23,7 @@ export class SendLog {
   }
 
   /** An event, by its number, sent a message of this wire name. */
-  readonly add = (event: number, type: string): void => {
+  add(event: number, type: string): void {
     const at = this.count++;
     if (at >= this.events.length) this.grow();
     const { names } = this;
@@ -31,7 +32,7 @@ export class SendLog {
     if (id < 0) id = this.meet(type);
     this.events[at] = event;
     this.typeIds[at] = id;
-  };
+  }
 
   private meet(type: string): number {
     const id = this.names.push(type) - 1;

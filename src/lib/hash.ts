@@ -31,7 +31,7 @@ export class Sink {
     a = (a << 15) | (a >>> 17);
     let b = Math.imul(this.b + v, 0x85ebca77) ^ a;
     b = (b << 13) | (b >>> 19);
-    const c = Math.imul(this.c ^ b, 0xc2b2ae3d) + v;
+    const c = (Math.imul(this.c ^ b, 0xc2b2ae3d) + v) | 0;
     const d = Math.imul(this.d + a, 0x27d4eb2f) ^ c;
     this.a = a;
     this.b = b;

@@ -55,7 +55,7 @@ export class History {
   readonly elections: ElectionRecord[] = [];
   readonly selfBeliefs: SelfBeliefRecord[] = [];
   private walked = 0;
-  private revision = -1;
+  private revision = 0;
   private readonly known = new Map<NodeId, Known>();
   private readonly seats = new Map<NodeId, ReignRecord>();
   private readonly selves = new Map<NodeId, SelfBeliefRecord>();
@@ -168,8 +168,15 @@ export class History {
   // ------------------------------------------------------------------------------- seats
 
   private seated(leader: NodeId, attempt: Attempt, event: number, us: Micros): void {
-    const end = { toEvent: null, toUs: null, why: null };
-    const reign: ReignRecord = { leader, attempt, fromEvent: event, fromUs: us, ...end };
+    const reign: ReignRecord = {
+      leader,
+      attempt,
+      fromEvent: event,
+      fromUs: us,
+      toEvent: null,
+      toUs: null,
+      why: null,
+    };
     this.reigns.push(reign);
     this.seats.set(leader, reign);
     const election = this.openElection();
@@ -263,8 +270,16 @@ export class History {
 
   private open(startEvent: number, startUs: Micros, opener: NodeId | null): void {
     this.rounds.clear();
-    const end = { electedUs: null, endEvent: null, endUs: null, winner: null };
-    this.elections.push({ startEvent, startUs, opener, ...end, rounds: 0 });
+    this.elections.push({
+      startEvent,
+      startUs,
+      opener,
+      electedUs: null,
+      endEvent: null,
+      endUs: null,
+      winner: null,
+      rounds: 0,
+    });
   }
 
   private countRound(key: Attempt): void {

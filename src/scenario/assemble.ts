@@ -53,7 +53,7 @@ function changeSpec({ delayMs, loss, duplicate, fifo }: LinkRules): Partial<Link
 
 /** A link's rules on top of others. */
 function linkSpec(rules: LinkRules, base: LinkSpec): LinkSpec {
-  return { ...base, ...changeSpec(rules) };
+  return Object.assign({}, base, changeSpec(rules));
 }
 
 /** The rules of links that a command changes; undefined for one that changes none. */
@@ -214,5 +214,7 @@ export function assemble(scenario: Scenario, whole: Algorithm): RunSpec {
  */
 export function reseeded(spec: RunSpec, scenario: Scenario, whole: Algorithm): RunSpec {
   const isDrawn = scenario.params?.['placement'] === 'random' || Array.isArray(scenario.shiftMs);
-  return isDrawn ? assemble(scenario, whole) : { ...spec, seed: scenario.seed ?? DEFAULT_SEED };
+  if (isDrawn) return assemble(scenario, whole);
+  // No spread: V8 gives its first copies another shape than the later ones, and compiles the kernel twice.
+  return Object.assign({}, spec, { seed: scenario.seed ?? DEFAULT_SEED });
 }

@@ -69,7 +69,12 @@ async function played(): Promise<{ kernel: Kernel; facts: readonly Fact[]; types
   });
   const facts: Fact[] = [];
   const types: string[] = [];
-  kernel.observe({ trace: null, facts, onStep: null, onSend: (_event, type) => types.push(type) });
+  kernel.observe({
+    trace: null,
+    facts,
+    onStep: null,
+    sends: { add: (_event, type) => types.push(type) },
+  });
   while (kernel.step());
   return { kernel, facts, types };
 }
