@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { inlineMore } from '../cli/inlining';
+import { inlineMore } from '../cli/compiler';
 import { isWorker, serve } from '../cli/worker';
 import { report } from './report';
 import type { Bench, BenchResult } from './types';

@@ -3,9 +3,7 @@
  * command's worker threads start from this same file.
  */
 import { fileURLToPath } from 'node:url';
-import { command } from './command';
-import { inlineMore } from './inlining';
-import { processIo } from './io';
+import { inlineMore } from './compiler';
 import { isWorker, serve } from './worker';
 
 if (isWorker()) {
@@ -18,6 +16,8 @@ if (isWorker()) {
   });
 
   inlineMore();
+  // Only here: a thread has no use for what all the verbs set up, and would start the later for it.
+  const [{ command }, { processIo }] = await Promise.all([import('./command'), import('./io')]);
   // This file is built into a folder of the project.
   const root = fileURLToPath(new URL('..', import.meta.url));
   process.exitCode = await command(process.argv.slice(2), processIo(root), process.env);

@@ -4,6 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
+import { withThreads } from './compiler';
 import type { Answered, Asked } from './worker';
 import { WORKER_DATA, perform } from './worker';
 
@@ -159,14 +160,15 @@ export async function runJobs<T>(
   const threads = Math.min(workers, jobs.length);
   if (threads <= 1 && start === undefined) return inThisThread(kind, board);
   let over = false;
-  const places = Array.from({ length: threads }, () =>
+  const place = (): Promise<void> =>
     workThrough(kind, board, start ?? startWorker, () => over).catch((error: unknown) => {
       over = true;
       throw error;
-    }),
-  );
+    });
   // All threads have ended before anybody hears how it went.
-  const ends = await Promise.allSettled(places);
+  const ends = await withThreads(threads, () =>
+    Promise.allSettled(Array.from({ length: threads }, place)),
+  );
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
   return board.all;
 }
