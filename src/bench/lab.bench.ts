@@ -22,6 +22,9 @@ const END_MS = 2000;
  * the code is still being compiled, which two threads on two cores do against each other.
  */
 const THREADED_TRIALS = 4 * TRIALS;
+const THREADED_ROUNDS = 5;
+/** Jobs in a stretch: all of a thread's compiling falls into the first, so no round can spare another a part of it. */
+const STRETCH_JOBS = 40;
 
 /** The yardstick's own set-up: delays 10 to 15 ms, timeouts 100 to 200, heartbeat 50. */
 const SCENARIO: Scenario = {
@@ -33,6 +36,8 @@ const SCENARIO: Scenario = {
   commands: [{ atMs: CRASH_MS, do: 'crash', node: 'leader' }],
   untilMs: END_MS,
 };
+
+const sum = (seconds: readonly number[]): number => seconds.reduce((all, one) => all + one, 0);
 
 const order = (runs: number) =>
   ({ scenario: SCENARIO, runs, firstSeed: 1, election: 'last' }) as const;
@@ -59,7 +64,7 @@ function secondsOfAll(ways: readonly ((firstSeed: number) => number)[]): readonl
       }
     }
   }
-  return timed.map(({ best }) => best.reduce((sum, seconds) => sum + seconds, 0));
+  return timed.map(({ best }) => sum(best));
 }
 
 /** One part by the yardstick; how many trials elected again. */
@@ -78,23 +83,33 @@ function labPart(firstSeed: number): number {
   return rows.filter(({ startMs, endMs }) => startMs === CRASH_MS && endMs !== null).length;
 }
 
-/** Seconds of the quicker of two rounds: threads start anew in each, so there is nothing to warm up. */
-async function bestSeconds(work: () => Promise<void>): Promise<number> {
-  let best = Infinity;
-  for (let round = 0; round < 2; round += 1) {
-    const from = performance.now();
-    await work();
-    best = Math.min(best, (performance.now() - from) / 1000);
-  }
-  return best;
+/**
+ * The whole lab on so many workers, threads even where it is one: their start, the trials, rows brought home and
+ * counted. Seconds of each of its stretches.
+ */
+async function threaded(workers: number): Promise<readonly number[]> {
+  const marks = [performance.now()];
+  const onDone = (done: number, of: number): void => {
+    if (done < of && done % STRETCH_JOBS === 0) marks.push(performance.now());
+  };
+  const { report } = await runLab(order(THREADED_TRIALS), (kind, jobs) =>
+    runJobs(kind, jobs, workers, { start: startWorker, onDone }),
+  );
+  marks.push(performance.now());
+  if (report.perRun.length !== THREADED_TRIALS) throw new Error('the lab lost a row');
+  return marks.slice(1).map((mark, at) => (mark - (marks[at] ?? NaN)) / 1000);
 }
 
-/** The whole lab, rows brought home and counted, on so many workers: threads even where it is one. */
-async function threaded(workers: number): Promise<void> {
-  const { report } = await runLab(order(THREADED_TRIALS), (kind, jobs) =>
-    runJobs(kind, jobs, workers, { start: startWorker }),
-  );
-  if (report.perRun.length !== THREADED_TRIALS) throw new Error('the lab lost a row');
+/** For each number of workers, the seconds of each stretch in its quickest round: for the same reason as above. */
+async function stretchesOf(workers: readonly number[]): Promise<readonly (readonly number[])[]> {
+  const timed = workers.map((count) => ({ count, best: [] as readonly number[] }));
+  for (let round = 0; round < THREADED_ROUNDS; round += 1) {
+    for (const way of timed) {
+      const stretches = await threaded(way.count);
+      way.best = stretches.map((seconds, at) => Math.min(seconds, way.best[at] ?? Infinity));
+    }
+  }
+  return timed.map(({ best }) => best);
 }
 
 export const bench: Bench = {
@@ -112,9 +127,15 @@ export const bench: Bench = {
       },
     ];
     if (availableParallelism() < 2) return results;
-    const one = await bestSeconds(() => threaded(1));
-    const two = await bestSeconds(() => threaded(2));
+    const [one = [], two = []] = await stretchesOf([1, 2]);
     const goal = { atLeast: 1.8 };
-    return [...results, { id: 'lab/two-workers', value: one / two, unit: 'ratio', goal }];
+    const started = sum(one.slice(1)) / sum(two.slice(1));
+    return [
+      ...results,
+      { id: 'lab/one-worker/40000-trials', value: 1000 * sum(one), unit: 'ms' },
+      { id: 'lab/two-workers/40000-trials', value: 1000 * sum(two), unit: 'ms' },
+      { id: 'lab/two-workers', value: sum(one) / sum(two), unit: 'ratio', goal },
+      { id: 'lab/two-workers/once-started', value: started, unit: 'ratio', goal },
+    ];
   },
 };
