@@ -22,7 +22,7 @@ export interface Column {
   readonly figure: string;
   /** Of each cluster, in their order; null: it has none of that name. */
   readonly values: readonly (number | null)[];
-  /** True for those that have less than another. */
+  /** True for those that have the least, and less than another. */
   readonly best: readonly boolean[];
 }
 
@@ -46,6 +46,13 @@ export function columnsOf(runs: readonly RunView[], ledUs: Micros): readonly Col
     const read = values.map((value) => (value === null ? null : Math.round(value)));
     const known = read.filter((value) => value !== null);
     const [least, most] = [Math.min(...known), Math.max(...known)];
-    return { figure, values, best: read.map((value) => value === least && least < most) };
+    // Silence is no merit in a cluster that has no leader.
+    const counts = (at: number): boolean =>
+      figure !== 'messages' || runs[at]?.world.seats.length !== 0;
+    return {
+      figure,
+      values,
+      best: read.map((value, at) => value === least && least < most && counts(at)),
+    };
   });
 }

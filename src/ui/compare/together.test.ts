@@ -146,6 +146,18 @@ describe('the figures', () => {
     expect(at('leaderlessMs')?.best).toEqual([true, false]);
     expect(at('messages')?.best).toEqual([false, true]);
   });
+
+  it('do not mark a cluster for its few messages while it has no leader', () => {
+    const { together, ledUs } = compared(raft({ commands: [CRASH] }), 'bully');
+    together.seekUs(ledUs + 4_000_000);
+    const [, bully] = together.runs;
+    together.seekUs((bully?.reigns.at(-1)?.fromUs ?? NaN) - 1);
+    const messages = columnsOf(together.runs, ledUs).find(({ figure }) => figure === 'messages');
+    const [ofRaft, ofBully] = messages?.values ?? [];
+    expect(bully?.world.seats).toEqual([]);
+    expect(ofBully).toBeLessThan(ofRaft ?? 0);
+    expect(messages?.best).toEqual([false, false]);
+  });
 });
 
 describe('what becomes of a fault', () => {
