@@ -171,3 +171,25 @@ test('the key of the strip names its marks, and gives the focus back', SLOW, asy
   await page.keyboard.press('Escape');
   await expect(opener).toBeFocused();
 });
+
+test('beside a paused old leader the strip tells a screen reader who alone can decide', async ({
+  page,
+}) => {
+  const { fragment } = await momentOf(
+    {
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '7',
+      initial: { leader: 'n1' },
+      commands: [{ atMs: 500, do: 'pause', node: 'n1' }],
+    },
+    ({ world }) => world.seats.length === 2,
+  );
+  const conclave = new Conclave(page);
+  await conclave.open(fragment);
+  await expect(conclave.strip).toHaveAttribute(
+    'aria-valuetext',
+    /ms, n[2-5] leads, n1 believes that it leads$/,
+  );
+});

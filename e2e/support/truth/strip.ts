@@ -58,13 +58,15 @@ export function readStrip({ strip, nodes }: Painted): readonly Claim[] {
   return claims;
 }
 
-/** `612 ms, n3 leads`; `612 ms, n1, n3 lead at once`; `612 ms, nobody leads`. */
+/** `612 ms, ` and `n3 leads`, `n1, n3 lead at once`, `n3 leads, n1 believes that it leads` or `nobody leads`. */
 export function readStripWords({ strip }: Painted): readonly Claim[] {
   const by = 'strip in words';
   const [, ms, who = ''] = /^([\d,.]+) ms, (.*)$/.exec(strip.words) ?? [];
   if (ms === undefined) return [{ by, on: 'unreadable', text: strip.words }];
   const instant: Claim = { by, on: 'instant', ms: Number(ms.replaceAll(',', '')), within: 0.051 };
-  const told = /^(.*) leads?( at once)?$/.exec(who)?.[1];
+  // Who is outdated is still seated.
+  const seated = who.replace(/ leads, (.*) believes that it leads$/, ', $1 lead');
+  const told = /^(.*) leads?( at once)?$/.exec(seated)?.[1];
   if (told === undefined) return [instant, { by, on: 'unreadable', text: strip.words }];
   const sure = told === 'nobody' ? [] : told.split(', ');
   return [instant, { by, on: 'leaders', sure, maybe: [] }];

@@ -6,6 +6,7 @@ import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { canBothLead } from '../../narration/rivals';
 import { useStore } from 'zustand';
 import { Patterns } from '../../render/strip/Patterns';
 import type { StripWords } from '../../render/strip/StripBody';
@@ -153,10 +154,12 @@ function Finer({ now }: { readonly now: Scrubbing }): ReactNode {
 function useReigning(): string {
   const { t } = useTranslation();
   const { session } = useApp();
-  const [first, ...others] = session.world.seats.map(({ node }) => node);
-  if (first === undefined) return t('strip.nobody');
-  if (others.length === 0) return t('strip.leads', { node: first });
-  return t('strip.lead', { nodes: [first, ...others].join(', ') });
+  const { seats } = session.world;
+  const nodes = seats.map(({ node }) => node).join(', ');
+  if (canBothLead(session, seats)) return t('strip.lead', { nodes });
+  const [node, ...old] = seats.toSorted((a, b) => b.attempt - a.attempt).map((seat) => seat.node);
+  if (node === undefined) return t('strip.nobody');
+  return t(old.length === 0 ? 'strip.leads' : 'strip.leadsOver', { node, old: old.join(', ') });
 }
 
 /** Where a key of the slider leads; null: not its key. Steps are shares of the span. */
