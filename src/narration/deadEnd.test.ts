@@ -79,7 +79,7 @@ describe('deadEnd', () => {
     };
     const torn = told('chang-roberts');
     expect(words(torn)).toBe(
-      'The ring is torn. n5 leads on its side, but n1, n2, n3 can elect nobody until it is whole.',
+      'The ring is torn. n5 leads on its side, but n1, n2, n3 can elect nobody: it must be whole, and somebody must begin anew.',
     );
     expect(deadEnd(torn)).toMatchObject({ wayOn: 'heal' });
     const heal: Command = { atMs: 5000, do: 'heal' };

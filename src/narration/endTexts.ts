@@ -67,7 +67,7 @@ const ends = {
     '{{node}} is down, and nobody tries again by itself: nobody leads until it is back.',
   endDisk: 'No leader is found. The disk of {{node}} is stuck, so it answers nobody.',
   endLinkLost:
-    'Links are cut, and nobody tries again by itself: nobody leads until they are joined.',
+    'Nobody leads: the election died out at a cut link. Nobody tries again by itself, even after healing.',
   endQuiet: 'Nothing is left to happen that could change this: nobody leads.',
   endQuietLed: 'Nothing is left to happen that could change this: {{node}} leads, because {{why}}.',
   endQuietLedIn:

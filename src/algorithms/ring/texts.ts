@@ -108,7 +108,7 @@ const stranded = {
   'stranded.gap':
     'The ring is broken at {{gap}}. {{leader}} leads, but {{others}} can elect nobody until {{gap}} is back.',
   'stranded.torn':
-    'The ring is torn. {{leader}} leads on its side, but {{others}} can elect nobody until it is whole.',
+    'The ring is torn. {{leader}} leads on its side, but {{others}} can elect nobody: it must be whole, and somebody must begin anew.',
   'stranded.one':
     '{{leader}} leads, but {{others}} does not know: its election died out, and it never begins again by itself.',
   'stranded.many':
