@@ -7,15 +7,7 @@ import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command, Scenario } from '../scenario/types';
 import { cruise } from './cruise';
-import {
-  autoPace,
-  eased,
-  EASE_SECONDS,
-  fasterPace,
-  PACES,
-  secondsBefore,
-  slowerPace,
-} from './pace';
+import { autoPace, eased, EASE_SECONDS, PACES, secondsBefore } from './pace';
 import { wallSeconds } from './wallSeconds';
 import { Recording, scenarioOf } from './testing/record';
 
@@ -33,12 +25,6 @@ function median(numbers: readonly number[]): number {
 describe('paces', () => {
   it('step by 1, 2, 5 from 1 to 100,000', () => {
     expect([PACES[0], PACES.at(-1), PACES.length]).toEqual([1, 100_000, 16]);
-    expect([fasterPace(37.5), fasterPace(50), fasterPace(1e5), fasterPace(0.1)]).toEqual([
-      50, 100, 100_000, 1,
-    ]);
-    expect([slowerPace(37.5), slowerPace(50), slowerPace(1), slowerPace(1e6)]).toEqual([
-      20, 20, 1, 100_000,
-    ]);
   });
 
   it('brake at once and rise within 300 ms, however the time is cut', () => {

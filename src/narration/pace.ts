@@ -38,16 +38,6 @@ export interface AutoPace {
   readonly why: 'paceQuiet' | 'paceElection' | 'paceMessage' | 'paceHeld';
 }
 
-/** The next faster of `PACES`; the fastest stays. */
-export function fasterPace(msPerSecond: number): number {
-  return PACES.find((step) => step > msPerSecond * 1.001) ?? FASTEST;
-}
-
-/** The next slower of `PACES`; the slowest stays. */
-export function slowerPace(msPerSecond: number): number {
-  return PACES.findLast((step) => step < msPerSecond * 0.999) ?? (PACES[0] as number);
-}
-
 /** The pace of Auto at `us`, which must not lie beyond the frontier: the slowest that applies. */
 export function autoPace(run: RunView, us: Micros): AutoPace {
   const { routineUs, detectionUs } = run.algorithm.face.periods(run.params);

@@ -44,7 +44,7 @@ import type { Keyed, Shortcut } from '../keys';
 import { shortcutOf } from '../keys';
 import { isAsked, isThrough } from '../lesson/lessonStore';
 import { atEnd } from '../player/end';
-import { PACES } from '../player/pace';
+import { PACES } from '../../narration/pace';
 import { toggleZoom } from '../stage/zoomGestures';
 import { markLoop, showTimeSheet } from '../strip/timeStore';
 import {

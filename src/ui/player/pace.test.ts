@@ -1,10 +1,12 @@
 /** Shows that paces step by 1-2-5, that leaving Auto starts at the nearest, and that they read in two figures. */
 import { expect, it } from 'vitest';
-import { faster, nearestPace, PACES, readablePace, slower } from './pace';
+import { PACES } from '../../narration/pace';
+import { faster, nearestPace, readablePace, slower } from './pace';
 
 it('goes up and down the ladder and stops at its ends', () => {
   expect(faster(50)).toBe(100);
   expect(slower(50)).toBe(20);
+  expect([faster(37.5), slower(37.5), faster(0.1), slower(1e6)]).toEqual([50, 20, 1, 100_000]);
   expect(faster(100_000)).toBe(100_000);
   expect(slower(1)).toBe(1);
   for (const pace of PACES.slice(0, -1)) expect(slower(faster(pace))).toBe(pace);

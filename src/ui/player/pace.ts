@@ -1,9 +1,5 @@
-/** The 1-2-5 steps of pace a person chooses from, and how a pace is written. Pure. */
-
-/** Virtual ms per wall second. */
-export const PACES: readonly number[] = [
-  1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000,
-];
+/** Stepping through the paces that a person chooses from, and how a pace is written. Pure. */
+import { PACES } from '../../narration/pace';
 
 /** The next faster step; the fastest stays. */
 export function faster(pace: number): number {
