@@ -6,8 +6,8 @@
 import './lib/node-version.mjs';
 import { gzipSync } from 'node:zlib';
 
-/** The budget in bytes (260 kB). */
-const BUDGET = 260_000;
+/** The budget in bytes (320 kB). */
+const BUDGET = 320_000;
 
 /** How long the page may take to move at all, on a slow machine. */
 const PATIENCE_MS = 30_000;

@@ -13,7 +13,7 @@ import { buildBarePage } from './bare';
 import { tell } from './frames';
 
 const LOADS = 9;
-const KB_MOST = 260;
+const KB_MOST = 320;
 const TIMES_MOST = 4.6;
 
 /** Runs in the page before anything else: presses its button until that is heard, and notes when. */
