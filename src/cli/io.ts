@@ -4,6 +4,8 @@
  */
 import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
+import type { FileGuard, OutputOptions } from './fileGuard';
+import { createFileGuard } from './fileGuard';
 import type { LineSink } from './sink';
 import { openSink } from './sink';
 
@@ -18,12 +20,19 @@ export interface Io {
   readonly progress?: (text: string) => void;
   /** The bytes of a file, or of stdin for `-`, at most `bytesMax` of them. Rejects with `code`. */
   read(path: string, bytesMax: number): Promise<Uint8Array>;
-  /** Opens a file to be written line by line; until it is closed, what stood there before stays. Rejects with `code`. */
-  lines(path: string): Promise<LineSink>;
+  /**
+   * Opens a file to be written line by line; its old content stays until it is closed. Rejects if the file cannot be
+   * written, or if it is an input or another output.
+   */
+  lines(path: string, options?: OutputOptions): Promise<LineSink>;
 }
 
+const STDIN = 0;
+const STDOUT = 1;
+
 /** The first `bytesMax` bytes of stdin. */
-async function readStdin(bytesMax: number): Promise<Uint8Array> {
+async function readStdin(bytesMax: number, guard: FileGuard): Promise<Uint8Array> {
+  guard.addInput(STDIN, 'on stdin');
   const chunks: Uint8Array[] = [];
   let size = 0;
   for await (const chunk of process.stdin as AsyncIterable<Uint8Array>) {
@@ -35,9 +44,10 @@ async function readStdin(bytesMax: number): Promise<Uint8Array> {
 }
 
 /** The first `bytesMax` bytes of a file, whatever its size. */
-async function readFile(path: string, bytesMax: number): Promise<Uint8Array> {
+async function readFile(path: string, bytesMax: number, guard: FileGuard): Promise<Uint8Array> {
   const file = await open(path, 'r');
   try {
+    guard.addInput(file.fd, path);
     const chunks: Uint8Array[] = [];
     let size = 0;
     while (size < bytesMax) {
@@ -57,13 +67,18 @@ const isMissing = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === 'ENOENT';
 
 /** A file from where somebody stands; if there is none, from the folder of the project. */
-async function readNear(path: string, bytesMax: number, root: string): Promise<Uint8Array> {
+async function readNear(
+  path: string,
+  bytesMax: number,
+  root: string,
+  guard: FileGuard,
+): Promise<Uint8Array> {
   try {
-    return await readFile(path, bytesMax);
+    return await readFile(path, bytesMax, guard);
   } catch (error) {
     if (!isMissing(error) || isAbsolute(path)) throw error;
     const there = join(root, path);
-    const bytes = await readFile(there, bytesMax).catch((other: unknown) => {
+    const bytes = await readFile(there, bytesMax, guard).catch((other: unknown) => {
       throw isMissing(other) ? error : other;
     });
     process.stderr.write(`Note: There is no ${path} here; ${there} is read.\n`);
@@ -72,17 +87,24 @@ async function readNear(path: string, bytesMax: number, root: string): Promise<U
 }
 
 /** The real streams and files. `root`: the folder of the project. */
-export const processIo = (root: string): Io => ({
-  out: (text) => {
-    process.stdout.write(text);
-  },
-  say: (line) => {
-    process.stderr.write(`${line}\n`);
-  },
-  ...(process.stderr.isTTY && {
-    // Back to the start of the line and clear it; the line of the next `say` begins clean.
-    progress: (text: string) => void process.stderr.write(`\r\u001b[K${text}`),
-  }),
-  read: (path, bytesMax) => (path === '-' ? readStdin(bytesMax) : readNear(path, bytesMax, root)),
-  lines: openSink,
-});
+export function processIo(root: string): Io {
+  const guard = createFileGuard(STDOUT);
+  return {
+    out: (text) => {
+      process.stdout.write(text);
+    },
+    say: (line) => {
+      process.stderr.write(`${line}\n`);
+    },
+    ...(process.stderr.isTTY && {
+      // Back to the start of the line and clear it; the line of the next `say` begins clean.
+      progress: (text: string) => void process.stderr.write(`\r\u001b[K${text}`),
+    }),
+    read: (path, bytesMax) =>
+      path === '-' ? readStdin(bytesMax, guard) : readNear(path, bytesMax, root, guard),
+    lines: async (path, options) => {
+      guard.addOutput(path, options);
+      return await openSink(path);
+    },
+  };
+}

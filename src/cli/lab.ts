@@ -11,13 +11,14 @@ import { periodsMs, varied } from '../lab/vary';
 import { loadProperties } from '../properties/registry';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
-import type { Io, LineSink } from './io';
+import type { Io } from './io';
 import type { ManyRuns } from './manyRuns';
 import { EXIT, usage } from './exit';
 import { electionOption, manyRuns, poolOf, sayStopped } from './manyRuns';
 import { printWithRows } from './rows';
 import { withOptions } from './run';
 import { openSource } from './source';
+import { openOutput } from './written';
 
 /** `--shard i/n`: the i-th of n ranges of the seeds, which differ by one run at most. */
 function shardOf(all: ManyRuns, text: string | undefined): ManyRuns {
@@ -33,17 +34,6 @@ function shardOf(all: ManyRuns, text: string | undefined): ManyRuns {
   const before = Math.floor((all.runs * (part - 1)) / parts);
   const runs = Math.floor((all.runs * part) / parts) - before;
   return { ...all, firstSeed: all.firstSeed + before, runs };
-}
-
-/** A file that cannot be written is found out before the work, not after it. */
-async function csvSink(path: string | undefined, io: Io): Promise<LineSink | null> {
-  if (path === undefined) return null;
-  try {
-    return await io.lines(path);
-  } catch (error) {
-    const why = error instanceof Error ? error.message : 'no reason';
-    throw usage(`${path} cannot be written (${why}).`);
-  }
 }
 
 /** Prints a report as `lab` and `merge` do. */
@@ -84,7 +74,8 @@ export async function lab({ given, options, flags }: Args, io: Io): Promise<Exit
     { ...loaded, scenario: shifted },
     until === undefined ? {} : { until },
   );
-  const sink = await csvSink(options['csv'], io);
+  // Opened first, so that a file that cannot be written is reported before the runs.
+  const sink = options['csv'] === undefined ? null : await openOutput(options['csv'], io);
   const election = asked ?? usualSelection(scenario);
   const properties = flags.has('claims') && {
     properties: await loadProperties(algorithm.id, algorithm.workload?.id),

@@ -119,7 +119,7 @@ export async function picture(args: Args, io: Io): Promise<ExitCode> {
     window: { fromUs, spanUs: toUs - fromUs },
   });
   if (out === undefined) io.out(svg);
-  else await writeLines(out, [svg.trimEnd()], io);
+  else await writeLines(out, [svg.trimEnd()], io, { replacesStdout: true });
   return code;
 }
 
@@ -144,6 +144,6 @@ export async function events(args: Args, io: Io): Promise<ExitCode> {
     );
   }
   if (options['out'] === undefined) io.out(text);
-  else await writeLines(options['out'], lines, io);
+  else await writeLines(options['out'], lines, io, { replacesStdout: true });
   return code;
 }

@@ -1,16 +1,25 @@
-/** Files that the command was asked to write. */
+/** Output files of the CLI. */
 import { usage } from './exit';
-import type { Io } from './io';
+import type { OutputOptions } from './fileGuard';
+import type { Io, LineSink } from './io';
 
-/** Writes a file of lines; one that cannot be written is the caller's mistake. */
-export async function writeLines(path: string, lines: Iterable<string>, io: Io): Promise<void> {
-  let sink;
+/** Opens an output file. One that cannot be written, or that is also an input, is a usage error. */
+export async function openOutput(path: string, io: Io, options?: OutputOptions): Promise<LineSink> {
   try {
-    sink = await io.lines(path);
+    return await io.lines(path, options);
   } catch (error) {
     const why = error instanceof Error ? error.message : 'no reason';
     throw usage(`${path} cannot be written (${why}).`);
   }
+}
+
+export async function writeLines(
+  path: string,
+  lines: Iterable<string>,
+  io: Io,
+  options?: OutputOptions,
+): Promise<void> {
+  const sink = await openOutput(path, io, options);
   for (const line of lines) await sink.line(line);
   await sink.close();
 }

@@ -1,0 +1,63 @@
+/**
+ * Keeps the CLI from overwriting a file that it reads, and from sending two outputs to one file. Files are compared by
+ * device and inode, so symbolic links, hard links and different spellings of a path are all recognized.
+ */
+import type { BigIntStats } from 'node:fs';
+import { fstatSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+
+export interface OutputOptions {
+  /** The subcommand prints nothing, so stdout may be redirected to this file, as in `--out /dev/stdout > a.svg`. */
+  readonly replacesStdout?: boolean;
+}
+
+/** Both methods throw if the file is already in use. The message completes "FILE cannot be written (...)". */
+export interface FileGuard {
+  /** `file` is an open descriptor, and `name` is what messages call it. */
+  addInput(file: number, name: string): void;
+  addOutput(path: string, options?: OutputOptions): void;
+}
+
+/** Null for pipes and devices, which hold nothing that could be overwritten. */
+function identify(stats: BigIntStats): string | null {
+  return stats.isFile() ? `${stats.dev}:${stats.ino}` : null;
+}
+
+/** A file that does not exist yet is identified by its real path. */
+function identifyPath(path: string): string | null {
+  const stats = statSync(path, { bigint: true, throwIfNoEntry: false });
+  return stats ? identify(stats) : join(realpathSync.native(dirname(path)), basename(path));
+}
+
+/** `stdout` is the descriptor of standard output, which the shell may have redirected to a file. */
+export function createFileGuard(stdout: number): FileGuard {
+  const inputs = new Map<string, string>();
+  const outputs = new Map<string, string>();
+  const redirected = identify(fstatSync(stdout, { bigint: true }));
+  const refuseIfUsed = (id: string, uses: ReadonlyMap<string, string>, role: string): void => {
+    const name = uses.get(id);
+    if (name === undefined) return;
+    throw new Error(`it is the same file as the ${role} ${name}; choose another output file`);
+  };
+  const refuseIfStdout = (id: string): void => {
+    if (id !== redirected) return;
+    throw new Error('stdout is redirected to the same file; choose another output file');
+  };
+  return {
+    addInput(file, name) {
+      const id = identify(fstatSync(file, { bigint: true }));
+      if (id === null) return;
+      refuseIfUsed(id, outputs, 'output');
+      refuseIfStdout(id);
+      inputs.set(id, name);
+    },
+    addOutput(path, { replacesStdout = false } = {}) {
+      const id = identifyPath(path);
+      if (id === null) return;
+      refuseIfUsed(id, inputs, 'input');
+      refuseIfUsed(id, outputs, 'output');
+      if (!replacesStdout) refuseIfStdout(id);
+      outputs.set(id, path);
+    },
+  };
+}
