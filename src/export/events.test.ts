@@ -1,10 +1,14 @@
 /** Shows that diagrams and logs say what happened, and that what people wrote stays text in them. */
+import fc from 'fast-check';
+import { DomUtils, parseDocument } from 'htmlparser2';
+import mermaid from 'mermaid';
 import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../scenario/types';
 import { sessionOf } from '../scene/testing/runs';
 import type { Session } from '../session/types';
 import type { EventsWish } from './events';
 import { eventLines } from './events';
-import { asText } from './sequence';
+import { escapeText } from './sequence';
 
 async function crashed(more: object = {}): Promise<Session> {
   const commands = [{ atMs: 1000, do: 'crash' as const, node: 'leader' }];
@@ -41,18 +45,116 @@ describe('a sequence diagram', () => {
     }
   });
 
-  it('takes whatever people write for text', async () => {
-    expect(asText('end; #1 %% <b> "x"\n:y 🎉 שלום')).toBe(
-      'end#59; #35;1 #37;#37; #60;b#62; #34;x#34; :y 🎉 שלום',
-    );
-    expect(asText('wrap: x')).toBe('wrap#58; x');
-    const nodes = [{ id: 'end' }, { id: 'loop' }, { id: 'n3' }];
-    const diagram = lines(await crashed({ nodes, name: 'a;\nb' }), 'mermaid');
-    expect(diagram).toContain('    title: a#59; b');
-    expect(diagram).toContain('    participant p1 as end');
-    // Nothing else begins a line: neither a word of Mermaid nor a part of a text.
-    const known = /^( {4}(title: |participant |p\d--?(>>|x|\))p\d: |Note over )|sequenceDiagram$)/;
-    expect(diagram.filter((line) => !known.test(line))).toEqual([]);
+  it('leaves out the messages that a node sends to itself', async () => {
+    const run = await sessionOf({ algorithm: 'zookeeper-fle', nodes: 3 });
+    run.seekUs(500_000);
+    const range = { fromUs: 0, toUs: 500_000 };
+    const events = eventLines(run, { format: 'ndjson', range, all: true });
+    expect(events.some((line) => /"kind":"deliver","node":"\w+","effects"/.test(line))).toBe(true);
+    const diagram = eventLines(run, { format: 'mermaid', range, all: true }).join('\n');
+    expect(diagram).toMatch(/p1->>p2/);
+    expect(diagram).not.toMatch(/(p\d)--?>>\1/);
+    await expect(mermaid.parse(diagram)).resolves.toMatchObject({ warnings: [] });
+  });
+
+  it.each([
+    'Hairstyle:Q&A',
+    'classDef a:#f00;',
+    'end; #1 %% <b> "x" :y 🎉 שלום',
+    '%%{init: {"theme": "dark"}}%%',
+    'wrap: $$x$$ &amp; #59; <br/>',
+    'two\nlines:',
+    ' ',
+  ])('shows the title %j as it was written', async (name) => {
+    const diagram = lines(await crashed({ name }), 'mermaid').join('\n');
+    const expected = name.trim() === '' ? [] : [name.replace('\n', ' ')];
+    expect(await renderTexts(diagram, 'sequenceTitle')).toEqual(expected);
+  });
+
+  it('shows nodes that are named like Mermaid keywords', async () => {
+    const ids = ['end', 'loop', 'Note', 'participant', 'style', 'classDef', 'title', 'as', 'a--x'];
+    const run = await crashed({ nodes: ids.map((id) => ({ id })) });
+    const diagram = lines(run, 'mermaid', true).join('\n');
+    expect(new Set(await renderTexts(diagram, 'actor'))).toEqual(new Set(ids));
+  });
+
+  it('keeps any text intact in titles, arrows and notes', async () => {
+    const words = ['style', 'classDef', 'wrap:', 'nowrap:', 'end', '%%', '<br>', '$$', '35', 'é'];
+    const piece = fc.constantFrom(...words, ...Array.from(':;#&"\'`\\<>{}@*_- '));
+    const texts = fc.array(piece, { minLength: 1 }).map((pieces) => pieces.join(''));
+    const isIntact = fc.asyncProperty(texts, async (text) => {
+      fc.pre(text.trim() !== '');
+      const escaped = escapeText(text);
+      const diagram = `sequenceDiagram\ntitle: ${escaped}\na->>b: ${escaped}\nNote over a,b: ${escaped}`;
+      const shown = text.replace(/ +/g, ' ').trim();
+      const found = await renderTexts(diagram, 'sequenceTitle', 'messageText', 'noteText');
+      expect(found).toEqual([shown, shown, shown]);
+    });
+    await fc.assert(isIntact, { seed: 1, numRuns: 200 });
+  });
+});
+
+/** The texts that Mermaid draws with one of these CSS classes. */
+async function renderTexts(diagram: string, ...classes: string[]): Promise<string[]> {
+  const { svg } = await mermaid.render('diagram', diagram);
+  return DomUtils.getElementsByTagName('text', parseDocument(svg, { xmlMode: true }))
+    .filter(({ attribs }) => attribs['class']?.split(' ').some((name) => classes.includes(name)))
+    .map((element) => DomUtils.textContent(element));
+}
+
+interface LoggedEvent {
+  readonly atMs: number;
+  readonly host: string;
+  readonly clock: { readonly [host: string]: number };
+}
+
+/** The ShiViz log of the first second of a two-node Raft cluster in which n1 leads. */
+async function logTwoNodes(scenario: Partial<Scenario>): Promise<LoggedEvent[]> {
+  const run = await sessionOf({ nodes: 2, initial: { leader: 'n1' }, ...scenario });
+  run.seekUs(1_000_000);
+  const range = { fromUs: 0, toUs: 999_000 };
+  const log = eventLines(run, { format: 'shiviz', range, all: true }).join('\n');
+  return Array.from(
+    log.matchAll(/^([\d.]+).*\n(\S+) (\{.*\})$/gm),
+    ([, ms, host = '', clock = '']) => ({
+      atMs: Number(ms),
+      host,
+      clock: JSON.parse(clock) as LoggedEvent['clock'],
+    }),
+  );
+}
+
+describe('vector clocks', () => {
+  const findHeard = (log: LoggedEvent[]): LoggedEvent | undefined =>
+    log.find(({ host, clock }) => host === 'n2' && 'n1' in clock);
+
+  it.each<[string, Partial<Scenario>]>([
+    ['cut off', { commands: [{ atMs: 0, do: 'partition', groups: [['n1'], ['n2']] }] }],
+    ['lost', { network: { loss: 1 } }],
+    ['sent to a crashed node', { commands: [{ atMs: 1, do: 'crash', node: 'n2' }] }],
+    ['waiting at a paused node', { commands: [{ atMs: 1, do: 'pause', node: 'n2' }] }],
+  ])('are not merged by a message that is %s', async (_, scenario) => {
+    const log = await logTwoNodes(scenario);
+    expect(log.filter(({ host }) => host === 'n2').length).toBeGreaterThan(2);
+    expect(findHeard(log)).toBeUndefined();
+  });
+
+  it('are merged when a paused node resumes and processes the message', async () => {
+    const log = await logTwoNodes({ commands: [{ atMs: 1, do: 'pause', node: 'n2', forMs: 99 }] });
+    expect(findHeard(log)?.atMs).toBe(100);
+  });
+
+  it('travel with a duplicate as they were when the original was sent', async () => {
+    const log = await logTwoNodes({
+      commands: [
+        { atMs: 1, do: 'duplicate', message: 'n1>n2#1' },
+        { atMs: 2, do: 'drop', message: 'n1>n2#1' },
+      ],
+    });
+    const heard = findHeard(log);
+    expect(heard?.atMs).toBeLessThan(20);
+    expect(heard?.clock['n1']).toBe(1);
+    expect(heard?.clock).not.toHaveProperty('network');
   });
 });
 

@@ -21,23 +21,21 @@ export const MERMAID_MAX = 50_000;
 const NOTE_LETTERS = 60;
 
 /**
- * A text that Mermaid takes for nothing but text: what could be a word or a sign of its own is written as a number.
- * A line has no break in it.
+ * Escapes one line of text with Mermaid's entity codes, such as `#59;`. A colon is safe only before a space: Mermaid
+ * takes `style...:x#...;` for CSS and drops the semicolon. A leading `wrap:` would be read as an option.
  */
-export function asText(text: string): string {
-  const letters = Array.from(text.replace(/\s+/g, ' ').trim());
-  return letters
-    .map((letter) =>
-      /[A-Za-z0-9 .,:?()'_/+-]|[^\0-\x7F]/.test(letter) ? letter : `#${letter.codePointAt(0)};`,
-    )
-    .join('')
+export function escapeText(text: string): string {
+  return text
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/[^\w .,:?()'/+\-\P{ASCII}]|:(?! )/gu, (char) => `#${char.charCodeAt(0)};`)
     .replace(/^((?:no)?wrap):/i, '$1#58;');
 }
 
 /** The same in lines that are not too long. */
 function asNote(text: string): string {
   const lines = text.match(new RegExp(`.{1,${NOTE_LETTERS}}(?= |$)|\\S+`, 'gsu')) ?? [];
-  return lines.map(asText).join('<br/>');
+  return lines.map(escapeText).join('<br/>');
 }
 
 /** An answer is a broken line, as everywhere. */
@@ -52,26 +50,31 @@ export function sequenceOf(
   const { trace, world, scenario } = run;
   const place = new Map(world.ids.map((id, index) => [id, `p${index + 1}`]));
   const lines = ['sequenceDiagram'];
-  if (scenario.name !== undefined) lines.push(`title: ${asText(scenario.name)}`);
-  for (const [id, name] of place) lines.push(`participant ${name} as ${asText(id)}`);
+  const title = escapeText(scenario.name ?? '');
+  if (title !== '') lines.push(`title: ${title}`);
+  for (const [id, name] of place) lines.push(`participant ${name} as ${escapeText(id)}`);
   const ends = [...new Set([place.get(world.ids[0] ?? ''), place.get(world.ids.at(-1) ?? '')])];
 
   const arrow = (sent: number): void => {
     const message = trace.sent(sent);
-    if (message.from === message.to || !(all || story(run, message, to))) return;
+    if (!(all || story(run, message, to))) return;
     const { face } = looksOfSent(run, sent);
     const word = face.word === '' ? message.type : words(face.word);
     const line = ANSWERS.includes(face.shape) ? '--' : '-';
     const isThere = message.fate === 'delivered';
     const head = isThere ? '>>' : message.endedBy < 0 || message.endedBy >= to ? ')' : 'x';
-    lines.push(`${place.get(message.from)}${line}${head}${place.get(message.to)}: ${asText(word)}`);
+    lines.push(
+      `${place.get(message.from)}${line}${head}${place.get(message.to)}: ${escapeText(word)}`,
+    );
   };
 
   const beats = beatsOf(run).all.filter(({ event }) => event >= from && event < to);
   let told = 0;
   for (let event = from; event < to; event++) {
     const kind = trace.kind(event);
-    if (kind === 'deliver' || kind === 'drop') arrow(trace.messageOf(event));
+    // A message from a node to itself crosses no link, so the trace has no record of it.
+    const sent = trace.messageOf(event);
+    if (sent >= 0 && (kind === 'deliver' || kind === 'drop')) arrow(sent);
     for (let beat = beats[told]; beat?.event === event; beat = beats[++told]) {
       lines.push(
         `Note over ${ends.join(',')}: ${asNote(`${instant(beat.us)}: ${say(beat.phrase)}`)}`,
