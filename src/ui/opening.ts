@@ -18,6 +18,7 @@ import type { BesideRun } from './beside';
 import { besideStore } from './beside';
 import { loadLinkCodec } from './chrome/lazyParts';
 import { saveText } from './chrome/saveText';
+import { tryExport } from './chrome/tryExport';
 import { asWritten } from './lesson/lessonStore';
 import { isSmallPage } from './pageWidth';
 import { START_SCENARIO } from './startScenario';
@@ -183,10 +184,11 @@ export function createWays(ports: OpeningPorts): Ways {
       return named;
     },
     addressAtOnce: () => codec && codec.addressFor(contentOf(stores, session), named),
-    saveFile: () => {
-      const { scenario } = contentOf(stores, session, false);
-      saveText(`${fileName(session)}.json`, JSON.stringify(scenario, null, 2));
-    },
+    saveFile: () =>
+      void tryExport(() => {
+        const { scenario } = contentOf(stores, session, false);
+        saveText(`${fileName(session)}.json`, JSON.stringify(scenario, null, 2));
+      }),
   };
   return ways;
 }

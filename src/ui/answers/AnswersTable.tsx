@@ -13,6 +13,7 @@ import { addressOf, copyFrom } from '../chrome/copying';
 import { Press } from '../chrome/Press';
 import { instant, number } from '../format';
 import { saveText } from '../chrome/saveText';
+import { tryExport } from '../chrome/tryExport';
 import type { Checked } from './answersStore';
 
 /** Opens the run of an answer; the table is one press away. */
@@ -124,7 +125,7 @@ function Ways({ answers }: { readonly answers: readonly GradedAnswer[] }): React
         icon={Download}
         iconSize={18}
         // Spreadsheets know by its first character that it is UTF-8.
-        onPress={() => saveText('answers.csv', `\ufeff${table}`, 'text/csv')}
+        onPress={() => void tryExport(() => saveText('answers.csv', `\ufeff${table}`, 'text/csv'))}
       >
         {t('answers.save')}
       </Press>

@@ -10,6 +10,7 @@ import { notify } from '../../stores/noticeStore';
 import { useApp } from '../app';
 import { Press } from '../chrome/Press';
 import { saveText } from '../chrome/saveText';
+import { tryExport } from '../chrome/tryExport';
 import { number } from '../format';
 import { fileName } from '../opening';
 import { lookAhead } from './ahead';
@@ -39,7 +40,7 @@ export function EventsPart({ range }: { readonly range: Range }): ReactNode {
             tip={t(`export.${format}Tip`)}
             icon={Download}
             iconSize={18}
-            onPress={() => save(format)}
+            onPress={() => void tryExport(() => save(format))}
           >
             {t(`export.${format}`)}
           </Press>

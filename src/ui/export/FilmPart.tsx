@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import type { Look } from '../../export/looks';
 import { useApp } from '../app';
 import { Press } from '../chrome/Press';
+import { tryExport } from '../chrome/tryExport';
 import { number } from '../format';
 import { fileName } from '../opening';
 import type { FilmKind } from './film';
@@ -60,23 +61,21 @@ export function FilmPart({ look, range }: FilmProps): ReactNode {
       </div>
     );
   }
-  const make = (): void => {
+  const make = (): Promise<void> => {
     const { algorithm } = session;
     const name = `${fileName(session)}.${kind}`;
     const scenario = session.toScenario();
-    void makeFilm({
-      ...{
-        fromUs,
-        toUs,
-        pace,
-        kind,
-        name,
-        seconds,
-        scenario,
-        algorithm,
-        look,
-        stage: stageLook(app),
-      },
+    return makeFilm({
+      fromUs,
+      toUs,
+      pace,
+      kind,
+      name,
+      seconds,
+      scenario,
+      algorithm,
+      look,
+      stage: stageLook(app),
     });
   };
   return (
@@ -101,7 +100,7 @@ export function FilmPart({ look, range }: FilmProps): ReactNode {
         className="button--outlined"
         label={t('export.make')}
         reason={isTooLong ? t('export.tooLong', values) : null}
-        onPress={make}
+        onPress={() => void tryExport(make)}
       >
         {t('export.make')}
       </Press>

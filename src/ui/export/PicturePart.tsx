@@ -7,12 +7,12 @@ import { useStore } from 'zustand';
 import type { Look } from '../../export/looks';
 import type { Subject } from '../../export/picture';
 import { SUBJECTS, comparisonOf, pictureOf } from '../../export/picture';
-import { notify } from '../../stores/noticeStore';
 import type { App } from '../app';
 import { useApp } from '../app';
 import { besideStore } from '../beside';
 import { Press } from '../chrome/Press';
 import { saveBlob, saveText } from '../chrome/saveText';
+import { tryExport } from '../chrome/tryExport';
 import { fileName } from '../opening';
 import { Check } from './Check';
 import { pngOf } from './raster';
@@ -61,14 +61,8 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
     [app, subject, look, transparent, wide],
   );
   const name = `${fileName(app.session)}-${subject}`;
-  const savePng = async (): Promise<void> => {
-    try {
-      saveBlob(`${name}.png`, await pngOf(svg));
-    } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      notify({ key: 'export.failed', values: { why }, tone: 'alert', way: null });
-    }
-  };
+  const saveSvg = (): void => saveText(`${name}.svg`, svg, 'image/svg+xml');
+  const savePng = async (): Promise<void> => saveBlob(`${name}.png`, await pngOf(svg));
   return (
     <section className="export__part">
       <h3>{t('export.picture')}</h3>
@@ -112,7 +106,7 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
           tip={t('export.svgTip')}
           icon={Download}
           iconSize={18}
-          onPress={() => saveText(`${name}.svg`, svg, 'image/svg+xml')}
+          onPress={() => void tryExport(saveSvg)}
         >
           {t('export.svg')}
         </Press>
@@ -122,7 +116,7 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
           tip={t('export.pngTip')}
           icon={Download}
           iconSize={18}
-          onPress={() => void savePng()}
+          onPress={() => void tryExport(savePng)}
         >
           {t('export.png')}
         </Press>

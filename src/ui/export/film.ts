@@ -92,20 +92,19 @@ async function film(order: Order): Promise<Blob | null> {
   }
 }
 
-/** Makes it and hands it to the browser as a file. */
+/** Renders the animation and downloads it. Rejects if that fails. */
 export async function makeFilm(order: Order): Promise<void> {
   wanted = order;
   filmStore.setState({ making: { name: order.name, share: 0 } });
-  const tell = (key: string, values: { readonly [name: string]: string }, tone: 'done' | 'alert') =>
-    notify({ key, values, tone, way: null });
   try {
     const blob = await film(order);
     if (blob === null) return;
     saveBlob(order.name, blob);
-    tell('export.made', { name: order.name }, 'done');
+    notify({ key: 'export.made', values: { name: order.name }, tone: 'done', way: null });
   } catch (error) {
-    if (wanted !== order) return;
-    tell('export.failed', { why: error instanceof Error ? error.message : String(error) }, 'alert');
+    // Nobody is waiting for a canceled animation.
+    if (wanted === order) throw error;
+  } finally {
+    if (wanted === order) cancelFilm();
   }
-  cancelFilm();
 }

@@ -4,11 +4,11 @@ import type { ReactNode, RefObject } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { notify } from '../../stores/noticeStore';
 import { pageStore } from '../../stores/pageStore';
 import { loadExport } from '../chrome/lazyParts';
 import { Press } from '../chrome/Press';
 import { shownTheme, useDarkSystem } from '../chrome/theme';
+import { tryExport } from '../chrome/tryExport';
 import { Check } from '../export/Check';
 
 interface Props {
@@ -28,14 +28,9 @@ export function ChartButtons({ within, title, how }: Props): ReactNode {
   const [wish, setWish] = useState({ wide: true, night: shown === 'night', transparent: false });
   const style = { ...wish, look: wish.night ? 'night' : 'paper' } as const;
   const save = async (as: (typeof KINDS)[number]): Promise<void> => {
-    try {
-      const { saveCharts } = await loadExport();
-      if (within.current === null) return;
-      await saveCharts({ within: within.current, name: 'runs', title, how, style, as });
-    } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
-      notify({ key: 'many.chart.failed', values: { why }, tone: 'alert', way: null });
-    }
+    const { saveCharts } = await loadExport();
+    if (within.current === null) return;
+    await saveCharts({ within: within.current, name: 'runs', title, how, style, as });
   };
   const buttons = KINDS.map((kind) => (
     <Press
@@ -44,7 +39,7 @@ export function ChartButtons({ within, title, how }: Props): ReactNode {
       label={t(`many.chart.${kind}`)}
       icon={ImageDown}
       iconSize={18}
-      onPress={() => void save(kind)}
+      onPress={() => void tryExport(() => save(kind))}
     >
       {t(`many.chart.${kind}`)}
     </Press>

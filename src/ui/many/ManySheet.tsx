@@ -17,6 +17,7 @@ import { useApp } from '../app';
 import { besideStore } from '../beside';
 import { Press } from '../chrome/Press';
 import { saveText } from '../chrome/saveText';
+import { tryExport } from '../chrome/tryExport';
 import { number } from '../format';
 import { manyTexts } from '../i18n/en/many';
 import { addPageTexts } from '../i18n/setup';
@@ -242,7 +243,9 @@ function Outcome(): ReactNode {
           label={t('many.save')}
           icon={Download}
           iconSize={18}
-          onPress={() => saveText('runs.csv', `\ufeff${tableOf(state)}`, 'text/csv')}
+          onPress={() =>
+            void tryExport(() => saveText('runs.csv', `\ufeff${tableOf(state)}`, 'text/csv'))
+          }
         >
           {t('many.save')}
         </Press>

@@ -20,6 +20,7 @@ import { addPageTexts } from '../i18n/setup';
 import { AboutSheet } from '../library/AboutSheet';
 import { ManySheet } from '../many/ManySheet';
 import { ScenarioLibrary } from '../library/ScenarioLibrary';
+import { ExportNotices } from './ExportNotices';
 import { KeysSheet } from './KeysSheet';
 import { MoreSheet } from './MoreSheet';
 import { SetupSheet } from './SetupSheet';
@@ -69,6 +70,7 @@ export function Dialogs({ open }: { readonly open: DialogId }): ReactNode {
             <Press label={t('dialog.close')} icon={X} onPress={close} />
           </div>
           <Content />
+          <ExportNotices key={open} />
         </Dialog>
       </Modal>
     </ModalOverlay>

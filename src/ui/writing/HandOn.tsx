@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../lessons';
 import { saveText } from '../chrome/saveText';
+import { tryExport } from '../chrome/tryExport';
 import { Press } from '../chrome/Press';
 import { desk } from './ourDesk';
 import { documentOf, withoutNotes } from './finished';
@@ -59,7 +60,8 @@ export function HandOn({ onBack }: { readonly onBack: () => void }): ReactNode {
         iconSize={18}
         reason={reason}
         onPress={() => {
-          if (lesson !== null) saveText(fileName(lesson.title), JSON.stringify(lesson, null, 2));
+          if (lesson === null) return;
+          void tryExport(() => saveText(fileName(lesson.title), JSON.stringify(lesson, null, 2)));
         }}
       >
         {t('writing.file')}

@@ -44,5 +44,4 @@ export const exportTexts = {
   'export.longDiagram':
     'Mermaid draws up to {{most}} characters, and this diagram has more. Mark a shorter part.',
   'export.made': '{{name}} is saved.',
-  'export.failed': 'This could not be made: {{why}}.',
 } as const;

@@ -73,7 +73,6 @@ export const manyTexts = {
   'many.chart.wide': 'For a slide: 16:9',
   'many.chart.night': 'Dark',
   'many.chart.transparent': 'Without a background',
-  'many.chart.failed': 'The chart could not be saved: {{why}}.',
   'many.chart.dots_one': 'A dot for the one run.',
   'many.chart.dots_other': 'A dot for each of {{count}} runs.',
   'many.back': 'Back to all runs',

@@ -17,5 +17,6 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.answer': 'This is the answer of {{by}}.',
   'notice.loadFailed':
     'A part of the page could not be loaded. Check the connection and try again.',
+  'notice.exportFailed': 'Export failed: {{why}}',
   'notice.runFailed': 'This could not be opened: {{why}}',
 };

@@ -1,0 +1,23 @@
+/** Repeats export errors and warnings inside the open dialog, which hides the page's notices from eyes and screen readers. */
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { noticeStore } from '../../stores/noticeStore';
+import { EXPORT_FAILED } from '../chrome/tryExport';
+
+const KEYS = [EXPORT_FAILED, 'export.longDiagram'];
+
+export function ExportNotices(): ReactNode {
+  const { t } = useTranslation();
+  const { notices, next } = useStore(noticeStore);
+  // Notices from before the dialog opened are about something else.
+  const [firstId] = useState(next);
+  const notice = notices.findLast(({ id, key }) => id >= firstId && KEYS.includes(key));
+  if (notice === undefined) return null;
+  return (
+    <p key={notice.id} className={`dialog__notice notice notice--${notice.tone}`} role="alert">
+      {t(notice.key, notice.values)}
+    </p>
+  );
+}
