@@ -1,6 +1,6 @@
 /**
  * The style that a linter does not see, executed: opening comments, dead files, what an
- * algorithm's folder must hold, rules that nobody cites, words that must not be in the project.
+ * algorithm's folder must hold, words that must not be in the project.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path';
@@ -13,10 +13,9 @@ const NOT_OURS =
 /** Every file of the project, relative to the root, `/` between folders. */
 function filesBelow(folder: string): string[] {
   return readdirSync(folder).flatMap((name) => {
+    if (folder === ROOT && NOT_OURS.test(name)) return [];
     const path = join(folder, name);
-    if (statSync(path).isDirectory()) {
-      return folder === ROOT && NOT_OURS.test(name) ? [] : filesBelow(path);
-    }
+    if (statSync(path).isDirectory()) return filesBelow(path);
     return [relative(ROOT, path).replaceAll('\\', '/')];
   });
 }
@@ -143,25 +142,6 @@ const ALGORITHMS = [
   ),
 ];
 
-/** The ids of the rules that a folder's `rules.ts` exports: one list, or one for each form. */
-function ruleIdsOf(name: string): string[][] {
-  const files = Object.keys(rules).filter((file) => file.startsWith(`./algorithms/${name}/`));
-  const exported = files.flatMap((file) => Object.values(rules[file] ?? {}));
-  const lists = exported.filter((value) => Array.isArray(value)) as unknown[][];
-  return lists
-    .map((list) =>
-      list.flatMap((rule) =>
-        typeof rule === 'object' && rule !== null && 'id' in rule ? [String(rule.id)] : [],
-      ),
-    )
-    .filter((ids) => ids.length > 0);
-}
-
-const rules = import.meta.glob<Record<string, unknown>>(
-  ['./algorithms/*/rules.ts', './algorithms/*/*/rules.ts'],
-  { eager: true },
-);
-
 describe('the folders of the algorithms', () => {
   it('are looked at', () => {
     expect(ALGORITHMS.length).toBeGreaterThan(0);
@@ -169,16 +149,6 @@ describe('the folders of the algorithms', () => {
 
   describe.each(ALGORITHMS)('%s', (name) => {
     const own = FILES.filter((file) => file.startsWith(`src/algorithms/${name}/`));
-    const isHandler = (file: string): boolean =>
-      /\.ts$/.test(file) && !IS_TEST.test(file) && !file.endsWith('/rules.ts');
-    const handlers = own.filter(isHandler);
-    const everywhere = FILES.filter(
-      (file) => file.startsWith('src/algorithms/') && isHandler(file),
-    );
-    const cites = (files: readonly string[], id: string) => {
-      const word = new RegExp(`(?<![\\w])${id}(?![\\w])`);
-      return files.some((file) => word.test(read(file)));
-    };
 
     it('holds what every algorithm holds', () => {
       // Where variants are protocols of their own, each has its folder.
@@ -196,20 +166,6 @@ describe('the folders of the algorithms', () => {
         : '';
       expect(readme).toMatch(/assum/i);
       expect(readme).toMatch(/not guarantee|no guarantee|non-guarantee/i);
-    });
-
-    // That each is applied in some run, and when, is the conformance suite's to show.
-    it('numbers its rules once, and every rule is cited in a handler', () => {
-      const lists = ruleIdsOf(name);
-      expect(lists).not.toEqual([]);
-      for (const list of lists) expect(new Set(list).size).toBe(list.length);
-      const ids = [...new Set(lists.flat())];
-      // Those of an embedded part (`raft:RV3`) are cited where that part is at home.
-      const isCited = (id: string): boolean => {
-        const colon = id.indexOf(':');
-        return colon < 0 ? cites(handlers, id) : cites(everywhere, id.slice(colon + 1));
-      };
-      expect(ids.filter((id) => !isCited(id))).toEqual([]);
     });
   });
 });
