@@ -14,6 +14,8 @@ import { tell } from './frames';
 
 const LOADS = 9;
 const KB_MOST = 320;
+/** A hundredth of what Web Vitals calls good. A digit that changes width scores far less; a panel that jumps, more. */
+const MAX_LAYOUT_SHIFT = 0.001;
 const TIMES_MOST = 4.6;
 
 /** Runs in the page before anything else: presses its button until that is heard, and notes when. */
@@ -136,13 +138,14 @@ async function noteShifts(page: Page): Promise<() => Promise<readonly Shift[]>> 
   return () => page.evaluate(() => (window as unknown as { shifts: Shift[] }).shifts.splice(0));
 }
 
-/** Says what moved, so that it can be mended; what one has just asked for may take its room. */
+/** Reports the layout shifts that no input caused, and returns whether their sum is within the limit. */
 function tellShifts(id: string, shifts: readonly Shift[]): boolean {
   const unasked = shifts.filter(({ asked }) => !asked);
   const total = unasked.reduce((all, { value }) => all + value, 0);
-  for (const { value, what } of unasked) console.log(`  ${value.toFixed(4)} ${what}`);
-  tell(id, total, '', '<= 0', total === 0);
-  return total === 0;
+  for (const { value, what } of unasked) console.log(`  ${value.toPrecision(2)} ${what}`);
+  const isStill = total <= MAX_LAYOUT_SHIFT;
+  tell(id, total, '', `<= ${MAX_LAYOUT_SHIFT}`, isStill);
+  return isStill;
 }
 
 /** Lets everything that was asked for be drawn. */
