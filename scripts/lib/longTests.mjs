@@ -3,6 +3,7 @@ export const LONG_TESTS = [
   'scripts/engines.test.ts',
   'src/algorithms/conformance.test.ts',
   'src/algorithms/rules.test.ts',
+  'src/lab/etcdFailover/etcdFailover.test.ts',
   'src/lab/mutants/mutants.test.ts',
   'src/lab/published.test.ts',
   'src/lab/schedule.test.ts',

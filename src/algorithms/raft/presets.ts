@@ -147,7 +147,7 @@ const examples: Examples = {
   'published-downtime': {
     title: 'How long without a leader',
     watch:
-      'The Raft paper (extended version, section 9.3, Figure 16) crashed the leader of five nodes a thousand times. With timeouts of 150 to 155 ms several nodes ask at once, votes split, and half of its crashes left no leader for more than 287 ms. This is one such crash: a first round that nobody wins, then a second. A thousand seeds of it here: 287 ms too.',
+      'The Raft paper (extended version, section 9.3, Figure 16) crashed the leader of five nodes a thousand times. With timeouts of 150 to 155 ms several nodes ask at once, votes split, and half of its crashes left no leader for more than 287 ms. This is one such crash: a first round that nobody wins, then a second. The median of 1,000 seeds here is also 287 ms, but only because we fitted the split between network and disk delay, which the paper does not give.',
     scenario: {
       name: 'How long without a leader: the paper\u2019s experiment',
       about:
