@@ -7,7 +7,7 @@ const port = Number(process.env['E2E_PORT'] ?? 4174);
 /**
  * `npm test` leaves out what is marked `@slow` (more ways or sizes of a thing of which another test stays
  * behind) or `@deep` (every size and theme, a thousand random instants): `npm run test:deep` runs them as
- * `slow` and `matrix`, `npm run test:slice` some of all that is `left`. Both run what is `@long`.
+ * `slow` and `matrix`, `npm run test:slice` a fixed sample of both (`left`). Both run what is `@long`.
  */
 const which = process.env['E2E_DEEP'] ?? 'quick';
 const chosen = {
@@ -33,8 +33,8 @@ export default defineConfig<Guard>({
   outputDir: 'test-results/page',
   workers: 2,
   fullyParallel: true,
-  // A test that does not pass at once is named by the report and by `npm test`.
-  retries: 2,
+  // A flaky test is a bug. CI retries once so that a busy runner does not block a change, and reports it.
+  retries: process.env['CI'] ? 1 : 0,
   expect: { timeout: 10_000 },
   forbidOnly: Boolean(process.env['CI']),
   // One of the matrix looks at many states of the page.

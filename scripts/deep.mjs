@@ -1,27 +1,27 @@
 /**
- * `npm run test:deep`: what takes minutes. The swarm with two thousand trials of each algorithm and some of
- * each workload on each, the links under a hundred thousand random documents, every mutant on every seed, every cell of the table
- * of faults, the other engines, and of the browser tests the long ones, the slow ones and the matrix: every size and
- * theme, a thousand instants.
- * Each stage runs even if one before it failed. Arguments choose stages by name.
+ * `npm run test:deep [-- STAGE...]`: the checks that take too long for CI; CONTRIBUTING.md lists them. Fuzzing starts
+ * at a new random seed each time, unless CONCLAVE_FIRST_SEED names one. Every stage runs even if an earlier one failed.
  */
 import './lib/node-version.mjs';
-import { writeFileSync } from 'node:fs';
+import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 
 const { ROOT, node, tool } = await import('./lib/project.mjs');
 const { performAll, stage } = await import('./lib/stages.mjs');
-const { WORKLOADS, check } = await import('./lib/swarm.mjs');
+const { runBrowserTests } = await import('./lib/playwright.mjs');
+const { WORKLOADS, fuzzStage } = await import('./lib/swarm.mjs');
 
 /** @typedef {import('./lib/stages.mjs').Stage} Stage */
 
+/** Above the seeds that CI uses, and below the largest that `check` accepts. */
+const FIRST_SEED = Number(process.env['CONCLAVE_FIRST_SEED'] ?? randomInt(1_000_000, 900_000_000));
 /** Trials of each algorithm. */
-const RUNS = process.env['CONCLAVE_SWARM_RUNS'] ?? '2000';
+const RUNS = Number(process.env['CONCLAVE_SWARM_RUNS'] ?? 2000);
 /**
  * Trials of each workload on each algorithm: as many as three minutes on two cores have room for. Most of
  * them go into etcd and Consul. What a workload must teach is judged from 50 runs on (`check --runs 50`).
  */
-const WORKLOAD_RUNS = process.env['CONCLAVE_WORKLOAD_RUNS'] ?? '30';
+const WORKLOAD_RUNS = Number(process.env['CONCLAVE_WORKLOAD_RUNS'] ?? 30);
 /** Random documents that go through a link and back. */
 const LINKS = process.env['CONCLAVE_DEEP_RUNS'] ?? '100000';
 
@@ -31,8 +31,10 @@ const LINKS = process.env['CONCLAVE_DEEP_RUNS'] ?? '100000';
  * @type {Stage[][][]}
  */
 const rounds = [
-  [[swarm('swarm', ['--runs', RUNS])]],
-  ...WORKLOADS.map((kind) => [[swarm(kind, ['--runs', WORKLOAD_RUNS, '--workload', kind])]]),
+  [[fuzzStage({ firstSeed: FIRST_SEED, runs: RUNS })]],
+  ...WORKLOADS.map((workload) => [
+    [fuzzStage({ firstSeed: FIRST_SEED, runs: WORKLOAD_RUNS, workload })],
+  ]),
   [
     [vitest('mutants', 'src/lab/mutants', { CONCLAVE_DEEP: '1' })],
     [
@@ -46,21 +48,6 @@ const rounds = [
   [[page('slow')]],
   [[page('matrix')]],
 ];
-
-/**
- * The report goes into a file, what it says of it is shown.
- * @param {string} name
- * @param {string[]} options
- * @returns {Stage}
- */
-function swarm(name, options) {
-  const run = async () => {
-    const { code, said, text } = await check(options);
-    if (text !== null) writeFileSync(join(ROOT, `test-results/${name}.json`), text);
-    return { code, output: said };
-  };
-  return { name, run, tells: true };
-}
 
 /**
  * @param {string} name
@@ -78,12 +65,7 @@ function vitest(name, folder, env) {
  * @returns {Stage}
  */
 function page(name) {
-  const run = async () => {
-    const { playwright } = await import('./lib/playwright.mjs');
-    const env = { E2E_DEEP: name };
-    return playwright('playwright.config.ts', ['--reporter=line'], { env });
-  };
-  return { name, run, tells: true };
+  return { name, run: () => runBrowserTests(name) };
 }
 
 const known = rounds.flat(2).map(({ name }) => name);
@@ -94,6 +76,9 @@ if (unknown.length > 0) {
   process.exit(1);
 }
 const isChosen = (/** @type {Stage} */ { name }) => named.length === 0 || named.includes(name);
+console.log(
+  `Fuzzing starts at seed ${FIRST_SEED}. To repeat it, set CONCLAVE_FIRST_SEED=${FIRST_SEED}.`,
+);
 let wrong = 0;
 for (const round of rounds) {
   wrong += (await performAll(round.map((lane) => lane.filter(isChosen)))).failed;

@@ -1,7 +1,8 @@
 /** Runs Playwright's own runner on the built page: the browser tests, the pictures, the page's benchmarks. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
-import { buildIfStale, freePort, node, tool } from './project.mjs';
+import { ROOT, buildIfStale, freePort, node, tool } from './project.mjs';
 
 /**
  * Gets a browser, builds the page if it is stale, and runs the tests of one configuration.
@@ -18,6 +19,34 @@ export async function playwright(config, args, options = {}) {
     ...options,
     env: { ...options.env, E2E_PORT: port, E2E_CHROMIUM: browser },
   });
+}
+
+/**
+ * Runs one set of browser tests. A test that passes only on its retry is listed in `warnings`.
+ * @param {string} set `quick`, `long`, `slow`, `matrix` or `left`: see playwright.config.ts
+ * @param {string[]} args passed on to Playwright
+ * @returns {Promise<import('./stages.mjs').Outcome>}
+ */
+export async function runBrowserTests(set, args = []) {
+  const report = join(ROOT, `test-results/page-${set}.json`);
+  rmSync(report, { force: true });
+  const result = await playwright('playwright.config.ts', args, { env: { E2E_DEEP: set } });
+  const tests = testsIn(report);
+  if (tests === null) return { ...result, code: result.code || 1 };
+  const select = (/** @type {string[]} */ ...statuses) =>
+    tests.filter(({ status }) => statuses.includes(status));
+  return {
+    ...result,
+    counts: {
+      passed: select('expected', 'flaky').length,
+      failed: select('unexpected').length,
+      skipped: select('skipped').length,
+    },
+    warnings: select('flaky').map(
+      ({ file, line, path, error }) =>
+        `FLAKY, passed only on retry: ${file}:${line} ${path.join(' › ')}\n${error.slice(0, 1500)}`,
+    ),
+  };
 }
 
 /**

@@ -5,7 +5,8 @@ import { ROOT, node } from './project.mjs';
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Counts
- * @typedef {{ code: number, output: string, counts?: Counts | undefined }} Outcome
+ * @typedef {{ code: number, output: string, counts?: Counts, warnings?: string[] }} Outcome `warnings`: printed even
+ *   if the stage passed
  * @typedef {{ name: string, run: () => Promise<Outcome>, tells?: boolean }} Stage `tells`: its output is
  *   shown where it passed too
  */
@@ -25,13 +26,19 @@ export function stage(name, ...command) {
  */
 async function perform({ name, run, tells = false }) {
   const from = performance.now();
-  const { code, output, counts } = await run().catch((error) => ({
+  /** @type {Outcome} */
+  const {
+    code,
+    output,
+    counts,
+    warnings = [],
+  } = await run().catch((error) => ({
     code: 1,
     output: String(error instanceof Error ? error.message : error),
-    counts: undefined,
   }));
   const seconds = ((performance.now() - from) / 1000).toFixed(1);
   if (code !== 0 || tells) console.log(`\n${output.trim()}\n`);
+  for (const warning of warnings) console.log(`\n${warning}\n`);
   const { passed = 0, failed = 0, skipped = 0 } = counts ?? {};
   const details = counts
     ? `  ${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`

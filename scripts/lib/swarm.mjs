@@ -1,34 +1,35 @@
-/** `sim check` for scripts: what it says, and its report. */
-import { readFileSync } from 'node:fs';
+/** Fuzzing (`sim check`) as a stage of the test scripts. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, node } from './project.mjs';
+import { OVERDUE, ROOT, node } from './project.mjs';
 
 /** The kinds of workloads, read from the lines of their registry: a script loads no TypeScript. */
 export const WORKLOADS = [
   ...readFileSync(join(ROOT, 'src/workloads/registry.ts'), 'utf8').matchAll(/\{ kind: '([^']+)'/g),
 ].map(([, kind = '']) => kind);
 
-/** From here on its exit code says that a trial went wrong or did not end, not that it was called wrongly. */
-export const WENT_WRONG = 10;
+/** A seed takes under a second for all algorithms together; this much only passes if a run never ends. */
+const TIMEOUT_MS_PER_SEED = 10_000;
+const MIN_TIMEOUT_MS = 180_000;
 
 /**
- * @typedef {{ seed: string, verdict: string, why: string, command: string }} FailedTrial
- * @typedef {{ swarm: { algorithm: string, failures: FailedTrial[] }[] }} Report
- * @typedef {{ code: number, said: string, text: string | null }} Checked `text`: the report as JSON; null if
- *   it came to none
+ * Fuzzes every algorithm and fails on any exit code but 0. Prints the seeds and the summary, and saves the JSON report.
+ * @param {{ firstSeed: number, runs: number, workload?: string }} options
+ * @returns {import('./stages.mjs').Stage}
  */
-
-/**
- * @param {string[]} options
- * @param {import('./project.mjs').RunOptions} [more] `cwd`: the folder of another copy of the project
- * @returns {Promise<Checked>}
- */
-export async function check(options, more = {}) {
-  const command = [join(more.cwd ?? ROOT, 'scripts/sim.mjs'), 'check', ...options];
-  const { code, output } = await node(command, more);
-  // What the command says comes before or after its report, never within it.
-  const from = output.indexOf('{\n');
-  const to = output.lastIndexOf('\n}\n') + 3;
-  if (from < 0 || to <= from) return { code, said: output, text: null };
-  return { code, said: output.slice(0, from) + output.slice(to), text: output.slice(from, to) };
+export function fuzzStage({ firstSeed, runs, workload }) {
+  const name = workload ?? 'swarm';
+  const args = ['check', '--first-seed', `${firstSeed}`, '--runs', `${runs}`];
+  if (workload !== undefined) args.push('--workload', workload);
+  const run = async () => {
+    const limitMs = Math.max(MIN_TIMEOUT_MS, runs * TIMEOUT_MS_PER_SEED);
+    const { code, output } = await node([join(ROOT, 'scripts/sim.mjs'), ...args], { limitMs });
+    // stdout and stderr arrive as one text; the report is written in one piece.
+    const report = /^\{\n[^]*\n\}\n/m.exec(output)?.[0] ?? '';
+    if (report !== '') writeFileSync(join(ROOT, `test-results/${name}.json`), report);
+    const lines = [`npm run -s sim -- ${args.join(' ')}`, output.replace(report, '')];
+    if (code === OVERDUE) lines.push(`Timed out after ${limitMs / 1000} s.`);
+    return { code, output: lines.join('\n') };
+  };
+  return { name, run, tells: true };
 }

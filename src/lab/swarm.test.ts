@@ -8,11 +8,12 @@ import { loadAlgorithm, registry } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
 import { loadLink } from '../scenario/load';
+import { loadWithWorkload } from '../scenario/withWorkload';
 import { runToEnd } from '../session/runToEnd';
 import { drawTrial } from './schedule';
 import { SWIFT, runSwarm, swarmJobs, swarmReport } from './swarm';
 import { onGrid } from './testing/grid';
-import { REGRESSIONS } from './testing/regressions';
+import { FAILED_SEEDS, REGRESSIONS } from './testing/regressions';
 import { runTrial } from './trial';
 import { part } from '../lib/testing/amount';
 
@@ -53,6 +54,19 @@ describe.each(registry.map(({ id }) => id))('trials of %s on a grid of instants'
 });
 
 describe('regressions', () => {
+  it.each(FAILED_SEEDS)(
+    '$algorithm passes seed $seed ($was)',
+    async ({ algorithm: id, workload, seed }) => {
+      const algorithm = (await loadWithWorkload(id, workload)) as Algorithm;
+      const { failures } = runSwarm(
+        { firstSeed: seed, runs: 1 },
+        algorithm,
+        await loadProperties(id, workload),
+      );
+      expect(failures.map(({ verdict, why }) => `${verdict}: ${why}`)).toEqual([]);
+    },
+  );
+
   it.each(REGRESSIONS)('$algorithm: no more $was', async ({ algorithm: id, link }) => {
     const loaded = await loadLink(link);
     if (!loaded.ok) throw new Error(loaded.problems.map(({ problem }) => problem).join(' '));

@@ -3,6 +3,27 @@
  * stay: a seed may come to mean another trial, a link may not.
  */
 
+export interface FailedSeed {
+  readonly algorithm: string;
+  readonly workload?: string;
+  readonly seed: number;
+  readonly was: string;
+}
+
+/** Seeds on which `check` failed. CI repeats their trials, including the liveness check that a link does not carry. */
+export const FAILED_SEEDS: readonly FailedSeed[] = [
+  { algorithm: 'chubby', seed: 175461176, was: 'retries multiplied until memory ran out' },
+  { algorithm: 'consul', seed: 42374340, was: 'K7 reported two leaders' },
+  { algorithm: 'ring', seed: 129848326, was: 'too many events at one instant' },
+  { algorithm: 'ring', seed: 175460952, was: 'G4 counted overlapping elections as one' },
+  {
+    algorithm: 'zookeeper',
+    workload: 'payments',
+    seed: 113465470,
+    was: 'Z5 found two znodes of one session',
+  },
+];
+
 export interface Regression {
   readonly algorithm: string;
   readonly was: string;
