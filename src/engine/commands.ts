@@ -130,6 +130,7 @@ export class Commands {
       actor.slots[index] = unarmed(slot.part, slot.name, slot.key);
     });
     world.holding.forget(actor.index);
+    world.earlyTimeouts = world.earlyTimeouts.filter((early) => early.actor !== actor.index);
     const waiting = actor.inbox;
     actor.inbox = kept ? waiting.filter((item) => item.what === 'message') : [];
     if (!kept) {
@@ -204,7 +205,6 @@ export class Commands {
 
   private pause(actor: Actor, deed: DeedOf<'pause'>, index: number): Missed | null {
     if (!actor.up) return 'down';
-    if (!actor.started) return 'notStarted';
     if (actor.paused) return 'paused';
     const { world } = this;
     actor.paused = true;
@@ -246,14 +246,16 @@ export class Commands {
   /** Makes a timer ring now, armed or not; without a name the one that suspects the leader. */
   private timeout(actor: Actor, timer: string | undefined, key: string | undefined): Missed | null {
     if (!actor.up) return 'down';
-    if (!actor.started) return 'notStarted';
     if (actor.paused) return 'paused';
     const { effects } = this.stepper;
     const { parts } = actor;
     const name = timer ?? parts.find(({ part }) => part.suspect)?.part.suspect ?? '';
     const place = parts.findIndex(({ part }) => part.timers.includes(name));
     if (place < 0) return 'noTimer';
-    this.world.timerNow(actor, effects.slotOf(actor, place, name, key ?? ''));
+    const { world } = this;
+    const slot = effects.slotOf(actor, place, name, key ?? '');
+    if (actor.started) world.timerNow(actor, slot);
+    else world.earlyTimeouts = [...world.earlyTimeouts, { actor: actor.index, slot }];
     return null;
   }
 

@@ -88,12 +88,13 @@ export class Kernel {
       this.moveTo(command.us);
       this.fired++;
       this.commands.fire(command.spec, command.index);
-      return true;
+    } else {
+      if (item === null || this.isPast(item.time)) return false;
+      this.take();
+      this.moveTo(item.time);
+      this.stepper.handleItem(item);
     }
-    if (item === null || this.isPast(item.time)) return false;
-    this.take();
-    this.moveTo(item.time);
-    this.stepper.handleItem(item);
+    if (this.world.earlyTimeouts.length > 0) this.world.fireEarlyTimeouts();
     return true;
   }
 

@@ -27,10 +27,6 @@ export const MISSED = {
     brief: 'it is down',
     sentence: 'A command meant a node that is down: nothing was done.',
   },
-  notStarted: {
-    brief: 'it has not started yet',
-    sentence: 'A command meant a node that has not started yet: nothing was done.',
-  },
   paused: {
     brief: 'it is paused',
     sentence: 'A command meant a node that is paused: nothing was done.',

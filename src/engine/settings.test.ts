@@ -225,7 +225,7 @@ describe('a node that has not started yet', () => {
     expect(kinds.map((step) => step.event.kind)).toEqual(['arrive', 'restart', 'deliver']);
   });
 
-  it('takes a request at 0 after its start, and cannot be timed out before', () => {
+  it('handles a request and a timeout at 0 ms after it starts', () => {
     const { steps, facts } = run({
       ...specOf(toy, { nodes: 2, timers: true }),
       untilUs: 10_000,
@@ -235,8 +235,10 @@ describe('a node that has not started yet', () => {
       ]),
     });
     const kinds = steps.filter((step) => step.node === 'n1').map((step) => step.event.kind);
-    expect(kinds).toEqual(['start', 'request']);
-    expect(facts).toContainEqual(expect.objectContaining({ fact: 'command', why: 'notStarted' }));
+    expect(kinds).toEqual(['start', 'request', 'deliver']);
+    const timer = steps.find((step) => step.event.kind === 'timer');
+    expect(timer).toMatchObject({ node: 'n2', event: { us: 0 } });
+    expect(facts).not.toContainEqual(expect.objectContaining({ effect: 'missed' }));
   });
 
   it('lost what waited in its inbox when it crashed, even if it restarts at once', () => {

@@ -80,4 +80,4 @@ export interface RunSpec {
 }
 
 /** Raised with every change of the kernel's behaviour. */
-export const ENGINE_VERSION = 2;
+export const ENGINE_VERSION = 3;

@@ -100,7 +100,15 @@ export class TargetFinder {
       if (!actor.candidate || !actor.up || actor.leader !== actor.id) continue;
       if (best === null || (actor.attempt ?? 0) > (best.attempt ?? 0)) best = actor;
     }
+    best ??= this.findStartingLeader();
     return best === null ? 'noLeader' : [best];
+  }
+
+  /** The scenario's `initial.leader`, until that node has started and taken its role. */
+  private findStartingLeader(): Actor | null {
+    const { actors, spec, view } = this.world;
+    const actor = actors[view.indexOf(spec.initial.seating?.leader ?? '')];
+    return actor?.up === true && actor.incarnation === 1 && actor.role === '' ? actor : null;
   }
 
   /** The leader among the replicas of a service, where the algorithm has one. */
@@ -113,12 +121,13 @@ export class TargetFinder {
   /** One live candidate that this command has not named yet; always one draw. */
   private drawn(target: 'follower' | 'any'): readonly Actor[] | Missed {
     const draw = this.stream.draw();
+    const startingLeader = this.findStartingLeader();
     const free = this.world.actors.filter(
       (actor) =>
         actor.candidate &&
         actor.up &&
         !this.named.has(actor.index) &&
-        (target === 'any' || actor.leader !== actor.id),
+        (target === 'any' || (actor.leader !== actor.id && actor !== startingLeader)),
     );
     const chosen = free[Math.floor(draw * free.length)];
     return chosen === undefined ? 'noTarget' : [chosen];

@@ -48,6 +48,12 @@ export interface Item {
   readonly command: number;
 }
 
+/** A `timeout` command for a node that has not started yet: indices of the actor and its timer slot. */
+export interface EarlyTimeout {
+  readonly actor: number;
+  readonly slot: number;
+}
+
 /** Who watches. Attaching, changing or removing an observer never changes a run. */
 export interface Observer {
   /** Appended to at every event. */
@@ -91,6 +97,7 @@ export interface WorldState {
   readonly actors: readonly ActorState[];
   readonly queue: readonly Item[];
   readonly immediate: readonly Item[];
+  readonly earlyTimeouts: readonly EarlyTimeout[];
 }
 
 export class World {
@@ -113,6 +120,8 @@ export class World {
   reasons: Reason[] | null = null;
   /** Due at this very instant, before anything in the queue. */
   immediate: Item[] = [];
+  /** Replaced, never mutated, so that snapshots can share it. */
+  earlyTimeouts: readonly EarlyTimeout[] = [];
   readonly queue = new Queue<Item>();
   /** What is kept from happening until someone chooses it. */
   readonly holding = new Holding();
@@ -183,6 +192,21 @@ export class World {
     slot.entrySeq = seq;
     this.holding.letGo(seq);
     this.immediate.push(this.item(this.us, seq, 'timer', actor, null, index, null, -1));
+  }
+
+  /**
+   * Fires the timeouts that were requested before their node started. They wait for all nodes to start, and for
+   * the node's first disk write, because the start handler would otherwise reset the timer.
+   */
+  fireEarlyTimeouts(): void {
+    if (this.actors.some(({ up, started }) => up && !started)) return;
+    const waiting: EarlyTimeout[] = [];
+    for (const early of this.earlyTimeouts) {
+      const actor = this.actors[early.actor] as Actor;
+      if (actor.writing === null) this.timerNow(actor, early.slot);
+      else waiting.push(early);
+    }
+    this.earlyTimeouts = waiting;
   }
 
   /** Puts an entry that was kept before its due back into the queue; no hold covers it any more. */
@@ -267,6 +291,7 @@ export class World {
       actors: this.actors.map(saveActor),
       queue: this.queue.save(),
       immediate: this.immediate.slice(),
+      earlyTimeouts: this.earlyTimeouts,
     };
   }
 
@@ -289,5 +314,6 @@ export class World {
     this.actors.forEach((actor, index) => loadActor(actor, state.actors[index] as ActorState));
     this.queue.load(state.queue);
     this.immediate = state.immediate.slice();
+    this.earlyTimeouts = state.earlyTimeouts;
   }
 }

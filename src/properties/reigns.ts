@@ -62,6 +62,8 @@ export class History {
   private cuts: ReadonlySet<LinkName> = new Set();
   private readonly rounds = new Set<Attempt>();
   private losses: Loss[] = [];
+  /** Tracks the start of a run until its initial leader is established or lost; null afterwards. */
+  private startup: { readonly starting: Set<NodeId>; isDisturbed: boolean } | null = null;
 
   /** `startsSeated`: the scenario seats a leader, so the start of the run is no election. */
   constructor(
@@ -82,6 +84,9 @@ export class History {
     this.rounds.clear();
     this.losses = [];
     for (const id of this.candidates) this.known.set(id, { up: true, leader: null });
+    this.startup = this.startsSeated
+      ? { starting: new Set(this.candidates), isDisturbed: false }
+      : null;
     if (!this.startsSeated) this.open(0, 0, null);
   }
 
@@ -99,14 +104,37 @@ export class History {
     this.losses = [];
     for (let next = facts[this.walked]; next?.event === event; next = facts[this.walked]) {
       this.take(next);
+      this.trackStartup(next);
       this.walked++;
     }
     this.closeIfReturned(event, us);
+    if (this.startup?.isDisturbed === true && this.startup.starting.size === 0) {
+      this.startup = null;
+      this.openAfter(facts, null);
+    }
     if (this.losses.length === 0 || this.openElection() !== null) return;
     const losses = this.losses.filter((loss) => !this.isMadeGood(loss));
     const first = losses[0];
     if (first === undefined) return;
-    const opener = losses.some(({ node }) => node === null) ? null : first.node;
+    this.openAfter(facts, losses.some(({ node }) => node === null) ? null : first.node);
+  }
+
+  /**
+   * A fault at 0 ms precedes the start of the nodes, so the initial leader may never become established. No
+   * leadership period ends then, but an election is needed all the same.
+   */
+  private trackStartup(fact: Fact): void {
+    const { startup } = this;
+    if (startup === null) return;
+    if (fact.fact === 'seated') this.startup = null;
+    if (fact.fact === 'role' || fact.fact === 'crashed') startup.starting.delete(fact.node);
+    const isCampaign = fact.fact === 'attempt' && fact.us > 0;
+    if (fact.fact === 'crashed' || fact.fact === 'links' || isCampaign) startup.isDisturbed = true;
+  }
+
+  /** Opens an election at the event whose facts were just taken in. */
+  private openAfter(facts: readonly Fact[], opener: NodeId | null): void {
+    const { event, us } = facts[this.walked - 1] as Fact;
     this.open(event, us, opener);
     // The attempt by which a node leaves its leader belongs to the election that it opens.
     for (let i = this.walked - 1; facts[i]?.us === us; i--) {

@@ -50,7 +50,9 @@ export const heldBreath: Property = {
       const { node } = step;
       const before = node === null ? undefined : held.get(node);
       if (node === null || before === undefined) return null;
-      if (step.before !== null) {
+      // A node that is paused in the instant of its start still runs its start handler.
+      const isStarting = step.event.kind === 'start' || step.event.kind === 'restart';
+      if (step.before !== null && !isStarting) {
         return breach(step, `${node} is paused and handles a ${step.event.kind} event`, [node]);
       }
       const { inbox } = step.world.node(node);

@@ -1,0 +1,83 @@
+/** Commands at 0 ms run before the nodes start, and must still mean what they say. */
+import { describe, expect, it } from 'vitest';
+import { canSeat } from '../scenario/fitting';
+import { summarise } from './summary';
+import type { Summary } from './summary';
+import { loadVariants, runDocument } from './testing/documents';
+
+const variants = await loadVariants();
+const seatable = variants.filter(({ algorithm }) => canSeat(algorithm));
+const RAFT = { algorithm: 'raft', nodes: 5, initial: { leader: 'n1' }, untilMs: 1000 };
+
+const listBugs = ({ properties }: Summary) => properties.filter(({ verdict }) => verdict === 'bug');
+
+describe('a command at 0 ms', () => {
+  it.each(seatable)('opens an election by crashing the initial leader: $name', async ({ base }) => {
+    for (const writeMs of [0, 2]) {
+      const commands = [{ atMs: 0, do: 'crash', node: 'leader' }];
+      const setup = { nodes: 3, initial: { leader: 'n3' }, disk: { writeMs }, untilMs: 100 };
+      const summary = summarise(await runDocument({ ...base, ...setup, commands }));
+      expect(summary.commands).toMatchObject([{ effect: 'done', target: ['n3'] }]);
+      expect(summary.elections).toMatchObject([{ startMs: 0 }]);
+      expect(listBugs(summary)).toEqual([]);
+    }
+  });
+
+  it.each([
+    { do: 'crash', node: 'n1' },
+    { do: 'wipe', node: 'leader' },
+    { do: 'partition', groups: [['leader'], ['rest']] },
+    { do: 'cut', from: 'leader', to: 'rest' },
+    { do: 'pause', node: 'leader' },
+    { do: 'timeout', node: 'follower' },
+  ])('reports the one election that follows $do', async (command) => {
+    const { elections, reigns } = summarise(
+      await runDocument({ ...RAFT, commands: [{ atMs: 0, ...command }] }),
+    );
+    expect(reigns.at(-1)?.leader).not.toBe('n1');
+    expect(elections).toMatchObject([{ winner: reigns.at(-1)?.leader }]);
+  });
+
+  it('opens no election by crashing a follower, which is never the initial leader', async () => {
+    for (const seed of ['1', '2', '3', '4', '5', '6', '7', '8']) {
+      const commands = [{ atMs: 0, do: 'crash', node: 'follower' }];
+      const summary = summarise(await runDocument({ ...RAFT, nodes: 3, seed, commands }));
+      expect(summary.commands[0]?.target).not.toEqual(['n1']);
+      expect(summary.elections).toEqual([]);
+    }
+  });
+
+  it.each(variants)('fires a timer after the start: $name', async ({ base, algorithm }) => {
+    const initials = canSeat(algorithm) ? [{}, { leader: 'n3' }] : [{}];
+    for (const [initial, writeMs] of initials.flatMap((one) =>
+      [0, 2].map((ms) => [one, ms] as const),
+    )) {
+      const commands = [{ atMs: 0, do: 'timeout', node: 'n1' }];
+      const setup = { nodes: 3, initial, disk: { writeMs }, untilMs: 5 };
+      const session = await runDocument({ ...base, ...setup, commands });
+      const steps = Array.from({ length: session.trace.length }, (_, at) => session.step(at));
+      const forced = steps.filter(({ event, byHand }) => event.kind === 'timer' && byHand);
+      expect(forced.map(({ node }) => node)).toEqual(['n1']);
+      expect(listBugs(summarise(session))).toEqual([]);
+    }
+  });
+
+  it.each(variants)('pauses a node after its start: $name', async ({ base }) => {
+    const commands = [{ atMs: 0, do: 'pause', node: 'n1', forMs: 50 }];
+    const session = await runDocument({ ...base, nodes: 3, commands, untilMs: 200 });
+    expect(session.facts).toContainEqual(expect.objectContaining({ fact: 'resumed', us: 50_000 }));
+    expect(listBugs(summarise(session))).toEqual([]);
+  });
+});
+
+it('fires a timeout that is given in the instant of a restart', async () => {
+  const commands = ['crash', 'restart', 'timeout'].map((word) => ({
+    atMs: 90,
+    do: word,
+    node: 'n2',
+  }));
+  const { facts } = await runDocument({ ...RAFT, commands });
+  expect(facts).toContainEqual(
+    expect.objectContaining({ fact: 'attempt', node: 'n2', us: 90_000 }),
+  );
+});

@@ -1,0 +1,38 @@
+/** Runs scenario documents the way the CLI does, for tests that cover every algorithm. */
+import { registry } from '../../algorithms/registry';
+import type { Algorithm } from '../../engine/protocol';
+import { variantFor } from '../../engine/variants';
+import { loadProperties } from '../../properties/registry';
+import { loadDocument } from '../../scenario/load';
+import { runToEnd } from '../runToEnd';
+import type { Session } from '../types';
+
+export interface AlgorithmVariant {
+  readonly name: string;
+  readonly algorithm: Algorithm;
+  /** The keys of a document that select it. */
+  readonly base: { readonly algorithm: string; readonly params: { readonly variant?: string } };
+}
+
+/** Every algorithm, once per variant. */
+export async function loadVariants(): Promise<readonly AlgorithmVariant[]> {
+  const loaded = await Promise.all(registry.map(({ load }) => load()));
+  return loaded.flatMap(({ algorithm }) => {
+    const { id, variantNames } = algorithm;
+    const choices = variantNames.length === 0 ? [{}] : variantNames.map((variant) => ({ variant }));
+    return choices.map((params) => ({
+      name: [id, ...Object.values(params)].join(' '),
+      algorithm: variantFor(algorithm, params),
+      base: { algorithm: id, params },
+    }));
+  });
+}
+
+/** Validates a document like a file and runs it to its end. */
+export async function runDocument(document: object): Promise<Session> {
+  const loaded = await loadDocument({ v: 2, ...document }, 'file');
+  if (!loaded.ok) throw new Error(`Invalid scenario: ${JSON.stringify(loaded.problems)}`);
+  const { scenario, algorithm } = loaded.value;
+  await loadProperties(algorithm.id, algorithm.workload?.id);
+  return runToEnd(scenario, algorithm);
+}
