@@ -157,6 +157,8 @@ export interface Actor {
   readonly slots: TimerSlot[];
   clock: Clock;
   up: boolean;
+  /** Its last crash ended only the process: while it is down, its host refuses connections. */
+  isHostUp: boolean;
   /** `onStart` or `onRestart` has begun: before that it handles nothing. */
   started: boolean;
   paused: boolean;
@@ -190,6 +192,7 @@ export interface ActorState {
     Actor,
     | 'clock'
     | 'up'
+    | 'isHostUp'
     | 'started'
     | 'paused'
     | 'resumeFirst'
@@ -323,6 +326,7 @@ export function makeActor(
     slots: slotsOf(parts),
     clock: { trueUs: 0, localUs: 0, aheadUs: clock?.offsetUs ?? 0, ppm: clock?.ppm ?? 0 },
     up: true,
+    isHostUp: true,
     started: false,
     paused: false,
     resumeFirst: 'timers',
@@ -380,7 +384,7 @@ export function isBusy(actor: Actor): boolean {
 
 export function saveActor(actor: Actor): ActorState {
   const { clock, up, started, paused, resumeFirst, pauses, writing, incarnation } = actor;
-  const { role, leader, attempt, draining, writeTime, stuck, writeTurns } = actor;
+  const { role, leader, attempt, draining, writeTime, stuck, writeTurns, isHostUp } = actor;
   return {
     states: actor.parts.map((runtime) => runtime.part.copyState(runtime.state)),
     durables: actor.parts.map((runtime) => runtime.durable),
@@ -392,6 +396,7 @@ export function saveActor(actor: Actor): ActorState {
     rest: {
       clock,
       up,
+      isHostUp,
       started,
       paused,
       resumeFirst,

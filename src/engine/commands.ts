@@ -141,7 +141,8 @@ export class Commands {
       }
     }
     world.links.breakAll(actor.index);
-    if (how !== 'power') this.stepper.effects.closeConnections(actor);
+    actor.isHostUp = how !== 'power';
+    if (actor.isHostUp) this.stepper.effects.closeConnections(actor);
     world.lastCrashed = actor.index;
     world.seatsDirty = true;
     world.fact({ fact: 'crashed', node: actor.id });

@@ -68,6 +68,33 @@ describe('a process that dies', () => {
   });
 });
 
+describe('a message to a crashed process', () => {
+  const refusing: Part = {
+    ...(part as unknown as Part),
+    refuse: ({ type }) => (type === 'Hello' ? { type: 'Gone' } : null),
+  };
+  const algorithm = { ...toy, kinds: { node: { parts: { toy: refusing }, order: ['toy'] } } };
+
+  it('is refused after one round trip', () => {
+    const driver = new Driver(algorithm, { nodes: 2, delayUs: 1000 });
+    driver.do({ do: 'crash', node: 'n1' }).fire('n2', 'hello').advance(1999);
+    expect(heardBy(driver, 'n2')).toEqual([]);
+    driver.advance(1);
+    expect(heardBy(driver, 'n2')).toEqual(['gone n1']);
+  });
+
+  it('gets no reply after a power loss, across a cut, or from a part that does not refuse', () => {
+    const crash = { do: 'crash', node: 'n1' } as const;
+    for (const driver of [
+      new Driver(algorithm, { nodes: 2 }).do({ ...crash, how: 'power' }),
+      new Driver(algorithm, { nodes: 2 }).do(crash).cut('n1', 'n2'),
+      new Driver(talkers, { nodes: 2 }).do(crash),
+    ]) {
+      expect(heardBy(driver.fire('n2', 'hello').settle(), 'n2')).toEqual([]);
+    }
+  });
+});
+
 describe('a new connection', () => {
   it('is noticed by each end once, with the first message after one was lost', () => {
     const driver = new Driver(talkers, { nodes: 2 });

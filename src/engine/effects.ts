@@ -207,8 +207,10 @@ export class Effects implements Host {
     for (const other of world.actors) {
       for (const [at, runtime] of other.parts.entries()) {
         const { connection } = runtime.part;
-        if (other === dead || !other.up) continue;
-        if (connection?.isOpen(runtime.state, dead.id) !== true) continue;
+        if (other === dead || !other.up || connection === undefined) continue;
+        const isOpen =
+          connection.isOpen(runtime.state, dead.id) || this.startsConnected(other, runtime, dead);
+        if (!isOpen) continue;
         const type = typeOf(runtime, connection.closed) as MessageType;
         world.hash.word(HASH.send);
         world.hash.word(other.index);
@@ -217,6 +219,20 @@ export class Effects implements Host {
         this.travel(dead, sender, other.index, at, type, { type: type.wire });
       }
     }
+  }
+
+  /** An initial leader and its followers are connected at 0 ms, even before their states say so. */
+  private startsConnected(actor: Actor, { part }: PartRuntime, peer: Actor): boolean {
+    if (actor.started || actor.incarnation > 1 || part.onSeat === undefined) return false;
+    const leader = this.world.spec.initial.seating?.leader;
+    return leader === actor.id || leader === peer.id;
+  }
+
+  /** Sends the reply, if any, of a crashed process's host to a message that has just arrived. */
+  refuseConnection(dead: Actor, { from, part, type, message }: Flying): void {
+    const reply = dead.parts[part]?.part.refuse?.({ ...message, type: type.name }) ?? null;
+    if (reply === null || from === dead.index) return;
+    this.send(dead, part, (this.world.actors[from] as Actor).id, reply);
   }
 
   /** Sends a message on its link: `at` is the part of the receiver that it is for. */

@@ -275,6 +275,11 @@ export interface Part<
   /** Its links are connections, which a process that dies closes. Left out: a death is silence. */
   readonly connection?: Connection<S, keyof M & string>;
   /**
+   * "Connection refused": the reply of this part's host to a message that arrives after the process crashed.
+   * Null or left out: no reply. A host that lost power never replies.
+   */
+  readonly refuse?: (message: AnyMessage) => AnyMessage | null;
+  /**
    * The connection with `ctx.from` broke, because a message on it was lost or its process ended, and there is a new one:
    * called inside the step of the first message that comes over it, before that is handled.
    */

@@ -240,6 +240,9 @@ export class Stepper {
     this.world.hash.word(fate);
     this.world.links.breakConnection(flying.from, flying.to);
     this.endMessage(flying, fate);
+    // A doomed message had reached the inbox before the crash, so its connection is closed, not refused.
+    const isRefused = fate === FATE.crashed && flying.doom === 0 && actor.isHostUp;
+    if (isRefused) this.effects.refuseConnection(actor, flying);
     this.finish(actor, flying);
   }
 
