@@ -3,6 +3,8 @@
  * alone on stdout, one clear sentence on stderr for everything that goes wrong.
  */
 import { describe, expect, it } from 'vitest';
+import { loadAlgorithm } from '../algorithms/registry';
+import { ENGINE_VERSION } from '../engine/spec';
 import type { Io } from './io';
 import { command } from './command';
 
@@ -194,7 +196,7 @@ describe('run', () => {
 });
 
 describe('link and open', () => {
-  it('give back the scenario that went in', async () => {
+  it('give back the scenario that went in, with the versions of the link', async () => {
     for (const [name, scenario] of [
       ['raft.json', RAFT],
       ['bully.json', BULLY],
@@ -202,7 +204,13 @@ describe('link and open', () => {
       const { link } = JSON.parse((await sim(['link', name], FILES)).out) as { link: string };
       const opened = await sim(['open', link]);
       expect(opened).toMatchObject({ code: 0, said: '' });
-      expect(JSON.parse(opened.out)).toStrictEqual(scenario);
+      expect(JSON.parse(opened.out)).toStrictEqual({
+        ...scenario,
+        made: {
+          engine: ENGINE_VERSION,
+          algorithm: (await loadAlgorithm(scenario.algorithm))?.version,
+        },
+      });
     }
   });
 

@@ -9,6 +9,7 @@ import { runLab } from '../lab/lab';
 import { usualSelection } from '../lab/selection';
 import { periodsMs, varied } from '../lab/vary';
 import { loadProperties } from '../properties/registry';
+import { versionsNow } from '../scenario/versions';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
@@ -38,8 +39,8 @@ function shardOf(all: ManyRuns, text: string | undefined): ManyRuns {
 
 /** Prints a report as `lab` and `merge` do. */
 export function printReport(file: LabFile, io: Io): void {
-  const { runs, unfinished, election, scenario, perRun, ...rest } = file;
-  printWithRows({ runs, unfinished, election, scenario, ...rest }, 'perRun', perRun, io);
+  const { runs, unfinished, election, scenario, made, perRun, ...rest } = file;
+  printWithRows({ runs, unfinished, election, scenario, made, ...rest }, 'perRun', perRun, io);
   io.out('\n');
 }
 
@@ -86,7 +87,7 @@ export async function lab({ given, options, flags }: Args, io: Io): Promise<Exit
     for (const line of csvLines(report.perRun)) await sink.line(line);
     await sink.close();
   }
-  const file = { ...report, election, scenario };
+  const file = { ...report, election, scenario, made: versionsNow(algorithm) };
   printReport(file, io);
   sayUnfinished(file, io);
   sayStopped(stopped, io);

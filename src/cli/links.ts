@@ -2,7 +2,7 @@
  * `link` and `open`: a scenario to a link and back. What comes back is the scenario that went in.
  */
 import { encodeLink } from '../scenario/link';
-import { versionsNow } from '../scenario/versions';
+import { versionsNow, withVersions } from '../scenario/versions';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
@@ -30,10 +30,11 @@ export async function link({ given, options }: Args, io: Io): Promise<ExitCode> 
   return EXIT.fine;
 }
 
-/** `open LINK`: prints the scenario in it, alone; says whether its run comes out the same here. */
+/** `open LINK`: prints its scenario as a file, with the link's versions; says whether its run comes out the same here. */
 export async function open({ given }: Args, io: Io): Promise<ExitCode> {
   const [source = ''] = given;
   const loaded = await openSource(source, io);
-  io.out(`${JSON.stringify(loaded.scenario, null, 2)}\n`);
+  const file = withVersions(loaded.scenario, loaded.made ?? versionsNow(loaded.algorithm));
+  io.out(`${JSON.stringify(file, null, 2)}\n`);
   return compareWithLink(loaded, io) ? EXIT.fine : EXIT.nondeterminism;
 }

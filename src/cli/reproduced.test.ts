@@ -84,7 +84,7 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
     const { code, said } = await sim(verb, { made: OLDER, at: { event: EVENT, hash: WRONG } });
     expect(code).toBe(0);
     expect(said).toMatch(
-      /^The link was made with other versions \(engine 99, algorithm 1; here engine \d+, algorithm \d+\); its run differs here before event 150\.$/,
+      /^The link was made with other versions \(engine 99, algorithm 1; here engine \d+, algorithm \d+\); its run differs here before event 150\.$/m,
     );
   });
 

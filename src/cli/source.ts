@@ -6,6 +6,7 @@ import type { Result } from '../scenario/types';
 import { textIn } from '../scenario/bytes';
 import { FILE_BYTES_MAX } from '../scenario/limits';
 import { loadLink, loadText, looksLikeLink } from '../scenario/load';
+import { findVersionWarning } from '../scenario/versionWarning';
 import type { Io } from './io';
 import { problemLine, refused, usage } from './exit';
 
@@ -60,6 +61,8 @@ async function load(source: string, io: Io): Promise<Result<Loaded>> {
 export async function openSource(source: string, io: Io): Promise<Loaded> {
   const loaded = await load(source, io);
   if (!loaded.ok) throw refused(nameOf(source), loaded.problems);
+  const warning = findVersionWarning(loaded.value);
+  if (warning !== null) io.say(`Warning: ${nameOf(source)}: ${problemLine(warning)}`);
   for (const note of loaded.notes ?? []) io.say(`Note: ${problemLine(note)}`);
   const others = loaded.value.beside?.map(({ algorithm }) => algorithm.id) ?? [];
   if (others.length > 0) {

@@ -8,6 +8,7 @@ import { changed, valuesOf } from '../lab/sweep';
 import { periodsMs, varied } from '../lab/vary';
 import { TIME_MS_MAX, TIME_MS_MIN } from '../scenario/limits';
 import { validate } from '../scenario/schema';
+import { versionsNow } from '../scenario/versions';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
@@ -66,7 +67,8 @@ export async function sweep({ given, options, flags }: Args, io: Io): Promise<Ex
     points.push({ value, unfinished, measures, scenario });
     stopped.push(...outcome.stopped);
   }
-  io.out(`${JSON.stringify({ over: name, runs: seeds.runs, election, points }, null, 2)}\n`);
+  const made = versionsNow(loaded.algorithm);
+  io.out(`${JSON.stringify({ over: name, runs: seeds.runs, election, made, points }, null, 2)}\n`);
   sayStopped(stopped, io);
   return stopped.length > 0 ? EXIT.budget : EXIT.fine;
 }

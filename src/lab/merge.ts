@@ -2,7 +2,7 @@
  * Reports of ranges of seeds put together: the rows in the order of their seeds, and the figures made from
  * them as the lab makes them. What comes out is the report of the undivided run.
  */
-import type { Scenario } from '../scenario/types';
+import type { Scenario, Versions } from '../scenario/types';
 import type { ClaimReport } from './claims';
 import type { LabReport } from './measures';
 import { report } from './measures';
@@ -14,6 +14,8 @@ export interface LabFile extends LabReport {
   readonly election: Selection;
   /** What was run; every row is the run of it with the row's seed. */
   readonly scenario: Scenario;
+  /** The versions that computed it. Absent in older reports. */
+  readonly made?: Versions;
 }
 
 /** A report with the name under which a person knows it. */
@@ -31,6 +33,9 @@ function misfit(before: Shard, after: Shard): string | null {
     JSON.stringify(of(before.file)) === JSON.stringify(of(after.file));
   const both = `${before.name} and ${after.name}`;
   if (!same(({ scenario }) => scenario)) return `${both} are of different scenarios.`;
+  if (!same(({ made }) => made)) {
+    return `${both} were made by different versions of Conclave: run all shards with the same one.`;
+  }
   if (!same(({ election }) => election)) return `${both} count different elections.`;
   if (!same(({ claims = [] }) => claims.map(({ id }) => id))) {
     return `${both} were not judged by the same claims: use --claims for all of them or for none.`;
@@ -72,7 +77,13 @@ export function merge(shards: readonly Shard[]): LabFile | string {
   const files = inOrder.map(({ file }) => file);
   const runs = files.reduce((sum, file) => sum + file.runs, 0);
   const claims = allClaims(files);
-  const { election, scenario } = first.file;
+  const { election, scenario, made } = first.file;
   const rows = files.flatMap(({ perRun }) => perRun);
-  return { ...report(rows, runs), election, scenario, ...(claims && { claims }) };
+  return {
+    ...report(rows, runs),
+    election,
+    scenario,
+    ...(made && { made }),
+    ...(claims && { claims }),
+  };
 }

@@ -5,7 +5,8 @@ import { fitted } from '../scenario/fitted';
 import { loadDocument } from '../scenario/load';
 import { problemAt, refuse } from '../scenario/problems';
 import type { Mode } from '../scenario/schema';
-import type { Result, Scenario } from '../scenario/types';
+import type { Problem, Result, Scenario } from '../scenario/types';
+import { findVersionWarning } from '../scenario/versionWarning';
 
 /** A cluster that stands beside the first. */
 export interface BesideRun {
@@ -21,6 +22,7 @@ export async function loadBeside(
   mode: Mode,
 ): Promise<Result<readonly BesideRun[]>> {
   const runs: BesideRun[] = [];
+  const notes: Problem[] = [];
   for (const [at, one] of given.entries()) {
     const read = await loadDocument(one, mode);
     if (!read.ok) {
@@ -30,6 +32,8 @@ export async function loadBeside(
         ),
       );
     }
+    const warning = findVersionWarning(read.value);
+    if (warning !== null) notes.push({ ...warning, path: `${path}[${at}]` });
     const { algorithm } = read.value;
     const { untilMs: _, ...scenario } = read.value.scenario;
     await loadProperties(algorithm.id, algorithm.workload?.id);
@@ -38,5 +42,5 @@ export async function loadBeside(
     if (!fit.ok) return fit;
     runs.push({ scenario: fit.value.scenario, algorithm });
   }
-  return { ok: true, value: runs };
+  return { ok: true, value: runs, ...(notes.length > 0 && { notes }) };
 }

@@ -12,6 +12,7 @@ import type { Mode } from '../scenario/schema';
 import type { Command, Problem, Result, Scenario } from '../scenario/types';
 import { shiftUsOf } from '../scenario/shift';
 import { usOf } from '../scenario/times';
+import { findVersionWarning } from '../scenario/versionWarning';
 import { createSession } from '../session/createSession';
 import type { BesideRun } from './beside';
 import { loadBeside } from './beside';
@@ -54,7 +55,11 @@ export function asScript(scenario: Scenario): Scenario {
 
 /** What the run of a scene is made of: a scenario of the library, or its own. */
 export async function loadRun(scenario: Scene['scenario'], mode: Mode): Promise<Result<Run>> {
-  if (typeof scenario !== 'string') return loadDocument(scenario, mode);
+  if (typeof scenario !== 'string') {
+    const read = await loadDocument(scenario, mode);
+    const warning = read.ok ? findVersionWarning(read.value) : null;
+    return read.ok && warning ? { ...read, notes: [warning, ...(read.notes ?? [])] } : read;
+  }
   const entry = await findEntry(scenario);
   if (entry !== null) return entry.load();
   const problem = `The library has no scenario ${quote(scenario)}.`;
@@ -94,6 +99,7 @@ export async function readLesson(
     const others = await loadBeside(scene.beside ?? [], scenario, `scenes[${at}].beside`, mode);
     if (!others.ok) problems.push(...others.problems);
     else {
+      notes.push(...(others.notes ?? []));
       const beside = others.value.map((one) => ({ ...one, scenario: asScript(one.scenario) }));
       scenes.push({ scene, scenario, algorithm, ...(beside.length > 0 && { beside }) });
     }

@@ -2,6 +2,7 @@
  * From a link, a file or a document to a scenario with its algorithm: the one way in for page and
  * command alike. Loads the algorithm through the registry; a promise rejects only if that fails.
  */
+import * as z from 'zod/mini';
 import type { Algorithm } from '../engine/protocol';
 import type { AnswerTo, LinkContent, Problem, Versions, Result, Scenario } from './types';
 import type { Mode } from './schema';
@@ -9,10 +10,13 @@ import { parseFile, parseJson, unwrapped } from './document';
 import { FILE_BYTES_MAX, PROBLEMS_MAX } from './limits';
 import type { DecodedLink } from './link';
 import { KEPT_PREFIX, LINK_PREFIX, allOk, decodeContent, decodeLink, openLink } from './link';
+import { migrateAlgorithm, migrateSchema } from './migrations';
 import { linkIn, linksIn } from './pasted';
 import type { PastedLink } from './pasted';
+import type { JsonObject } from './plain';
 import { isJsonObject, plainJson } from './plain';
 import { problemAt, refuseAt } from './problems';
+import { versionsShape } from './shape';
 import { spelt, speltParams } from './spelling';
 import { beginOf } from './scan';
 import { loadWithWorkload, workloadOf } from './withWorkload';
@@ -24,8 +28,10 @@ export interface Loaded {
   readonly algorithm: Algorithm;
   /** Where it was copied, if it says so. */
   readonly at?: NonNullable<LinkContent['at']>;
-  /** Which versions made it; null for a bare document. */
+  /** Which versions made it; null if it records none. */
   readonly made: Versions | null;
+  /** The document had format version 1 before it was migrated. */
+  readonly isFormat1?: true;
   /** The task that it says it answers. */
   readonly answer?: AnswerTo;
   /** What it is compared with. */
@@ -41,16 +47,29 @@ async function loaded(id: string, document: unknown): Promise<Result<Algorithm>>
   return { ok: true, value: algorithm };
 }
 
-/**
- * Checks a document together with the algorithm it names. In a file words may be spelt as people spell them; which keys
- * were read as others is noted.
- */
+/** Checks a document together with the algorithm it names, and reads the versions that it records under `made`. */
 export async function loadDocument(document: unknown, mode: Mode): Promise<Result<Loaded>> {
-  const plain = mode === 'file' ? plainJson(document) : null;
-  if (plain?.ok !== true || !isJsonObject(plain.value)) return loadWritten(document, mode);
-  const { document: mended, notes } = spelt(plain.value);
+  const plain = plainJson(document);
+  if (!plain.ok || !isJsonObject(plain.value)) return loadWritten(document, mode, null);
+  const { made: recorded, ...scenario } = plain.value;
+  const made = z.safeParse(versionsShape, recorded).data ?? null;
+  const read = await (mode === 'file'
+    ? loadTyped(scenario, made)
+    : loadWritten(scenario, mode, made));
+  if (!read.ok || recorded === undefined || made !== null) return read;
+  const note = problemAt(
+    'made',
+    'The recorded versions cannot be read and are ignored.',
+    'Remove this key, or write it like {"engine": 2, "algorithm": 1}.',
+  );
+  return { ...read, notes: [note, ...(read.notes ?? [])] };
+}
+
+/** In a file, words may be spelled as people type them. Keys that were read as others are noted. */
+async function loadTyped(document: JsonObject, made: Versions | null): Promise<Result<Loaded>> {
+  const { document: mended, notes } = spelt(document);
   const known = [...notes];
-  const read = await loadWritten(mended, mode, (whole) => {
+  const read = await loadWritten(mended, 'file', made, (whole) => {
     const { document: named, notes: more } = speltParams(mended, whole);
     known.push(...more);
     return named;
@@ -59,7 +78,7 @@ export async function loadDocument(document: unknown, mode: Mode): Promise<Resul
   // What is left out matters more than what was understood all the same.
   if (read.ok) return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, PROBLEMS_MAX) };
   // What stands under a key that used to be left out as unknown may not fit the one that it is read as.
-  const left = await loadWritten(document, mode);
+  const left = await loadWritten(document, 'file', made);
   return left.ok ? left : read;
 }
 
@@ -67,16 +86,30 @@ export async function loadDocument(document: unknown, mode: Mode): Promise<Resul
 async function loadWritten(
   document: unknown,
   mode: Mode,
+  made: Versions | null,
   mend: (whole: Algorithm) => unknown = () => document,
 ): Promise<Result<Loaded>> {
   const id = algorithmOf(document);
   if (!id.ok) return id;
   const algorithm = await loaded(id.value, document);
   if (!algorithm.ok) return algorithm;
-  const scenario = validate(mend(algorithm.value), algorithm.value, mode);
+  // `algorithmOf` has refused everything that is not an object.
+  const written = mend(algorithm.value) as JsonObject;
+  const scenario = validate(migrate(written, made, algorithm.value), algorithm.value, mode);
   if (!scenario.ok) return scenario;
-  const value = { scenario: scenario.value, algorithm: algorithm.value, made: null };
-  return { ...scenario, value };
+  const value = { scenario: scenario.value, algorithm: algorithm.value, made };
+  return { ...scenario, value: { ...value, ...markFormat(written) } };
+}
+
+/** Applies the algorithm's migrations, as for a link. A bad `v` is left for `validate` to report. */
+function migrate(document: JsonObject, made: Versions | null, { version }: Algorithm): JsonObject {
+  if (made === null) return document;
+  const current = migrateSchema(document);
+  return current.ok ? migrateAlgorithm(current.value, made.algorithm, version) : document;
+}
+
+function markFormat(document: JsonObject): Pick<Loaded, 'isFormat1'> {
+  return document['v'] === 1 ? { isFormat1: true } : {};
 }
 
 const openFragment = (fragment: string): Promise<Result<Loaded>> =>
@@ -102,7 +135,11 @@ async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<Loa
   const algorithm = await loaded(decoded.algorithm, decoded.document);
   if (!algorithm.ok) return algorithm;
   const run = openLink(decoded, algorithm.value);
-  return run.ok ? { ok: true, value: { ...run.value, algorithm: algorithm.value } } : run;
+  if (!run.ok) return run;
+  return {
+    ok: true,
+    value: { ...run.value, algorithm: algorithm.value, ...markFormat(decoded.document) },
+  };
 }
 
 /** The problems of a link with the line in which it stands, if there are several. */
@@ -153,12 +190,12 @@ export async function loadFile(text: string): Promise<Result<Loaded>> {
   const document = parseFile(text);
   if (!document.ok) return document;
   const { value } = document;
-  const { v: version, scenario: within, points, clusters } = isJsonObject(value) ? value : {};
+  const { v: version, scenario: within, made, points, clusters } = isJsonObject(value) ? value : {};
   if (version === undefined && (points ?? clusters) !== undefined) {
     return refuseAt('', 'This is a report on several scenarios.', 'Copy one of them out of it.');
   }
   if (version !== undefined || !isJsonObject(within)) return loadDocument(value, 'file');
-  const read = await loadDocument(within, 'file');
+  const read = await loadDocument({ ...within, ...(made !== undefined && { made }) }, 'file');
   if (!read.ok) return read;
   const problem = 'This is a report; the scenario in it is opened.';
   const note = problemAt('scenario', problem, 'What came of the run is not read.');

@@ -5,7 +5,7 @@
  * several fields together can contradict is checked in `meaning.ts`.
  */
 import * as z from 'zod/mini';
-import type { AnswerTo, LinkedRun, Scenario, WorkloadChoice } from './types';
+import type { AnswerTo, LinkedRun, Scenario, Versions, WorkloadChoice } from './types';
 import { pointFields } from './conditionShape';
 import type { Field } from './field';
 import type { ObjectMaker } from './linkShape';
@@ -116,6 +116,13 @@ export const SCENARIO_KEYS: readonly string[] = [...keys];
 /** Leaves unknown keys out. */
 export const looseScenario: Field<Scenario> = scenario(loosely);
 
+/** The key `made` of a link or a file. */
+export const versionsShape: Field<Versions> = strictly({
+  engine: wholeIn(1, ORDINAL_MAX),
+  algorithm: wholeIn(1, ORDINAL_MAX),
+  workload: maybe(wholeIn(1, ORDINAL_MAX)),
+});
+
 /** A run in a link, before its scenario is checked. */
 export type RunFrame = Omit<LinkedRun, 'scenario'> & { readonly scenario: unknown };
 
@@ -131,11 +138,7 @@ const runFrame = {
       ),
     }),
   ),
-  made: strictly({
-    engine: wholeIn(1, ORDINAL_MAX),
-    algorithm: wholeIn(1, ORDINAL_MAX),
-    workload: maybe(wholeIn(1, ORDINAL_MAX)),
-  }),
+  made: versionsShape,
 };
 
 /** What a link holds around its scenarios, which are checked by themselves. Strict. */

@@ -4,7 +4,8 @@
  */
 import type { Mandate, NodeId, Micros } from '../engine/protocol';
 import type { Verdict } from '../properties/types';
-import type { Scenario } from '../scenario/types';
+import type { Scenario, Versions } from '../scenario/types';
+import { versionsNow } from '../scenario/versions';
 import type { CommandRecord, Reign, RunEnd, SelfBelief, Session, TraceView } from './types';
 import { DEFAULT_SEED } from '../scenario/defaults';
 import { MISSED } from '../engine/missed';
@@ -19,6 +20,8 @@ export type Counts = { readonly [type: string]: number };
 
 export interface Summary {
   readonly scenario: Scenario;
+  /** The versions that computed this run. */
+  readonly made: Versions;
   readonly algorithm: string;
   readonly seed: string;
   /** Up to here all figures count: the end of the scenario, unless a limit or an error came before. */
@@ -196,6 +199,7 @@ export function summarise(session: Session): Summary {
   const ended = session.ended?.reason ?? 'until';
   return {
     scenario: session.toScenario(),
+    made: versionsNow(session.algorithm),
     algorithm: session.algorithm.id,
     seed: session.scenario.seed ?? DEFAULT_SEED,
     endMs: ms(endUs),

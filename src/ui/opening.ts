@@ -8,6 +8,7 @@ import type { LinkContent, Problem, Result, Scenario } from '../scenario/types';
 import type { Playhead, Session } from '../session/types';
 import type { Loaded } from '../scenario/load';
 import { doubtsOf } from '../scenario/doubts';
+import { withVersions } from '../scenario/versions';
 import { closeActs } from '../stores/actStore';
 import { forgetWatch, notify } from '../stores/noticeStore';
 import type { Trouble } from '../stores/pageStore';
@@ -186,8 +187,11 @@ export function createWays(ports: OpeningPorts): Ways {
     addressAtOnce: () => codec && codec.addressFor(contentOf(stores, session), named),
     saveFile: () =>
       void tryExport(() => {
-        const { scenario } = contentOf(stores, session, false);
-        saveText(`${fileName(session)}.json`, JSON.stringify(scenario, null, 2));
+        const { scenario, made } = contentOf(stores, session, false);
+        saveText(
+          `${fileName(session)}.json`,
+          JSON.stringify(withVersions(scenario, made), null, 2),
+        );
       }),
   };
   return ways;

@@ -27,9 +27,11 @@ interface Props {
   readonly framed: Framed;
   /** With the strip and the steps. */
   readonly controls: boolean;
+  /** The link was made by another version. */
+  readonly mayDiffer: boolean;
 }
 
-export function Frame({ framed, controls }: Props): ReactNode {
+export function Frame({ framed, controls, mayDiffer }: Props): ReactNode {
   const { t } = useTranslation();
   return (
     <AppContext value={framed.app}>
@@ -55,6 +57,7 @@ export function Frame({ framed, controls }: Props): ReactNode {
             <ToPage link={framed.link} />
           </Part>
         </section>
+        {mayDiffer && <p className="frame__warning">{t('frame.otherVersion')}</p>}
       </main>
       <ErrorBoundary instead={() => null}>
         <Tips />

@@ -21,6 +21,7 @@ import type { FrameTheme } from '../../scenario/frameLink';
 import { readFrameLink } from '../../scenario/frameLink';
 import { loadLink } from '../../scenario/load';
 import type { Problem } from '../../scenario/types';
+import { findVersionWarning } from '../../scenario/versionWarning';
 import type { Theme } from '../../stores/pageStore';
 import { pageStore } from '../../stores/pageStore';
 import { showTheme } from '../chrome/theme';
@@ -56,7 +57,8 @@ async function shown(fragment: string): Promise<ReactNode> {
   await loadProperties(id, workload?.id);
   const framed = createFramed(loaded.value, link, look);
   bindFrameKeys(framed.app.controls);
-  return <Frame framed={framed} controls={look.controls} />;
+  const mayDiffer = findVersionWarning(loaded.value) !== null;
+  return <Frame framed={framed} controls={look.controls} mayDiffer={mayDiffer} />;
 }
 
 async function boot(): Promise<void> {

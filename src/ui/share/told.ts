@@ -1,6 +1,7 @@
 /** What is said of a run once it is open: whether it is the one that was linked, and what its file left unclear. */
 import i18next from 'i18next';
 import { otherVersions } from '../../scenario/versions';
+import { findVersionWarning } from '../../scenario/versionWarning';
 import type { Loaded } from '../../scenario/load';
 import type { Problem } from '../../scenario/types';
 import type { Session } from '../../session/types';
@@ -42,7 +43,18 @@ function tellReproduced(session: Session, { at, made }: Loaded): void {
   notify({ key, values: { event: at.event }, tone: same ? 'done' : 'alert', way: null });
 }
 
+/** Warns if the scenario, or one that it is compared with, was saved by another version. */
+function showVersionWarning(loaded: Loaded): void {
+  const [warning] = [loaded, ...(loaded.beside ?? [])].flatMap(
+    (run) => findVersionWarning(run) ?? [],
+  );
+  if (warning === undefined) return;
+  const { problem, hint } = warning;
+  notify({ key: 'opened.otherVersion', values: { problem, hint }, tone: 'watch', way: null });
+}
+
 export function tellOpened(session: Session, loaded: Loaded, notes: readonly Problem[] = []): void {
   tellReproduced(session, loaded);
   tellNotes(notes);
+  showVersionWarning(loaded);
 }

@@ -2,30 +2,28 @@
 import type { Moment, Scene, SceneView } from '../../lessons';
 import { asScript } from '../../lessons';
 import { entryLike } from '../../scenario/library';
-import type { Scenario } from '../../scenario/types';
+import type { LinkedRun, Scenario } from '../../scenario/types';
+import { withVersions } from '../../scenario/versions';
 import type { Playhead } from '../../session/types';
 import type { App } from '../app';
 import { besideStore } from '../beside';
 
 /** The scenario as a scene has it: without what it says of itself, all that was done in it part of its script. */
-function sceneRun(scenario: Scenario): Scenario {
+function sceneRun({ scenario, made }: LinkedRun): Scenario {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...told } = scenario;
   const { view: _view, point: _point, ...run } = told;
-  return asScript(run);
+  return withVersions(asScript(run), made);
 }
 
 /** The run on the stage: one of the library by its id where it is that one untouched, else all of it. */
 export async function runNow({ ways }: App): Promise<Scene['scenario']> {
-  const { scenario } = ways.content(false);
-  return (await entryLike(scenario))?.id ?? sceneRun(scenario);
+  const content = ways.content(false);
+  return (await entryLike(content.scenario))?.id ?? sceneRun(content);
 }
 
 /** The clusters that it is compared with. */
 export const besideNow = (): readonly Scenario[] | undefined =>
-  besideStore
-    .getState()
-    .now?.runs(false)
-    .map(({ scenario }) => sceneRun(scenario));
+  besideStore.getState().now?.runs(false).map(sceneRun);
 
 /** How the run is looked at now, as far as a scene can say it. */
 export function viewNow({ ways }: App): SceneView | null {

@@ -4,6 +4,8 @@ export const frameTexts = {
   'frame.wholeTip': 'Opens this very event in a new tab, where you can change the run',
   'frame.back': 'Back to the previous event of the story',
   'frame.on': 'On to the next event of the story',
+  'frame.otherVersion':
+    'Saved by another version of Conclave. This run may differ from the original.',
   'frame.trouble': 'This run cannot be shown',
   'frame.endless': 'This run never ends, so it cannot start again by itself.',
   'frame.endlessHint': 'Say where it starts again: a time in ms, such as to=3000.',

@@ -7,6 +7,7 @@ export const openedTexts = {
     'This run differs from the one that was linked (event {{event}}), though the version is the same: the link was changed by hand, or this browser computes wrongly.',
   'opened.divergedElsewhere':
     'This run differs from the one that was linked (event {{event}}): it was made by another version.',
+  'opened.otherVersion': '{{problem}} {{hint}}',
   'opened.more_one': 'And {{count}} more note.',
   'opened.more_other': 'And {{count}} more notes.',
   'opened.kept':

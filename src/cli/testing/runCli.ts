@@ -1,0 +1,34 @@
+/** Runs the CLI in this thread, with its input files in memory. For tests only. */
+import { command } from '../command';
+
+export interface CliResult {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** The lines of all output files. */
+  readonly written: readonly string[];
+}
+
+/** `files` maps file names to JSON values. */
+export async function runCli(
+  argv: readonly string[],
+  files: Record<string, unknown> = {},
+): Promise<CliResult> {
+  const stdout: string[] = [];
+  const stderr: string[] = [];
+  const written: string[] = [];
+  const code = await command(argv, {
+    out: (text) => stdout.push(text),
+    say: (line) => stderr.push(line),
+    read: (path) =>
+      Object.hasOwn(files, path)
+        ? Promise.resolve(new TextEncoder().encode(JSON.stringify(files[path])))
+        : Promise.reject(new Error('no such file')),
+    lines: () =>
+      Promise.resolve({
+        line: (text) => Promise.resolve(void written.push(text)),
+        close: () => Promise.resolve(),
+      }),
+  });
+  return { code, stdout: stdout.join(''), stderr: stderr.join('\n'), written };
+}
