@@ -3,18 +3,9 @@
  * one column for each type of message that occurs and for each figure of the workload. New columns come
  * last, so that whoever reads by position still finds the old ones.
  */
+import { formatCsvRow } from '../lib/csv';
 import type { LabRow } from './batch';
 import { messagesOf, workloadFigures } from './measures';
-
-type Cell = string | number | null;
-
-/** Quoted where a reader would take it for more than one cell. A null is an empty cell. */
-function cell(value: Cell): string {
-  const text = value === null ? '' : String(value);
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}
-
-const line = (cells: readonly Cell[]): string => cells.map(cell).join(',');
 
 /** All types that occur, in alphabetical order. */
 function typesOf(rows: readonly LabRow[]): readonly string[] {
@@ -30,7 +21,7 @@ export function csvLines(rows: readonly LabRow[]): readonly string[] {
   const types = typesOf(rows);
   const figures = workloadFigures(rows);
   const fixed = 'seed traceHash startMs electedMs endMs downtimeMs rounds winner splitBrainMs';
-  const head = line([
+  const head = formatCsvRow([
     ...fixed.split(' '),
     'messages',
     ...types,
@@ -41,7 +32,7 @@ export function csvLines(rows: readonly LabRow[]): readonly string[] {
   return [
     head,
     ...rows.map((row) =>
-      line([
+      formatCsvRow([
         row.seed,
         row.traceHash,
         row.startMs,

@@ -7,6 +7,7 @@ import { useStore } from 'zustand';
 import type { CompareRow } from '../../lab/compare';
 import { scenarioOfRow } from '../../lab/compare';
 import { csvLines } from '../../lab/csv';
+import { formatCsvRow } from '../../lib/csv';
 import { listed, oversOf } from '../../lab/overs';
 import { valuesOf } from '../../lab/sweep';
 import { usualSelection } from '../../lab/selection';
@@ -373,8 +374,10 @@ function tableOf({ over, points }: ManyState): string {
   const rows = csvLines(points.flatMap(({ report }) => report.perRun));
   if (points.length === 1 && over === null) return rows.join('\r\n');
   const names = points.flatMap(({ name, value, report }) =>
-    report.perRun.map(() => (over === null ? name : JSON.stringify(value))),
+    report.perRun.map(() =>
+      over === null ? name : typeof value === 'number' ? value : JSON.stringify(value),
+    ),
   );
-  const quoted = [over ?? 'cluster', ...names].map((name) => `"${name.replaceAll('"', '""')}"`);
+  const quoted = [over ?? 'cluster', ...names].map((name) => formatCsvRow([name]));
   return rows.map((row, at) => `${quoted[at]},${row}`).join('\r\n');
 }
