@@ -69,8 +69,8 @@ const TABLE = {
     ],
   },
   lessons: {
-    ours: [SHARED_TYPES, REGISTRY, ...rooms('scenario', 'session', 'properties')],
-    packages: [],
+    ours: [SHARED_TYPES, REGISTRY, ...rooms('scenario', 'session', 'properties', 'lib')],
+    packages: ['d3', 'htmlparser2'],
   },
   stores: { ours: [SHARED_TYPES, ...rooms('session', 'scenario')], packages: ['zustand'] },
   ui: {

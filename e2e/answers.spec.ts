@@ -1,6 +1,6 @@
 /** A learner hands in an answer, and a lecturer checks a whole class: the page says of each what the command says. */
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -10,15 +10,17 @@ import { expect, LONG, test } from './support/test';
 
 const start = promisify(execFile);
 
-/** The table that `sim grade` prints. */
-async function graded(answers: string, base: string): Promise<string> {
+/** The file that `sim grade --out` writes. */
+async function graded(answers: string | Buffer, base: string): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'conclave-'));
   try {
     const [lesson, text] = [join(folder, 'lesson.json'), join(folder, 'answers.txt')];
     await writeFile(lesson, JSON.stringify(CLASS_LESSON));
     await writeFile(text, answers);
-    const args = ['scripts/sim.mjs', 'grade', lesson, text, '--csv', '--base', base];
-    return (await start(process.execPath, args)).stdout;
+    const out = join(folder, 'grades.csv');
+    const args = ['scripts/sim.mjs', 'grade', lesson, text, '--out', out, '--base', base];
+    await start(process.execPath, args);
+    return await readFile(out, 'utf8');
   } finally {
     await rm(folder, { recursive: true });
   }
@@ -59,7 +61,7 @@ test(
     await expect(rows).toHaveCount(expected.length + 2);
     await expect(rows.nth(1)).toContainText(/Ada =1\+1.*Crash it.*Solved/);
     const table = await conclave.dialog.locator('textarea[readonly]').inputValue();
-    expect(table).toBe((await graded(answers, page.url())).replaceAll('\r\n', '\n'));
+    expect(`\ufeff${table}`).toBe((await graded(answers, page.url())).replaceAll('\r\n', '\n'));
     const solved = expected.filter((one) => one.solved).length + 1;
     await expect(conclave.dialog).toContainText(`${solved} of ${expected.length + 1} solved`);
 
@@ -70,5 +72,17 @@ test(
     await expect(conclave.leaders).toHaveCount(2);
     await conclave.button('All answers').click();
     await expect(rows).toHaveCount(expected.length + 2);
+
+    const csv = Buffer.from(`Link;Name;ID\r\n${copied};Zo\xeb;7\r\n;Bob;8\r\n`, 'latin1');
+    await conclave.dialog
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'class.csv', mimeType: 'text/csv', buffer: csv });
+    await expect(rows).toHaveText([/Who/, /Zoë.*7.*Solved/, /Bob.*8.*No link/]);
+    await expect(conclave.dialog).toContainText('read as Windows-1252');
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      conclave.button('Save as CSV').click(),
+    ]);
+    expect(await readFile(await download.path(), 'utf8')).toBe(await graded(csv, page.url()));
   },
 );

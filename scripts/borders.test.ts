@@ -49,7 +49,7 @@ const TABLE: readonly (readonly [room: string, allowed: string, forbidden: strin
     'session/a narration/a scene/a render/a lib/a ui/format =i18next',
     'scenario/a engine/world ui/a cli/a =zustand',
   ],
-  ['lessons', 'scenario/a session/a properties/a', 'scene/a ui/a lib/a'],
+  ['lessons', 'scenario/a session/a properties/a lib/a', 'scene/a ui/a'],
   ['stores', 'session/a scenario/a =zustand', 'engine/world ui/a =react'],
   [
     'ui',

@@ -88,9 +88,9 @@ const VERBS: readonly Verb[] = [
   {
     name: 'grade',
     given: ['LESSON', 'ANSWERS'],
-    options: ['base'],
+    options: ['base', 'out'],
     flags: ['csv'],
-    does: 'judges the answers to a lesson in any text by their runs; prints each, or a table',
+    does: 'grades the answers in a CSV, HTML, email or text file; prints JSON or CSV, or saves CSV with --out',
     perform: grade,
   },
   {

@@ -10,8 +10,8 @@ beforeAll(async () => {
   pile = await classPile();
 });
 
-async function sim(argv: readonly string[], answers: string) {
-  const files: { readonly [name: string]: string } = {
+async function sim(argv: readonly string[], answers: string | Uint8Array) {
+  const files: { readonly [name: string]: string | Uint8Array } = {
     'lesson.json': JSON.stringify(CLASS_LESSON),
     'answers.txt': answers,
     '-': answers,
@@ -19,14 +19,19 @@ async function sim(argv: readonly string[], answers: string) {
   };
   const out: string[] = [];
   const said: string[] = [];
+  const written: string[] = [];
   const io: Io = {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
-    read: (path) => Promise.resolve(new TextEncoder().encode(files[path])),
-    lines: () => Promise.reject(new Error('nothing is written')),
+    read: (path) => Promise.resolve(Buffer.from(files[path] ?? '')),
+    lines: () =>
+      Promise.resolve({
+        line: (text) => Promise.resolve(void written.push(`${text}\n`)),
+        close: () => Promise.resolve(),
+      }),
   };
   const code = await command(['grade', ...argv], io);
-  return { code, out: out.join(''), said: said.join('\n') };
+  return { code, out: out.join(''), said: said.join('\n'), written: written.join('') };
 }
 
 it('prints what came of each answer, and how many there are', async () => {
@@ -41,7 +46,8 @@ it('prints what came of each answer, and how many there are', async () => {
   });
   const solved = pile.expected.filter((one) => one.solved).length;
   const all = pile.expected.length;
-  expect(said).toBe(`Answers: ${all}, solved: ${solved}, lines without a link: 15.`);
+  expect(said).toContain('Skipped, no link: Student 6: I could not do it.');
+  expect(said).toContain(`Answers: ${all}, solved: ${solved}, lines without a link: 15.`);
 });
 
 it('prints the same as a table, with links that can be clicked', async () => {
@@ -61,11 +67,49 @@ it('refuses what is no lesson, two things from stdin, and more than it reads', a
   expect(await sim(['-', '-'], '')).toMatchObject({ code: 1, out: '' });
   const huge = await sim(['lesson.json', '-'], 'x'.repeat((32 << 20) + 1));
   expect(huge).toMatchObject({ code: 2, out: '' });
-  expect(huge.said).toContain('It is larger than 32 MiB. Give it in parts.');
+  expect(huge.said).toContain('It is larger than 32 MiB. Split it into smaller files.');
 });
 
-it('is fine with a text in which nobody answers', async () => {
-  const { code, out, said } = await sim(['lesson.json', '-'], 'Nobody did it.');
-  expect({ code, out: JSON.parse(out) as unknown }).toEqual({ code: 0, out: { answers: [] } });
-  expect(said).toBe('Answers: 0, solved: 0, lines without a link: 1.');
+it.each(['', 'Nobody did it.', 'Name,Link\nAda,\n'])(
+  'exits 2 for %j, which has no answer',
+  async (text) => {
+    const { code, out, said } = await sim(['lesson.json', '-'], text);
+    expect({ code, out }).toEqual({ code: 2, out: '' });
+    expect(said).toContain('It contains no link to a run.');
+  },
+);
+
+const findSolvedLink = (): string => /http\S+/.exec(pile.text)?.[0] ?? '';
+
+it('grades a Windows-1252 table with a note, and lists a student without a link', async () => {
+  const table = Buffer.from(
+    `Name;Link\r\nZo\xeb O\x92Neil;${findSolvedLink()}\r\nBob;\r\n`,
+    'latin1',
+  );
+  const { code, out, said } = await sim(
+    ['lesson.json', '-', '--base', 'https://example.org/'],
+    table,
+  );
+  expect(code).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({
+    answers: [
+      { note: 'Zoë O’Neil', solved: true },
+      {
+        note: 'Bob',
+        solved: false,
+        link: '',
+        why: 'No link to a run was found in the column "Link".',
+      },
+    ],
+  });
+  expect(said).toContain('read as Windows-1252');
+  expect(said).toContain('Answers: 1, solved: 1, missing answers: 1');
+});
+
+it('writes a byte order mark with --out, but not to stdout', async () => {
+  const text = `a;=1+1;b: ${findSolvedLink()}`;
+  const { out } = await sim(['lesson.json', '-', '--csv'], text);
+  expect(out).toMatch(/^by,.*\r\nStudent 0,"a;'=1\+1;b",Crash it,true/);
+  const saved = await sim(['lesson.json', '-', '--out', 'grades.csv'], text);
+  expect(saved).toMatchObject({ code: 0, out: '', written: `\ufeff${out}` });
 });

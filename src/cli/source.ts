@@ -26,7 +26,7 @@ function unreadable(source: string, error: unknown): string {
 }
 
 /** The bytes of a file or of stdin, at most so many. A file that cannot be read is the caller's mistake. */
-async function bytesOf(source: string, bytesMax: number, io: Io): Promise<Uint8Array> {
+export async function bytesOf(source: string, bytesMax: number, io: Io): Promise<Uint8Array> {
   try {
     return await io.read(source, bytesMax);
   } catch (error) {

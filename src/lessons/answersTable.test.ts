@@ -1,6 +1,6 @@
 /** The table of answers: one row each, and nothing that a stranger writes becomes a formula or another cell. */
 import { expect, it } from 'vitest';
-import { answersTable } from './answersTable';
+import { formatAnswersCsv } from './answersTable';
 
 it('has a row for each answer, safe to open in a spreadsheet', () => {
   const right = { task: 'Crash it', solved: true, event: 12, atMs: -1.5, acts: 1, link: '#s=a' };
@@ -15,7 +15,7 @@ it('has a row for each answer, safe to open in a spreadsheet', () => {
     why,
   };
   const names = ['Ada', '=HYPERLINK("x")', '+1', '-2', '@x', '\tx', '\rx', ' =1', 'a "b"\nc'];
-  const rows = answersTable([
+  const rows = formatAnswersCsv([
     ...names.map((by) => ({ ...right, by, note: '' })),
     { ...none, by: '', note: 'Bob, Cy' },
   ]);
@@ -27,6 +27,28 @@ it('has a row for each answer, safe to open in a spreadsheet', () => {
       (by) => `${by},,Crash it,true,12,-1.5,1,,#s=a`,
     ),
     `,"Bob, Cy",,false,,,,"${why}",#s=b`,
+    '',
+  ]);
+});
+
+it('appends the columns of the input without repeating a column name', () => {
+  const answer = {
+    by: '',
+    task: null,
+    solved: false,
+    event: null,
+    atMs: null,
+    acts: null,
+    link: '',
+  };
+  const csv = formatAnswersCsv([
+    { ...answer, note: 'a;=1+1;b', columns: { '=ID': '007', note: 'late' } },
+    { ...answer, note: 'Bob' },
+  ]);
+  expect(csv.split('\r\n')).toEqual([
+    "by,note,task,solved,event,atMs,acts,why,link,'=ID,note (input)",
+    `,"a;'=1+1;b",,false,,,,,,007,late`,
+    ',Bob,,false,,,,,,,',
     '',
   ]);
 });

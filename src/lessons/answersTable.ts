@@ -1,20 +1,26 @@
-/**
- * Answers as a table for spreadsheets. Names come from strangers: what a spreadsheet would take for a formula is made
- * plain text, and nothing can break out of its cell.
- */
+/** Graded answers as CSV. The columns carried over from the input follow Conclave's own. */
+import { BYTE_ORDER_MARK, formatCsvRow } from '../lib/csv';
 import type { GradedAnswer } from './grading';
 
 const COLUMNS = ['by', 'note', 'task', 'solved', 'event', 'atMs', 'acts', 'why', 'link'] as const;
 
-/** One cell: a formula gets an apostrophe before it, which a spreadsheet does not show. */
-function cell(value: string | number | boolean | null | undefined): string {
-  const text = String(value ?? '');
-  const plain = typeof value === 'string' && /^\s*[=+\-@\t\r\n]/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
+/** `base` is the URL of the page, which makes the links clickable. */
+export const withBaseUrl = (answers: readonly GradedAnswer[], base: string): GradedAnswer[] =>
+  answers.map((answer) => ({ ...answer, link: answer.link && base + answer.link }));
+
+export function formatAnswersCsv(answers: readonly GradedAnswer[]): string {
+  const carried = [...new Set(answers.flatMap(({ columns = {} }) => Object.keys(columns)))];
+  const header = [
+    ...COLUMNS,
+    ...carried.map((name) => (COLUMNS.some((own) => own === name) ? `${name} (input)` : name)),
+  ];
+  const rows = answers.map((answer) => {
+    const cells = new Map(Object.entries(answer.columns ?? {}));
+    return [...COLUMNS.map((name) => answer[name]), ...carried.map((name) => cells.get(name))];
+  });
+  return [header, ...rows].map((row) => `${formatCsvRow(row)}\r\n`).join('');
 }
 
-/** CSV as RFC 4180 has it, with a row of names first. */
-export function answersTable(answers: readonly GradedAnswer[]): string {
-  const rows = answers.map((answer) => COLUMNS.map((name) => cell(answer[name])).join(','));
-  return [COLUMNS.join(','), ...rows, ''].join('\r\n');
-}
+/** The file that both the page and `grade --out` save. */
+export const formatAnswersFile = (answers: readonly GradedAnswer[]): string =>
+  BYTE_ORDER_MARK + formatAnswersCsv(answers);

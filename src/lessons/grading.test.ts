@@ -49,13 +49,13 @@ function changed(link: string, change: (content: LinkContent) => unknown): strin
 
 it('judges a whole class, line by line', async () => {
   const { text, expected } = await classPile();
-  const { answers, linesWithout, found, isCut } = graded(lesson, text);
+  const { answers, skippedLines, found, isCut } = graded(lesson, text);
   const told = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
   expect(told).toEqual(expected);
   expect(lessonNamedIn(text)).toBe(CLASS_LESSON.title);
   expect({ found, isCut }).toEqual({ found: expected.length, isCut: false });
   // Seven could not do it, and eight say goodbye under their link.
-  expect(linesWithout).toBe(15);
+  expect(skippedLines).toHaveLength(15);
   const damaged = answers.filter(({ why }) => why?.includes('damaged'));
   expect(damaged[0]).toMatchObject({ note: 'Student 4', why: expect.stringMatching(/Copy the/) });
 });
@@ -136,12 +136,15 @@ it('gives up a run that is too long, and judges no more answers than it may', ()
   ]);
 });
 
-it('a link that stands there twice, as in a mail, is one answer', () => {
+it('counts a link that one line repeats once, and the same link on another line again', () => {
   const link = `http://127.0.0.1/${answerTo(lesson, crash, [CRASH])}`;
-  const mail = `Ada: <a href="${link}">${link}</a>\n${link}<${link}>\nBob: ${link}`;
-  expect(graded(lesson, mail).answers.map(({ note }) => note)).toEqual(['Ada', 'Bob']);
+  const mail = `Ada: <a href="${link}">${link}</a>\nCy: ${link}<${link}>\nBob: ${link}`;
+  expect(graded(lesson, mail).answers.map(({ note }) => note)).toEqual(['Ada', 'Cy', 'Bob']);
 });
 
 it('has nothing to say of a text without links', () => {
-  expect(graded(lesson, 'Hello\n\nsee you')).toMatchObject({ answers: [], linesWithout: 2 });
+  expect(graded(lesson, 'Hello\n\nsee you')).toMatchObject({
+    answers: [],
+    skippedLines: ['Hello', 'see you'],
+  });
 });

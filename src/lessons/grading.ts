@@ -4,8 +4,6 @@
  */
 import { decodeLink, openLink } from '../scenario/link';
 import type { DecodedLink } from '../scenario/link';
-import { linksIn } from '../scenario/pasted';
-import type { PastedLink } from '../scenario/pasted';
 import type { Result } from '../scenario/types';
 import { otherVersions } from '../scenario/versions';
 import { workloadOf } from '../scenario/withWorkload';
@@ -13,6 +11,8 @@ import type { TaskState } from './judge';
 import { ANSWERS_MAX, ANSWER_EVENTS_MAX } from './limits';
 import type { LoadedLesson } from './read';
 import { isRunOf } from './sameRun';
+import { readSubmissions } from './submissions/read';
+import type { Submission } from './submissions/types';
 import { TaskRun } from './taskRun';
 import type { Slices } from './taskRun';
 
@@ -33,10 +33,11 @@ export interface Verdict {
 export interface GradedAnswer extends Verdict {
   /** Whose it is, as the link says; empty: it does not say. */
   readonly by: string;
-  /** The words before it on its line. */
+  /** Who the input says it is from: the name in its table row, the sender of its email, or the words beside the link. */
   readonly note: string;
-  /** `#s=...` */
+  /** `#s=...`; empty for a student who handed in no link. */
   readonly link: string;
+  readonly columns?: NonNullable<Submission['columns']>;
 }
 
 /** Whoever sends a text decides how long it is, and how much its runs have to do: neither is judged without end. */
@@ -73,8 +74,8 @@ export class Grading {
   readonly answers: GradedAnswer[] = [];
   /** How many there are; null: not known yet. */
   found: number | null = null;
-  /** Lines with words on them and no link. */
-  linesWithout = 0;
+  /** Lines of text that belong to no answer. */
+  skippedLines: readonly string[] = [];
   /** There are more answers than are judged at a time. */
   isCut = false;
   private readonly work: Slices<void>;
@@ -93,48 +94,39 @@ export class Grading {
   }
 
   private *all({ scenes }: LoadedLesson, text: string): Slices<void> {
-    const links = yield* this.linksOf(text);
+    const submissions = yield* this.read(text);
     const tasks = scenes.flatMap((scene) => {
       const { task } = scene.scene;
       return task === undefined ? [] : new TaskRun(scene, task);
     });
     const known = new Map<string, Omit<GradedAnswer, 'note'>>();
-    for (const { fragment, note } of links) {
-      const answer = known.get(fragment) ?? (yield* judged(tasks, fragment, this.most.events));
+    for (const { fragment, note, columns, missingIn } of submissions) {
+      const answer =
+        fragment === ''
+          ? { by: '', link: '', ...unjudged(describeMissingLink(missingIn)) }
+          : (known.get(fragment) ?? (yield* judged(tasks, fragment, this.most.events)));
       known.set(fragment, answer);
       const { by, link, ...verdict } = answer;
-      this.answers.push({ by, note, ...verdict, link });
+      this.answers.push({ by, note, ...verdict, link, ...(columns && { columns }) });
       yield;
     }
   }
 
-  /** The links of the text. One that stands there twice, as mail and web pages have it, is one answer. */
-  private *linksOf(text: string): Slices<readonly PastedLink[]> {
-    const links: PastedLink[] = [];
-    let behind = 0;
-    for (const link of linksIn(text)) {
-      this.linesWithout += linesIn(text.slice(behind, link.from), behind === 0, false);
-      behind = link.to;
-      const isTwin = link.note === '' && links.at(-1)?.fragment === link.fragment;
-      if (!isTwin && links.length === this.most.answers) {
-        this.isCut = true;
-        break;
-      }
-      if (!isTwin) links.push(link);
-      yield;
-    }
-    if (!this.isCut) this.linesWithout += linesIn(text.slice(behind), behind === 0, true);
-    this.found = links.length;
-    return links;
+  private *read(text: string): Slices<readonly Submission[]> {
+    const scan = readSubmissions(text);
+    let step = scan.next();
+    for (; step.done !== true; step = scan.next()) yield;
+    const { submissions, skippedLines } = step.value;
+    this.skippedLines = skippedLines;
+    this.isCut = submissions.length > this.most.answers;
+    this.found = Math.min(submissions.length, this.most.answers);
+    return submissions.slice(0, this.found);
   }
 }
 
-/** Lines with words on them; the first and the last one only if no link stands there too. */
-function linesIn(text: string, withFirst: boolean, withLast: boolean): number {
-  const lines = text.split('\n');
-  return lines
-    .slice(withFirst ? 0 : 1, withLast ? undefined : -1)
-    .filter((line) => /[\p{L}\p{N}]/u.test(line)).length;
+function describeMissingLink(column: string | undefined): string {
+  const place = column === undefined ? '' : ` in the column "${column}"`;
+  return `No link to a run was found${place}.`;
 }
 
 function* judged(
@@ -202,7 +194,7 @@ const ASKED_MAX = 20;
 /** The title of the lesson that the first answer of a text names; null: none does. */
 export function lessonNamedIn(text: string): string | null {
   let asked = 0;
-  for (const { fragment } of linksIn(text)) {
+  for (const fragment of readSubmissions(text)) {
     const link = decodeLink(fragment);
     if (link.ok && link.value.answer !== undefined) return link.value.answer.lesson;
     if (++asked === ASKED_MAX) break;

@@ -12,11 +12,10 @@
  * - `judgeOptions(run, question, from, to)`: of each option whether the run makes it right.
  * - `taskNow(run, task, from, isOver)`: whether the task is solved at the playhead, and by how many commands by hand.
  *   Once `overAt` has found the end, say so: some goals can only be known then.
- * - `grade(lesson, text)`: judges the answers to its tasks in a text; `goOn()` works for a moment, as a rehearsal does.
- * - `lessonNamedIn(text)`: the title of the lesson that the answers in a text say they are of.
- * - `answersTable(answers)`: the same for a spreadsheet.
  * - `fillText(text, run, from, to)`: a text with the figures of that stretch in place of `{{leader}}`.
  * - `shelf()`: the lessons that come with the page.
+ *
+ * Grading is imported from `grading.ts` directly, so that playing a lesson does not load the HTML and CSV parsers.
  */
 export type { Lesson, Scene, Question, Option, Task, Moment, SceneView } from './types';
 export type { LoadedLesson, LoadedScene } from './read';
@@ -30,8 +29,5 @@ export type { Judgement } from '../session/goals';
 export type { TaskState } from './judge';
 export { judgeOptions, overAt, standAt, taskNow } from './judge';
 export { fillText, slotNames, withSlots } from './fill';
-export type { GradedAnswer, Grading } from './grading';
-export { grade, lessonNamedIn } from './grading';
-export { answersTable } from './answersTable';
 export type { ShelfLesson } from './library';
 export { shelf } from './library';

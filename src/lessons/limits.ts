@@ -17,3 +17,5 @@ export const SEARCH_MS = 60_000;
 /** Most answers that are judged at a time, and most events that the run of one may have. */
 export const ANSWERS_MAX = 2_000;
 export const ANSWER_EVENTS_MAX = 200_000;
+/** Largest file of answers: the emails of a whole course. */
+export const ANSWERS_BYTES_MAX = 32 * 1024 * 1024;

@@ -3,8 +3,9 @@ import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { GradedAnswer } from '../../lessons';
-import { answersTable } from '../../lessons';
+import { formatAnswersCsv, formatAnswersFile, withBaseUrl } from '../../lessons/answersTable';
+import type { GradedAnswer } from '../../lessons/grading';
+import { clip } from '../../scenario/problems';
 import { notify } from '../../stores/noticeStore';
 import { pageStore } from '../../stores/pageStore';
 import type { App } from '../app';
@@ -52,21 +53,40 @@ export function AnswersTable({ checked: { answers } }: { readonly checked: Check
 function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
   const app = useApp();
   const { t, i18n } = useTranslation();
-  const { by, note, task, solved, event, atMs, acts, why } = answer;
+  const { by, note, task, solved, event, atMs, acts, why, link, columns = {} } = answer;
+  const details = Object.values(columns).filter((cell) => !note.includes(cell));
   const who = by || note || t('answers.nobody');
   return (
     <tr data-solved={solved}>
       <th scope="row">
-        <button
-          type="button"
-          className="answers__open"
-          aria-label={t('answers.open', { who })}
-          onClick={() => void openAnswer(app, answer, who)}
-        >
-          {who}
-        </button>
-        {by !== '' && note !== '' && note !== by && <span className="answers__more">{note}</span>}
-        {task !== null && <span className="answers__more">{task}</span>}
+        {link === '' ? (
+          <bdi>{who}</bdi>
+        ) : (
+          <button
+            type="button"
+            className="answers__open"
+            dir="auto"
+            aria-label={t('answers.open', { who })}
+            onClick={() => void openAnswer(app, answer, who)}
+          >
+            {who}
+          </button>
+        )}
+        {by !== '' && note !== '' && note !== by && (
+          <span className="answers__more" dir="auto">
+            {note}
+          </span>
+        )}
+        {details.length > 0 && (
+          <span className="answers__more" dir="auto">
+            {clip(details.join(' · '), 120)}
+          </span>
+        )}
+        {task !== null && (
+          <span className="answers__more" dir="auto">
+            {task}
+          </span>
+        )}
         {why !== undefined && <span className="answers__more">{why}</span>}
       </th>
       <td>
@@ -86,12 +106,12 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
 }
 
 /** A sign with its word: never the colour alone. */
-function Result({ answer: { solved, task } }: { readonly answer: GradedAnswer }): ReactNode {
+function Result({ answer: { solved, task, link } }: { readonly answer: GradedAnswer }): ReactNode {
   const { t } = useTranslation();
   const [Sign, word] = solved
     ? ([Check, 'answers.yes'] as const)
     : task === null
-      ? ([CircleHelp, 'answers.unclear'] as const)
+      ? ([CircleHelp, link === '' ? 'answers.noLink' : 'answers.unclear'] as const)
       : ([X, 'answers.no'] as const);
   return (
     <span className="answers__result">
@@ -105,7 +125,7 @@ function Ways({ answers }: { readonly answers: readonly GradedAnswer[] }): React
   const { t } = useTranslation();
   const field = useRef<HTMLTextAreaElement>(null);
   const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
-  const table = answersTable(answers.map((one) => ({ ...one, link: addressOf(one.link) })));
+  const rows = withBaseUrl(answers, addressOf(''));
   const copy = async (): Promise<void> =>
     setState((await copyFrom(field.current)) ? 'copied' : 'refused');
   return (
@@ -124,8 +144,9 @@ function Ways({ answers }: { readonly answers: readonly GradedAnswer[] }): React
         label={t('answers.save')}
         icon={Download}
         iconSize={18}
-        // Spreadsheets know by its first character that it is UTF-8.
-        onPress={() => void tryExport(() => saveText('answers.csv', `\ufeff${table}`, 'text/csv'))}
+        onPress={() =>
+          void tryExport(() => saveText('answers.csv', formatAnswersFile(rows), 'text/csv'))
+        }
       >
         {t('answers.save')}
       </Press>
@@ -136,7 +157,7 @@ function Ways({ answers }: { readonly answers: readonly GradedAnswer[] }): React
         tabIndex={state === 'refused' ? 0 : -1}
         aria-hidden={state !== 'refused'}
         readOnly
-        value={table}
+        value={formatAnswersCsv(rows)}
       />
       {state === 'refused' && <p role="alert">{t('answer.byHand')}</p>}
     </div>

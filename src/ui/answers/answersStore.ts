@@ -2,13 +2,14 @@
  * The answers that were checked last. They stay while the page stands, so that one can look at a run and come back.
  */
 import { createStore } from 'zustand/vanilla';
-import type { GradedAnswer, LoadedLesson } from '../../lessons';
-import { grade } from '../../lessons';
+import type { LoadedLesson } from '../../lessons';
+import type { GradedAnswer } from '../../lessons/grading';
+import { grade } from '../../lessons/grading';
 import { inSlices } from '../inSlices';
 
 export interface Checked {
   readonly answers: readonly GradedAnswer[];
-  readonly linesWithout: number;
+  readonly skippedLines: readonly string[];
   /** There are more than are checked at a time. */
   readonly isCut: boolean;
   /** Somebody did not want to wait. */
@@ -75,8 +76,8 @@ export async function check(lesson: LoadedLesson): Promise<void> {
     },
   );
   if (mine !== turn) return;
-  const { answers, linesWithout, isCut } = grading;
-  const checked = { answers: [...answers], linesWithout, isCut, isStopped: !isDone };
+  const { answers, skippedLines, isCut } = grading;
+  const checked = { answers: [...answers], skippedLines, isCut, isStopped: !isDone };
   answersStore.setState({ progress: null, checked });
 }
 

@@ -26,6 +26,7 @@ const parts = {
   compare: () => import('../compare/SideBySide'),
   atRest: () => import('./atRest'),
   export: () => import('../export/ExportSheet'),
+  answers: () => import('../answers/AnswersSheet'),
 };
 
 /** The lecturer's own window, which is a page of its own. */
@@ -64,6 +65,8 @@ export const loadWriting = parts.writing;
 export const SideBySide = lazyPart(async () => (await parts.compare()).SideBySide);
 
 export const PromisesSheet = lazyPart(async () => (await parts.compare()).PromisesSheet);
+
+export const AnswersSheet = lazyPart(async () => (await parts.answers()).AnswersSheet);
 
 export const ExportSheet = lazyPart(async () => (await parts.export()).ExportSheet);
 

@@ -9,9 +9,14 @@ export const answerTexts = {
   'answer.byHand': 'The browser did not let us copy. The link is selected: copy it by hand.',
   'answer.link': 'Link to my answer',
 
-  'answers.title': 'Answers of a class',
   'answers.intro':
-    'Learners press “Copy my answer” and send you the link. Paste all of it here, as it came: mails, a chat, a list.',
+    'Students press “Copy my answer” and send you the link. Paste their answers here, or open a CSV, HTML, email or text file.',
+  'answers.file': 'Open file',
+  'answers.unreadable': '{{name}} could not be opened. {{reason}}',
+  'answers.missing_one': '{{count}} answer is missing',
+  'answers.missing_other': '{{count}} answers are missing',
+  'answers.skipped': 'Lines without a link',
+  'answers.noLink': 'No link',
   'answers.lesson': 'Lesson',
   'answers.text': 'Answers',
   'answers.hint': 'Ada: http://…',

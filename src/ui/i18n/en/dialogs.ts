@@ -54,6 +54,7 @@ export const dialogTexts = {
   'keys.singles': 'Single letters, digits and signs act as keys',
   'keys.rest': 'Keys rest in fields, lists and menus.',
 
+  'answers.title': 'Class answers',
   'export.title': 'For slides and papers',
   'palette.title': 'Do anything by name',
   'rules.title': 'Rules of the links',

@@ -1,0 +1,58 @@
+/** Decides whether a text is a delimited table (CSV, TSV or Markdown), and splits it into cells. */
+import { dsvFormat } from 'd3';
+import { findHeader } from './header';
+import { hasLink, hasWords } from './links';
+import type { Rows } from './types';
+
+const DELIMITERS = ['\t', ';', ',', '|'];
+/** Excel's way to declare the delimiter. */
+const SEP_LINE = /^"?sep=(.)"?[,;\t]*\n/i;
+/** A cell with just a URL, or with HTML or several lines. A sentence split at its commas has no such cell. */
+const ANSWER_CELL = /^(?:[^\s,;|]+$|<[a-z]+[ >])|\n/i;
+
+function parseRows(text: string, delimiter: string): Rows {
+  const separator = `[${delimiter.replace(/[\\\]^]/, '\\$&')}\\n]`;
+  const quoted = new RegExp(
+    `(^|${separator}) *"(?:([^"]*(?:""[^"]*)*") *(?=${separator}|$))?`,
+    'g',
+  );
+  // A quote that is never closed would swallow the rows below it. After a space it is an ordinary character.
+  const repaired = text.replace(quoted, (_, before: string, rest?: string) =>
+    rest === undefined ? `${before} "` : `${before}"${rest}`,
+  );
+  const rows = dsvFormat(delimiter).parseRows(repaired);
+  return rows.map((row) => row.map((cell) => cell.trim()));
+}
+
+/** How much the rows look like a table of answers; 0 if they are more likely prose. */
+function scoreRows(rows: Rows, delimiter: string): number {
+  const answered = rows.filter((row) => row.some(hasLink));
+  if (answered.length === 0) return 0;
+  const share = (test: (row: readonly string[]) => boolean): number =>
+    answered.filter(test).length / answered.length;
+  const header = rows[findHeader(rows)];
+  const width = (header ?? answered[0] ?? []).length;
+  const split = share((row) => row.length > 1);
+  const aligned = share((row) => row.length === width);
+  const clean = share((row) => row.every((cell) => !hasLink(cell) || ANSWER_CELL.test(cell)));
+  const named = share((row) => row.some((cell) => hasWords(cell) && !hasLink(cell)));
+  const isTable =
+    header === undefined
+      ? split > 0.6 && named >= 0.5 && (clean >= 0.5 || delimiter === '\t')
+      : split >= 0.5;
+  return isTable ? (header === undefined ? 0 : 2) + split + aligned + clean : 0;
+}
+
+/** The cells of the text, or null if it is not a table. */
+export function parseDelimited(text: string): Rows | null {
+  const [sepLine = '', declared] = SEP_LINE.exec(text) ?? [];
+  const body = text.slice(sepLine.length);
+  let best: { readonly rows: Rows | null; readonly score: number } = { rows: null, score: 0 };
+  for (const delimiter of new Set([declared ?? '\t', ...DELIMITERS])) {
+    if (!body.includes(delimiter)) continue;
+    const rows = parseRows(body, delimiter);
+    const score = scoreRows(rows, delimiter);
+    if (score > best.score) best = { rows, score };
+  }
+  return best.rows;
+}

@@ -1,0 +1,121 @@
+/** Converts HTML to plain text and tables. Share links in `href` attributes become part of the text. */
+import { Parser } from 'htmlparser2';
+import { hasLink, hasWords, restoreRewrittenLinks } from './links';
+import type { Rows } from './types';
+
+export type HtmlBlock = string | Rows;
+
+const BLOCK_TAGS = /^(?:p|div|li|dt|dd|h[1-6]|ul|ol|pre|blockquote|section|article|caption|hr)$/;
+const HIDDEN_TAGS = /^(?:script|style|title)$/;
+/** The `<` of `<https://...>` or `<ada@example.org>`, which a parser would take for a tag and drop. */
+const NOT_A_TAG = /<(?![!?]|\/?[a-z][a-z0-9-]*(?::[a-z]+)?(?:\s|\/?>))/gi;
+const SPAN_MAX = 100;
+
+export const startsWithHtml = (text: string): boolean =>
+  /^\s*<(?:[!?]|[a-z][a-z0-9]*(?:\s|\/?>))/i.test(text);
+
+export const containsHtml = (text: string): boolean =>
+  /<(?:\/[a-z][a-z0-9]*>|br\s*\/?>|a\s+href)|&(?:[a-z]+|#\d+|#x[\da-f]+);/i.test(text);
+
+const flatten = (blocks: readonly HtmlBlock[]): string =>
+  blocks
+    .map((block) =>
+      typeof block === 'string' ? block : `\n${block.map((row) => row.join(' ')).join('\n')}\n`,
+    )
+    .join('');
+
+interface Cell {
+  readonly blocks: HtmlBlock[];
+  readonly columnSpan: number;
+  readonly rowSpan: number;
+}
+
+const parseSpan = (value = ''): number =>
+  Math.min(Math.max(Math.trunc(Number(value)) || 1, 1), SPAN_MAX);
+
+/** Puts each cell in its column. A cell that spans rows, such as a name beside two answers, is repeated in each. */
+function layOut(table: readonly Cell[][]): Rows {
+  const rows = table.map((): (string | undefined)[] => []);
+  for (const [y, cells] of table.entries()) {
+    let x = 0;
+    for (const { blocks, columnSpan, rowSpan } of cells) {
+      while (rows[y]?.[x] !== undefined) x++;
+      const text = flatten(blocks).trim();
+      for (const row of rows.slice(y, y + rowSpan)) {
+        for (let offset = 0; offset < columnSpan; offset++) row[x + offset] = offset ? '' : text;
+      }
+    }
+  }
+  return rows.map((row) => Array.from(row, (cell) => cell ?? ''));
+}
+
+/** Keeps a table with links beside other cells as a table. Any other table is only page layout. */
+function convertTable(table: readonly Cell[][]): HtmlBlock[] {
+  const isOuter = table.flat().some(({ blocks }) => blocks.some(Array.isArray));
+  const rows = isOuter ? [] : layOut(table);
+  if (rows.some((row) => row.some(hasLink) && row.filter(hasWords).length > 1)) return [rows];
+  return table.flatMap((cells) => [...cells.flatMap(({ blocks }) => [...blocks, ' ']), '\n']);
+}
+
+/** `keepsLineBreaks` is for plain text that merely contains some HTML. */
+export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
+  const root: HtmlBlock[] = [];
+  const tables: Cell[][][] = [];
+  const cells: HtmlBlock[][] = [];
+  let anchor: { readonly href: string; text: string } | null = null;
+  let isHidden = false;
+  let isPreformatted = false;
+
+  const append = (block: HtmlBlock): void => {
+    const blocks = cells.at(-1) ?? root;
+    const last = blocks.at(-1);
+    if (typeof block === 'string' && typeof last === 'string') blocks[blocks.length - 1] += block;
+    else blocks.push(block);
+  };
+  const closeAnchor = (): void => {
+    if (anchor === null) return;
+    // The visible text is often the URL again, perhaps shortened.
+    const isUrl = hasLink(anchor.text) || anchor.text.includes('://');
+    append(` ${anchor.href} ${isUrl ? '' : `(${anchor.text})`} `);
+    anchor = null;
+  };
+
+  const parser = new Parser({
+    onopentag(name, { href = '', value = '', colspan, rowspan }) {
+      if (/^(?:a|table|tr|td|th)$/.test(name)) closeAnchor();
+      if (name === 'table') tables.push([]);
+      else if (name === 'tr') tables.at(-1)?.push([]);
+      else if (name === 'td' || name === 'th') {
+        const blocks: HtmlBlock[] = [];
+        const row = tables.at(-1)?.at(-1);
+        row?.push({ blocks, columnSpan: parseSpan(colspan), rowSpan: parseSpan(rowspan) });
+        cells.push(row === undefined ? (cells.at(-1) ?? root) : blocks);
+      } else if (name === 'br' || BLOCK_TAGS.test(name)) append('\n');
+      const url = restoreRewrittenLinks(href || value);
+      if (hasLink(url) && name === 'a') anchor = { href: url, text: '' };
+      else if (hasLink(url)) append(` ${url} `);
+      isHidden ||= HIDDEN_TAGS.test(name);
+      isPreformatted ||= name === 'pre';
+    },
+    ontext(text) {
+      if (isHidden) return;
+      if (anchor !== null) anchor.text += text;
+      else append(keepsLineBreaks || isPreformatted ? text : text.replace(/\s+/g, ' '));
+    },
+    onclosetag(name) {
+      if (name === 'a') closeAnchor();
+      else if (name === 'td' || name === 'th') cells.pop();
+      else if (name === 'table') convertTable(tables.pop() ?? []).forEach(append);
+      else if (name === 'tr' ? tables.length === 0 : BLOCK_TAGS.test(name)) append('\n');
+      if (HIDDEN_TAGS.test(name)) isHidden = false;
+      if (name === 'pre') isPreformatted = false;
+    },
+  });
+  // Rows copied out of a page come without their table.
+  const isBareRows = /^\s*<(?:tr|tbody|thead)[\s>]/i.test(html);
+  parser.end((isBareRows ? '<table>' : '') + html.replace(NOT_A_TAG, '&lt;'));
+  return root;
+}
+
+export const convertHtmlToText = (html: string, keepsLineBreaks: boolean): string =>
+  flatten(parseHtml(html, keepsLineBreaks));

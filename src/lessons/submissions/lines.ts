@@ -1,0 +1,77 @@
+/** Reads plain text, such as a list or a chat. A name can be before or after its link, or on the adjacent line. */
+import { isColumnLabel } from './header';
+import { collapseSpaces, findLinks, hasWords } from './links';
+import type { Scan, Submissions } from './types';
+
+/** Up to eight words, without the punctuation of a sentence or a URL. */
+const NAME = /^(?:[\p{L}\p{M}\p{N}.,'’()<>@_-]{1,40}(?: |$)){1,8}$/u;
+const LIST_ENTRY = /^([^:]{1,80}):(?!\/\/|\d)/;
+const URL_HOST = /https?:\/\/([^\s/#?]+)/;
+
+/** The line without bullets and separators if it could be a name, otherwise empty. */
+function parseName(line = ''): string {
+  if (line.length > 200) return '';
+  const name = collapseSpaces(line)
+    .replace(/^[ >*•#"'.,;:|)\]–—-]+|[ *"',;:|<([–—-]+$/g, '')
+    .replace(/^\((.*)\)$/, '$1');
+  return NAME.test(name) && hasWords(name) && !isColumnLabel(name) ? name : '';
+}
+
+export function* readLines(text: string, found: Submissions): Scan<void> {
+  const links = yield* findLinks(text);
+  // gaps[i] is the text before link i. Its first line ends the previous link's line, and its last starts this link's.
+  const gaps = [...links, null].map((link, i) =>
+    (i === 0 ? '\n' : '')
+      .concat(text.slice(links[i - 1]?.to ?? 0, link?.from), link === null ? '\n' : '')
+      .split('\n'),
+  );
+  const hasText = (gap: readonly string[] = []): boolean => gap.some(hasWords);
+  const namesFollow = !hasText(gaps[0]) && hasText(gaps.at(-1));
+  // In a list of `Name: link` lines, any other `Name:` line is a student without a link.
+  const isList =
+    links.length > 0 &&
+    gaps.slice(0, -1).every((gap) => gap.length === 1 || gap.at(-1)?.includes(':'));
+  const hosts = new Set(links.map(({ from, to }) => URL_HOST.exec(text.slice(from, to))?.[1]));
+
+  /** Removes the name on this line from the gap, and returns it. */
+  const takeName = (gap: string[], index: number): string => {
+    const name = index > 0 && index < gap.length - 1 ? parseName(gap[index]) : '';
+    if (name !== '') gap[index] = '';
+    return name;
+  };
+  const takeHeading = (gap: string[], isFirst: boolean): string => {
+    const index = gap.slice(0, -1).findLastIndex(hasWords);
+    const signsPreviousLink = !isFirst && index === 1 && gap.length > 3;
+    return signsPreviousLink ? '' : takeName(gap, index);
+  };
+  const reportUnused = (gap: string[]): void => {
+    for (const [index, line] of gap.entries()) {
+      if (index === 0 || index === gap.length - 1 || !hasWords(line)) continue;
+      const url = URL_HOST.exec(line);
+      const isCutOff = url !== null && hosts.has(url[1]);
+      const entry = isList ? LIST_ENTRY.exec(line)?.[1] : undefined;
+      const label = entry ?? (isCutOff ? line.slice(0, url.index) || gap[index - 1] : undefined);
+      if (label === undefined) found.skippedLines.push(line);
+      else found.submissions.push({ note: parseName(label) || collapseSpaces(line), fragment: '' });
+    }
+  };
+
+  let previous = { note: '', isHeading: false };
+  for (const [i, link] of links.entries()) {
+    const [before = [], after = []] = [gaps[i], gaps[i + 1]];
+    const sharesLine = before.length === 1;
+    let note = sharesLine && /^(?:and|or)?$/.test(link.note) ? previous.note : link.note;
+    let isHeading = sharesLine && previous.isHeading;
+    if (note === '' && !namesFollow) {
+      const continues = previous.isHeading && before.length === 2;
+      note = continues ? previous.note : takeHeading(before, i === 0);
+      isHeading = note !== '';
+    }
+    if (note === '' && after.length > 1) note = parseName(after[0]);
+    if (note === '' && namesFollow) note = takeName(after, after.findIndex(hasWords));
+    reportUnused(before);
+    found.submissions.push({ note, fragment: link.fragment });
+    previous = { note, isHeading };
+  }
+  reportUnused(gaps.at(-1) ?? []);
+}

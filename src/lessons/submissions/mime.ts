@@ -1,0 +1,67 @@
+/** The parts of MIME (RFC 2045 to 2047) that are needed to get the sender and the text of an email. */
+import { fromBase64url } from '../../lib/base64url';
+import { decodeCharset } from './encoding';
+
+export interface MimePart {
+  /** By lowercase name. */
+  readonly headers: ReadonlyMap<string, string>;
+  readonly body: string;
+}
+
+export function parseHeaders(block: string): MimePart['headers'] {
+  const lines = block.replace(/\n[ \t]+/g, ' ').matchAll(/^([\w-]+) ?:(.*)$/gm);
+  return new Map([...lines].map(([, name = '', value = '']) => [name.toLowerCase(), value.trim()]));
+}
+
+export function parsePart(text: string): MimePart {
+  const end = `\n${text}\n\n`.indexOf('\n\n');
+  return { headers: parseHeaders(text.slice(0, end)), body: text.slice(end + 1) };
+}
+
+/** A parameter of the Content-Type header; empty if it is absent. */
+export function getTypeParameter(headers: MimePart['headers'], name: string): string {
+  const pattern = new RegExp(`;\\s*${name}=(?:"([^"]*)"|([^;\\s]*))`, 'i');
+  const [, quoted, bare] = pattern.exec(headers.get('content-type') ?? '') ?? [];
+  return quoted ?? bare ?? '';
+}
+
+/** Returns text that is not valid base64 unchanged. */
+function decodeBase64(text: string, charset: string): string {
+  const letters = text.replace(/[\s=]/g, '').replaceAll('+', '-').replaceAll('/', '_');
+  const decoded = fromBase64url(letters);
+  return decoded.ok ? decodeCharset(decoded.bytes, charset) : text;
+}
+
+function decodeQuotedPrintable(text: string, charset: string): string {
+  // Multi-byte charsets such as Shift JIS mix escaped and literal bytes, so whole ASCII runs are decoded.
+  return text.replace(/=[ \t]*\n/g, '').replace(/[ -~]+/g, (run) => {
+    const bytes = run.replace(/=([\dA-F]{2})/gi, (_, hex: string) =>
+      String.fromCharCode(Number.parseInt(hex, 16)),
+    );
+    if (bytes === run) return run;
+    return decodeCharset(
+      Uint8Array.from(bytes, (char) => char.charCodeAt(0)),
+      charset,
+    );
+  });
+}
+
+export function decodeBody({ headers, body }: MimePart): string {
+  const charset = getTypeParameter(headers, 'charset');
+  const encoding = headers.get('content-transfer-encoding')?.toLowerCase();
+  if (encoding === 'base64') return decodeBase64(body, charset).replace(/\r\n?/g, '\n');
+  return encoding === 'quoted-printable' ? decodeQuotedPrintable(body, charset) : body;
+}
+
+/** Decodes words such as `=?UTF-8?Q?Zo=C3=AB?=`. */
+export function decodeHeader(value: string): string {
+  return value
+    .replace(/\?=\s+=\?/g, '?==?')
+    .replace(
+      /=\?([\w-]+)\?([BQ])\?([^?]*)\?=/gi,
+      (_, charset: string, kind: string, data: string) =>
+        kind.toUpperCase() === 'B'
+          ? decodeBase64(data, charset)
+          : decodeQuotedPrintable(data.replaceAll('_', ' '), charset),
+    );
+}
