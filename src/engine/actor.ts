@@ -137,7 +137,10 @@ export type Deferred =
   | { readonly do: 'spawn'; readonly node: NodeId; readonly us: Micros };
 
 /** What a person or a workload asks of a node: a request, or an action by name. */
-export type Asked = { readonly op: Op } | { readonly action: string; readonly args: Json };
+export type Asked = {
+  /** Index of the command that asks. */
+  readonly command: number;
+} & ({ readonly op: Op } | { readonly action: string; readonly args: Json });
 
 /** What waits in the inbox of a busy or paused actor. */
 export type Inboxed =

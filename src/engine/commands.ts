@@ -55,6 +55,7 @@ export class Commands {
   }
 
   private perform(spec: CommandSpec, finder: TargetFinder, index: number): Outcome {
+    if (spec.command.unsupportedTarget !== undefined) return 'unsupportedTarget';
     const deed: Deed = spec.command;
     switch (deed.do) {
       case 'crash':
@@ -75,11 +76,11 @@ export class Commands {
         return finder.each(deed.node, (actor) => {
           if (!actor.up) return 'down';
           if (actor.parts[0]?.part.onRequest === undefined) return 'noRequests';
-          this.world.soon('asked', actor, { op: deed.op });
+          this.world.soon('asked', actor, { command: index, op: deed.op });
           return null;
         });
       case 'act':
-        return finder.each(deed.node, (actor) => this.act(actor, deed.action, deed.args ?? null));
+        return finder.each(deed.node, (actor) => this.act(actor, deed, index));
       case 'partition':
         return this.links.partition(deed.groups, finder);
       case 'heal':
@@ -131,6 +132,7 @@ export class Commands {
     });
     world.holding.forget(actor.index);
     world.earlyTimeouts = world.earlyTimeouts.filter((early) => early.actor !== actor.index);
+    this.reportLostRequests(actor);
     const waiting = actor.inbox;
     actor.inbox = kept ? waiting.filter((item) => item.what === 'message') : [];
     if (!kept) {
@@ -147,6 +149,23 @@ export class Commands {
     world.seatsDirty = true;
     world.fact({ fact: 'crashed', node: actor.id });
     return null;
+  }
+
+  /** Requests and actions that a crashing node has not handled yet are lost with it. */
+  private reportLostRequests(actor: Actor): void {
+    const { world } = this;
+    const due = world.immediate.filter(
+      (item) => item.actor === actor.index && item.incarnation === actor.incarnation,
+    );
+    for (const item of [...actor.inbox, ...due]) {
+      if (!('asked' in item) || item.asked === null) continue;
+      world.fact({
+        fact: 'refused',
+        index: item.asked.command,
+        node: actor.id,
+        why: 'crashedFirst',
+      });
+    }
   }
 
   /** An empty disk is that of the very first start, but for what was kept. */
@@ -260,10 +279,14 @@ export class Commands {
     return null;
   }
 
-  private act(actor: Actor, action: string, args: Json): Missed | null {
+  private act(
+    actor: Actor,
+    { action, args = null }: DeedOf<'act'>,
+    command: number,
+  ): Missed | null {
     if (!actor.up) return 'down';
-    if (actor.parts[0]?.part.actions?.[action] === undefined) return 'noAction';
-    this.world.soon('asked', actor, { action, args });
+    if (!Object.hasOwn(actor.parts[0]?.part.actions ?? {}, action)) return 'noAction';
+    this.world.soon('asked', actor, { command, action, args });
     return null;
   }
 

@@ -10,6 +10,7 @@ import type {
   Json,
   MessageContext,
   MessageMap,
+  Missed,
   NodeId,
   PartCall,
   Micros,
@@ -38,6 +39,7 @@ export interface Host {
   readonly wantsReasons: boolean;
   reason(actor: Actor, part: number, reason: BareReason): void;
   note(actor: Actor, part: number, text: string): void;
+  refuse(actor: Actor, part: number, why: Missed): void;
   down(actor: Actor, part: number, call: PartCall): Json;
   up(actor: Actor, part: number, event: PartCall): void;
   spawn(actor: Actor, node: NodeId, us: Micros): void;
@@ -129,6 +131,9 @@ export class PartContext implements MessageContext {
   }
   note(text: string): void {
     this.host.note(this.actor, this.part, text);
+  }
+  refuse(why: Missed): void {
+    this.host.refuse(this.actor, this.part, why);
   }
   down(call: PartCall): Json {
     return this.host.down(this.actor, this.part, call);

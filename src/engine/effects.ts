@@ -18,7 +18,7 @@ import { PartContext } from './context';
 import type { BareReason, Host } from './context';
 import { delayOf } from './delay';
 import { hashFields, textWord } from './hashing';
-import type { AnyMessage, Attempt, Json, NodeId, PartCall, Micros } from './protocol';
+import type { AnyMessage, Attempt, Json, Missed, NodeId, PartCall, Micros } from './protocol';
 import { FATE } from './trace';
 import type { World } from './world';
 
@@ -77,6 +77,8 @@ export class Effects implements Host {
   private begun: Begun | null = null;
   private persisted = false;
   wantsReasons = false;
+  /** Index of the `request` or `act` command whose handler is running; null otherwise. */
+  command: number | null = null;
 
   constructor(private readonly world: World) {
     this.contexts = mapped(world.actors, (actor) =>
@@ -99,6 +101,7 @@ export class Effects implements Host {
   open(actor: Actor): void {
     this.begun = null;
     this.persisted = false;
+    this.command = null;
     this.wantsReasons = this.world.reasons !== null;
     if (this.world.effects === null) return;
     for (const runtime of actor.parts) runtime.state = runtime.part.copyState(runtime.state);
@@ -457,6 +460,12 @@ export class Effects implements Host {
   note(actor: Actor, part: number, text: string): void {
     if (this.begun !== null) this.begun.effects.push({ do: 'note', part, text });
     else this.world.effects?.push({ do: 'note', text });
+  }
+
+  /** An embedded part refuses the part above it, not the command. */
+  refuse(actor: Actor, part: number, why: Missed): void {
+    if (part !== 0 || this.command === null) return;
+    this.world.fact({ fact: 'refused', index: this.command, node: actor.id, why });
   }
 
   down(actor: Actor, part: number, call: PartCall): Json {

@@ -87,6 +87,64 @@ export const MISSED = {
     brief: 'nothing is held back',
     sentence: 'Something was to be chosen or let go, but nothing is held back.',
   },
+  notLeader: {
+    brief: 'it is not the leader',
+    sentence: 'The node refused the request, because it is not the leader.',
+  },
+  notServing: {
+    brief: 'the leader is not serving requests yet',
+    sentence: 'The leader refused the request, because it is still synchronizing its followers.',
+  },
+  unknownNode: {
+    brief: 'args names a node that does not exist',
+    sentence: 'The action was refused, because its arguments name a node that does not exist.',
+  },
+  noChange: {
+    brief: 'it would change nothing',
+    sentence: 'The action was refused, because it would change nothing.',
+  },
+  noVotersLeft: {
+    brief: 'it would leave no voter',
+    sentence: 'The membership change was refused, because it would leave no voter.',
+  },
+  changePending: {
+    brief: 'an earlier membership change is still in progress',
+    sentence: 'The membership change was refused, because an earlier one is still in progress.',
+  },
+  learnerBehind: {
+    brief: 'the learner has not caught up',
+    sentence: 'The promotion was refused, because the learner has not caught up.',
+  },
+  transferPending: {
+    brief: 'a leadership transfer is in progress',
+    sentence: 'The leader refused the request, because a leadership transfer is in progress.',
+  },
+  noTransferee: {
+    brief: 'the target is not another voter',
+    sentence: 'The leadership transfer was refused, because its target is not another voter.',
+  },
+  nothingHeld: {
+    brief: 'it holds no lock, lease or place in the queue',
+    sentence:
+      'The action was refused, because the node holds no lock, lease or place in the queue.',
+  },
+  noSession: {
+    brief: 'it has no active session',
+    sentence: 'The action was refused, because the node has no active session.',
+  },
+  awaitingReply: {
+    brief: 'it is waiting for the reply to an earlier request',
+    sentence:
+      'The action was refused, because the node is waiting for the reply to an earlier request.',
+  },
+  crashedFirst: {
+    brief: 'it crashed before handling the request',
+    sentence: 'The node crashed before it handled the request.',
+  },
+  unsupportedTarget: {
+    brief: 'this command cannot be limited to nodes in that way',
+    sentence: 'A command was skipped, because it cannot be limited to the nodes that it names.',
+  },
 } as const satisfies {
   readonly [reason: string]: { readonly brief: string; readonly sentence: string };
 };

@@ -7,10 +7,12 @@
 
 import type { CanBeNull } from '../lib/orNull';
 import type { Face } from './face';
+import type { Missed } from './missed';
 import type { ParamSpec } from './paramSpec';
 import type { Fact, Step, Values, WorldView } from './record';
 
 export type * from './face';
+export type { Missed };
 export type * from './paramSpec';
 export type * from './record';
 
@@ -178,6 +180,8 @@ export interface Context<
   given(id: R, holds: boolean, values?: Values): boolean;
   /** A free remark for the trace. Never changes the run. */
   note(text: string): void;
+  /** Reports the `request` or `act` command being handled as missed, for this reason. Never changes the run. */
+  refuse(why: Missed): void;
   /** Calls a part embedded in this one, synchronously inside the step. */
   down(call: PartCall): Json;
   /** Tells the part (or workload) above something, synchronously inside the step. */

@@ -236,6 +236,13 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly attempt: Attempt;
       readonly why: UnseatReason;
     }
+  /** A node did not carry out the `request` or `act` command with this index, which had reached it. */
+  | {
+      readonly fact: 'refused';
+      readonly index: number;
+      readonly node: NodeId;
+      readonly why: Missed;
+    }
   | {
       readonly fact: 'command';
       readonly index: number;

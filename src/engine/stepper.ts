@@ -314,15 +314,19 @@ export class Stepper {
       const { op } = asked;
       this.begin(KIND.request, actor, -1);
       for (const text of 'put' in op ? op.put : [op.get]) hash.word(textWord(text));
-      this.handle(actor, (runtime, ctx) => runtime.part.onRequest?.(runtime.state, op, ctx));
+      this.handle(actor, (runtime, ctx) => {
+        this.effects.command = asked.command;
+        runtime.part.onRequest?.(runtime.state, op, ctx);
+      });
       return;
     }
     const { action, args } = asked;
     this.begin(KIND.act, actor, -1);
     hash.word(textWord(action));
-    this.handle(actor, (runtime, ctx) =>
-      runtime.part.actions?.[action]?.(runtime.state, args, ctx),
-    );
+    this.handle(actor, (runtime, ctx) => {
+      this.effects.command = asked.command;
+      runtime.part.actions?.[action]?.(runtime.state, args, ctx);
+    });
   }
 
   // ---------------------------------------------------------------------------------- inbox

@@ -288,6 +288,7 @@ export class Chronicle {
       case 'clock':
       case 'params':
       case 'command':
+      case 'refused':
         return;
     }
   }

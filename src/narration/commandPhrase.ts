@@ -21,6 +21,11 @@ import { list, phrase, time, word } from './words';
 export function tellCommand(run: RunView, command: CommandFact, happening: Happening): Told {
   const { deed, targets } = command;
   if (command.effect === 'missed') return told('missed', [], phrase(`missed.${command.why}`));
+  const refusals = happening.refusals.filter(({ index }) => index === command.index);
+  const [refusal] = refusals;
+  if (refusal !== undefined && refusals.length === targets.length) {
+    return told('missed', targets, phrase(`missed.${refusal.why}`));
+  }
   switch (deed.do) {
     case 'crash':
     case 'wipe':

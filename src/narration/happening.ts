@@ -20,6 +20,7 @@ export interface Happening {
   /** Events handled when all of it has happened. */
   readonly until: number;
   readonly command: CommandFact | null;
+  readonly refusals: readonly Extract<Fact, { fact: 'refused' }>[];
   readonly attempts: readonly { readonly node: NodeId; readonly key: Attempt }[];
   readonly seated: readonly Seating[];
   readonly unseated: readonly (Seating & { readonly why: UnseatReason })[];
@@ -48,6 +49,7 @@ export function happeningOf(
     event,
     until,
     command: of('command')[0] ?? null,
+    refusals: of('refused'),
     attempts: of('attempt'),
     seated: of('seated'),
     unseated: of('unseated'),

@@ -46,6 +46,7 @@ function whenOf() {
     after: maybe(wholeIn(0, INSTANT_EVENTS_MAX)),
     id: maybe(commandId),
     origin: maybe(wordOf(['hand'])),
+    unsupportedTarget: maybe(onlyTrue),
   };
 }
 

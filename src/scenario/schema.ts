@@ -16,8 +16,10 @@ import { Findings, checkMeaning } from './meaning';
 import { migrateSchema } from './migrations';
 import { askNearest } from './nearest';
 import { isJsonObject, plainJson } from './plain';
+import { nodeIds } from './nodes';
 import { oneOf, problemAt, quote, refuse, refuseAt } from './problems';
 import { looseScenario, strictScenario } from './shape';
+import { markUnsupportedTargets } from './unsupportedTargets';
 
 export type { Mode };
 
@@ -71,7 +73,14 @@ export function validate(
   const otherNodes = algorithm === null ? null : otherNodesOf(shape.value, algorithm);
   checkMeaning(shape.value, found, otherNodes);
   let scenario = shape.value;
-  const notes: Problem[] = [...(shape.notes ?? [])];
+  let notes: Problem[] = [...(shape.notes ?? [])];
+  if (notes.length > 0 && scenario.commands !== undefined) {
+    const nodes = [...nodeIds(scenario.nodes), ...(otherNodes ?? [])];
+    const marked = markUnsupportedTargets(current.value, scenario.commands, nodes);
+    scenario = { ...scenario, commands: marked.commands };
+    const others = notes.filter(({ path }) => !marked.notes.some((note) => note.path === path));
+    notes = [...marked.notes, ...others];
+  }
   if (algorithm !== null) {
     const fit = checkFit(scenario, algorithm, found);
     if (mode === 'file') notes.push(...fit.unknownKeys);

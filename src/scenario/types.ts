@@ -51,6 +51,8 @@ export interface CommandBase {
   readonly id?: string;
   /** Set by the player on commands of a person; absent: `script`. */
   readonly origin?: 'hand';
+  /** The file limited the command to some nodes with a key that it does not support, so it is missed. */
+  readonly unsupportedTarget?: true;
 }
 
 export type Targets = Target | readonly Target[];

@@ -33,6 +33,7 @@ export class CommandLog {
   upTo(facts: readonly Fact[]): this {
     for (; this.walked < facts.length; this.walked++) {
       const fact = facts[this.walked];
+      if (fact?.fact === 'refused') this.takeRefusal(fact);
       if (fact?.fact !== 'command') continue;
       const { index, event, us, targets, effect, why, message } = fact;
       const about = message === undefined ? {} : { message };
@@ -40,6 +41,18 @@ export class CommandLog {
       this.records = this.records.map((one) => (one.index === index ? { ...one, outcome } : one));
     }
     return this;
+  }
+
+  /** As with other commands, one that names several nodes is missed only if none of them carries it out. */
+  private takeRefusal({ index, node, why }: Extract<Fact, { fact: 'refused' }>): void {
+    const record = this.records[index];
+    if (record === undefined || record.outcome === null) return;
+    const targets = record.outcome.targets.toSpliced(record.outcome.targets.indexOf(node), 1);
+    const outcome: Outcome =
+      targets.length > 0
+        ? { ...record.outcome, targets }
+        : { ...record.outcome, targets, effect: 'missed', why };
+    this.records = this.records.with(index, { ...record, outcome });
   }
 }
 

@@ -268,6 +268,8 @@ class Player implements Session {
     const index = kept.length;
     // A command of the script that stands at the same place comes first.
     while (this.commands[index]?.outcome === null && this.stepForward());
+    // The node accepts or refuses in an event of its own, and the caller wants to know which.
+    if (deed.do === 'request' || deed.do === 'act') this.recorder.reach(us, Infinity);
     this.remember({ kind: 'act', deed }, before, event);
     return { index, dropped };
   }

@@ -24,6 +24,8 @@ async function said(commands: readonly Given[], untilMs = 3000) {
 }
 
 const NODES: readonly (readonly [Given, string])[] = [
+  [{ atMs: 10, do: 'request', node: 'n1', op: { put: ['x', '1'] } }, 'n1 asked to put x = 1'],
+  [{ atMs: 20, do: 'request', node: 'n1', op: { get: 'x' } }, 'n1 asked to get x'],
   [{ atMs: 100, do: 'crash', node: ['n2', 'n3'] }, 'n2, n3 crashed'],
   [{ atMs: 110, do: 'wipe', node: 'n2' }, 'disk of n2 emptied; down now'],
   [{ atMs: 120, do: 'restart', node: ['n2', 'n3'] }, 'n2, n3 restarted'],
@@ -47,8 +49,6 @@ const NODES: readonly (readonly [Given, string])[] = [
     { atMs: 350, do: 'timeout', node: 'n5', timer: 'heartbeat' },
     'heartbeat timer of n5 made to ring',
   ],
-  [{ atMs: 360, do: 'request', node: 'n1', op: { put: ['x', '1'] } }, 'n1 asked to put x = 1'],
-  [{ atMs: 370, do: 'request', node: 'n1', op: { get: 'x' } }, 'n1 asked to get x'],
 ];
 
 const LINKS: readonly (readonly [Given, string])[] = [

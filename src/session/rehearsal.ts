@@ -36,7 +36,9 @@ export function rulesAtRing(
       now: (part.wallClock?.(params) === true ? wallUs : localUs) + leftUs,
       ...{ send: nothing, broadcast: nothing, setTimer: nothing, cancelTimer: nothing },
       ...{ becomes: nothing, believes: nothing, attempt: nothing, persist: nothing },
-      ...{ note: nothing, spawn: nothing },
+      note: nothing,
+      spawn: nothing,
+      refuse: nothing,
       rule: apply,
       when: (id, holds) => {
         if (holds) apply(id);

@@ -261,7 +261,9 @@ export function onContentsSet(s: ClientState, m: ContentsSet, ctx: ClientMessage
 
 /** A person asks it to let go of the lock. */
 export function release(s: ClientState, _args: unknown, ctx: ClientContext): void {
-  if (s.master === null || s.session === null || s.holds === null || !isSafe(s, ctx.now)) return;
+  if (s.holds === null) return ctx.refuse('nothingHeld');
+  if (s.master === null || s.session === null || !isSafe(s, ctx.now))
+    return ctx.refuse('noSession');
   ctx.rule('CL4');
   const { session, epoch, holds } = s;
   s.holds = null;

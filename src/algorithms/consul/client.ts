@@ -354,7 +354,8 @@ export function onRetry(s: ClientState, ctx: ClientContext): void {
 
 /** A person asks it to let go of the lock: it stops first. */
 export function release(s: ClientState, _args: unknown, ctx: ClientContext): void {
-  if (!ctx.when('RL1', s.session !== null && s.lockIndex !== null)) return;
+  if (!ctx.when('RL1', s.session !== null && s.lockIndex !== null))
+    return ctx.refuse('nothingHeld');
   lose(s, ctx);
   s.role = 'standby';
   ctx.becomes('standby', 'released');
@@ -363,7 +364,7 @@ export function release(s: ClientState, _args: unknown, ctx: ClientContext): voi
 
 /** A person ends its session: the lock is gone with it, and not to be had for the lock-delay. */
 export function destroy(s: ClientState, _args: unknown, ctx: ClientContext): void {
-  if (!ctx.when('RL2', s.session !== null)) return;
+  if (!ctx.when('RL2', s.session !== null)) return ctx.refuse('noSession');
   lose(s, ctx);
   s.role = 'standby';
   ctx.becomes('standby', 'released');

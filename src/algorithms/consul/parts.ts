@@ -66,7 +66,8 @@ type Act = (s: ClientState, args: Json, ctx: ClientContext) => void;
 
 function act(handle: Act): Act {
   return (s, args, ctx) => {
-    if (!client.stopIfOver(s, ctx)) handle(s, args, ctx);
+    if (client.stopIfOver(s, ctx)) ctx.refuse('noSession');
+    else handle(s, args, ctx);
   };
 }
 

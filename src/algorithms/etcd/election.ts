@@ -178,7 +178,8 @@ function stepBack(s: ClientState, why: string, ctx: ClientContext): void {
 
 /** Asked to let go: it does so first, and then says so. */
 export function onResign(s: ClientState, _args: Json, ctx: ClientContext): void {
-  if (s.rev === null || s.awaited !== null) return;
+  if (s.rev === null) return ctx.refuse('nothingHeld');
+  if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
   stepBack(s, 'resigned', ctx);
   resign(s, ctx);
@@ -186,7 +187,8 @@ export function onResign(s: ClientState, _args: Json, ctx: ClientContext): void 
 
 /** Asked to end its session. */
 export function onClose(s: ClientState, _args: Json, ctx: ClientContext): void {
-  if (s.lease === null || s.awaited !== null) return;
+  if (s.lease === null) return ctx.refuse('noSession');
+  if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
   stepBack(s, 'closed', ctx);
   close(s, ctx);
@@ -194,7 +196,9 @@ export function onClose(s: ClientState, _args: Json, ctx: ClientContext): void {
 
 /** Asked to campaign, or to lead, with another word: with the same lease that is a new value of its key. */
 export function onCampaign(s: ClientState, args: Json, ctx: ClientContext): void {
-  if (s.lease === null || s.rev === null || s.awaited !== null) return;
+  if (s.lease === null) return ctx.refuse('noSession');
+  if (s.rev === null) return ctx.refuse('nothingHeld');
+  if (s.awaited !== null) return ctx.refuse('awaitingReply');
   s.wanted = typeof args === 'string' ? args : ctx.self;
   proclaim(s, ctx);
 }

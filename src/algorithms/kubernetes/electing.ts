@@ -256,7 +256,8 @@ export function onRenewDeadline(s: CandidateState, ctx: CandidateContext): void 
  */
 export function release(s: CandidateState, _args: unknown, ctx: CandidateContext): void {
   const { observed } = s;
-  if (!ctx.given('RC1', s.leading) || !ctx.given('RC1', isMine(s)) || observed === null) return;
+  if (!ctx.given('RC1', s.leading) || !ctx.given('RC1', isMine(s)) || observed === null)
+    return ctx.refuse('nothingHeld');
   const isCareful = ctx.when('RC1', ctx.params.careful);
   if (!isCareful) ctx.rule('RC2');
   const { version: resourceVersion } = s;

@@ -2,7 +2,7 @@
  * How a leader changes who belongs to the cluster: by one voter at a time (Raft thesis 4.1), or by several at once by
  * way of a joint configuration (Raft §6, thesis 4.3). What a configuration is, is in `members.ts`.
  */
-import type { Json, NodeId } from '../../engine/protocol';
+import type { Json, Missed, NodeId } from '../../engine/protocol';
 import { append } from '../../lib/list';
 import { advanceCommit, hasCommittedOwn } from './committing';
 import { stepDown } from './contact';
@@ -29,6 +29,7 @@ interface Change {
   readonly to: ReadonlyMap<NodeId, Standing>;
   /** Without waiting for anything, and several at once without a joint configuration: how clusters were lost. */
   readonly careless: boolean;
+  readonly hasUnknownNode: boolean;
 }
 
 // ----------------------------------------------------------------------------- what is asked for
@@ -50,7 +51,7 @@ function idsIn(named: Json | undefined): readonly Json[] {
   return Array.isArray(named) ? (named as readonly Json[]) : [named as Json];
 }
 
-/** Reads `{"add": ["n4", "n5"], "remove": "n1"}`; who is no server of this cluster's is left out. */
+/** Reads `{"add": ["n4", "n5"], "remove": "n1"}`. */
 function changeOf(args: Json, { members }: RaftState, all: readonly NodeId[]): Change {
   const asked = (typeof args === 'object' && args !== null ? args : {}) as { [verb: string]: Json };
   const to = new Map<NodeId, Standing>();
@@ -60,7 +61,9 @@ function changeOf(args: Json, { members }: RaftState, all: readonly NodeId[]): C
       if (named.includes(id) && fits(verb, standing(members, id))) to.set(id, BECOMES[verb]);
     }
   }
-  return { to, careless: asked['careless'] === true };
+  const named = VERBS.flatMap((verb) => idsIn(asked[verb]));
+  const hasUnknownNode = named.some((name) => !all.some((id) => id === name));
+  return { to, careless: asked['careless'] === true, hasUnknownNode };
 }
 
 /** The configuration after a change, in list order. */
@@ -91,18 +94,28 @@ function isChanging({ members, wanted, commitIndex }: RaftState): boolean {
   return members.index > commitIndex || members.old !== null || wanted !== null;
 }
 
+/** Why a change cannot be made at all; null if it can. */
+function findInvalid(s: RaftState, change: Change, next: Configuration): Missed | null {
+  if (change.hasUnknownNode) return 'unknownNode';
+  if (s.role !== 'leader') return 'notLeader';
+  if (next.voters.length === 0) return 'noVotersLeft';
+  return isSame(s.members, next) ? 'noChange' : null;
+}
+
 function onChange(s: RaftState, args: Json, ctx: RaftContext): void {
-  const { role, members, matchIndex, commitIndex } = s;
+  const { members, matchIndex, commitIndex } = s;
   const change = changeOf(args, s, ctx.all);
   const next = changed(members, change, ctx.all);
-  const isNothing = role !== 'leader' || isSame(members, next) || next.voters.length === 0;
-  if (ctx.when('MC1', isNothing, { role, left: next.voters.length })) return;
+  const invalid = findInvalid(s, change, next);
+  ctx.when('MC1', invalid !== null, { invalid });
+  if (invalid !== null) return ctx.refuse(invalid);
   if (!change.careless) {
-    if (ctx.when('MC2', isChanging(s))) return;
+    if (ctx.when('MC2', isChanging(s))) return ctx.refuse('changePending');
     const behind = members.learners.find(
       (id) => next.voters.includes(id) && (matchIndex[id] ?? 0) < commitIndex,
     );
-    if (ctx.when('MC3', behind !== undefined, { behind: behind ?? null })) return;
+    if (ctx.when('MC3', behind !== undefined, { behind: behind ?? null }))
+      return ctx.refuse('learnerBehind');
     if (ctx.when('MC4', !hasCommittedOwn(s))) {
       s.wanted = next;
       if (lastTerm(s.stable.log) !== s.stable.currentTerm) appendEmpty(s, ctx);

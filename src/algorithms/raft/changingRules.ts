@@ -45,17 +45,16 @@ export const changingRules = {
   MC1: {
     ...onChange,
     source: 'Raft thesis §4.1',
-    if: 'not leader, or nothing would change, or nobody would be left',
+    if: 'unknown server, not leader, nothing would change, or nobody would be left',
     do: 'nothing',
     say: {
       by: 'why',
-      follows: '{{node}} does not lead, so it cannot change who belongs to the cluster.',
-      nobody: '{{node}} leaves the cluster as it is: nobody would be left to decide.',
-      same: '{{node}} leaves the cluster as it is: there is nothing to change.',
+      unknownNode: '{{node}} refuses the change, because it names a server that does not exist.',
+      notLeader: '{{node}} does not lead, so it cannot change who belongs to the cluster.',
+      noVotersLeft: '{{node}} leaves the cluster as it is: nobody would be left to decide.',
+      noChange: '{{node}} leaves the cluster as it is: there is nothing to change.',
     },
-    tell: ({ values: { role, left } }) => ({
-      why: role !== 'leader' ? 'follows' : left === 0 ? 'nobody' : 'same',
-    }),
+    tell: ({ values: { invalid } }) => ({ why: String(invalid) }),
   },
   MC2: {
     ...onChange,

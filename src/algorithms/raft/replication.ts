@@ -145,6 +145,7 @@ export function onRequest(s: RaftState, op: Op, ctx: RaftContext): void {
   const isAnybodys = 'get' in op && ctx.params.reads === 'local';
   if (!isAnybodys && ctx.when('CR2', s.role !== 'leader', { leader })) {
     ctx.note(leader === null ? 'refused: no leader known' : `refused: ask ${leader}`);
+    ctx.refuse('notLeader');
     return;
   }
   if ('get' in op && readsAside(ctx.params)) {
@@ -153,6 +154,7 @@ export function onRequest(s: RaftState, op: Op, ctx: RaftContext): void {
   }
   if (ctx.when('CR3', s.transferee !== null, { target: s.transferee })) {
     ctx.note(`refused: leadership goes to ${s.transferee}`);
+    ctx.refuse('transferPending');
     return;
   }
   ctx.rule('CR1', { index: lastIndex(s.stable.log) + 1 });

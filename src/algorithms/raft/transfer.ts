@@ -2,16 +2,28 @@
  * Leadership transfer: the leader takes no more requests, brings one follower up to date and tells it to
  * stand for election at once. Thesis 3.10. How the follower does so is in `suspicion.ts`.
  */
-import type { Json, NodeId } from '../../engine/protocol';
+import type { Json, Missed, NodeId } from '../../engine/protocol';
 import { lastIndex } from './log';
 import { otherVoters } from './members';
 import { sendEntries } from './sending';
 import { setTimer } from './timing';
 import type { RaftContext, RaftState } from './types';
 
+function readTarget(args: Json): Json | undefined {
+  return typeof args === 'object' && args !== null && 'to' in args ? args.to : args;
+}
+
+/** Why rule TL1 applied. */
+function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): Missed {
+  const named = readTarget(args);
+  if (named !== null && !ctx.all.some((id) => id === named)) return 'unknownNode';
+  if (s.role !== 'leader') return 'notLeader';
+  return targetOf(s, args, otherVoters(s, ctx)) === null ? 'noTransferee' : 'transferPending';
+}
+
 /** The follower that is meant; nobody named: the one that is furthest, the first of equals. */
 export function targetOf(s: RaftState, args: Json, peers: readonly NodeId[]): NodeId | null {
-  const named = typeof args === 'object' && args !== null && 'to' in args ? args.to : args;
+  const named = readTarget(args);
   if (named !== null) return peers.find((peer) => peer === named) ?? null;
   let best: NodeId | null = null;
   for (const peer of peers) {
@@ -26,7 +38,8 @@ export function onTransfer(s: RaftState, args: Json, ctx: RaftContext): void {
   const target = targetOf(s, args, otherVoters(s, ctx));
   const { role } = s;
   const isNothing = role !== 'leader' || target === null || target === s.transferee;
-  if (ctx.when('TL1', isNothing, { role, target }) || target === null) return;
+  if (ctx.when('TL1', isNothing, { role, target }) || target === null)
+    return ctx.refuse(explainRefusal(s, args, ctx));
   const hasAll = isCaughtUp(s, target);
   ctx.rule('TL2', { target, hasAll });
   s.transferee = target;

@@ -18,6 +18,7 @@ export function onRequest(s: FleState, op: Op, ctx: FleContext): void {
   if (ctx.when('RQ2', state !== 'LEADING' || zab !== 'BROADCAST', { state, zab })) {
     const knows = state === 'FOLLOWING' && s.synced;
     ctx.note(knows ? `refused: ask ${s.vote.leader}` : 'refused: no leader known');
+    ctx.refuse(state === 'LEADING' ? 'notServing' : 'notLeader');
     return;
   }
   propose(s, [JSON.stringify(op)], ctx);

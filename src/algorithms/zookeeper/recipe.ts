@@ -146,7 +146,8 @@ function mayResign({ link, node, asked }: ClientState): boolean {
 
 /** A person asks it to give its place up: it goes to the back of the queue. */
 export function resign(s: ClientState, _args: unknown, ctx: ClientContext): void {
-  if (!mayResign(s) || s.node === null) return;
+  if (s.node === null) return ctx.refuse('nothingHeld');
+  if (!mayResign(s)) return ctx.refuse(s.link === 'connected' ? 'awaitingReply' : 'noSession');
   ctx.rule('RS1');
   s.leads = false;
   ctx.becomes('outside', 'resigns');

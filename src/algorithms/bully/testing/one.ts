@@ -71,6 +71,7 @@ export function one(given: Given): One {
     down: () => null,
     up: () => undefined,
     spawn: () => undefined,
+    refuse: () => undefined,
   });
   const node: One = {
     s,

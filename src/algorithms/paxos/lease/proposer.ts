@@ -212,6 +212,7 @@ export function release(s: LeaseState, ctx: LeaseContext): void {
   const { held } = s;
   if (held === null) {
     ctx.rule('LRE2');
+    ctx.refuse('nothingHeld');
     return;
   }
   ctx.rule('LRE1');

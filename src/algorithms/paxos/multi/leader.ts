@@ -40,6 +40,7 @@ export function onRequest(s: MultiState, op: Op, ctx: MultiContext): void {
   if (s.role !== 'leader') {
     ctx.rule('MCR2');
     ctx.note(s.leader === null ? 'refused: no leader known' : `refused: ask ${s.leader}`);
+    ctx.refuse('notLeader');
     return;
   }
   ctx.rule('MCR1');

@@ -97,6 +97,7 @@ export function server(given: Given = {}): Server {
     down: () => null,
     up: () => undefined,
     spawn: () => undefined,
+    refuse: () => undefined,
   });
 
   const it: Server = {

@@ -77,6 +77,7 @@ export function one(given: Given): One {
     down: () => null,
     up: () => undefined,
     spawn: () => undefined,
+    refuse: () => undefined,
   });
   const hand = (from: NodeId, type: keyof OriginalMessages, message: object): One => {
     const handle = original.on[type] as (

@@ -1,0 +1,78 @@
+/**
+ * Unknown keys in a file are dropped with a note. That is unsafe where the key was meant to limit a command to some
+ * nodes, as in `{"do": "set", "node": "n2", "params": ...}`: without the key, the command would affect all of them.
+ * Such a command is marked instead, and the engine reports it as missed.
+ */
+import type { Json, NodeId } from '../engine/protocol';
+import { ROLES, STORE_LEADER } from './fields';
+import { PROBLEMS_MAX } from './limits';
+import { isJsonObject } from './plain';
+import type { JsonObject } from './plain';
+import { problemAt, quote } from './problems';
+import type { PathStep } from './problems';
+import type { Command, Problem } from './types';
+
+const TARGET_KEY = /^(nodes?|from|to|links?|groups?|targets?)$/i;
+/** Keys that people add as remarks, even if the remark is just a node's name. */
+const REMARK_KEY = /^(_.*|\/\/|comments?|notes?|name|label|description|why)$/i;
+
+/** How to limit a command that affects everything by default; null for commands that always name their targets. */
+function suggestFix(command: Command): string | null {
+  switch (command.do) {
+    case 'set':
+      if ('params' in command)
+        return 'Parameters are shared by all nodes; remove the key to set them for all.';
+      return 'network' in command ? 'Use "link" with "from" and "to" instead of "network".' : null;
+    case 'heal':
+      return 'Use "join" with "from" and "to" to restore some links only.';
+    case 'block':
+    case 'unblock':
+      return 'Use "from" and "to".';
+    case 'hold':
+      return 'Use "nodes".';
+    case 'unhold':
+      return 'Use "choose", or a new "hold" for the other nodes.';
+    default:
+      return null;
+  }
+}
+
+/** The path of the first key that was dropped from `written` and that names nodes. */
+function findDroppedTarget(
+  written: Json | undefined,
+  kept: object,
+  names: ReadonlySet<string>,
+): readonly string[] | null {
+  if (!isJsonObject(written)) return null;
+  const isName = (value: Json): boolean =>
+    typeof value === 'string' &&
+    value.split('>').every((part) => names.has(part.trim().toLowerCase()));
+  for (const [key, value] of Object.entries(written)) {
+    if (Object.hasOwn(kept, key) || REMARK_KEY.test(key)) continue;
+    if (TARGET_KEY.test(key) || isName(key) || [value].flat().some(isName)) return [key];
+  }
+  if (!('network' in kept)) return null;
+  const inner = findDroppedTarget(written['network'], kept.network as object, names);
+  return inner === null ? null : ['network', ...inner];
+}
+
+/** Marks the commands that lost such a key when `document` was parsed, with a note for each. */
+export function markUnsupportedTargets(
+  document: JsonObject,
+  parsed: readonly Command[],
+  nodes: readonly NodeId[],
+): { readonly commands: readonly Command[]; readonly notes: readonly Problem[] } {
+  const written = document['commands'] as readonly Json[];
+  const names = new Set([...nodes, ...ROLES, STORE_LEADER].map((name) => name.toLowerCase()));
+  const notes: Problem[] = [];
+  const commands = parsed.map((command, index) => {
+    const fix = suggestFix(command);
+    const keys = fix === null ? null : findDroppedTarget(written[index], command, names);
+    if (fix === null || keys === null) return command;
+    const path: readonly PathStep[] = ['commands', index, ...keys];
+    const problem = `This ${quote(command.do)} cannot be limited with ${quote(keys.at(-1))}, so the command is skipped.`;
+    notes.push(problemAt(path, problem, fix));
+    return { ...command, unsupportedTarget: true as const };
+  });
+  return { commands, notes: notes.slice(0, PROBLEMS_MAX) };
+}

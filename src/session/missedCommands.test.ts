@@ -1,0 +1,117 @@
+/** A command that had no effect is reported as missed, with the reason. */
+import { describe, expect, it } from 'vitest';
+import { MISSED } from '../engine/missed';
+import type { Missed } from '../engine/missed';
+import { beatsOf } from '../narration/beats';
+import { actionNames, canServe } from '../scenario/fitting';
+import { loadDocument } from '../scenario/load';
+import { summarise } from './summary';
+import { loadVariants, runDocument } from './testing/documents';
+
+const variants = await loadVariants();
+const RAFT = { algorithm: 'raft', nodes: 4, initial: { leader: 'n1' }, untilMs: 300 };
+const PUT = { do: 'request', op: { put: ['color', 'red'] } };
+
+const act = (node: string, action: string, args: unknown) => ({ do: 'act', node, action, args });
+const at100 = (commands: readonly object[]) => commands.map((one) => ({ atMs: 100, ...one }));
+
+describe('a refused request or action', () => {
+  it.each<[Missed, ...object[]]>([
+    ['notLeader', { ...PUT, node: 'n2' }],
+    ['notLeader', act('n2', 'remove', 'n3')],
+    ['notLeader', act('n2', 'transfer', 'n3')],
+    ['unknownNode', act('n1', 'promote', 'n7')],
+    ['unknownNode', act('n1', 'remove', ['n3', 'n7'])],
+    ['unknownNode', act('n1', 'change', { add: 'n7' })],
+    ['unknownNode', act('n1', 'transfer', { to: 'n7' })],
+    ['noTransferee', act('n1', 'transfer', 'n1')],
+    ['noChange', act('n1', 'add', 'n2')],
+    ['noVotersLeft', act('n1', 'remove', ['n1', 'n2', 'n3', 'n4'])],
+    ['changePending', act('n1', 'remove', 'n4'), act('n1', 'remove', 'n3')],
+    ['transferPending', act('n1', 'transfer', 'n2'), { ...PUT, node: 'n1' }],
+  ])('is missed in Raft: %s', async (why, ...commands) => {
+    const session = await runDocument({ ...RAFT, commands: at100(commands) });
+    const reported = summarise(session).commands;
+    expect(reported.at(-1)).toMatchObject({ effect: 'missed', did: '', why: MISSED[why].brief });
+    expect(reported.slice(0, -1).every(({ effect }) => effect === 'done')).toBe(true);
+    const keys = beatsOf(session).all.map(({ phrase }) => phrase.key);
+    expect(keys).toContainEqual(expect.stringContaining(`missed.${why}`));
+  });
+
+  it.each(variants.filter(({ algorithm }) => canServe(algorithm)))(
+    'lists only the nodes that accepted: $name',
+    async ({ base }) => {
+      const commands = at100([
+        { ...PUT, node: 'n2' },
+        { ...PUT, node: ['n1', 'n2'] },
+      ]);
+      expect(summarise(await runDocument({ ...RAFT, ...base, commands })).commands).toMatchObject([
+        { effect: 'missed', why: MISSED.notLeader.brief },
+        { effect: 'done', target: ['n1'] },
+      ]);
+    },
+  );
+
+  it.each(variants.filter(({ algorithm }) => actionNames(algorithm).length > 0))(
+    'is missed for every action right after the start: $name',
+    async ({ base, algorithm }) => {
+      const commands = actionNames(algorithm).map((action) => ({
+        atMs: 0,
+        do: 'act',
+        node: 'rest',
+        action,
+      }));
+      const session = await runDocument({ ...base, nodes: 3, commands, untilMs: 1 });
+      expect(summarise(session).commands.map(({ effect }) => effect)).toEqual(
+        commands.map(() => 'missed'),
+      );
+    },
+  );
+
+  it('is missed if the node crashes before handling it', async () => {
+    const commands = [
+      { atMs: 10, do: 'pause', node: 'n1' },
+      { atMs: 20, ...PUT, node: 'n1' },
+      { atMs: 30, do: 'crash', node: 'n1' },
+    ];
+    const summary = summarise(await runDocument({ ...RAFT, commands }));
+    expect(summary.commands[1]).toMatchObject({ effect: 'missed', why: MISSED.crashedFirst.brief });
+  });
+
+  it('is known to be missed as soon as the user has issued it', async () => {
+    const session = await runDocument(RAFT);
+    session.seekUs(100_000);
+    const { index } = session.act({ do: 'request', node: 'n2', op: { get: 'color' } });
+    expect(session.commands[index]?.outcome).toMatchObject({ effect: 'missed', why: 'notLeader' });
+  });
+});
+
+describe('a command that a file limits with an unsupported key', () => {
+  const params = { electionTimeoutMs: [10, 12] };
+
+  it.each([
+    { do: 'set', node: 'n3', params },
+    { do: 'set', nodes: ['n2', 'n3'], params },
+    { do: 'set', only: 'follower', params },
+    { do: 'set', node: 'n3', network: { loss: 1 } },
+    { do: 'set', network: { from: 'n1', to: 'n2', loss: 1 } },
+    { do: 'block', node: 'n3', types: ['AppendEntries'] },
+    { do: 'unblock', node: 'n3', types: ['AppendEntries'] },
+    { do: 'hold', node: 'n3' },
+    { do: 'unhold', node: 'n3' },
+    { do: 'heal', from: 'n1', to: 'n2' },
+  ])('is missed, also after saving: %j', async (command) => {
+    const document = { v: 2, ...RAFT, commands: at100([command]) };
+    const { scenario, commands, traceHash } = summarise(await runDocument(document));
+    expect(commands).toMatchObject([{ effect: 'missed', why: MISSED.unsupportedTarget.brief }]);
+    const loaded = await loadDocument(document, 'file');
+    expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('the command is skipped');
+    expect(await loadDocument(scenario, 'link')).toMatchObject({ ok: true });
+    expect(summarise(await runDocument(scenario)).traceHash).toBe(traceHash);
+  });
+
+  it('still runs if the unknown key is only a remark', async () => {
+    const commands = at100([{ do: 'set', params, comment: 'n3', reason: 'faster failover' }]);
+    expect(summarise(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe('done');
+  });
+});
