@@ -15,6 +15,7 @@ export const LONG_TESTS = [
   'src/scene/layout.test.ts',
   'src/scene/layouts.test.ts',
   'src/scene/messageMarks.test.ts',
+  'src/session/extremeSettings.test.ts',
   'src/session/forks.test.ts',
   'src/session/seek.test.ts',
   'src/session/walks.test.ts',

@@ -19,7 +19,7 @@ export const EXIT = {
   nondeterminism: 13,
   /** Something that many runs should have shown was never seen. */
   weak: 14,
-  /** A run stopped at a guard: too many events. */
+  /** A run stopped at a guard: too many events or messages. */
   budget: 15,
 } as const;
 

@@ -1,4 +1,5 @@
 /** What all verbs that make many runs have in common: how many, from which seed on, on how many threads. */
+import { GUARD_TEXT } from '../session/runEnd';
 import { availableParallelism } from 'node:os';
 import type { RunJobs } from '../lab/lab';
 import type { Stopped } from '../lab/batch';
@@ -53,8 +54,7 @@ export function poolOf(workers: number, io: Io): RunJobs {
 /** Names the first runs that a guard stopped, and says how many there were. */
 export function sayStopped(stopped: readonly Stopped[], io: Io): void {
   for (const { seed, reason } of stopped.slice(0, STOPPED_NAMED_MAX)) {
-    const where = reason === 'guardInstant' ? 'at one instant' : 'in one run';
-    io.say(`The run of seed ${seed} was stopped: too many events ${where}.`);
+    io.say(`The run of seed ${seed} was stopped at the limit of ${GUARD_TEXT[reason]}.`);
   }
   if (stopped.length > STOPPED_NAMED_MAX) io.say(`In all ${stopped.length} runs were stopped.`);
 }

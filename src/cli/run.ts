@@ -8,6 +8,7 @@ import type { Session } from '../session/types';
 import { loadProperties } from '../properties/registry';
 import { LABEL_POINTS_MAX, TIME_MS_MAX, TIME_MS_MIN } from '../scenario/limits';
 import { validate } from '../scenario/schema';
+import { GUARD_TEXT, isGuardReason } from '../session/runEnd';
 import { runToEnd } from '../session/runToEnd';
 import { exitCodeOf, summarise } from '../session/summary';
 import { eventsOf } from '../session/traceEvents';
@@ -44,9 +45,8 @@ function sayFailures(summary: Summary, session: Session, io: Io): void {
   for (const { id, verdict, why } of summary.properties) {
     if (verdict === 'bug' || verdict === 'stalled') io.say(`${id}: ${verdict}. ${why}`);
   }
-  if (ended?.reason === 'guardInstant' || ended?.reason === 'guardEvents') {
-    const limit =
-      ended.reason === 'guardInstant' ? '10,000 events at one instant' : '5,000,000 events';
+  if (ended !== null && isGuardReason(ended.reason)) {
+    const limit = GUARD_TEXT[ended.reason];
     io.say(`Stopped at ${ended.us / 1000} ms: the run reached its limit of ${limit}.`);
   }
 }

@@ -289,6 +289,7 @@ export class Effects implements Host {
     const endsUs =
       flying.doom === FATE.lost ? sentUs + Math.floor((arrivesUs - sentUs) / 2) : arrivesUs;
     world.scheduleMessage(endsUs, receiver, flying);
+    world.inFlight++;
     world.observer?.trace?.addSend(from, to, type.wire, number, copy, arrivesUs);
     if (world.effects === null) return;
     const { sent, message } = flying;

@@ -22,8 +22,8 @@ const NONE: ReadonlySet<number> = new Set();
 
 export class Holding {
   private hold: Hold | null = null;
-  /** Past their due and kept, in the order in which they fell due. Replaced, never changed. */
-  items: readonly Item[] = [];
+  /** Past their due and kept, in the order in which they fell due. */
+  items: Item[] = [];
   /** Sequence numbers that were let go: the hold does not cover them. */
   private free = new Set<number>();
 
@@ -42,7 +42,7 @@ export class Holding {
   /** Asked of what falls due: true if it is kept, and then it is no event. */
   keeps(kind: HeldKind, item: Item): boolean {
     if (this.hold === null || !this.covers(kind, item.actor, item.seq)) return false;
-    this.items = [...this.items, item];
+    this.items.push(item);
     return true;
   }
 
@@ -62,7 +62,7 @@ export class Holding {
 
   /** Keeps again what a change of the hold gave back. */
   keepAgain(item: Item): void {
-    this.items = [...this.items, item];
+    this.items.push(item);
   }
 
   /** Takes one thing out of what is kept. */
@@ -79,14 +79,14 @@ export class Holding {
   save(): HoldingState {
     return {
       hold: this.hold,
-      items: this.items,
+      items: this.items.slice(),
       free: this.free.size === 0 ? NONE : new Set(this.free),
     };
   }
 
   load(state: HoldingState): void {
     this.hold = state.hold;
-    this.items = state.items;
+    this.items = state.items.slice();
     this.free = new Set(state.free);
   }
 }

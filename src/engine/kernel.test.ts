@@ -2,7 +2,8 @@
  * The kernel by itself, driven by the toy algorithm: determinism, order, clocks, seats, guards.
  */
 import { describe, expect, it } from 'vitest';
-import { GUARD, Kernel } from './kernel';
+import { GUARD } from './guards';
+import { Kernel } from './kernel';
 import type { Algorithm, Part } from './protocol';
 import type { CommandSpec } from './spec';
 import { Driver, specOf } from './testing/driver';

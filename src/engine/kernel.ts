@@ -5,6 +5,8 @@
 import { mapped } from '../lib/mapped';
 import { Commands } from './commands';
 import { DueCheck } from './due';
+import { GUARD } from './guards';
+import type { GuardReason } from './guards';
 import { flightsOf, oldestFlightUs, pendingOf } from './outlook';
 import type { Flight, Pending, Micros, WorldView } from './protocol';
 import type { CommandSpec, RunSpec } from './spec';
@@ -13,12 +15,9 @@ import { commandStream } from './targets';
 import { World } from './world';
 import type { Item, Observer, WorldState } from './world';
 
-/** A run stops with a named reason past these. */
-export const GUARD = { instantEvents: 10_000, runEvents: 5_000_000 } as const;
-
 /** Why no further event will be handled. */
 export interface Ended {
-  readonly reason: 'until' | 'guardInstant' | 'guardEvents' | 'quiet' | 'held';
+  readonly reason: 'until' | GuardReason | 'quiet' | 'held';
   readonly us: Micros;
 }
 
@@ -121,7 +120,8 @@ export class Kernel {
     return { reason: held ? 'held' : 'quiet', us: this.world.us };
   }
 
-  private guard(): 'guardInstant' | 'guardEvents' | null {
+  private guard(): GuardReason | null {
+    if (this.world.inFlight >= GUARD.messagesInFlight) return 'guardMessages';
     if (this.world.events >= GUARD.runEvents) return 'guardEvents';
     return this.world.instantCount >= GUARD.instantEvents ? 'guardInstant' : null;
   }

@@ -228,7 +228,9 @@ export class Stepper {
   }
 
   private endMessage(flying: Flying, fate: number): void {
-    if (flying.sent >= 0) this.world.observer?.trace?.endSend(flying.sent, fate);
+    if (flying.sent < 0) return;
+    if (fate !== FATE.waiting) this.world.inFlight--;
+    this.world.observer?.trace?.endSend(flying.sent, fate);
   }
 
   private senderOf(flying: Flying): NodeId {

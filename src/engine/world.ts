@@ -83,6 +83,7 @@ export interface WorldState {
   readonly events: number;
   readonly instantCount: number;
   readonly sendCount: number;
+  readonly inFlight: number;
   readonly seq: number;
   readonly seats: readonly Seat[];
   readonly lastCrashed: number;
@@ -107,6 +108,8 @@ export class World {
   /** Events handled at the instant `us`. */
   instantCount = 0;
   sendCount = 0;
+  /** Messages between nodes that were sent and have been neither delivered nor dropped. */
+  inFlight = 0;
   seats: readonly Seat[] = [];
   seatsDirty = false;
   /** Index of the actor that crashed last; -1: none yet. */
@@ -277,6 +280,7 @@ export class World {
       events: this.events,
       instantCount: this.instantCount,
       sendCount: this.sendCount,
+      inFlight: this.inFlight,
       seq: this.seq,
       seats: this.seats,
       lastCrashed: this.lastCrashed,
@@ -300,6 +304,7 @@ export class World {
     this.events = state.events;
     this.instantCount = state.instantCount;
     this.sendCount = state.sendCount;
+    this.inFlight = state.inFlight;
     this.seq = state.seq;
     this.seats = state.seats;
     this.lastCrashed = state.lastCrashed;

@@ -3,8 +3,9 @@
  * trace only which event sent what, and checkers only where somebody asks for them. A trial is a whole run, to the scenario's end,
  * so its hash is that of `sim run` with the same seed. Statistics are `measures.ts`.
  */
+import { isGuardReason } from '../engine/guards';
+import type { GuardReason } from '../engine/guards';
 import { Kernel } from '../engine/kernel';
-import type { Ended } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
 import { mapped } from '../lib/mapped';
 import { History } from '../properties/reigns';
@@ -75,7 +76,7 @@ export interface LabRow extends OfRun, Omit<ElectionFigures, 'startMs'> {
 /** A run that a guard stopped before its end. */
 export interface Stopped {
   readonly seed: string;
-  readonly reason: Ended['reason'];
+  readonly reason: GuardReason;
 }
 
 export interface BatchResult {
@@ -212,11 +213,11 @@ export class Batch {
     const rows = mapped(selected(history.elections, facts, selection), (one) =>
       rowOf(run, electionFigures(one, leaderless), this.log.between(one.startEvent, one.endEvent)),
     );
-    const isStopped = ended?.reason === 'guardInstant' || ended?.reason === 'guardEvents';
+    const reason = ended?.reason;
     return {
       // A run in which the wanted election never began has a row too: nothing is dropped.
       rows: rows.length === 0 ? [rowOf(run, NO_ELECTION, {})] : rows,
-      stopped: ended !== null && isStopped ? [{ seed, reason: ended.reason }] : [],
+      stopped: isGuardReason(reason) ? [{ seed, reason }] : [],
       broken: judge?.broken(kernel, endUs, seed) ?? [],
     };
   }

@@ -3,6 +3,7 @@
  * leader and kept it. Start reading at `runTrial`.
  */
 import type { Algorithm, NodeId, Micros } from '../engine/protocol';
+import { GUARD_TEXT, isGuardReason } from '../engine/guards';
 import { Kernel } from '../engine/kernel';
 import type { Finding, Property } from '../properties/types';
 import { assemble } from '../scenario/assemble';
@@ -155,9 +156,8 @@ function play(
     return { verdict: 'crash', why: error instanceof Error ? error.message : String(error) };
   }
   const ended = run.kernel.ended?.reason;
-  if (ended !== 'guardInstant' && ended !== 'guardEvents') return null;
-  const where = ended === 'guardInstant' ? 'at one instant' : 'in one run';
-  return { verdict: 'budget', why: `too many events ${where}` };
+  if (!isGuardReason(ended)) return null;
+  return { verdict: 'budget', why: `stopped at the limit of ${GUARD_TEXT[ended]}` };
 }
 
 /** The hash of the same run, made by a kernel that nobody looks at. */

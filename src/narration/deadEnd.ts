@@ -47,6 +47,8 @@ function over(run: RunView): DeadEnd | null {
       return { phrase: phrase('endGuardInstant'), wayOn: 'newSeed' };
     case 'guardEvents':
       return { phrase: phrase('endGuardEvents'), wayOn: 'newSeed' };
+    case 'guardMessages':
+      return { phrase: phrase('endGuardMessages'), wayOn: 'newSeed' };
     case 'error':
       return { phrase: phrase('endError', { detail: ended.detail }), wayOn: 'newSeed' };
   }

@@ -80,6 +80,8 @@ const ends = {
   endHeld: 'Nothing more happens by itself: what is left is held back until it is chosen.',
   endGuardInstant: 'The run was stopped at its limit of 10,000 events at one instant.',
   endGuardEvents: 'The run was stopped at its limit of 5,000,000 events.',
+  endGuardMessages:
+    'The run was stopped at its limit of 50,000 messages in flight. Reduce duplication or delay, or resume paused nodes sooner.',
   endError: 'The run was stopped by a fault of the simulator: {{detail}}',
 };
 
@@ -90,6 +92,7 @@ const breaks = {
   endedHeld: 'Nothing more happens by itself: what is left is held back.',
   endedGuardInstant: 'Stopped at the limit of 10,000 events at one instant.',
   endedGuardEvents: 'Stopped at the limit of 5,000,000 events in one run.',
+  endedGuardMessages: 'Stopped at the limit of 50,000 messages in flight.',
   endedError: 'Stopped by a fault of the simulator: {{detail}}',
 };
 

@@ -72,7 +72,15 @@ describe('the catalogue', () => {
 
   it('has a sentence for every fate and end that the engine can give', () => {
     const upper = (text: string): string => text[0]?.toUpperCase() + text.slice(1);
-    const ends = ['until', 'quiet', 'held', 'guardInstant', 'guardEvents', 'error'];
+    const ends = [
+      'until',
+      'quiet',
+      'held',
+      'guardInstant',
+      'guardEvents',
+      'guardMessages',
+      'error',
+    ];
     const wanted = [
       ...ends.flatMap((why) => [`ended${upper(why)}`, `end${upper(why)}`]),
       ...['crashed', 'steppedDown', 'linksLost', 'leaseLost'].map(

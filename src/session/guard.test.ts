@@ -4,13 +4,15 @@
  */
 import { afterEach, describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { GUARD } from '../engine/kernel';
+import { GUARD, GUARD_TEXT } from '../engine/guards';
+import { runBatch } from '../lab/batch';
 import { deadEnd } from '../narration/deadEnd';
 import { texts } from '../narration/texts';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
 import { exitCodeOf, summarise } from './summary';
+import { runDocument } from './testing/documents';
 import type { Session } from './types';
 
 const LIMIT = { ...GUARD };
@@ -29,7 +31,9 @@ afterEach(() => {
 });
 
 it('is what the texts of the page and of the command say it is', () => {
-  expect(LIMIT).toEqual({ instantEvents: 10_000, runEvents: 5_000_000 });
+  expect(LIMIT).toEqual({ instantEvents: 10_000, runEvents: 5_000_000, messagesInFlight: 50_000 });
+  expect(texts.endGuardMessages).toContain(GUARD_TEXT.guardMessages);
+  expect(GUARD_TEXT.guardMessages).toBe('50,000 messages in flight');
   expect(texts.endGuardEvents).toContain('5,000,000 events');
   expect(texts.endGuardInstant).toContain('10,000 events at one instant');
 });
@@ -71,5 +75,50 @@ describe('the limit of events in one run', () => {
     expect(session.trace.length).toBe(5000);
     session.undo();
     expect(session.world.node('n1').up).toBe(true);
+  });
+});
+
+describe('the limit of messages in flight', () => {
+  const RAFT = { algorithm: 'raft', nodes: 3, initial: { leader: 'n1' }, untilMs: 20_000 };
+  const STORM = { algorithm: 'ring', nodes: 14, network: { duplicate: 1 }, untilMs: 2000 };
+
+  it.each([
+    ['that multiply', STORM],
+    ['at a paused node', { ...RAFT, commands: [{ atMs: 1, do: 'pause', node: 'n2' }] }],
+    ['that are held', { ...RAFT, commands: [{ atMs: 1, do: 'hold', kinds: ['messages'] }] }],
+    [
+      'that are kept for a crashed node',
+      {
+        ...RAFT,
+        network: { crashedInbox: 'kept' },
+        commands: [{ atMs: 1, do: 'crash', node: 'n2' }],
+      },
+    ],
+  ])('counts messages %s', async (_, document) => {
+    Object.assign(GUARD, { messagesInFlight: 200 });
+    const session = await runDocument(document);
+    expect(session.ended?.reason).toBe('guardMessages');
+    expect(session.flights().length).toBeGreaterThanOrEqual(200);
+    expect(deadEnd(session)?.phrase.key).toMatch(/endGuardMessages$/);
+    expect(exitCodeOf(summarise(session))).toBe(15);
+    session.stepBack();
+    expect(session.flights().length).toBeLessThan(200);
+  });
+
+  it('does not count messages that were delivered or dropped', async () => {
+    Object.assign(GUARD, { messagesInFlight: 60 });
+    const commands = [
+      { atMs: 1000, do: 'pause', node: 'n2' },
+      { atMs: 1500, do: 'crash', node: 'n2' },
+    ];
+    const network = { loss: 0.2, duplicate: 0.5 };
+    expect((await runDocument({ ...RAFT, network, commands })).ended?.reason).toBe('until');
+  });
+
+  it('is reported for each seed of a batch', async () => {
+    Object.assign(GUARD, { messagesInFlight: 200 });
+    const { scenario, algorithm } = await runDocument(STORM);
+    const { stopped } = runBatch({ scenario, firstSeed: 1, runs: 2, election: 'last' }, algorithm);
+    expect(stopped).toEqual(['1', '2'].map((seed) => ({ seed, reason: 'guardMessages' })));
   });
 });

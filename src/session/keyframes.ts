@@ -1,12 +1,14 @@
 /**
  * Keyframes of a run: snapshots from which any earlier event is reached by re-running a little. At
- * most 512; when full, every second one goes and the spacing doubles.
+ * most 512, fewer if many messages are in flight; when full, every second one goes and the spacing doubles.
  */
 import type { Snapshot } from '../engine/kernel';
 import type { MonitorMark } from '../properties/monitor';
 
 export const KEYFRAMES_MAX = 512;
 export const SPACING_FIRST = 256;
+/** Each keyframe retains the messages in flight at its event. All keyframes together retain about this many at most. */
+const RETAINED_MESSAGES_MAX = 200_000;
 
 /** A snapshot after `events` events, with what the checkers need to go back there. */
 export interface Keyframe {
@@ -32,7 +34,8 @@ export class Keyframes {
 
   add(frame: Keyframe): void {
     this.frames.push(frame);
-    if (this.frames.length < KEYFRAMES_MAX) return;
+    const retained = this.frames.reduce((sum, { snapshot }) => sum + snapshot.world.inFlight, 0);
+    if (this.frames.length < KEYFRAMES_MAX && retained < RETAINED_MESSAGES_MAX) return;
     this.frames = this.frames.filter((_, index) => index % 2 === 0);
     this.spacing *= 2;
   }

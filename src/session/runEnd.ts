@@ -6,6 +6,8 @@ import type { Micros } from '../engine/protocol';
 import { untilUsOf } from '../scenario/shift';
 import type { RunEnd, RunView } from './types';
 
+export { GUARD_TEXT, isGuardReason } from '../engine/guards';
+
 /** Why a run ended, in plain words. */
 const WHY: Readonly<Record<RunEnd['reason'], string>> = {
   until: 'the scenario is over',
@@ -13,6 +15,7 @@ const WHY: Readonly<Record<RunEnd['reason'], string>> = {
   held: 'all that is left is held back, so nothing changes what holds at the end',
   guardInstant: 'there were too many events at one instant',
   guardEvents: 'there were too many events in one run',
+  guardMessages: 'there were too many messages in flight',
   error: 'the simulator failed',
 };
 

@@ -8,6 +8,7 @@ import type { Scenario, Versions } from '../scenario/types';
 import { versionsNow } from '../scenario/versions';
 import type { CommandRecord, Reign, RunEnd, SelfBelief, Session, TraceView } from './types';
 import { DEFAULT_SEED } from '../scenario/defaults';
+import { isGuardReason } from '../engine/guards';
 import { MISSED } from '../engine/missed';
 import { didOf } from './did';
 import { electionFigures } from './electionFigures';
@@ -251,6 +252,6 @@ export function exitCodeOf(summary: Summary): 0 | 10 | 11 | 12 | 15 {
   if (summary.ended === 'error') return 10;
   if (summary.properties.some(({ verdict }) => verdict === 'bug')) return 11;
   if (summary.properties.some(({ verdict }) => verdict === 'stalled')) return 12;
-  if (summary.ended === 'guardInstant' || summary.ended === 'guardEvents') return 15;
+  if (isGuardReason(summary.ended)) return 15;
   return 0;
 }

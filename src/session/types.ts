@@ -21,6 +21,7 @@ import type {
   Micros,
   WorldView,
 } from '../engine/protocol';
+import type { GuardReason } from '../engine/guards';
 import type { Missed } from '../engine/missed';
 import type { Finding } from '../properties/types';
 import type { Command, Deed, LinkContent, Scenario } from '../scenario/types';
@@ -135,7 +136,7 @@ export interface RunView {
 /** Why a run goes no further. */
 export interface RunEnd {
   /** `held`: nothing happens by itself; what is held waits to be chosen. */
-  readonly reason: 'until' | 'guardInstant' | 'guardEvents' | 'quiet' | 'held' | 'error';
+  readonly reason: 'until' | GuardReason | 'quiet' | 'held' | 'error';
   readonly us: Micros;
   /** For `error`: the message of the invariant that failed. */
   readonly detail: string;

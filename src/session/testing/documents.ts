@@ -4,6 +4,7 @@ import type { Algorithm } from '../../engine/protocol';
 import { variantFor } from '../../engine/variants';
 import { loadProperties } from '../../properties/registry';
 import { loadDocument } from '../../scenario/load';
+import { createSession } from '../createSession';
 import { runToEnd } from '../runToEnd';
 import type { Session } from '../types';
 
@@ -28,11 +29,17 @@ export async function loadVariants(): Promise<readonly AlgorithmVariant[]> {
   });
 }
 
-/** Validates a document like a file and runs it to its end. */
-export async function runDocument(document: object): Promise<Session> {
+/** Validates a document like a file and opens it at its start. */
+export async function openDocument(document: object): Promise<Session> {
   const loaded = await loadDocument({ v: 2, ...document }, 'file');
   if (!loaded.ok) throw new Error(`Invalid scenario: ${JSON.stringify(loaded.problems)}`);
   const { scenario, algorithm } = loaded.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);
+  return createSession(scenario, algorithm);
+}
+
+/** The same, run to its `untilMs`. */
+export async function runDocument(document: object): Promise<Session> {
+  const { scenario, algorithm } = await openDocument(document);
   return runToEnd(scenario, algorithm);
 }

@@ -1,0 +1,21 @@
+/** The limits at which the kernel stops a run, so that no scenario exhausts time or memory. */
+
+export const GUARD = {
+  instantEvents: 10_000,
+  runEvents: 5_000_000,
+  /** Sent and not yet delivered or dropped: includes messages that are held or wait in an inbox. */
+  messagesInFlight: 50_000,
+} as const;
+
+/** Each limit as it is shown to users, by the reason with which it ends a run. */
+export const GUARD_TEXT = {
+  guardInstant: '10,000 events at one instant',
+  guardEvents: '5,000,000 events',
+  guardMessages: '50,000 messages in flight',
+} as const;
+
+export type GuardReason = keyof typeof GUARD_TEXT;
+
+export function isGuardReason(reason: string | undefined): reason is GuardReason {
+  return reason !== undefined && Object.hasOwn(GUARD_TEXT, reason);
+}
