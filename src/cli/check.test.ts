@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { registry } from '../algorithms/registry';
-import type { SwarmReport } from '../lab/swarm';
+import type { SwarmReport, Tally } from '../lab/swarm';
 import type { Io } from './io';
 import { command } from './command';
 import * as pool from './pool';
@@ -125,6 +125,49 @@ describe('check', () => {
     expect(outcome.code).toBe(14);
     expect(outcome.said).toContain('weak, T9: seen in 1 of 60 seeds');
     expect(jobs).toHaveBeenCalledWith('teach', [{ algorithm: 'raft', seedsASide: 60 }], 1);
+  });
+
+  it.each([
+    { runs: 60, code: 0 },
+    { runs: 499, code: 0 },
+    { runs: 500, code: 14 },
+  ])('exits $code if a coverage goal is not reached in $runs runs', async ({ runs, code }) => {
+    const row = { id: 'rule:PV3', kind: 'REACH', seeds: runs, verdict: 'vacuous', why: 'not seen' };
+    const report = { algorithm: 'raft', seedsASide: runs, ok: false, rows: [row] };
+    vi.spyOn(pool, 'runJobs').mockResolvedValueOnce([]).mockResolvedValueOnce([report]);
+    const outcome = await check('--algorithm', 'raft', '--runs', String(runs));
+    expect(outcome.code).toBe(code);
+    expect(outcome.said).toContain('rule:PV3');
+    expect(outcome.said).toContain('too few runs to judge coverage');
+  });
+
+  it.each([
+    { runs: 200, code: 0 },
+    { runs: 2000, code: 14 },
+  ])('exits $code if $runs random runs miss one rule', async ({ runs, code }) => {
+    const checkWith = (seen: Tally): Promise<Outcome> => {
+      const hashes = Array.from({ length: runs }, String);
+      const batch = {
+        hashes,
+        events: 9,
+        settled: [0.5],
+        failures: [],
+        verdicts: { fine: runs },
+        lessons: {},
+        seen,
+      };
+      vi.spyOn(pool, 'runJobs').mockResolvedValueOnce([batch]).mockResolvedValue([]);
+      return check('--algorithm', 'raft', '--runs', String(runs));
+    };
+    const wanted = (await checkWith({})).reports[0]?.unseen ?? [];
+    const rule = wanted.find((name) => name.startsWith('rule:'));
+    const seen = Object.fromEntries(
+      wanted.filter((name) => name !== rule).map((name) => [name, 1]),
+    );
+    const outcome = await checkWith(seen);
+    expect(outcome.reports[0]?.unseen).toEqual([rule]);
+    expect(outcome.code).toBe(code);
+    expect(outcome.said.includes('too few runs to judge coverage')).toBe(code === 0);
   });
 
   it.each([

@@ -4,6 +4,7 @@
  */
 import { availableParallelism } from 'node:os';
 import type { Algorithm } from '../engine/protocol';
+import type { Row } from '../lab/cells/types';
 import type { Report } from '../lab/reachAndTeach';
 import type { SwarmBatch, SwarmReport } from '../lab/swarm';
 import type { TrialVerdict } from '../lab/trial';
@@ -33,6 +34,8 @@ const JOB_RUNS = 25;
 const SEEDS_MAX = 500;
 /** From so many runs on, their spread is judged. */
 const ENOUGH_RUNS = 200;
+/** Some rules apply in less than 1% of random runs, so a smaller swarm can miss them by chance. */
+const COVERAGE_RUNS = 2000;
 
 /** The exit code of each way a trial can go wrong, the gravest first. */
 const CODES: readonly (readonly [TrialVerdict, ExitCode])[] = [
@@ -83,13 +86,23 @@ function isSlow({ runs, settled }: SwarmReport): boolean {
   return runs >= ENOUGH_RUNS && settled.p99 > SWIFT;
 }
 
+/** Faults and commands are drawn often. Everything else that a swarm must reach may be rare. */
+function hasCoverageGap({ runs, unseen }: SwarmReport): boolean {
+  return unseen.some((name) => runs >= COVERAGE_RUNS || /^(class|do):/.test(name));
+}
+
+/** A coverage goal that was not reached is a failure only once all of its seeds have been tried. */
+function hasFailed({ verdict, seeds }: Row): boolean {
+  return verdict !== 'ok' && (verdict !== 'vacuous' || seeds >= SEEDS_MAX);
+}
+
 /** What is wrong in a report, in words; the code of the gravest. */
 function codesOf(report: SwarmReport, io: Io): readonly ExitCode[] {
   const { algorithm, engine, version, runs, verdicts, settled, unseen, failures } = report;
   const codes: ExitCode[] = [];
   for (const [verdict, code] of CODES) if ((verdicts[verdict] ?? 0) > 0) codes.push(code);
   if (isSlow(report)) codes.push(EXIT.liveness);
-  if (unseen.length > 0) codes.push(EXIT.weak);
+  if (hasCoverageGap(report)) codes.push(EXIT.weak);
   const wrong = runs - (verdicts['fine'] ?? 0);
   io.say(
     `${algorithm}: ${runs} runs, ${wrong} went wrong, ${unseen.length} things never seen; ` +
@@ -118,11 +131,15 @@ async function taught(
   }));
   const reports = await runJobs<Report>('teach', jobs, workers);
   for (const { algorithm, rows } of reports) {
-    const wrong = rows.filter(({ verdict }) => verdict !== 'ok');
+    const wrong = rows.filter(hasFailed);
+    const unreached = rows.filter((row) => row.verdict !== 'ok' && !hasFailed(row));
     io.say(
-      `${algorithm}: ${rows.length} things that must be seen or taught, ${seedsASide} seeds a side, ${wrong.length} are not.`,
+      `${algorithm}: ${rows.length} coverage goals and fault experiments, ${seedsASide} seeds each, ${wrong.length} failed.`,
     );
     for (const { id, verdict, why } of wrong) io.say(`  ${verdict}, ${id}: ${why}`);
+    if (unreached.length > 0) {
+      io.say(`  Not reached with these seeds: ${unreached.map(({ id }) => id).join(', ')}.`);
+    }
   }
   return reports;
 }
@@ -149,7 +166,12 @@ export async function check({ options }: Args, io: Io): Promise<ExitCode> {
   // Who asks for a few trials wants to see those again.
   const seedsASide = Math.min(runs, SEEDS_MAX);
   const teach = runs < SEEDS_MIN ? [] : await taught(algorithms, seedsASide, workers, io);
-  if (teach.some(({ ok }) => !ok)) codes.add(EXIT.weak);
+  if (teach.some(({ rows }) => rows.some(hasFailed))) codes.add(EXIT.weak);
+  if (runs < COVERAGE_RUNS) {
+    io.say(
+      `Note: too few runs to judge coverage, because rare rules may not be reached. Use --runs ${COVERAGE_RUNS} for that.`,
+    );
+  }
   io.out(`${JSON.stringify({ swarm, teach }, null, 2)}\n`);
   const gravest = [...CODES.map(([, code]) => code), EXIT.weak].find((code) => codes.has(code));
   return gravest ?? EXIT.fine;

@@ -11,7 +11,7 @@ export const SEEDS_MIN = 50;
 export interface Report {
   readonly algorithm: string;
   readonly seedsASide: number;
-  /** True if every row is ok; else exit code 14 (vacuous or weak). */
+  /** True if every row is ok. With few seeds, a rare coverage goal can be missed by chance. */
   readonly ok: boolean;
   readonly rows: readonly Row[];
 }
