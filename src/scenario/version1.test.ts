@@ -35,6 +35,10 @@ const CORRECTED: { readonly [mistake: string]: readonly string[] } = {
       'zookeeper-fle',
       'best cut-off elected-dies forgetful hasty late-joiner longest-log majority-lost typical',
     ),
+  'Chubby clients number their searches for the master and ignore stale replies': [
+    ...of('chubby', 'best cut-off drift jeopardy-expired jeopardy-safe late-write split-vote'),
+    ...of('chubby', 'stale-answer typical worn-out worst'),
+  ],
   'clients of ZooKeeper end their session themselves after 4/3 of its timeout': [
     ...of('zookeeper', 'cut-off-server drift expiry-saved hard-times lost-create moved pause'),
     ...of('zookeeper', 'store-leader stubborn worst'),

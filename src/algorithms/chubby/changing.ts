@@ -37,7 +37,7 @@ export function onTakeOver(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 export function onOpen(s: ReplicaState, m: Open, ctx: ReplicaMessageContext): void {
-  if (!isServing(s)) return redirect(s, ctx);
+  if (!isServing(s)) return redirect(s, m.number, ctx);
   if (s.stage !== 'open') return;
   ctx.rule('SE8');
   const { database } = s.stable;

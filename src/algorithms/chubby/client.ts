@@ -37,7 +37,7 @@ function seek(s: ClientState, ctx: ClientContext): void {
   s.asked += 1;
   s.seeking = true;
   ctx.setTimer('seek', ctx.params.retryUs);
-  ctx.send(to, { type: 'WHO_IS_MASTER' });
+  ctx.send(to, { type: 'WHO_IS_MASTER', number: s.number });
 }
 
 /** No answer came in time: whoever was asked may be gone. */
@@ -45,23 +45,44 @@ export function onSeek(s: ClientState, ctx: ClientContext): void {
   seek(s, ctx);
 }
 
-/** True if it matters who is said to be master: it asked, or the one it relied on says that it is not. */
+/**
+ * True for a reply to the current search, or a redirect from the presumed master. Acting on a stale or duplicate
+ * reply would send a new request for each one, and the requests would multiply.
+ */
 export function listens(s: ClientState, m: Located, from: string): boolean {
-  return s.seeking || (from === s.master && m.master !== from);
+  if (s.seeking) return m.number === s.number;
+  return from === s.master && m.master !== from && (m.number ?? s.number) === s.number;
+}
+
+/** True for a redirect that names no master, or that follows another: replicas disagree, so retrying at once would loop. */
+export function shouldBackOff(s: ClientState, m: Located): boolean {
+  return !s.seeking && (m.master === null || s.redirects > 0);
+}
+
+/** One retry interval, doubled with each further redirect up to four intervals. */
+export function computeBackoff({ redirects }: ClientState, { retryUs }: ChubbyParams): Micros {
+  return retryUs * (1 << Math.min(redirects, 2));
 }
 
 export function onMaster(s: ClientState, m: Located, ctx: ClientMessageContext): void {
   if (!listens(s, m, ctx.from)) return;
+  if (shouldBackOff(s, m)) {
+    ctx.rule('CS11');
+    ctx.setTimer('seek', computeBackoff(s, ctx.params));
+    s.redirects += 1;
+    s.master = null;
+    s.awaited = null;
+    return;
+  }
   if (m.master === null) {
     ctx.rule('CS3');
     s.master = null;
     s.awaited = null;
-    if (!s.seeking) seek(s, ctx);
     return;
   }
   ctx.rule('CS2');
+  if (!s.seeking) s.redirects += 1;
   s.master = m.master;
-  s.seeking = false;
   if (s.session === null) open(s, ctx);
   else keepAlive(s, ctx);
 }
@@ -73,6 +94,7 @@ function openWait(tries: number, { retryUs }: ChubbyParams): Micros {
 
 function open(s: ClientState, ctx: ClientContext): void {
   if (s.master === null) return;
+  s.seeking = false;
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now };
   ctx.setTimer('seek', openWait(s.tries, ctx.params));
@@ -83,6 +105,7 @@ function open(s: ClientState, ctx: ClientContext): void {
 /** One KeepAlive is always at the master, which answers when the lease is nearly over. */
 function keepAlive(s: ClientState, ctx: ClientContext): void {
   if (s.master === null || s.session === null) return;
+  s.seeking = false;
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now };
   ctx.setTimer('seek', ctx.params.holdUs + 4 * ctx.params.retryUs);
@@ -98,6 +121,7 @@ export function onOpened(s: ClientState, m: Opened, ctx: ClientMessageContext): 
   ctx.rule('CS4');
   s.session = m.session;
   s.tries = 0;
+  s.redirects = 0;
   s.epoch = m.epoch;
   s.status = 'safe';
   s.leaseEnd = leaseEnd;
@@ -123,6 +147,7 @@ export function onKeepAliveReply(
   const { awaited } = s;
   if (s.session === null || awaited === null || awaited.number !== m.number) return;
   ctx.rule('CS5');
+  s.redirects = 0;
   s.acks = m.events;
   // A new master knows nothing of what old ones let it cache.
   s.primary = m.events.includes(FAILOVER) ? null : m.primary;

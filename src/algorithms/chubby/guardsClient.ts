@@ -13,7 +13,7 @@ import {
   shown,
 } from '../shared/guards';
 import type { Ask } from '../shared/guards';
-import { isGranted, isSafe, listens, trustedUntil } from './client';
+import { isGranted, isSafe, listens, shouldBackOff, trustedUntil } from './client';
 import { trusted } from './params';
 import type {
   ChubbyParams,
@@ -45,10 +45,11 @@ const isAwaited = ({ awaited }: ClientState, number: number): Guard =>
 const CS0 = onEvent(['start', 'restart'], (_s, step) => (isClient(step) ? [] : null));
 
 const heard = (s: ClientState, m: Located, from: string): Guard =>
-  guard('I asked, or my master says that it is none', '', listens(s, m, from));
+  guard('it answers my current search, or is a redirect from my master', '', listens(s, m, from));
 
 const CS3 = onMessage<ClientState, Located>('MASTER', (s, m, from) => [
   heard(s, m, from),
+  equals('seeking', s.seeking, [true]),
   equals('master', m.master, [null]),
 ]);
 
@@ -104,9 +105,6 @@ const isIdle = ({ seeking }: ClientState): Guard => equals('seeking', seeking, [
 const CS1: Ask = either(
   (step) => (applies(CS0(step)) || applies(CS8(step)) || applies(CS9(step)) ? [] : null),
   onTimer<ClientState>('seek', () => []),
-  onMessage<ClientState, Located>('MASTER', (s, _m, _from, step) =>
-    applies(CS3(step)) ? [isIdle(s)] : null,
-  ),
   onTimer<ClientState>('clientLease', (s, step) => (applies(CS6(step)) ? [isIdle(s)] : null)),
 );
 
@@ -129,6 +127,7 @@ export const clientGuards: Guards = {
   CS2: onMessage<ClientState, Located>('MASTER', (s, m, from) => [
     heard(s, m, from),
     has('master', m.master),
+    guard('I am searching, or it is the first redirect', '', !shouldBackOff(s, m)),
   ]),
   CS3,
   CS4,
@@ -140,6 +139,10 @@ export const clientGuards: Guards = {
   CS10: onMessage<ClientState, WrongEpoch>('WRONG_EPOCH', (s, m) => [
     has('session', s.session),
     compares('epoch', m.epoch, '>', 'my epoch', s.epoch),
+  ]),
+  CS11: onMessage<ClientState, Located>('MASTER', (s, m, from) => [
+    heard(s, m, from),
+    guard('a redirect that names no master, or not the first', '', shouldBackOff(s, m)),
   ]),
   CL1: either(
     (step) => (applies(CS4(step)) ? [] : null),

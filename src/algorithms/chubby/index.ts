@@ -12,7 +12,7 @@ import { rules } from './rules';
 
 export const algorithm: Algorithm = {
   id: 'chubby',
-  version: 1,
+  version: 2,
   idea: 'A master with a lease, renewed before it ends; clients with sessions elect a primary by a lock.',
   mandate: 'granted',
   quorum: true,

@@ -18,7 +18,7 @@ const SEQUENCED = { ...CALL, generation: 'int' } as const;
 
 /** What clients ask and replicas handle. */
 export const TO_REPLICAS = {
-  WHO_IS_MASTER: {},
+  WHO_IS_MASTER: { number: 'int' },
   OPEN: { number: 'int' },
   KEEPALIVE: { ...CALL, number: 'int', acks: { list: 'text' } },
   ACQUIRE: CALL,
@@ -47,7 +47,8 @@ export const AMONG_REPLICAS = {
 
 /** What replicas answer and clients handle. */
 export const TO_CLIENTS = {
-  MASTER: { master: idOrNull },
+  /** `number` echoes the request; null for a call on the lock or the file, which has none. */
+  MASTER: { master: idOrNull, number: intOrNull },
   OPENED: { number: 'int', session: 'int', epoch: 'int', leaseLen: 'int' },
   /** `held`: how long the master sat on the request, on its clock. */
   KEEPALIVE_REPLY: {

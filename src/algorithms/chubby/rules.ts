@@ -168,8 +168,22 @@ export const rules: readonly RuleText[] = [
     SESSION,
     'WHO_IS_MASTER to the next replica; wait a little',
   ),
-  rule('CS2', 'On MASTER', SESSION, 'no session: OPEN', 'else: KEEPALIVE'),
+  rule(
+    'CS2',
+    'On MASTER',
+    SESSION,
+    'ignore a reply to an earlier request',
+    'no session: OPEN',
+    'else: KEEPALIVE',
+  ),
   rule('CS3', 'On MASTER', SESSION, 'it knows of none: ask on'),
+  rule(
+    'CS11',
+    'On MASTER',
+    SESSION,
+    'a redirect that names no master, or not the first in a row:',
+    '  back off, then search again',
+  ),
   rule(
     'CS4',
     'On OPENED',

@@ -4,6 +4,7 @@
  */
 import type { Face, Phrase, Step } from '../../engine/protocol';
 import { majority } from '../shared/quorum';
+import { computeBackoff } from './client';
 import type { ChubbyParams, ClientState, ReplicaState } from './types';
 
 type Values = { [name: string]: string | number };
@@ -97,7 +98,7 @@ export const sentences: Face['sentences'] = {
     call: session === null ? 'a session' : 'its session to be kept',
   })),
   CS3: onClient('say.client.noMaster', ({ step }, _before, { asked }) => ({
-    to: askedIn(step) || (step.world.candidates[asked % step.world.candidates.length] ?? ''),
+    to: step.world.candidates[asked % step.world.candidates.length] ?? '',
   })),
   CS4: onClient('say.client.opened'),
   CS5: onClient('say.client.extended'),
@@ -106,6 +107,9 @@ export const sentences: Face['sentences'] = {
   CS8: onClient('say.client.expired', ({ params }) => ({ graceMs: ms(params.graceUs) })),
   CS9: onClient('say.client.told'),
   CS10: onClient('say.client.epoch', (_seen, _before, { epoch }) => ({ epoch })),
+  CS11: onClient('say.client.backsOff', ({ params }, before) => ({
+    waitMs: ms(computeBackoff(before, params)),
+  })),
   CL2: onClient('say.client.locked'),
   CL4: (step) => (step.event.kind === 'act' ? releases(step) : loses(step)),
 };

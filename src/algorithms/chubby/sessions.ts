@@ -13,6 +13,7 @@ import type {
   ReplicaContext,
   ReplicaMessageContext,
   ReplicaState,
+  WhoIsMaster,
 } from './types';
 
 /** What a session is told of the fail-over; it flushes its cache and says so. */
@@ -27,15 +28,15 @@ export function isServing(s: ReplicaState): boolean {
   return s.role === 'master';
 }
 
-export function onWhoIsMaster(s: ReplicaState, _m: object, ctx: ReplicaMessageContext): void {
+export function onWhoIsMaster(s: ReplicaState, m: WhoIsMaster, ctx: ReplicaMessageContext): void {
   ctx.rule('SE1');
-  ctx.reply({ type: 'MASTER', master: s.master });
+  ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
 }
 
 /** A call that only a master can answer, at a replica that is none. */
-export function redirect(s: ReplicaState, ctx: ReplicaMessageContext): void {
+export function redirect(s: ReplicaState, number: number | null, ctx: ReplicaMessageContext): void {
   ctx.rule('SE2');
-  ctx.reply({ type: 'MASTER', master: s.master });
+  ctx.reply({ type: 'MASTER', master: s.master, number });
 }
 
 export function leaseOf(s: ReplicaState, session: number): Lease | undefined {
@@ -65,7 +66,7 @@ export function grantLease(
 }
 
 export function onKeepAlive(s: ReplicaState, m: KeepAlive, ctx: ReplicaMessageContext): void {
-  if (!isServing(s)) return redirect(s, ctx);
+  if (!isServing(s)) return redirect(s, m.number, ctx);
   if (s.stage === 'elected' || s.stage === 'epoch') {
     ctx.rule('SE3');
     const { session, epoch, number } = m;
@@ -178,7 +179,7 @@ export function admits(
   needsSession = true,
 ): boolean {
   if (!isServing(s)) {
-    redirect(s, ctx);
+    redirect(s, null, ctx);
     return false;
   }
   if (s.stage !== 'open') return false;

@@ -64,6 +64,7 @@ export function initClient(env: Env<ChubbyParams>): ClientState {
     asked: 0,
     seeking: false,
     tries: 0,
+    redirects: 0,
     number: 0,
     awaited: null,
     leaseEnd: null,

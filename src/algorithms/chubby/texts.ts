@@ -179,6 +179,8 @@ export const en: { readonly [key: string]: string } = {
   'say.client.asks': '{{node}} asks {{to}} who is master.',
   'say.client.finds': '{{node}} hears that {{master}} is master and asks it for {{call}}.',
   'say.client.noMaster': '{{from}} knows of no master. Next, {{node}} asks {{to}}.',
+  'say.client.backsOff':
+    '{{from}} is not the master, so {{node}} waits {{waitMs}} ms before it searches again.',
   'say.client.opened': '{{node}} has a session and asks for the lock.',
   'say.client.extended':
     'The session of {{node}} is extended. It asks for the next extension at once.',

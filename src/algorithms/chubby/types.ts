@@ -175,6 +175,9 @@ export interface ClientState extends PartState {
   seeking: boolean;
   /** How often it has asked for a session in vain. */
   tries: number;
+  /** Redirects since a master last answered; the back-off grows with them. */
+  redirects: number;
+  /** Of its last OPEN or KEEPALIVE. WHO_IS_MASTER repeats it, so that replies to an earlier search do not match. */
   number: number;
   awaited: Awaited | null;
   /** On its own clock: until then it may trust its session; until then it waits in jeopardy. */
@@ -199,6 +202,7 @@ export type Renew = ReplicaMessages['RENEW'];
 export type RenewAck = ReplicaMessages['RENEW_ACK'];
 export type Write = ReplicaMessages['WRITE'];
 export type WriteAck = ReplicaMessages['WRITE_ACK'];
+export type WhoIsMaster = ReplicaMessages['WHO_IS_MASTER'];
 export type Open = ReplicaMessages['OPEN'];
 export type KeepAlive = ReplicaMessages['KEEPALIVE'];
 export type Call = ReplicaMessages['ACQUIRE'];

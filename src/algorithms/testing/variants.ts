@@ -154,6 +154,17 @@ const LATE: Partial<RunSpec> = {
 /** The last node leads from the start. */
 const SEATED: RunSpec['initial'] = { timers: 'fresh', seating: { leader: 'n5', logs: {} } };
 
+/** The leader restarts before anyone notices, so the other nodes still name it. */
+const QUICK_RESTART: Partial<RunSpec> = {
+  ...WHOLE,
+  initial: SEATED,
+  commands: commands([
+    [1, { do: 'crash', node: 'n5' }],
+    [2, { do: 'restart', node: 'n5' }],
+  ]),
+  untilUs: 500_000,
+};
+
 /** Runs to the end, telling `see` of every step if given. */
 export function run(
   runSpec: RunSpec,
@@ -176,6 +187,7 @@ export function everyRule(one: One, see: (step: Step) => void): void {
   run(spec(one, 5, 'seated', { initial: SEATED }), see);
   for (const seed of ['w1', 'w2', 'w3']) run(spec(one, 5, seed, WHOLE), see);
   run(spec(one, 5, 'old', OLD_NEWS), see);
+  run(spec(one, 5, 'restart', QUICK_RESTART), see);
   run(spec(one, 5, 'twice', TWICE), see);
   for (const document of presetsOf(one)) run(seated(one.whole, document), see);
   for (const more of switched(one)) {

@@ -305,8 +305,16 @@ const using: readonly Claim[] = [
     holds: (court, sender = '', node = '', to = '') =>
       acted(court, node, sender) &&
       field(court, 'master') === null &&
-      (sent(court, 'WHO_IS_MASTER', to) ||
-        court.ids.indexOf(to) === client(court).asked % court.ids.length),
+      court.ids.indexOf(to) === client(court).asked % court.ids.length,
+  },
+  {
+    words: rx(String.raw`^${N} is not the master, so ${N} waits ([\d.]+) ms before it searches`),
+    holds: (court, sender = '', node = '', ms = '') =>
+      acted(court, node, sender) &&
+      field(court, 'master') !== sender &&
+      court.step!.effects.some(
+        (effect) => effect.do === 'setTimer' && Math.abs(effect.us / 1000 - Number(ms)) < 1,
+      ),
   },
   {
     words: rx(`^${N} has a session and asks for the lock`),
