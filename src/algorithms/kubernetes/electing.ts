@@ -13,6 +13,7 @@ import type {
   KubernetesParams,
   LeaseRecord,
   Pending,
+  Reset,
   Written,
 } from './types';
 
@@ -210,20 +211,30 @@ export function onWritten(s: CandidateState, m: Written, ctx: CandidateMessageCo
 export function onCall(s: CandidateState, ctx: CandidateContext): void {
   if (s.pending === null) return;
   ctx.rule('TR8');
-  if (s.pending.what === 'release') ended(s, ctx);
-  else if (s.pending.what === 'fast') read(s, ctx);
+  abandonRequest(s, s.pending, ctx);
+}
+
+export function onReset(s: CandidateState, m: Reset, ctx: CandidateMessageContext): void {
+  const { pending } = s;
+  const isPending = pending !== null && (m.number === undefined || m.number === pending.number);
+  if (ctx.when('TR9', isPending) && pending !== null) abandonRequest(s, pending, ctx);
+}
+
+function abandonRequest(s: CandidateState, { what }: Pending, ctx: CandidateContext): void {
+  if (what === 'release') ended(s, ctx);
+  else if (what === 'fast') read(s, ctx);
   else failed(s, ctx);
 }
 
-/** The try has come to nothing: who leads tries again soon, who does not waits a little longer. */
+/** A leader polls at a fixed rate, counted from the start of the failed attempt. A standby waits, with jitter. */
 function failed(s: CandidateState, ctx: CandidateContext): void {
   s.pending = null;
   ctx.cancelTimer('call');
   const { retryUs } = ctx.params;
-  const jitterUs = s.leading
-    ? 0
-    : ctx.random.between(0, Math.floor((retryUs * JITTER_TENTHS) / 10));
-  ctx.setTimer('retry', retryUs + jitterUs);
+  const waitUs = s.leading
+    ? Math.max(0, s.triedUs + retryUs - ctx.now)
+    : retryUs + ctx.random.between(0, Math.floor((retryUs * JITTER_TENTHS) / 10));
+  ctx.setTimer('retry', waitUs);
 }
 
 function succeeded(s: CandidateState, { sentUs, record }: Pending, ctx: CandidateContext): void {
@@ -231,7 +242,7 @@ function succeeded(s: CandidateState, { sentUs, record }: Pending, ctx: Candidat
   ctx.cancelTimer('call');
   ctx.setTimer('retry', ctx.params.retryUs);
   const { now } = ctx;
-  const deadline = sentUs + ctx.params.deadlineUs;
+  const deadline = sentUs + ctx.params.actUs;
   const transitions = record?.leaderTransitions ?? 0;
   // An answer can come too late to lead upon: the next try renews what is written.
   if (!ctx.given('LE1', now < deadline, { now, deadline })) return;

@@ -52,6 +52,8 @@ const messages: Face['messages'] = {
     return isTaken ? look('Create', 'L', 'request', 'ask') : look('Update', 'R', 'request', 'ask');
   },
   UpdateReply: written,
+  Reset: ({ number }) =>
+    look(number === undefined ? 'Reset' : 'Reset.refused', 'X', 'refusal', 'no'),
 };
 
 // -------------------------------------------------------------------------------- ornaments

@@ -31,4 +31,9 @@ export const TO_CANDIDATES = {
   GetReply: { number: 'int', found: 'bool', resourceVersion: 'int', ...RECORD },
   CreateReply: WRITTEN,
   UpdateReply: WRITTEN,
+  /**
+   * A TCP reset from the host of a crashed API server. With `number`, that request was refused. Without it, the
+   * crash closed the connection of the pending request.
+   */
+  Reset: { number: { maybe: 'int' } },
 } as const;

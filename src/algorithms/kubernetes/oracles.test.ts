@@ -44,6 +44,8 @@ describe('O-L25', () => {
     [{ leaseDurationMs: 1500, renewDeadlineMs: 1000, retryPeriodMs: 200 }, ['doubt.seconds']],
     [{ renewDeadlineMs: 2400 }, ['doubt.retry']],
     [{ renewDeadlineMs: 2401 }, []],
+    [{ leaseDurationMs: 12_000 }, ['doubt.round']],
+    [{ leaseDurationMs: 13_000 }, []],
   ])('O-L25: what NewLeaderElector refuses runs here, and is told of: %o', (given, told) => {
     expect(doubts(resolveParams({ ...usual, ...given }))).toEqual(told);
   });
@@ -79,7 +81,7 @@ describe('O-L25', () => {
     expect(Math.max(...spans)).toBeGreaterThan(20_500);
   });
 
-  it('O-L25: a leader that is cut off quits 10 s after its last renewal at the latest', () => {
+  it('O-L25: a leader that is cut off stops 2 s + 10 s after its last renewal', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const run = play({
         seed: String(seed),
@@ -92,16 +94,16 @@ describe('O-L25', () => {
           .applied('LE2', leader)
           .filter((ms) => ms < quit)
           .at(-1) ?? 0;
-      expect(quit - last, `seed ${seed}`).toBeLessThanOrEqual(10_000);
-      expect(quit - last, `seed ${seed}`).toBeGreaterThan(9990);
+      expect(quit - last, `seed ${seed}`).toBeLessThanOrEqual(12_000);
+      expect(quit - last, `seed ${seed}`).toBeGreaterThan(11_990);
       expect(leadersAtOnce(run), `seed ${seed}`).toBe(1);
     }
   });
 
   it.each([
-    ['within', -330_000, 1],
-    ['beyond', -420_000, 2],
-  ])('O-L25: the rates of clocks may differ by 1.5: %s it, %s ppm', (_, ppm, most) => {
+    ['within', -195_000, 1],
+    ['beyond', -300_000, 2],
+  ])('O-L25: the rates of clocks may differ by 1.25: %s it, %s ppm', (_, ppm, most) => {
     const worst = Array.from({ length: 12 }, (_one, index) =>
       leadersAtOnce(
         play({
@@ -114,6 +116,55 @@ describe('O-L25', () => {
       ),
     );
     expect(Math.max(...worst)).toBe(most);
+  });
+});
+
+describe('an outage of the API server', () => {
+  const OPENSHIFT = { leaseDurationMs: 137_000, renewDeadlineMs: 107_000, retryPeriodMs: 26_000 };
+
+  /** In how many of 40 runs the leader steps down. The outages start at times spread over two retry periods. */
+  function countStepDowns(given: object, outageMs: number, fault: object, repair: object): number {
+    const retryMs = resolveParams({ ...usual, ...given }).retryUs / 1000;
+    return Array.from({ length: 40 }, (_, index) => {
+      const atMs = retryMs + (index * retryMs) / 20;
+      return play({
+        seed: String(index),
+        params: given,
+        network: { delayMs: [5, 15] },
+        commands: [
+          { atMs, ...fault },
+          { atMs: atMs + outageMs, ...repair },
+        ],
+      }).to(atMs + outageMs + 7 * retryMs);
+    }).filter((run) => run.applied('RD1').length > 0).length;
+  }
+
+  const CRASH = { do: 'crash', node: 's1' };
+  const RESTART = { do: 'restart', node: 's1' };
+
+  it.each([
+    ['8 s by default', {}, 8000, 10_100],
+    ['78 s with the settings of OpenShift', OPENSHIFT, 78_000, 131_000],
+  ])('is survived after a crash for %s', (_, given, toleratedMs, tooLongMs) => {
+    expect(countStepDowns(given, toleratedMs, CRASH, RESTART)).toBe(0);
+    expect(countStepDowns(given, tooLongMs, CRASH, RESTART)).toBeGreaterThan(35);
+  });
+
+  it('ends the leadership sooner after a power loss or in a partition, where requests time out', () => {
+    const partition = { do: 'partition', groups: [['s1'], ['rest']] };
+    expect(countStepDowns({}, 8000, { ...CRASH, how: 'power' }, RESTART)).toBe(40);
+    expect(countStepDowns({}, 8000, partition, { do: 'heal' })).toBe(40);
+  });
+
+  it('fails a request at once if the server crashes while handling it', () => {
+    const run = play({
+      nodes: 1,
+      commands: [
+        { atMs: 1000, do: 'pause', node: 's1' },
+        { atMs: 2500, ...CRASH },
+      ],
+    }).to(5000);
+    expect(run.applied('TR9')).toEqual([2501, 2503, 4006, 4008]);
   });
 });
 

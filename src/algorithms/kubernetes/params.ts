@@ -44,12 +44,13 @@ function inRecord(leaseUs: Micros): Micros {
   return Math.max(1, Math.floor(leaseUs / SECOND)) * SECOND;
 }
 
-/** Settings that the library refuses, or that come to the same once the lease is written down. */
+/** Settings that client-go rejects, or that it accepts although they allow two leaders. */
 export function doubts(params: object): readonly string[] {
-  const { leaseUs, askedUs, deadlineUs, retryUs } = params as KubernetesParams;
+  const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = params as KubernetesParams;
   if (askedUs <= deadlineUs) return ['doubt.lease'];
   if (leaseUs <= deadlineUs) return ['doubt.seconds'];
-  return deadlineUs * 10 <= retryUs * JITTER_TENTHS ? ['doubt.retry'] : [];
+  if (deadlineUs * 10 <= retryUs * JITTER_TENTHS) return ['doubt.retry'];
+  return leaseUs <= actUs ? ['doubt.round'] : [];
 }
 
 /** Milliseconds to microseconds, once, when a run begins. */
@@ -57,8 +58,13 @@ export function resolveParams(given: { readonly [name: string]: Json }): Kuberne
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
   const deadlineUs = us('renewDeadlineMs');
   const askedUs = us('leaseDurationMs');
+  const retryUs = us('retryPeriodMs');
   return {
-    ...{ askedUs, leaseUs: inRecord(askedUs), deadlineUs, retryUs: us('retryPeriodMs') },
+    askedUs,
+    leaseUs: inRecord(askedUs),
+    deadlineUs,
+    retryUs,
+    actUs: retryUs + deadlineUs,
     careful: given['careful'] === true,
     // client-go: the connection for elections times out after half of the renew deadline.
     callUs: Math.max(1, Math.floor(deadlineUs / 2)),

@@ -2,6 +2,7 @@
 import type { Json, Part } from '../../engine/protocol';
 import * as electing from './electing';
 import { TO_CANDIDATES, TO_SERVER } from './messages';
+import { SERVER } from './params';
 import * as server from './server';
 import type {
   CandidateContext,
@@ -43,6 +44,7 @@ export const candidatePart: Part<
   sends: TO_SERVER,
   timers: ['retry', 'call', 'renewDeadline'],
   suspect: 'retry',
+  connection: { closed: 'Reset', isOpen: (s, other) => other === SERVER && s.pending !== null },
   init: electing.initCandidate,
   copyState: electing.copyCandidate,
   onStart: electing.onStart,
@@ -51,6 +53,7 @@ export const candidatePart: Part<
     GetReply: on(electing.onGetReply),
     CreateReply: on(electing.onWritten),
     UpdateReply: on(electing.onWritten),
+    Reset: on(electing.onReset),
   },
   timeouts: {
     retry: ring(electing.onRetry),
@@ -70,6 +73,7 @@ export const serverPart: Part<ServerState, ServerMessages, never, KubernetesPara
   sends: TO_CANDIDATES,
   timers: [],
   suspect: '',
+  refuse: ({ number }) => ({ type: 'Reset', number }),
   init: server.initServer,
   copyState: server.copyServer,
   onStart: server.onServerStart,

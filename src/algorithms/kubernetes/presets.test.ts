@@ -49,7 +49,7 @@ describe('presets of Kubernetes', () => {
 
   it('cut-off: it stops before another takes over', () => {
     const run = play('cut-off').to(11_000);
-    expect(stopped(run)).toBeLessThan(4000);
+    expect(stopped(run)).toBeLessThan(4200);
     expect(run.led()[1]?.[1]).toBeGreaterThan(stopped(run));
     expect(leadersAtOnce(run)).toBe(1);
   });
@@ -75,7 +75,7 @@ describe('presets of Kubernetes', () => {
 
   it('no-server: nobody leads from the deadline until the server is back', () => {
     const run = play('no-server').to(9000);
-    expect(stopped(run)).toBeLessThan(4000);
+    expect(stopped(run)).toBeLessThan(4200);
     expect(run.led()).toHaveLength(2);
     expect(run.led()[1]?.[1]).toBeGreaterThan(7000);
     expect(run.led()[1]?.[1]).toBeLessThan(7600);

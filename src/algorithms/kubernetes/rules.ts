@@ -20,9 +20,6 @@ const byNode = (holder: Json | undefined): Json =>
 const holderOf = ({ values }: Told<unknown, unknown>): Values => ({
   holder: byNode(values['holder']),
 });
-const deadlineMs = ({ params }: Told<unknown, KubernetesParams>): Values => ({
-  deadlineMs: ms(params.deadlineUs),
-});
 
 /** For how long it may go on leading by this answer, by its own clock. */
 const left = ({ values }: Told<unknown, unknown>): Values => {
@@ -120,16 +117,26 @@ const candidate = {
     say: '{{node}} gives up a request that was not answered for {{callMs}} ms.',
     tell: ({ params }) => ({ callMs: ms(params.callUs) }),
   },
+  TR9: {
+    group: 'On Reset',
+    source: TRY,
+    if: 'it is for the pending request',
+    do: 'the request failed',
+    say: 'The request of {{node}} fails at once, because the process on {{from}} crashed.',
+  },
   LE1: {
     ...onWritten,
-    if: ['now < tSend + renewDeadlineMs', 'I do not lead'],
-    lines: ['if it is written and I do not lead: lead', '  deadline := tSend + renewDeadlineMs'],
+    if: ['now < tSend + retryPeriodMs + renewDeadlineMs', 'I do not lead'],
+    lines: [
+      'if it is written and I do not lead: lead',
+      '  deadline := tSend + retryPeriodMs + renewDeadlineMs',
+    ],
     say: '{{node}} has the lease, so it leads. Unless it renews, it stops in {{left}}.',
     tell: left,
   },
   LE2: {
     ...onWritten,
-    do: 'if it is written and I lead: deadline := tSend + renewDeadlineMs',
+    do: 'if it is written and I lead: deadline := tSend + retryPeriodMs + renewDeadlineMs',
     say: '{{node}} has renewed its lease. Unless it renews again, it stops leading in {{left}}.',
     tell: left,
   },
@@ -138,8 +145,8 @@ const candidate = {
     source: LOOP,
     if: ['leading', 'now >= deadline'],
     lines: ['leading and now >= deadline: lead no more'],
-    say: '{{node}} could not renew its lease for {{deadlineMs}} ms by its own clock: it stops leading.',
-    tell: deadlineMs,
+    say: '{{node}} could not renew its lease for {{actMs}} ms by its own clock: it stops leading.',
+    tell: ({ params }) => ({ actMs: ms(params.actUs) }),
   },
   RC1: {
     ...onRelease,

@@ -16,6 +16,8 @@ export const en: { readonly [key: string]: string } = {
   'word.Update.free': 'I give it back',
   'word.written': 'Written',
   'word.refused': 'Refused',
+  'word.Reset': 'Connection reset',
+  'word.Reset.refused': 'Connection refused',
 
   'wait.retry': 'retry timer',
   'wait.call': 'answer timer',
@@ -35,7 +37,8 @@ export const en: { readonly [key: string]: string } = {
 
   'param.leaseDurationMs':
     'A candidate takes the record over when it has not seen it change for this long. The record holds whole seconds.',
-  'param.renewDeadlineMs': 'A leader that could not renew for this long stops leading.',
+  'param.renewDeadlineMs':
+    'A leader retries a renewal for this long, then stops leading. Each round of retries starts one retry period after the last successful renewal.',
   'param.retryPeriodMs':
     'A leader renews this often; a candidate looks after one to 2.2 times as long.',
   'param.careful':
@@ -45,17 +48,19 @@ export const en: { readonly [key: string]: string } = {
     'client-go refuses these times: leaseDurationMs must be longer than renewDeadlineMs, or another takes over while the leader still leads.',
   'doubt.seconds':
     'The record holds whole seconds, so this lease is no longer than renewDeadlineMs: another can take over while the leader still leads.',
+  'doubt.round':
+    'client-go accepts these times, but a leader can act for renewDeadlineMs + retryPeriodMs after its last renewal. The lease is no longer than that, so another candidate can take over first.',
   'doubt.retry':
     'client-go refuses these times: renewDeadlineMs must be longer than 1.2 times retryPeriodMs, or one lost renewal ends the lead.',
 
   'about.assumes.1':
     'The API server is one store that never forgets. It must be reachable for anybody to lead.',
   'about.assumes.2':
-    'Clocks may show anything. Their rates must not differ by more than leaseDurationMs / renewDeadlineMs, or two may believe that they lead.',
+    'Clocks may show anything. Their rates must not differ by more than leaseDurationMs / (renewDeadlineMs + retryPeriodMs), or two may believe that they lead.',
   'about.assumes.3':
     'Nothing stops a leader that is paused, and the record is no fence: what is done as leader needs a fence of its own.',
   'about.differs.1':
-    'The renew deadline counts from before the last renewal was sent. In client-go each round of renewals has a deadline of its own and begins a retry period after the last, so a leader there stops up to that much later.',
+    'A leader stops retryPeriodMs + renewDeadlineMs after it sent its last successful renewal. client-go counts from the reply, so it stops one round trip later, and later still if the process is paused between two rounds.',
   'about.differs.2':
     'A program that lost the lead goes on as a candidate. Real ones end and are started again, under a new identity.',
   'about.differs.3':

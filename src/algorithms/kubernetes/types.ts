@@ -75,6 +75,7 @@ export type UpdateMessage = ServerMessages['Update'];
 export type CandidateMessages = MessagesOf<typeof TO_CANDIDATES>;
 export type GetReply = CandidateMessages['GetReply'];
 export type Written = CandidateMessages['UpdateReply'];
+export type Reset = CandidateMessages['Reset'];
 
 export type KubernetesMessages = ServerMessages & CandidateMessages;
 
@@ -94,6 +95,8 @@ export interface KubernetesParams {
   readonly careful: boolean;
   /** Derived: a request that is not answered by then has failed. */
   readonly callUs: Micros;
+  /** Derived: how long one renewal lets a leader act. The next round starts a retry period later and has its own deadline. */
+  readonly actUs: Micros;
 }
 
 export type ServerContext = Context<KubernetesMessages, never, KubernetesParams, KubernetesRule>;

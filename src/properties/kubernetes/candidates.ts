@@ -66,7 +66,8 @@ export const waitsForLease: Property = {
 export const stopsInTime: Property = {
   id: 'K5',
   kind: 'MUST',
-  claim: 'A leader acts only while its last renewal is fresh.',
+  claim:
+    'A leader acts for at most one retry period plus the renew deadline after its last renewal.',
   assumes: '',
   source: 'client-go, leaderelection.go: renew',
   start: () => {
@@ -93,7 +94,8 @@ export const stopsInTime: Property = {
         if (!after.leading) return null;
         const last = accepted.get(node);
         if (last === undefined) return breach(step, `${node} leads without a write`, [node]);
-        if (now - last < paramsOf(step).deadlineUs) return null;
+        const { retryUs, deadlineUs } = paramsOf(step);
+        if (now - last < retryUs + deadlineUs) return null;
         const why = `${node} still leads ${(now - last) / 1000} ms after its last renewal`;
         return breach(step, why, [node]);
       },
@@ -104,15 +106,15 @@ export const stopsInTime: Property = {
 // --------------------------------------------------------------------------------- one leader
 
 /** Why two may believe that they lead; empty if they may not. */
-function overlaps(ledger: Ledger, { leaseUs, deadlineUs }: KubernetesParams): string {
-  if (leaseUs <= deadlineUs) {
-    return 'by these settings a leader may hold on as long as the others wait: the lease in the record must be longer than renewDeadlineMs';
+function overlaps(ledger: Ledger, { leaseUs, actUs }: KubernetesParams): string {
+  if (leaseUs <= actUs) {
+    return 'by these settings a leader may hold on as long as the others wait: the lease in the record must be longer than renewDeadlineMs + retryPeriodMs';
   }
   if (ledger.byHand > 0) return 'a person decided when messages or timers happened';
-  const heldUs = (deadlineUs * 1_000_000) / ledger.slowestPpm;
+  const heldUs = (actUs * 1_000_000) / ledger.slowestPpm;
   const waitedUs = (leaseUs * 1_000_000) / ledger.fastestPpm;
   if (heldUs >= waitedUs) {
-    return 'clocks ran at rates further apart than leaseDurationMs / renewDeadlineMs';
+    return 'clocks ran at rates further apart than leaseDurationMs / (renewDeadlineMs + retryPeriodMs)';
   }
   if (heldUs + ledger.pauseUsMax >= waitedUs)
     return 'a node was paused, or its disk stuck, for too long';
@@ -124,7 +126,7 @@ export const oneLeader: Property = {
   kind: 'IF',
   claim: 'Two nodes never believe at the same time that they lead.',
   assumes:
-    'A leader stops before its lease runs out: it never pauses for long, and clocks run at nearly the same speed.',
+    'The lease is longer than the renew deadline plus one retry period, a leader never pauses for long, and clocks run at nearly the same speed.',
   source: 'client-go, leaderelection.go, package comment: tolerance of clock skew rate',
   start: (run) => {
     const leaders = cell<readonly NodeId[]>([]);

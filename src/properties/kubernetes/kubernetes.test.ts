@@ -68,6 +68,15 @@ describe('what it promises', () => {
     expect(finding?.why).toMatch(/both believe that they lead; by these settings/);
   });
 
+  it('K7: a lease between the deadline and the deadline plus a retry period is no bug', () => {
+    const params = { leaseDurationMs: 3000, renewDeadlineMs: 2900, retryPeriodMs: 2000 };
+    const cut: Command = { atMs: 100, do: 'partition', groups: [['leader'], ['rest']] };
+    const look: Command = { atMs: 200, do: 'timeout', node: ['n1', 'n3'] };
+    const findings = found(three([cut, look, { ...look, atMs: 3500 }], { params }));
+    expect(findings.get('K5')).toMatchObject({ breach: null });
+    expect(findings.get('K7')).toMatchObject({ verdict: 'lesson', assumed: false });
+  });
+
   it('K6: nobody leads without the API server, and nobody may ask for more', () => {
     const findings = found(three([{ atMs: 2000, do: 'crash', node: 's1' }], { untilMs: 60_000 }));
     expect(findings.get('K6')).toMatchObject({ verdict: 'holds', assumed: false });

@@ -34,7 +34,8 @@ const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
 /** So long it leads on by what it has just been told: counted from when it asked. */
 function isLeft(court: Court, span: string, unit: string): boolean {
   const { deadline } = after(court);
-  const until = (before(court).pending?.sentUs ?? 0) + params(court).deadlineUs;
+  const { retryUs, deadlineUs } = params(court);
+  const until = (before(court).pending?.sentUs ?? 0) + retryUs + deadlineUs;
   const [whole, most] = unit === 's' ? [1_000_000, 50_000] : [1000, 500];
   return deadline === until && Math.abs(until - now(court) - Number(span) * whole) <= most;
 }
@@ -123,6 +124,14 @@ const candidates: readonly Claim[] = [
       params(court).callUs === usOf(ms),
   },
   {
+    words: rx(`^The request of ${N} fails at once, because the process on ${S} crashed`),
+    holds: (court, node = '', from = '') =>
+      acted(court, node, from) &&
+      came(court)?.type === 'Reset' &&
+      before(court).pending !== null &&
+      after(court).pending?.number !== before(court).pending?.number,
+  },
+  {
     words: rx(`^${N} has the lease, so it leads\\. Unless it renews, it stops in ${SPAN}`),
     holds: (court, node = '', span = '', unit = '') =>
       believes(court.now, node) && field(court, 'done') === true && isLeft(court, span, unit),
@@ -136,7 +145,7 @@ const candidates: readonly Claim[] = [
     words: rx(`^${N} could not renew its lease for ${MS} by its own clock: it stops leading`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
-      params(court).deadlineUs === usOf(ms) &&
+      params(court).retryUs + params(court).deadlineUs === usOf(ms) &&
       now(court) >= (before(court).deadline ?? Infinity) &&
       nodeIn(court.now, node).leader === null,
   },
