@@ -31,7 +31,9 @@ const starting = {
     lines: [
       'if the scenario lays down logs or a leader:',
       '  log := as given; acceptedEpoch := the newest epoch in any log',
-      '  whoever has the leader’s log follows it; whoever has not connects to it',
+      '  a server that lacks at most proposals of the leader’s epoch follows it',
+      '  any other server is connected to the leader and waits for NEWLEADER',
+      '  the leader sends what is missing before its first broadcast',
     ],
     say: {
       by: 'as',
@@ -39,7 +41,7 @@ const starting = {
         '{{node}} has its log and looks for a leader: in round {{round}} it votes for itself.',
       leading: '{{node}} leads in epoch {{epoch}} from the start.',
       following: '{{node}} follows {{leader}} in epoch {{epoch}} from the start.',
-      joining: '{{node}} has not the log of {{leader}}, and asks {{leader}} whether it may join.',
+      joining: '{{node}} is connected to {{leader}} and waits for its log.',
     },
     tell: ({ after }) => {
       if (after.state === 'FOLLOWING') return { as: after.synced ? 'following' : 'joining' };

@@ -119,6 +119,7 @@ export const embeddedFle: Part<FleState, FleMessages, FleTimer, FleParams> = {
   onStart: fle.onStart,
   onRestart: fle.onRestart,
   ...(fle.connection && { connection: fle.connection }),
+  ...(fle.refuse && { refuse: fle.refuse }),
   ...(fle.onConnect && { onConnect: fle.onConnect }),
   on: allTelling(fle.on, 1),
   timeouts: allTelling(fle.timeouts, 0),

@@ -84,9 +84,9 @@ describe('a broken connection', () => {
     const joining = {
       nodes: 2,
       params: { pingEveryMs: 35 },
-      initial: { leader: 'n2', logs: { n2: [1] } },
+      initial: { leader: 'n2', logs: { n2: [1, 2] } },
     };
-    // The ping is due after FOLLOWERINFO and ACKEPOCH (10 and 30 ms), before the ACK (50 ms).
+    // The first ping is due before NEWLEADER is acknowledged (55 ms).
     const run = play(joining).to(45);
     expect(run.rules('n2').slice(-1)).toEqual(['PI1']);
     expect(run.state('n2').learners['n1']).toMatchObject({ acked: null });
@@ -145,6 +145,53 @@ describe('a process that dies', () => {
     }).to(2000);
     expect(run.rules('n5').filter((id) => id === 'CL1')).toHaveLength(3);
     expect(run.roles('n5').find(([, role]) => role === 'looking')?.[0]).toBe(400);
+  });
+});
+
+describe('an initial leader with lagging followers', () => {
+  const FULL = [1, 2, 2];
+  const LAGGING = [
+    ['one proposal behind', [1, 2]],
+    ['behind by an epoch', []],
+    ['with a diverged log', [1, 1]],
+  ] as const;
+  const start = (log: readonly number[]) => ({
+    leader: 'n3',
+    logs: { n1: FULL, n2: FULL, n3: FULL, n4: log, n5: log },
+  });
+  const findLeaders = ({ facts }: Played) =>
+    facts.flatMap((fact) => (fact.fact === 'seated' ? [[fact.node, fact.us / 1000] as const] : []));
+
+  it.each(LAGGING)('is replaced within 0.3 s of a crash: %s', (_, log) => {
+    for (const atMs of [0, 1, 50]) {
+      const commands = [{ atMs, do: 'crash', node: ['n3', 'n5'] } as const];
+      const run = play({ initial: start(log), commands }).to(1000);
+      expect(findLeaders(run).at(-1)).toEqual(['n2', atMs + 280]);
+    }
+  });
+
+  it.each(LAGGING)('brings them up to date without an election: %s', (_, log) => {
+    for (const commands of [[], [put(20, 'n3')]]) {
+      const run = play({ initial: start(log), commands }).to(500);
+      const [leader, follower] = ['n3', 'n4'].map((id) => run.kernel.view.node(id));
+      expect(follower?.durable).toEqual(leader?.durable);
+      expect(follower?.role).toBe('following');
+      expect(run.rules('n4')).not.toContain('LK1');
+    }
+  });
+});
+
+describe('a server that crashes before it is elected', () => {
+  const findGiveUpMs = (how?: 'power') =>
+    play({ commands: [{ atMs: 150, do: 'crash', node: 'n5', ...(how && { how }) }] })
+      .to(3000)
+      .roles('n1')
+      .find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
+
+  it('refuses five connections, whereas a power loss takes initLimit to notice', () => {
+    // Decided at 220 ms; then five round trips with four pauses between them.
+    expect(findGiveUpMs()).toBe(220 + 5 * 20 + 4 * 100);
+    expect(findGiveUpMs('power')).toBe(220 + 2000);
   });
 });
 

@@ -124,6 +124,25 @@ function tellLeads(s: FleState, peer: NodeId, ctx: FleContext): void {
   ctx.send(peer, { type: 'NEWLEADER', epoch: s.epoch, ...lacks });
 }
 
+/**
+ * Sends lagging followers what they missed before the run began. This happens just before the leader's first
+ * broadcast, not at 0 ms, so that a scenario that crashes the leader early keeps the logs it specified.
+ */
+export function sendBacklogs(s: FleState, ctx: FleContext): void {
+  for (const peer of ctx.peers) {
+    const learner = s.learners[peer];
+    if (learner?.hasBacklog !== true) continue;
+    s.learners = put(s.learners, peer, { ...learner, hasBacklog: false });
+    if (learner.acked === null) {
+      tellLeads(s, peer, ctx);
+      continue;
+    }
+    for (const entry of missing(s.stable.log, learner.acked).entries) {
+      ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, ...entry });
+    }
+  }
+}
+
 /** True for an acknowledgement that a leader waits for. */
 function isAwaitedAck(s: FleState, m: Ack, from: NodeId, self: NodeId): boolean {
   const learner = s.learners[from];
@@ -170,6 +189,7 @@ export function advanceCommit(s: FleState, ctx: FleContext): void {
   const stored = storedByQuorum(s.learners, ctx.all);
   if (!ctx.when('CO1', stored > s.committed, { stored, known: s.committed })) return;
   s.committed = stored;
+  sendBacklogs(s, ctx);
   toLearners(s, ctx, (peer) => {
     if (s.learners[peer]?.told !== true) return;
     ctx.send(peer, { type: 'COMMIT', epoch: s.epoch, zxid: stored });

@@ -47,6 +47,7 @@ export const fle: Part<FleState, FleMessages, FleTimer, FleParams> = {
   onRestart,
   onSeat,
   connection: { closed: 'CLOSE', isOpen: isConnected },
+  refuse: ({ type }) => (type === 'FOLLOWERINFO' ? { type: 'CLOSE' } : null),
   onConnect: onNewConnection,
   on: {
     NOTIFICATION: onNotification,

@@ -26,8 +26,8 @@ export const points: Points = {
   },
   'elected-dies': {
     when: 'applies',
-    rule: 'IL1',
-    say: 'They all chose n5, and n5 is dead. They have waited in vain and vote again.',
+    rule: 'CL3',
+    say: 'They all chose n5, and n5 is dead. Their connections were refused five times, so they vote again.',
   },
   hasty: {
     when: 'applies',

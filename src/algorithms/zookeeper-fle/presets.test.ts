@@ -62,14 +62,14 @@ describe('presets', () => {
     expect(whenFirst(run, 'n5', 'joining')).toBeLessThan(650);
   });
 
-  it('elected-dies: all four follow the dead n5 for initLimit, then elect n4', () => {
-    const run = playPreset('elected-dies').to(2200);
+  it('elected-dies: all four try five times to join the dead n5, then elect n4', () => {
+    const run = playPreset('elected-dies').to(700);
     for (const id of ['n1', 'n2', 'n3', 'n4']) {
       expect(run.state(id)).toMatchObject({ state: 'FOLLOWING', vote: { leader: 'n5' } });
     }
     expect(reigns(run)).toEqual([]);
     expect(reigns(run.to(5000))).toEqual(['n4 in 1']);
-    expect(run.rules('n1')).toContain('IL1');
+    expect(run.rules('n1')).toContain('CL3');
   });
 
   it('hasty: n3 is elected with a shorter log, and turns n1 away', () => {

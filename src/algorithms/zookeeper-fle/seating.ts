@@ -5,7 +5,6 @@
 import type { NodeId, Seating } from '../../engine/protocol';
 import { append, empty } from '../../lib/list';
 import { majority } from '../shared/quorum';
-import { follow } from './following';
 import { look } from './looking';
 import type { FleContext, FleState, Learner } from './types';
 import { epochOf, laidDown, lastZxid } from './zxid';
@@ -39,6 +38,17 @@ function isLevel(logs: Logs, leader: NodeId, node: NodeId): boolean {
   return own.length === wanted.length && own.every((epoch, i) => epoch === wanted[i]);
 }
 
+/**
+ * True if this server can have finished synchronizing with the leader: its log is a prefix of the leader's, and
+ * it lacks only proposals of the current epoch.
+ */
+function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): boolean {
+  const own = logs[node] ?? [];
+  const wanted = logs[leader] ?? [];
+  const isPrefix = own.every((entry, i) => entry === wanted[i]);
+  return isPrefix && wanted.slice(own.length).every((entry) => entry === epoch);
+}
+
 export function onSeat(s: FleState, { leader, logs }: Seating, ctx: FleContext): void {
   ctx.rule('ST2');
   s.stable.log = append(empty(), ...laidDown(logs[ctx.self] ?? []));
@@ -52,28 +62,35 @@ export function onSeat(s: FleState, { leader, logs }: Seating, ctx: FleContext):
   const epoch = epochOfLeader(logs, leader, ctx.all);
   s.stable.acceptedEpoch = epoch;
   s.round = 1;
-  const lacksNothing = isLevel(logs, leader, ctx.self);
+  const hasSynced = isSynced(logs, leader, ctx.self, epoch);
   s.vote = { leader, zxid: lastZxid(s.stable.log), peerEpoch: epoch };
-  if (lacksNothing) s.stable.currentEpoch = epoch;
+  if (hasSynced) s.stable.currentEpoch = epoch;
   if (leader === ctx.self) seatLeader(s, logs, epoch, ctx);
-  else if (lacksNothing) seatFollower(s, leader, logs, epoch, ctx);
-  else follow(s, ctx);
+  else if (hasSynced) seatFollower(s, leader, logs, epoch, ctx);
+  else awaitSync(s, ctx);
   ctx.persist();
 }
 
-/** What everybody who has the leader's log knows to be committed: all of it, if they are a quorum. */
+/** What a synchronized server knows to be committed: its whole log, if a quorum has the leader's. */
 function committedOf(s: FleState, logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
   const level = all.filter((node) => isLevel(logs, leader, node)).length;
   return level >= majority(all.length) ? lastZxid(s.stable.log) : 0;
 }
 
 function seatLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): void {
-  const zxid = lastZxid(s.stable.log);
   const learners: { [node: NodeId]: Learner } = {};
   for (const node of ctx.all) {
-    if (!isLevel(logs, ctx.self, node)) continue;
-    const known = { acceptedEpoch: epoch, zxid, counts: true, told: true, acked: zxid };
-    learners[node] = { ...known, heardAt: 0 };
+    const zxid = laidDown(logs[node] ?? []).at(-1)?.zxid ?? 0;
+    const told = isSynced(logs, ctx.self, node, epoch);
+    learners[node] = {
+      acceptedEpoch: epoch,
+      zxid,
+      counts: true,
+      told,
+      acked: told ? zxid : null,
+      hasBacklog: !isLevel(logs, ctx.self, node),
+      heardAt: 0,
+    };
   }
   s.state = 'LEADING';
   s.zab = 'BROADCAST';
@@ -83,6 +100,14 @@ function seatLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): vo
   ctx.becomes('leading', 'seated');
   ctx.believes(ctx.self, epoch);
   ctx.setTimer('ping', ctx.params.pingEveryUs);
+}
+
+/** A server whose log needs more than proposals is connected to the leader and waits for NEWLEADER. */
+function awaitSync(s: FleState, ctx: FleContext): void {
+  s.state = 'FOLLOWING';
+  s.zab = 'SYNCHRONIZATION';
+  ctx.becomes('joining', 'seated');
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
 }
 
 function seatFollower(

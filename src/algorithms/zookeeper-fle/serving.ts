@@ -7,7 +7,7 @@ import { append } from '../../lib/list';
 import { majority } from '../shared/quorum';
 import { TRIES, commitUpTo, hear, isServed } from './following';
 import { countOf, isHeard, put, without } from './learners';
-import { advanceCommit } from './leading';
+import { advanceCommit, sendBacklogs } from './leading';
 import { look } from './looking';
 import { lastZxid, nextZxid } from './zxid';
 import type { FleContext, FleMessageContext, FleState, Ping } from './types';
@@ -27,6 +27,7 @@ export function onRequest(s: FleState, op: Op, ctx: FleContext): void {
 /** RQ1: makes transactions of some requests and sends them to all who have taken over the log. */
 export function propose(s: FleState, commands: readonly string[], ctx: FleContext): void {
   ctx.rule('RQ1');
+  sendBacklogs(s, ctx);
   let zxid = lastZxid(s.stable.log);
   for (const command of commands) {
     zxid = nextZxid(s.stable.log, s.epoch);
@@ -54,6 +55,7 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
     return;
   }
   ctx.rule('PI1');
+  sendBacklogs(s, ctx);
   ctx.setTimer('ping', ctx.params.pingEveryUs);
   for (const peer of ctx.peers) {
     if (s.learners[peer]?.acked === null || s.learners[peer] === undefined) continue;

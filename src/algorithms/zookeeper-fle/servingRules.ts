@@ -134,7 +134,7 @@ const contact = {
       'if it comes from the leader, in answer to FOLLOWERINFO:',
       '  try again in a while, five times in all',
     ],
-    say: '{{from}} does not let {{node}} join yet: {{node}} tries again in {{connectMs}} ms.',
+    say: '{{from}} refuses the connection: {{node}} tries again in {{connectMs}} ms.',
   },
   CL3: {
     ...onClose,

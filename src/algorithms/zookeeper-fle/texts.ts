@@ -96,7 +96,7 @@ const presets = {
     'n5 restarts while n4 leads. It has the highest id and votes for itself, but a quorum follows n4 and n4 says itself that it leads: n5 joins, and nobody votes again.',
   'preset.elected-dies.title': 'Elected, and already dead',
   'preset.elected-dies.watch':
-    'n5 crashes while the others still wait for better votes. Its votes still count: they all decide for it and find nobody there. Only when they have given up joining is there another election.',
+    'n5 crashes while the others still wait for better votes. Its votes still count: they all decide for it, and its host refuses their connections. After five attempts they start another election.',
   'preset.hasty.title': 'No time for better votes',
   'preset.hasty.watch':
     'The wait is 1 ms instead of 200, and the messages of n1, whose log is the longest, are slow. The others elect n3 before they hear of it. The activation finds out: when n1 joins, it is ahead of n3, and n3 closes the connection.',
@@ -120,7 +120,7 @@ const about = {
   'about.differs.1':
     'A follower whose last transaction the leader does not know is sent the whole log; ZooKeeper can cut it back instead. What is sent travels in one message with NEWLEADER.',
   'about.differs.2':
-    'CLOSE says that a connection ends, and a gap in what arrives that one broke. A server that was down before it is asked refuses nothing, so who decides for it waits in vain; in ZooKeeper the connection would fail at once.',
+    'CLOSE stands for a connection that is closed or refused. A gap in the received messages stands for a broken connection.',
   'about.differs.3':
     'A tick is 200 ms instead of 2 s, so that a silent leader is given up after 1 s instead of 10. Pings also carry how far the log is committed or stored.',
   'about.differs.4':

@@ -64,6 +64,8 @@ export interface Learner {
   readonly told: boolean;
   /** Up to which transaction it has stored this leader's log; null: NEWLEADER is not acknowledged. */
   readonly acked: Zxid | null;
+  /** The scenario started it behind the leader, which has not sent the missing entries yet. */
+  readonly hasBacklog?: boolean;
   /** How many rounds of pings the leader had sent when it last heard from it. */
   readonly heardAt: number;
 }

@@ -28,6 +28,7 @@ export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ZooKeepe
   // TCP: what is sent on a link arrives in order and once. What is lost all the same shows as a gap.
   ordered: true,
   connection: { closed: 'Gone', isOpen: (s, client) => connOf(s, client) !== undefined },
+  refuse: ({ type, conn }) => (type === 'Connect' ? { type: 'Closed', conn } : null),
   wallClock: ({ wallClock }) => wallClock,
   init: initServer,
   copyState: copyServer,

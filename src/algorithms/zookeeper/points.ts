@@ -16,9 +16,9 @@ export const points: Points = {
   },
   worst: {
     when: 'seated',
-    node: 'n1',
+    node: 'n4',
     afterMs: 3000,
-    say: 'The old sessions have run out at last: n1 leads.',
+    say: 'The old sessions have finally expired, and n4 leads again with a new session.',
   },
   'mid-queue': {
     when: 'applies',

@@ -227,6 +227,13 @@ const decisions: readonly Claim[] = [
     holds: (court, node, leader = '') => self(court) === node && joins(court, leader),
   },
   {
+    words: rx(`^${N} is connected to ${N} and waits for its log`),
+    holds: (court, node, leader) =>
+      self(court) === node &&
+      after(court).vote.leader === leader &&
+      after(court).zab === 'SYNCHRONIZATION',
+  },
+  {
     words: rx('it is elected, but leads only once a quorum has joined'),
     holds: (court) => isElected(court, self(court)),
   },

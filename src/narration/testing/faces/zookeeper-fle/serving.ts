@@ -15,7 +15,6 @@ import {
   isCome,
   named,
   last,
-  joins,
 } from './court';
 
 export const servingClaims: readonly Claim[] = [
@@ -59,10 +58,6 @@ export const servingClaims: readonly Claim[] = [
       const writes = court.step?.effects.some((effect) => effect.do === 'persist') === true;
       return writes || (seen.leader === (leader || node) && seen.attempt === Number(epoch));
     },
-  },
-  {
-    words: rx(`has not the log of ${N}, and asks ${N}`),
-    holds: (court, leader = '') => joins(court, leader),
   },
   {
     words: rx(`^${N} has its log and looks`),
@@ -115,9 +110,12 @@ export const servingClaims: readonly Claim[] = [
       isCome(court, 'CLOSE') && after(court).learners[sender] === undefined,
   },
   {
-    words: rx(`does not let ${N} join yet: ${N} tries again in ${NUMBER} ms`),
-    holds: (court, node, _again, ms) =>
-      self(court) === node && Math.round(params(court).connectUs / 1000) === Number(ms),
+    words: rx(`^${N} refuses the connection: ${N} tries again in ${NUMBER} ms`),
+    holds: (court, leader, node, ms) =>
+      isCome(court, 'CLOSE') &&
+      after(court).vote.leader === leader &&
+      self(court) === node &&
+      Math.round(params(court).connectUs / 1000) === Number(ms),
   },
   {
     words: rx(`asks ${N} again whether it may join`),
