@@ -1,8 +1,10 @@
 /** The run on the page, made many times: by mouse, by key, with one thing changed, and the page stays quick. */
+import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
+import { linkTo } from './support/moments';
 import { stateOf } from './support/states';
 
 async function openMany(page: Page): Promise<Conclave> {
@@ -68,4 +70,43 @@ test('whoever stops it keeps what is known, as a table too', SLOW, async ({ page
     dialog.getByRole('button', { name: 'Save as CSV' }).click(),
   ]);
   expect(file.suggestedFilename()).toBe('runs.csv');
+});
+
+test('split brain that never ends is shown as never recovered', SLOW, async ({ page }) => {
+  const conclave = new Conclave(page);
+  const { dialog } = conclave;
+  await conclave.open(
+    await linkTo({
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      initial: { leader: 'n1' },
+      commands: [
+        { atMs: 400, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
+        { atMs: 2000, do: 'heal' },
+      ],
+    }),
+  );
+  await page.keyboard.press('v');
+  await page.getByRole('button', { name: 'Compare Raft with Bully' }).click();
+  await expect(conclave.stage).toHaveCount(2);
+  await page.keyboard.press('Control+k');
+  await dialog.getByRole('combobox').fill('many runs');
+  await dialog.getByRole('option', { name: /^Many runs/ }).click();
+  await dialog.getByLabel('Runs').selectOption('100');
+  await dialog.getByRole('button', { name: 'Run', exact: true }).click();
+  await dialog.getByLabel('What is shown').selectOption('splitBrainMs', { timeout: 60_000 });
+  const cells = (name: RegExp) => dialog.getByRole('row', { name }).getByRole('cell');
+  const never = 'never recovered';
+  await expect(cells(/^Bully/)).toHaveText([never, never, never, '100 of 100']);
+  await expect(cells(/^Raft/)).toHaveText([/ms$/, /ms$/, /ms$/, '0 of 100']);
+  const save = async (name: string): Promise<string> => {
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      dialog.getByRole('button', { name }).click(),
+    ]);
+    return readFile(await file.path(), 'utf8');
+  };
+  expect(await save('Chart as SVG')).toContain('median: never recovered');
+  expect((await save('Save as CSV')).match(/^"Bully".*,never recovered/gm)).toHaveLength(100);
 });

@@ -13,6 +13,14 @@ const FILES: { readonly [name: string]: object } = {
   // Its first leader comes after seconds.
   'slow.json': { v: 2, algorithm: 'raft', nodes: 3, params: { electionTimeoutMs: [3000, 4000] } },
   'named.json': { v: 2, algorithm: 'raft', nodes: 4, commands: [{ ...CRASH[0], node: 'n4' }] },
+  'raft-n1.json': {
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    initial: { leader: 'n1' },
+    commands: [{ ...CRASH[0], node: 'n1' }],
+  },
+  'bully-n1.json': { v: 2, algorithm: 'bully', nodes: 3, initial: { leader: 'n1' } },
   'halves.json': {
     ...{ v: 2, algorithm: 'bully', nodes: 4 },
     commands: [
@@ -78,10 +86,38 @@ describe('compare', () => {
     }
   });
 
+  it('starts Bully under its highest ID and redirects a fault that names the leader', async () => {
+    const { clusters, said } = await compare(
+      'raft-n1.json',
+      'bully-n1.json',
+      'raft.json',
+      '--runs',
+      '3',
+    );
+    expect(said).toBe(
+      'bully-n1.json starts with n3 as its leader, because bully would not elect n1.',
+    );
+    expect(clusters[1]?.perRun[0]).toMatchObject({ swapped: ['n1', 'n3'], winner: 'n2' });
+    for (const row of clusters.flatMap(({ perRun }) => perRun)) {
+      expect(row.downtimeMs).toBeGreaterThan(0);
+      expect(JSON.parse((await sim('run', row.link)).out)).toMatchObject({
+        traceHash: row.traceHash,
+      });
+    }
+  });
+
   it('says who never recovers, and does not wait for ever', async () => {
     const { clusters, said } = await compare('halves.json', 'halves.json', '--runs', '2');
     expect(clusters.map(({ neverRecovered }) => neverRecovered)).toEqual([2, 2]);
-    expect(clusters[0]?.measures.compared?.splitBrainMs.min).toBeGreaterThan(5000);
+    expect(clusters[0]?.measures.compared?.splitBrainMs).toMatchObject({
+      min: null,
+      p50: null,
+      neverRecovered: 2,
+    });
+    expect(clusters[0]?.perRun[0]?.compared?.splitBrainMs).toBeGreaterThan(5000);
+    expect(said).toContain(
+      'halves.json: Never recovered from split brain (splitBrainMs) in 2 of 2',
+    );
     expect(said).toMatch(/^All clusters get the commands of halves\.json.*\nbully did not recover/);
   });
 
@@ -108,6 +144,25 @@ describe('sweep', () => {
     };
     return { code, points: swept.points };
   };
+
+  it('reports split brain that never ends for each value', async () => {
+    const { out, said } = await sim(
+      'sweep',
+      'halves.json',
+      '--over',
+      'loss=0',
+      '--runs',
+      '2',
+      '--jobs',
+      '1',
+    );
+    expect(JSON.parse(out)).toMatchObject({
+      points: [{ measures: { splitBrainMs: { p50: null, neverRecovered: 2 } } }],
+    });
+    expect(said).toContain(
+      'loss=0: Never recovered from split brain (splitBrainMs) in 2 of 2 runs.',
+    );
+  });
 
   it('has percentiles at each value of nodes, loss or a parameter', async () => {
     const nodes = await points('bully.json', '--over', 'nodes=3,6', '--until', '3000', '--vary');

@@ -10,11 +10,12 @@ import type { Scenario } from '../scenario/types';
 import { encodeLink } from '../scenario/link';
 import { validate } from '../scenario/schema';
 import { versionsNow } from '../scenario/versions';
+import { findReachableLeader, makeStartReachable } from '../session/comparedStart';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
 import { EXIT, refused } from './exit';
-import { manyRuns, poolOf, sayStopped } from './manyRuns';
+import { manyRuns, poolOf, reportOutcomes, sayStopped } from './manyRuns';
 import { printWithRows } from './rows';
 import { openSource } from './source';
 
@@ -23,6 +24,22 @@ function checked(scenario: Scenario, { algorithm }: Loaded, name: string): Scena
   const result = validate(scenario, algorithm, 'link');
   if (result.ok) return result.value;
   throw refused(`${name} with the faults of the first scenario`, result.problems);
+}
+
+/** Gives each further cluster an initial leader that it can elect. The first one keeps the start that its faults assume. */
+function chooseStart(cluster: Loaded, first: Loaded, name: string, io: Io): Scenario {
+  const scenario = cluster === first ? first.scenario : makeStartReachable(cluster, first);
+  const [given, used] = [cluster.scenario.initial?.leader, scenario.initial?.leader];
+  if (used !== given) {
+    const start =
+      used === undefined ? 'elects its own leader' : `starts with ${used} as its leader`;
+    io.say(`${name} ${start}, because ${scenario.algorithm} would not elect ${given}.`);
+  } else if (findReachableLeader(cluster) !== given) {
+    io.say(
+      `${name} starts with ${given} as its leader, which ${scenario.algorithm} would not elect.`,
+    );
+  }
+  return scenario;
 }
 
 /** A row with the link to its run; a scenario that is too long for a link has none. */
@@ -48,7 +65,7 @@ export async function compare({ given, options, flags }: Args, io: Io): Promise<
   for (const source of given) loaded.push(await openSource(source, io));
   const algorithms = loaded.map(({ algorithm }) => algorithm);
   const scenarios = underOneScript(
-    loaded.map(({ scenario }) => scenario),
+    loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, given[index] ?? '', io)),
     algorithms,
     flags.has('vary'),
   ).map((scenario, index) => checked(scenario, loaded[index] as Loaded, given[index] ?? ''));
@@ -68,6 +85,7 @@ export async function compare({ given, options, flags }: Args, io: Io): Promise<
     printWithRows(cluster, 'perRun', rows, io, '    ');
     io.out(index < clusters.length - 1 ? ',\n' : '\n');
     sayHow({ ...cluster, perRun }, io);
+    reportOutcomes({ ...cluster, perRun }, io, `${given[index]}: `);
   }
   io.out('  ]\n}\n');
   sayStopped(stopped, io);

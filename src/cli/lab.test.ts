@@ -80,10 +80,52 @@ describe('lab', () => {
     const none = await lab(['--runs', '3', '--election', '3']);
     expect(none).toMatchObject({ code: 0, report: { unfinished: 3 } });
     expect(none.report.measures.downtimeMs.mean).toBeNull();
-    expect(none.said).toBe('3 of 3 elections did not end, or never began.');
+    expect(none.said).toBe('The requested election did not occur in 3 of 3 runs.');
     const short = await lab(['--runs', '3', '--until', '1050']);
     expect(short.report.unfinished).toBe(3);
     expect(short.report.perRun[0]?.startMs).toBe(1000);
+  });
+
+  it('distinguishes a leader that survived from an election that nobody won', async () => {
+    const crash = (node: readonly string[]) => ({
+      ...CRASH,
+      commands: [{ atMs: 1000, do: 'crash', node }],
+    });
+    const survived = await lab(['--runs', '3'], crash(['follower']));
+    expect(survived.said).toBe('The leader survived in 3 of 3 runs.');
+    expect(survived.report.outcomes).toMatchObject({ leaderSurvived: 3, noLeader: 0 });
+    expect(survived.report.measures.downtimeMs).toMatchObject({ p50: null, neverRecovered: 0 });
+
+    const lost = await lab(['--runs', '3', '--csv', 'out.csv'], crash(['leader', 'any', 'any']));
+    expect(lost.said).toContain('No leader was elected in 3 of 3 runs.');
+    expect(lost.report.outcomes).toMatchObject({ leaderSurvived: 0, noLeader: 3 });
+    expect(lost.report.measures.leaderlessMs).toMatchObject({ p50: null, neverRecovered: 3 });
+    expect(lost.csv[0]).toContain(
+      ',outcome,downtimeStatus,doubtStatus,leaderlessStatus,splitBrainStatus',
+    );
+    expect(lost.csv[1]).toContain(
+      ',noLeader,never recovered,never recovered,never recovered,complete',
+    );
+  });
+
+  it('reports no downtime when only a partitioned follower looks for a leader', async () => {
+    const commands = [{ atMs: 1000, do: 'partition', groups: [['follower'], ['rest']] }];
+    const { outcomes, measures } = (await lab(['--runs', '2'], { ...CRASH, commands })).report;
+    expect(outcomes.leaderSurvived).toBe(2);
+    expect(measures.downtimeMs).toMatchObject({ max: 0, neverRecovered: 0 });
+    expect(measures.doubtMs).toMatchObject({ min: null, neverRecovered: 2 });
+  });
+
+  it.each([
+    ['register', 'unavailableMs', 'raft', ['leader', 'any', 'any']],
+    ['orchestrator', 'apiDownMs', 'raft', ['rest']],
+  ])('reports an outage of the %s that never ends', async (kind, metric, algorithm, node) => {
+    const healthy = { ...CRASH, algorithm, workload: { kind }, commands: [], untilMs: 4000 };
+    const broken = { ...healthy, commands: [{ atMs: 1000, do: 'crash', node }] };
+    const measureOn = async (document: object) =>
+      (await lab(['--runs', '1'], document)).report.measures.workload?.[metric];
+    expect(await measureOn(healthy)).toMatchObject({ neverRecovered: 0 });
+    expect(await measureOn(broken)).toMatchObject({ p50: null, neverRecovered: 1 });
   });
 
   it('takes the election after the first fault where there is one, or the one that is asked for', async () => {

@@ -15,7 +15,7 @@ import type { ExitCode } from './exit';
 import type { Io } from './io';
 import type { ManyRuns } from './manyRuns';
 import { EXIT, usage } from './exit';
-import { electionOption, manyRuns, poolOf, sayStopped } from './manyRuns';
+import { electionOption, manyRuns, poolOf, reportOutcomes, sayStopped } from './manyRuns';
 import { printWithRows } from './rows';
 import { withOptions } from './run';
 import { openSource } from './source';
@@ -39,8 +39,13 @@ function shardOf(all: ManyRuns, text: string | undefined): ManyRuns {
 
 /** Prints a report as `lab` and `merge` do. */
 export function printReport(file: LabFile, io: Io): void {
-  const { runs, unfinished, election, scenario, made, perRun, ...rest } = file;
-  printWithRows({ runs, unfinished, election, scenario, made, ...rest }, 'perRun', perRun, io);
+  const { runs, unfinished, outcomes, election, scenario, made, perRun, ...rest } = file;
+  printWithRows(
+    { runs, unfinished, outcomes, election, scenario, made, ...rest },
+    'perRun',
+    perRun,
+    io,
+  );
   io.out('\n');
 }
 
@@ -52,12 +57,6 @@ export function sayBroken(claims: readonly ClaimReport[], runs: number, io: Io):
   }
   if (wrong.some(({ bugs }) => bugs > 0)) return EXIT.safety;
   return wrong.length > 0 ? EXIT.liveness : EXIT.fine;
-}
-
-/** Says how many elections did not come to an end. */
-export function sayUnfinished({ unfinished, perRun }: LabFile, io: Io): void {
-  if (unfinished === 0) return;
-  io.say(`${unfinished} of ${perRun.length} elections did not end, or never began.`);
 }
 
 /** `lab FILE-or-LINK --runs N ...`: prints measures and one row for each election that was asked for. */
@@ -89,7 +88,7 @@ export async function lab({ given, options, flags }: Args, io: Io): Promise<Exit
   }
   const file = { ...report, election, scenario, made: versionsNow(algorithm) };
   printReport(file, io);
-  sayUnfinished(file, io);
+  reportOutcomes(file, io);
   sayStopped(stopped, io);
   const judged = sayBroken(report.claims ?? [], runs, io);
   return judged === EXIT.fine && stopped.length > 0 ? EXIT.budget : judged;

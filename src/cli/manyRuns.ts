@@ -3,6 +3,7 @@ import { GUARD_TEXT } from '../session/runEnd';
 import { availableParallelism } from 'node:os';
 import type { RunJobs } from '../lab/lab';
 import type { Stopped } from '../lab/batch';
+import type { LabReport } from '../lab/measures';
 import type { Selection } from '../lab/selection';
 import type { Args } from './args';
 import type { Io } from './io';
@@ -49,6 +50,34 @@ export function poolOf(workers: number, io: Io): RunJobs {
   const onDone = (done: number, of: number): void =>
     io.progress?.(done === of ? '' : `${Math.floor((100 * done) / of)} %`);
   return (kind, jobs) => runJobs(kind, jobs, workers, { onDone });
+}
+
+/** Reports the runs that the percentiles alone do not explain. `prefix` names the cluster or the sweep value. */
+export function reportOutcomes(report: LabReport, io: Io, prefix = ''): void {
+  const { runs, outcomes, measures } = report;
+  const lines: readonly (readonly [string, number])[] = [
+    ['The leader survived', outcomes.leaderSurvived],
+    ['No leader was elected', outcomes.noLeader],
+    ['A leader was in place, but the election never ended', outcomes.unresolved],
+    ['The requested election did not occur', outcomes.noSuchElection],
+    [
+      'Never recovered from the loss of the leader (leaderlessMs)',
+      measures.leaderlessMs.neverRecovered,
+    ],
+    ['Never recovered from split brain (splitBrainMs)', measures.splitBrainMs.neverRecovered],
+    ...Object.entries(measures.workload ?? {}).map(
+      ([name, { neverRecovered }]) =>
+        [`The workload never recovered (${name})`, neverRecovered] as const,
+    ),
+  ];
+  for (const [what, count] of lines) {
+    if (count > 0) io.say(`${prefix}${what} in ${count} of ${runs} runs.`);
+  }
+  if (outcomes.unknown > 0) {
+    io.say(
+      'Some shards come from a version that did not record which runs never recovered, so whole-run times may be too low. Run those shards again.',
+    );
+  }
 }
 
 /** Names the first runs that a guard stopped, and says how many there were. */

@@ -5,7 +5,8 @@ import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
 import { usage } from './exit';
-import { printReport, sayBroken, sayUnfinished } from './lab';
+import { printReport, sayBroken } from './lab';
+import { reportOutcomes } from './manyRuns';
 import { readText } from './source';
 
 /** Two hundred thousand runs with a long row each. */
@@ -47,6 +48,6 @@ export async function merge({ given }: Args, io: Io): Promise<ExitCode> {
   const whole = merged(shards);
   if (typeof whole === 'string') throw usage(whole);
   printReport(whole, io);
-  sayUnfinished(whole, io);
+  reportOutcomes(whole, io);
   return sayBroken(whole.claims ?? [], whole.runs, io);
 }

@@ -14,7 +14,7 @@ import type { ExitCode } from './exit';
 import type { Io } from './io';
 import { numberOption } from './args';
 import { EXIT, refused, usage } from './exit';
-import { electionOption, manyRuns, poolOf, sayStopped } from './manyRuns';
+import { electionOption, manyRuns, poolOf, reportOutcomes, sayStopped } from './manyRuns';
 import { openSource } from './source';
 
 /** More would be read by nobody, and each is a lab of its own. */
@@ -63,8 +63,9 @@ export async function sweep({ given, options, flags }: Args, io: Io): Promise<Ex
     const plain = scenarios[index] as Scenario;
     const scenario = flags.has('vary') ? varied(plain, Math.max(...periods)) : plain;
     const outcome = await runLab({ scenario, election, ...seeds }, poolOf(workers, io));
-    const { unfinished, measures } = outcome.report;
-    points.push({ value, unfinished, measures, scenario });
+    const { unfinished, outcomes, measures } = outcome.report;
+    points.push({ value, unfinished, outcomes, measures, scenario });
+    reportOutcomes(outcome.report, io, `${name}=${JSON.stringify(value)}: `);
     stopped.push(...outcome.stopped);
   }
   const made = versionsNow(loaded.algorithm);

@@ -351,6 +351,8 @@ export interface RunningWorkload {
   ) => { readonly [name: string]: number };
   /** Those of its figures that say how things stand now; all others only ever grow. Left out: none. */
   readonly levels?: readonly string[];
+  /** The names of its durations that measure an outage that has not ended yet. */
+  readonly ongoing?: (world: WorldView) => readonly string[];
 }
 
 /** A workload as it stands on an algorithm. */

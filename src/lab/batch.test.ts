@@ -63,7 +63,7 @@ const QUIET: Scenario = {
 };
 
 /** What the player says of the same run, as rows. */
-function rowsOfPlayer(scenario: Scenario, algorithm: Algorithm, seed: string): readonly LabRow[] {
+function rowsOfPlayer(scenario: Scenario, algorithm: Algorithm, seed: string): readonly object[] {
   const { traceHash, leaderlessMs, splitBrainMs, elections } = summarise(
     runToEnd({ ...scenario, seed }, algorithm, () => []),
   );
@@ -86,7 +86,10 @@ describe('a batch', () => {
   ] as const)('gives what the player gives: %s', (_, scenario, algorithm) => {
     const expected = SEEDS.flatMap((seed) => rowsOfPlayer(scenario, algorithm, seed));
     expect(expected.length).toBeGreaterThan(SEEDS.length);
-    expect(rows(scenario, algorithm, 'all')).toEqual(expected);
+    const actual = rows(scenario, algorithm, 'all').map(
+      ({ outcome: _outcome, neverRecovered: _cut, ...row }) => row,
+    );
+    expect(actual).toEqual(expected);
   });
 
   it('selects the first, the last or the Nth election of each run', () => {

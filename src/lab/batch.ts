@@ -9,10 +9,11 @@ import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
 import { mapped } from '../lib/mapped';
 import { History } from '../properties/reigns';
+import type { ElectionRecord } from '../properties/reigns';
 import type { Property } from '../properties/types';
 import type { RunSpec } from '../engine/spec';
 import { assemble, reseeded } from '../scenario/assemble';
-import type { Scenario } from '../scenario/types';
+import type { Command, Scenario } from '../scenario/types';
 import { electionFigures } from '../session/electionFigures';
 import type { ElectionFigures } from '../session/electionFigures';
 import { leaderlessSpans, sharedUs } from '../session/leaderless';
@@ -21,6 +22,8 @@ import { UNTIL_MS_HEADLESS } from '../session/runToEnd';
 import { splitBrainUs } from '../session/summary';
 import type { Counts } from '../session/summary';
 import type { SelfBelief } from '../session/types';
+import type { Outcome } from './censoring';
+import { findEndState, findOutcome, listCensored } from './censoring';
 import { Judge } from './claims';
 import type { Broken } from './claims';
 import { selected } from './selection';
@@ -62,6 +65,7 @@ export interface Compared {
 export interface Own {
   readonly shiftMs: number;
   readonly untilMs: number;
+  readonly commands: readonly Command[];
   /** From when on clusters are compared. */
   readonly fromUs: Micros;
 }
@@ -71,6 +75,9 @@ export interface LabRow extends OfRun, Omit<ElectionFigures, 'startMs'> {
   readonly startMs: number | null;
   /** Sends within the election, by wire name. */
   readonly messages: Counts;
+  readonly outcome: Outcome;
+  /** The metrics that the end of the run cut off; absent if there are none. */
+  readonly neverRecovered?: readonly string[];
 }
 
 /** A run that a guard stopped before its end. */
@@ -86,7 +93,7 @@ export interface BatchResult {
   readonly broken: readonly Broken[];
 }
 
-type Figures = Omit<LabRow, keyof OfRun | 'messages'>;
+type Figures = Omit<LabRow, keyof OfRun | 'messages' | 'outcome' | 'neverRecovered'>;
 
 /** Stands for the election that a run does not have. */
 const NO_ELECTION: Figures = {
@@ -100,7 +107,13 @@ const NO_ELECTION: Figures = {
 };
 
 /** Figures of an election between those that name the run and those that sum it up. */
-function rowOf(run: OfRun, election: Figures, messages: Counts): LabRow {
+function rowOf(
+  run: OfRun,
+  election: Figures,
+  messages: Counts,
+  outcome: Outcome,
+  censored: readonly string[],
+): LabRow {
   const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
   const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
   // Field by field: with a spread each row gets a shape of its own, which slows down all that reads rows.
@@ -117,7 +130,9 @@ function rowOf(run: OfRun, election: Figures, messages: Counts): LabRow {
     messages,
     leaderlessMs,
     splitBrainMs,
+    outcome,
   };
+  if (censored.length > 0) row.neverRecovered = censored;
   if (workload !== undefined) row.workload = workload;
   if (compared !== undefined) row.compared = compared;
   return row;
@@ -175,8 +190,8 @@ export class Batch {
   private specOf(seed: string, own?: Own): RunSpec {
     const { complete, algorithm } = this;
     if (own !== undefined) {
-      const { shiftMs, untilMs: endMs } = own;
-      return assemble({ ...complete, seed, shiftMs, untilMs: endMs }, algorithm);
+      const { shiftMs, untilMs: endMs, commands } = own;
+      return assemble({ ...complete, seed, shiftMs, untilMs: endMs, commands }, algorithm);
     }
     const seeded = { ...complete, seed };
     this.first ??= assemble(seeded, algorithm);
@@ -210,13 +225,25 @@ export class Batch {
         },
       }),
     };
-    const rows = mapped(selected(history.elections, facts, selection), (one) =>
-      rowOf(run, electionFigures(one, leaderless), this.log.between(one.startEvent, one.endEvent)),
-    );
+    const end = findEndState(history);
+    const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];
+    const buildRow = (election: ElectionRecord | null, metrics: Figures, sends: Counts): LabRow =>
+      rowOf(run, metrics, sends, findOutcome(election, history, end, selection), [
+        ...listCensored(election, end),
+        ...ongoing.map((name) => `workload.${name}`),
+      ]);
+    const rows = mapped(selected(history.elections, facts, selection), (one) => {
+      let metrics = electionFigures(one, leaderless);
+      // The election is still open, but the outage is over, so its length is known.
+      if (one.endUs === null && end.hasLeader) {
+        metrics = { ...metrics, downtimeMs: sharedUs(leaderless, one.startUs, endUs) / 1000 };
+      }
+      return buildRow(one, metrics, this.log.between(one.startEvent, one.endEvent));
+    });
     const reason = ended?.reason;
     return {
       // A run in which the wanted election never began has a row too: nothing is dropped.
-      rows: rows.length === 0 ? [rowOf(run, NO_ELECTION, {})] : rows,
+      rows: rows.length === 0 ? [buildRow(null, NO_ELECTION, {})] : rows,
       stopped: isGuardReason(reason) ? [{ seed, reason }] : [],
       broken: judge?.broken(kernel, endUs, seed) ?? [],
     };

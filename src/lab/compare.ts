@@ -1,6 +1,6 @@
 /**
  * Two or three clusters under one list of faults, seed by seed. The faults are the first scenario's; where they
- * name a role, each cluster has its own node for it. For each seed the faults wait until every cluster has a
+ * name a role or its leader, each cluster has its own node for it. For each seed the faults wait until every cluster has a
  * leader, and the runs go on until every cluster has recovered, or until it is plain that one never will. Both
  * are written into the row as `shiftMs` and `untilMs`, so a row is a plain run and has its hash.
  */
@@ -10,7 +10,10 @@ import { History } from '../properties/reigns';
 import { assemble } from '../scenario/assemble';
 import { TIME_MS_MAX } from '../scenario/limits';
 import { shiftUsOf } from '../scenario/shift';
+import type { NodeSwap } from '../scenario/swapNodes';
+import { swapInCommands } from '../scenario/swapNodes';
 import type { Command, Scenario } from '../scenario/types';
+import { findLeaderSwap } from '../session/comparedStart';
 import type { Property } from '../properties/types';
 import type { LabRow, Stopped } from './batch';
 import { Batch } from './batch';
@@ -26,7 +29,7 @@ import { periodsMs, varied } from './vary';
 
 /** Consecutive seeds of clusters that are compared. Plain data. */
 export interface CompareJob {
-  /** All with the same commands and the same shift. */
+  /** All with the commands and the shift of the first. */
   readonly scenarios: readonly Scenario[];
   readonly firstSeed: number;
   readonly runs: number;
@@ -40,6 +43,8 @@ export interface CompareRow extends LabRow {
   readonly untilMs: number;
   /** False: at the end nobody led, two did, or somebody still looked for a leader. */
   readonly recovered: boolean;
+  /** The first cluster's leader and this cluster's, if their names were swapped in the commands. */
+  readonly swapped?: NodeSwap;
 }
 
 interface ClusterResult {
@@ -135,13 +140,26 @@ interface Frame {
   readonly endUs: Micros;
   /** By cluster. */
   readonly recovered: readonly boolean[];
+  readonly swaps: readonly (NodeSwap | null)[];
+}
+
+function applySwap(scenario: Scenario, swap: NodeSwap | null = null): Scenario {
+  if (swap === null) return scenario;
+  return { ...scenario, commands: swapInCommands(scenario.commands ?? [], swap) };
 }
 
 function frameOf(given: readonly Scenario[], algorithms: readonly Algorithm[]): Frame {
   const fromUs = allLedUs(given, algorithms);
   const shiftUs = fromUs + shiftUsOf(given[0] as Scenario);
-  const scenarios = given.map((one) => ({ ...one, shiftMs: shiftUs / 1000 }));
   const of = (index: number): Algorithm => algorithms[index] as Algorithm;
+  const clusters = given.map((one, index) => ({
+    scenario: { ...one, shiftMs: shiftUs / 1000 },
+    algorithm: of(index),
+  }));
+  const swaps = clusters.map((one, index) =>
+    index === 0 ? null : findLeaderSwap(one, clusters[0] ?? one),
+  );
+  const scenarios = clusters.map(({ scenario }, index) => applySwap(scenario, swaps[index]));
   const noticedUs = Math.max(
     ...scenarios.map((one, index) => 1000 * periodsMs(one, of(index)).detectionMs),
   );
@@ -157,6 +175,7 @@ function frameOf(given: readonly Scenario[], algorithms: readonly Algorithm[]): 
     shiftUs,
     endUs: Math.ceil(Math.max(...ends.map((us) => us ?? limitUs))),
     recovered: ends.map((us) => us !== null),
+    swaps,
   };
 }
 
@@ -175,14 +194,16 @@ export function compareBatch(
   }));
   for (let number = firstSeed; number < firstSeed + runs; number++) {
     const seed = String(number);
-    const { fromUs, shiftUs, endUs, recovered } = frameOf(
+    const { fromUs, shiftUs, endUs, recovered, swaps } = frameOf(
       scenarios.map((one) => ({ ...one, seed })),
       algorithms,
     );
     const own = { shiftMs: shiftUs / 1000, untilMs: (endUs - shiftUs) / 1000 };
     for (const [index, batch] of batches.entries()) {
-      const { rows, stopped, broken } = batch.run(seed, election, { ...own, fromUs });
-      const more = { ...own, recovered: recovered[index] === true };
+      const swapped = swaps[index];
+      const { commands = [] } = applySwap(scenarios[index] as Scenario, swapped);
+      const { rows, stopped, broken } = batch.run(seed, election, { ...own, fromUs, commands });
+      const more = { ...own, recovered: recovered[index] === true, ...(swapped && { swapped }) };
       results[index]?.rows.push(...rows.map((row) => ({ ...row, ...more })));
       results[index]?.stopped.push(...stopped);
       results[index]?.broken.push(...broken);
@@ -193,8 +214,8 @@ export function compareBatch(
 
 /** The scenario of a row: a plain run with the row's hash. */
 export function scenarioOfRow(scenario: Scenario, row: CompareRow): Scenario {
-  const { seed, shiftMs, untilMs } = row;
-  return { ...scenario, seed, shiftMs, untilMs };
+  const { seed, shiftMs, untilMs, swapped } = row;
+  return { ...applySwap(scenario, swapped), seed, shiftMs, untilMs };
 }
 
 /**

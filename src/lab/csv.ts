@@ -5,6 +5,7 @@
  */
 import { formatCsvRow } from '../lib/csv';
 import type { LabRow } from './batch';
+import { isCensored } from './censoring';
 import { messagesOf, workloadFigures } from './measures';
 
 /** All types that occur, in alphabetical order. */
@@ -16,10 +17,19 @@ function typesOf(rows: readonly LabRow[]): readonly string[] {
   return [...types].sort((a, b) => (a < b ? -1 : 1));
 }
 
+/** Each duration has a status column, because its number is only a lower bound if the run never recovered. */
+const DURATIONS = ['downtimeMs', 'doubtMs', 'leaderlessMs', 'splitBrainMs'] as const;
+
+function formatStatus(row: LabRow, metric: string, value: number | null): string | null {
+  if (isCensored(row, metric)) return 'never recovered';
+  return value === null ? null : 'complete';
+}
+
 /** The lines of the table, its head first. */
 export function csvLines(rows: readonly LabRow[]): readonly string[] {
   const types = typesOf(rows);
   const figures = workloadFigures(rows);
+  const durations = figures.filter((name) => name.endsWith('Ms'));
   const fixed = 'seed traceHash startMs electedMs endMs downtimeMs rounds winner splitBrainMs';
   const head = formatCsvRow([
     ...fixed.split(' '),
@@ -28,6 +38,8 @@ export function csvLines(rows: readonly LabRow[]): readonly string[] {
     'doubtMs',
     'leaderlessMs',
     ...figures,
+    'outcome',
+    ...[...DURATIONS, ...durations].map((name) => name.replace(/Ms$/, 'Status')),
   ]);
   return [
     head,
@@ -47,6 +59,11 @@ export function csvLines(rows: readonly LabRow[]): readonly string[] {
         row.doubtMs,
         row.leaderlessMs,
         ...figures.map((name) => row.workload?.[name] ?? null),
+        row.outcome,
+        ...DURATIONS.map((name) => formatStatus(row, name, row[name])),
+        ...durations.map((name) =>
+          formatStatus(row, `workload.${name}`, row.workload?.[name] ?? null),
+        ),
       ]),
     ),
   ];

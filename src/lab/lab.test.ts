@@ -96,8 +96,12 @@ describe('a lab', () => {
         messages: {},
         leaderlessMs: 7,
         splitBrainMs: 0,
+        outcome: 'noLeader',
+        neverRecovered: ['downtimeMs', 'leaderlessMs'],
       },
     ]);
-    expect(line).toBe('1,x,1,,,,0,"a ""b"", c",0,0,,7');
+    expect(line).toBe(
+      '1,x,1,,,,0,"a ""b"", c",0,0,,7,noLeader,never recovered,,never recovered,complete',
+    );
   });
 });

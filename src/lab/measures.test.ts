@@ -1,6 +1,7 @@
 /** Percentiles by hand, and that what did not end is counted and never mixed in. */
 import { describe, expect, it } from 'vitest';
 import type { LabRow } from './batch';
+import { ELECTION_METRICS } from './censoring';
 import { measure, percentile, report } from './measures';
 
 const hundred = Array.from({ length: 100 }, (_, n) => n + 1);
@@ -18,6 +19,8 @@ const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): LabRow 
   messages: { A: 3, B: 4 },
   leaderlessMs: 10,
   splitBrainMs,
+  outcome: downtimeMs === null ? 'noLeader' : 'elected',
+  ...(downtimeMs === null && { neverRecovered: ELECTION_METRICS }),
 });
 
 describe('a measure', () => {
@@ -37,18 +40,28 @@ describe('a measure', () => {
   });
 
   it('of nothing is nothing, not zero', () => {
-    expect(Object.values(measure([]))).toEqual(Array.from({ length: 9 }, () => null));
+    const { neverRecovered, ...statistics } = measure([]);
+    expect(neverRecovered).toBe(0);
+    expect(Object.values(statistics)).toEqual(Array.from({ length: 9 }, () => null));
   });
 });
 
 describe('a report', () => {
-  it('counts what did not end beside what did', () => {
+  it('ranks a run that never recovered above all others', () => {
     const rows = [row('1', 100), row('2', null), row('3', 300)];
     const { runs, unfinished, measures, perRun } = report(rows, 3);
     expect([runs, unfinished]).toEqual([3, 1]);
-    expect(measures.downtimeMs).toMatchObject({ min: 100, p50: 100, max: 300, mean: 200 });
-    expect(measures.electedMs.max).toBe(299);
-    expect(measures.messages).toMatchObject({ min: 7, max: 7 });
+    // Dropping the second run would give a median of 100.
+    expect(measures.downtimeMs).toMatchObject({
+      min: 100,
+      p50: 300,
+      p95: null,
+      max: null,
+      mean: null,
+      neverRecovered: 1,
+    });
+    expect(measures.electedMs.p50).toBe(299);
+    expect(measures.messages).toMatchObject({ min: 7, max: null });
     expect(perRun).toEqual(rows);
   });
 

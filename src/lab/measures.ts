@@ -1,11 +1,13 @@
 /**
- * From the rows of many runs to what `sim lab` reports: percentiles of what was measured, and beside
- * them how many elections never ended. Nothing is dropped silently; nothing is rounded.
+ * Statistics over the rows of many runs. A run that never recovered ranks above every run that did, so it neither
+ * counts as finished nor improves a percentile by being left out. Nothing is rounded.
  */
-import type { LabRow } from './batch';
+import type { Compared, LabRow } from './batch';
+import type { Outcome } from './censoring';
+import { isCensored, OUTCOMES } from './censoring';
 import type { ClaimReport } from './claims';
 
-/** How a measure is spread over the runs; null where there is nothing to measure. */
+/** The distribution of a metric. A statistic is null if there is no data, or if it depends on a run that never recovered. */
 export interface Measure {
   readonly min: number | null;
   readonly p5: number | null;
@@ -16,6 +18,8 @@ export interface Measure {
   readonly p99: number | null;
   readonly max: number | null;
   readonly mean: number | null;
+  /** Runs in which the metric was still growing at the end. */
+  readonly neverRecovered: number;
 }
 
 /** What `sim lab` prints. */
@@ -24,6 +28,8 @@ export interface LabReport {
   readonly runs: number;
   /** Elections that had not ended when their run did, and runs that had no such election. */
   readonly unfinished: number;
+  /** The number of rows with each outcome. */
+  readonly outcomes: Readonly<Record<Outcome, number>>;
   readonly measures: {
     /** Of an election the part in which nobody was seated. */
     readonly downtimeMs: Measure;
@@ -33,7 +39,7 @@ export interface LabReport {
     readonly rounds: Measure;
     /** Sends of all types together. */
     readonly messages: Measure;
-    /** These are of whole runs, elections that never ended included. */
+    /** These are totals over a whole run. */
     readonly leaderlessMs: Measure;
     readonly splitBrainMs: Measure;
     /** The figures of the workload, by name; absent where there is none. */
@@ -55,22 +61,25 @@ export function percentile(sorted: ArrayLike<number>, percent: number): number |
   return sorted[rank - 1] ?? null;
 }
 
-/** The spread of these values, whatever their order. */
+/** The distribution of these values, in any order. `Infinity` stands for a run that never recovered. */
 export function measure(values: readonly number[]): Measure {
   // oxlint-disable-next-line conclave/no-restricted-syntax -- a typed array sorts by number
   const sorted = new Float64Array(values).sort();
   // Summed in sorted order, so that not even the last bit hangs on how they came in.
   const sum = sorted.reduce((total, value) => total + value, 0);
+  const keepFinite = (value: number | null = null): number | null =>
+    Number.isFinite(value) ? value : null;
   return {
-    min: sorted[0] ?? null,
-    p5: percentile(sorted, 5),
-    p25: percentile(sorted, 25),
-    p50: percentile(sorted, 50),
-    p75: percentile(sorted, 75),
-    p95: percentile(sorted, 95),
-    p99: percentile(sorted, 99),
-    max: sorted.at(-1) ?? null,
-    mean: sorted.length === 0 ? null : sum / sorted.length,
+    min: keepFinite(sorted[0]),
+    p5: keepFinite(percentile(sorted, 5)),
+    p25: keepFinite(percentile(sorted, 25)),
+    p50: keepFinite(percentile(sorted, 50)),
+    p75: keepFinite(percentile(sorted, 75)),
+    p95: keepFinite(percentile(sorted, 95)),
+    p99: keepFinite(percentile(sorted, 99)),
+    max: keepFinite(sorted.at(-1)),
+    mean: keepFinite(sum / sorted.length),
+    neverRecovered: values.filter((value) => value === Infinity).length,
   };
 }
 
@@ -90,34 +99,64 @@ export function workloadFigures(rows: readonly LabRow[]): readonly string[] {
   return [...names];
 }
 
+const METRICS = {
+  downtimeMs: (row) => row.downtimeMs,
+  doubtMs: (row) => row.doubtMs,
+  electedMs: (row) => row.electedMs,
+  rounds: (row) => (row.endMs === null ? null : row.rounds),
+  messages: (row) => (row.endMs === null ? null : messagesOf(row)),
+  leaderlessMs: (row) => row.leaderlessMs,
+  splitBrainMs: (row) => row.splitBrainMs,
+} satisfies Record<string, (row: LabRow) => number | null>;
+
+export type Metric = keyof typeof METRICS;
+
+/** `Infinity` if the run never recovered; null if the metric does not apply, because there was no election. */
+export function readMetric(row: LabRow, metric: Metric): number | null {
+  return isCensored(row, metric) ? Infinity : METRICS[metric](row);
+}
+
+/** Like `readMetric`, for a metric of the workload. */
+export function readWorkloadMetric(row: LabRow, name: string): number {
+  return isCensored(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
+}
+
 /** The report of all rows, which must be in the order of their seeds. */
 export function report(rows: readonly LabRow[], runs: number): LabReport {
-  const ended = rows.filter((row) => row.endMs !== null);
-  const of = (value: (row: LabRow) => number | null): Measure =>
-    measure(ended.map(value).filter((one) => one !== null));
+  const measureRows = (some: readonly LabRow[], metric: Metric): Measure =>
+    measure(some.map((row) => readMetric(row, metric)).filter((one) => one !== null));
   // Rows of one run follow each other and share what is of the run.
   const firstOfRun = rows.filter((row, index) => row.seed !== rows[index - 1]?.seed);
-  const ofRuns = (value: (row: LabRow) => number): Measure => measure(firstOfRun.map(value));
+  const measureCompared = (metric: keyof Compared): Measure =>
+    measure(
+      firstOfRun.map((row) =>
+        isCensored(row, metric) ? Infinity : (row.compared?.[metric] ?? NaN),
+      ),
+    );
   const figures = workloadFigures(firstOfRun);
   const workload = Object.fromEntries(
-    figures.map((name) => [name, ofRuns((row) => row.workload?.[name] ?? 0)]),
+    figures.map((name) => [name, measure(firstOfRun.map((row) => readWorkloadMetric(row, name)))]),
   );
+  const outcomes = Object.fromEntries(
+    OUTCOMES.map((name) => [name, rows.filter(({ outcome }) => outcome === name).length]),
+  ) as LabReport['outcomes'];
   return {
     runs,
-    unfinished: rows.length - ended.length,
+    unfinished: rows.filter(({ endMs }) => endMs === null).length,
+    outcomes,
     measures: {
-      downtimeMs: of((row) => row.downtimeMs),
-      doubtMs: of((row) => row.doubtMs),
-      electedMs: of((row) => row.electedMs),
-      rounds: of((row) => row.rounds),
-      messages: of(messagesOf),
-      leaderlessMs: ofRuns((row) => row.leaderlessMs),
-      splitBrainMs: ofRuns((row) => row.splitBrainMs),
+      downtimeMs: measureRows(rows, 'downtimeMs'),
+      doubtMs: measureRows(rows, 'doubtMs'),
+      electedMs: measureRows(rows, 'electedMs'),
+      rounds: measureRows(rows, 'rounds'),
+      messages: measureRows(rows, 'messages'),
+      leaderlessMs: measureRows(firstOfRun, 'leaderlessMs'),
+      splitBrainMs: measureRows(firstOfRun, 'splitBrainMs'),
       ...(figures.length > 0 && { workload }),
       ...(rows[0]?.compared && {
         compared: {
-          leaderlessMs: ofRuns((row) => row.compared?.leaderlessMs ?? NaN),
-          splitBrainMs: ofRuns((row) => row.compared?.splitBrainMs ?? NaN),
+          leaderlessMs: measureCompared('leaderlessMs'),
+          splitBrainMs: measureCompared('splitBrainMs'),
         },
       }),
     },

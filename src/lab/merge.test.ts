@@ -50,3 +50,9 @@ it('refuses what is no whole, in words', () => {
   const { claims: _, ...unjudged } = b.file;
   expect(merge([a, { name: 'u', file: unjudged }])).toMatch(/^a and u were not judged by the same/);
 });
+
+it('merges shards that have no outcomes, and counts those rows as unknown', () => {
+  const perRun = a.file.perRun.map(({ outcome: _, neverRecovered: _cut, ...row }) => row);
+  const old = { name: 'old', file: { ...a.file, perRun } as unknown as Shard['file'] };
+  expect(merge([old, b])).toMatchObject({ runs: 9, outcomes: { unknown: perRun.length } });
+});

@@ -3,6 +3,8 @@
  * them as the lab makes them. What comes out is the report of the undivided run.
  */
 import type { Scenario, Versions } from '../scenario/types';
+import type { LabRow } from './batch';
+import { ELECTION_METRICS } from './censoring';
 import type { ClaimReport } from './claims';
 import type { LabReport } from './measures';
 import { report } from './measures';
@@ -64,6 +66,13 @@ function allClaims(files: readonly LabFile[]): readonly ClaimReport[] | undefine
   });
 }
 
+/** Rows from older versions have no outcome. They show an open election, but not how the run ended. */
+function upgradeRow(row: Omit<LabRow, 'outcome'> & Partial<LabRow>): LabRow {
+  if (row.outcome !== undefined) return { ...row, outcome: row.outcome };
+  const isOpen = row.startMs !== null && row.endMs === null;
+  return { ...row, outcome: 'unknown', ...(isOpen && { neverRecovered: ELECTION_METRICS }) };
+}
+
 /** One report of all shards, in whatever order they come; or the sentence that says why there is none. */
 export function merge(shards: readonly Shard[]): LabFile | string {
   const inOrder = [...shards].sort((a, b) => firstSeed(a) - firstSeed(b));
@@ -78,7 +87,7 @@ export function merge(shards: readonly Shard[]): LabFile | string {
   const runs = files.reduce((sum, file) => sum + file.runs, 0);
   const claims = allClaims(files);
   const { election, scenario, made } = first.file;
-  const rows = files.flatMap(({ perRun }) => perRun);
+  const rows = files.flatMap(({ perRun }) => perRun.map(upgradeRow));
   return {
     ...report(rows, runs),
     election,

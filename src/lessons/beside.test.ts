@@ -21,6 +21,17 @@ describe('a cluster beside the run of a scene', () => {
     expect(runs?.[0]).not.toHaveProperty('untilMs');
   });
 
+  it('starts under a leader that it can elect, which then gets the faults of the first leader', async () => {
+    const initial = { leader: 'n1' };
+    const scenario = { ...RAFT, initial, commands: [{ ...CRASH, node: 'n1' }] };
+    const scene = { title: 'One', scenario, beside: [{ ...BULLY, initial }, BULLY] };
+    const read = await readLesson({ v: 1, title: 'x', scenes: [scene] }, 'link');
+    expect(read.ok && read.value.scenes[0]?.beside).toMatchObject([
+      { scenario: { initial: { leader: 'n5' }, commands: [{ node: 'n5' }] } },
+      { scenario: { commands: [{ node: 'n5' }] } },
+    ]);
+  });
+
   it('keeps faults of its own', async () => {
     const own = { atMs: 700, do: 'pause', node: 'n1' };
     const { runs } = await besideOf([CRASH], { ...BULLY, commands: [own] });

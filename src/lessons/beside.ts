@@ -7,6 +7,7 @@ import { problemAt, refuse } from '../scenario/problems';
 import type { Mode } from '../scenario/schema';
 import type { Problem, Result, Scenario } from '../scenario/types';
 import { findVersionWarning } from '../scenario/versionWarning';
+import { makeStartReachable, retargetFaults } from '../session/comparedStart';
 
 /** A cluster that stands beside the first. */
 export interface BesideRun {
@@ -17,10 +18,11 @@ export interface BesideRun {
 /** The clusters of a scene, under the faults of its run: `first`. They end when it does. */
 export async function loadBeside(
   given: readonly Scenario[],
-  { commands = [], shiftMs = 0 }: Scenario,
+  first: BesideRun,
   path: string,
   mode: Mode,
 ): Promise<Result<readonly BesideRun[]>> {
+  const { commands = [], shiftMs = 0 } = first.scenario;
   const runs: BesideRun[] = [];
   const notes: Problem[] = [];
   for (const [at, one] of given.entries()) {
@@ -38,9 +40,12 @@ export async function loadBeside(
     const { untilMs: _, ...scenario } = read.value.scenario;
     await loadProperties(algorithm.id, algorithm.workload?.id);
     const isBare = scenario.commands === undefined;
-    const fit = fitted({ ...scenario, ...(isBare && { commands, shiftMs }) }, algorithm);
+    // A cluster with commands of its own is a recorded run, which must replay as it was stored.
+    const start = isBare ? makeStartReachable({ scenario, algorithm }, first) : scenario;
+    const fit = fitted({ ...start, ...(isBare && { commands, shiftMs }) }, algorithm);
     if (!fit.ok) return fit;
-    runs.push({ scenario: fit.value.scenario, algorithm });
+    const run = { scenario: fit.value.scenario, algorithm };
+    runs.push(isBare ? { scenario: retargetFaults(run, first), algorithm } : run);
   }
   return { ok: true, value: runs, ...(notes.length > 0 && { notes }) };
 }

@@ -96,7 +96,12 @@ export async function readLesson(
     const scenario = asScript(run.value.scenario);
     await loadProperties(algorithm.id, algorithm.workload?.id);
     checkScene(shape.value, at, createSession(scenario, algorithm), found);
-    const others = await loadBeside(scene.beside ?? [], scenario, `scenes[${at}].beside`, mode);
+    const others = await loadBeside(
+      scene.beside ?? [],
+      { scenario, algorithm },
+      `scenes[${at}].beside`,
+      mode,
+    );
     if (!others.ok) problems.push(...others.problems);
     else {
       notes.push(...(others.notes ?? []));

@@ -88,12 +88,17 @@ export function withWorkload(algorithm: Algorithm, workload: Workload): Algorith
 
 function composed(algorithm: Algorithm, workload: Workload): Algorithm {
   const { variants } = algorithm;
-  const { id, version, params, figures, levels } = workload;
+  const { id, version, params, figures, levels, ongoing } = workload;
   return {
     ...algorithm,
     ...over(algorithm, workload),
     workload: {
-      ...{ id, version, params, figures, ...(levels && { levels }) },
+      id,
+      version,
+      params,
+      figures,
+      ...(levels && { levels }),
+      ...(ongoing && { ongoing }),
       messages: Object.keys(workload.face.messages),
     },
     ...(variants && {

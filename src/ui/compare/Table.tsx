@@ -79,7 +79,7 @@ function Row({ side, index, columns }: RowProps): ReactNode {
       <td className="compare-table__why">
         <Value figure="noticedMs" value={noticedMs(side.app.session)} />
       </td>
-      {columns.map(({ figure, values, best }) => (
+      {columns.map(({ figure, values, ongoing, best }) => (
         <td
           key={figure}
           {...(best[index] === true && {
@@ -87,6 +87,9 @@ function Row({ side, index, columns }: RowProps): ReactNode {
             'data-tip': t('compare.best'),
           })}
         >
+          {ongoing[index] === true && values[index] !== null && (
+            <span data-tip={t('compare.ongoing')}>{'≥\u00a0'}</span>
+          )}
           <Value figure={figure} value={values[index] ?? null} />
           {best[index] === true && (
             <>

@@ -1,6 +1,6 @@
 /** Of each cluster whether it has a leader again, and since when it has none: seen beside its name, and read aloud. */
 import type { TFunction } from 'i18next';
-import { Award, Check, Hourglass, OctagonX } from 'lucide-react';
+import { Award, Check, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -17,6 +17,8 @@ const ICONS = {
   again: Check,
   without: Hourglass,
   never: OctagonX,
+  split: TriangleAlert,
+  unsafe: TriangleAlert,
 } as const satisfies Readonly<Record<string, LucideIcon>>;
 
 interface Said {
@@ -27,12 +29,18 @@ interface Said {
 }
 
 function whyText(
-  { state, us, soughtUs, isServed }: Recovery,
+  { state, us, soughtUs, isServed, outages, isUnsafe, violated }: Recovery,
   t: TFunction,
   language: string,
 ): string {
   const ms = (time: number): string => `${number(time / 1000, 0, language)} ms`;
+  if (isUnsafe) {
+    return violated === undefined
+      ? t('compare.why.split')
+      : t('compare.why.unsafe', { id: violated });
+  }
   if (state === 'never') return '';
+  if (outages > 1) return t('compare.why.outages', { outages, last: ms(us) });
   if (isServed) return t('compare.why.served');
   if (soughtUs === null) return state === 'without' ? t('compare.why.unnoticed') : '';
   // Both as they are shown, so that they add up to the whole.
@@ -44,10 +52,12 @@ function whyText(
 
 /** Null: it has had its leader all the time. */
 function said(recovery: Recovery, isFirst: boolean, t: TFunction, language: string): Said | null {
-  const { state, us } = recovery;
-  if (state === 'steady') return null;
-  const how = isFirst ? 'first' : state;
-  const text = t(`compare.${how}`, { time: `${number(us / 1000, 0, language)} ms` });
+  const { state, outages, totalUs, isUnsafe } = recovery;
+  if (state === 'steady' && !isUnsafe) return null;
+  const how = isFirst ? 'first' : state === 'steady' ? 'unsafe' : state;
+  const time = `${number(totalUs / 1000, 0, language)} ms`;
+  const isTotal = outages > 1 && (how === 'first' || how === 'again' || how === 'without');
+  const text = t(isTotal ? `compare.${how}.total` : `compare.${how}`, { time });
   return { how, text, why: whyText(recovery, t, language) };
 }
 

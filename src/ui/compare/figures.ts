@@ -6,6 +6,7 @@ import type { Micros } from '../../engine/protocol';
 import type { RunFigureName } from '../../session/figures';
 import { figureNames, figureOver } from '../../session/figures';
 import type { RunView } from '../../session/types';
+import { hasSplitAuthority, hasViolatedSafety } from './safety';
 
 /** Those that every run has, in the order of the table. */
 const OF_RUN: readonly RunFigureName[] = [
@@ -22,7 +23,9 @@ export interface Column {
   readonly figure: string;
   /** Of each cluster, in their order; null: it has none of that name. */
   readonly values: readonly (number | null)[];
-  /** True for those that have the least, and less than another. */
+  /** True where the time is still growing at the playhead, so the value is a lower bound. */
+  readonly ongoing: readonly boolean[];
+  /** True for a safe cluster whose value is final, the lowest, and lower than another. */
   readonly best: readonly boolean[];
 }
 
@@ -31,27 +34,46 @@ export function noticedMs({ algorithm, params }: RunView): number {
   return algorithm.face.periods(params).detectionUs / 1000;
 }
 
+function isOngoing(run: RunView, figure: string): boolean {
+  const { world } = run;
+  if (figure === 'leaderlessMs') return world.seats.length === 0;
+  if (figure === 'splitAuthorityMs') return hasSplitAuthority(run);
+  if (figure !== 'splitBrainMs') return false;
+  const believers = world.candidates.filter((id) => {
+    const { up, belief } = world.node(id);
+    return up && belief.leader === id;
+  });
+  return believers.length > 1;
+}
+
 export function columnsOf(runs: readonly RunView[], ledUs: Micros): readonly Column[] {
   const figures = [
     ...OF_RUN,
     ...WRONG.filter((name) => runs.some((run) => figureNames(run).includes(name))),
   ];
+  const unsafe = runs.map(hasViolatedSafety);
   return figures.map((figure) => {
+    const ongoing = runs.map((run) => isOngoing(run, figure));
     const values = runs.map((run) => {
       const { playhead, trace } = run;
       if (playhead.us < ledUs) return null;
       return figureOver(run, figure, { event: trace.countAt(ledUs), us: ledUs }, playhead);
     });
-    // As they are written: of two that read the same none is better.
-    const read = values.map((value) => (value === null ? null : Math.round(value)));
+    // As they are written: of two that read the same none is better, unless one is still growing.
+    const read = values.map((value, at) =>
+      value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
+    );
     const known = read.filter((value) => value !== null);
     const [least, most] = [Math.min(...known), Math.max(...known)];
     // Silence is no merit in a cluster that has no leader.
     const counts = (at: number): boolean =>
-      figure !== 'messages' || runs[at]?.world.seats.length !== 0;
+      unsafe[at] === false &&
+      ongoing[at] === false &&
+      (figure !== 'messages' || runs[at]?.world.seats.length !== 0);
     return {
       figure,
       values,
+      ongoing,
       best: read.map((value, at) => value === least && least < most && counts(at)),
     };
   });

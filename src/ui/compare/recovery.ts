@@ -6,16 +6,23 @@ import type { Micros } from '../../engine/protocol';
 import { PATIENCE } from '../../lab/compare';
 import { deadEnd } from '../../narration/deadEnd';
 import { serversOf } from '../../narration/service';
-import { leaderlessSpans } from '../../session/leaderless';
+import { leaderlessSpans, sharedUs } from '../../session/leaderless';
 import type { RunView } from '../../session/types';
+import { findViolatedProperty, hasSplitAuthority, hasViolatedSafety } from './safety';
 
 /**
  * `steady`: it has not been without a leader since. `without` one now, for `us`; `again`: it has one, after `us`
- * without; `never`: it will not get one by itself.
+ * without; `never`: it will not get one by itself; `split`: it has several leaders that can all act.
  */
 export interface Recovery {
-  readonly state: 'steady' | 'without' | 'again' | 'never';
+  readonly state: 'steady' | 'without' | 'again' | 'never' | 'split';
   readonly us: Micros;
+  /** The periods without a leader since the comparison began, and their total, which the table shows. */
+  readonly outages: number;
+  readonly totalUs: Micros;
+  readonly isUnsafe: boolean;
+  /** The ID of a violated safety property, if there is one. */
+  readonly violated: string | undefined;
   /** Of that, until the first of them looked for another leader; null: nobody has, or a service chooses. */
   readonly soughtUs: Micros | null;
   /** Nobody looks for one: a service waits until the old leader cannot lead any more. */
@@ -70,7 +77,7 @@ function isStuck(run: RunView): boolean {
 }
 
 export function recoveries(runs: readonly RunView[], ledUs: Micros): readonly Recovery[] {
-  const harmUs = lastDeedUs(runs, (deed) => !MENDING.includes(deed)) ?? 0;
+  const harmUs = lastDeedUs(runs, (deed) => deed !== 'request' && !MENDING.includes(deed)) ?? 0;
   const hopeUs = hopelessUs(runs, lastDeedUs(runs) ?? Infinity);
   return runs.map((run): Recovery => {
     const { reigns, playhead, world } = run;
@@ -78,13 +85,23 @@ export function recoveries(runs: readonly RunView[], ledUs: Micros): readonly Re
     const known = reigns
       .filter(({ fromUs, toUs }) => fromUs < now && toUs !== fromUs)
       .map(({ fromUs, toUs }) => ({ fromUs, toUs: toUs !== null && toUs <= now ? toUs : null }));
-    const last = leaderlessSpans(known, now).findLast(({ toUs }) => toUs > ledUs);
+    const spans = leaderlessSpans(known, now).filter(({ toUs }) => toUs > ledUs);
+    const last = spans.at(-1);
     const isLed = world.seats.length > 0;
     const isServed = serversOf(run).length > 0;
-    const none = { us: 0, soughtUs: null, isServed };
+    const none = {
+      us: 0,
+      soughtUs: null,
+      isServed,
+      outages: spans.length,
+      totalUs: sharedUs(spans, ledUs, now),
+      isUnsafe: hasViolatedSafety(run),
+      violated: findViolatedProperty(run),
+    };
+    if (hasSplitAuthority(run)) return { ...none, state: 'split' };
     if (last === undefined) return { ...none, state: isLed ? 'steady' : 'without' };
-    const us = last.toUs - last.fromUs;
-    const found = { us, isServed, soughtUs: isServed ? null : soughtAfter(run, last.fromUs) };
+    const us = last.toUs - Math.max(last.fromUs, ledUs);
+    const found = { ...none, us, soughtUs: isServed ? null : soughtAfter(run, last.fromUs) };
     if (isLed) return { ...found, state: last.toUs >= harmUs ? 'again' : 'steady' };
     return { ...found, state: now >= hopeUs || isStuck(run) ? 'never' : 'without' };
   });
@@ -114,11 +131,18 @@ export function isOver(runs: readonly RunView[]): boolean {
   return runs.every((run) => isCalm(run) || isStuck(run));
 }
 
-/** Of each whether it had a leader again sooner than all others that lost theirs. */
+/** For each cluster, whether it recovered safely with less downtime than any other, as the table shows it. */
 export function firstOf(all: readonly Recovery[]): readonly boolean[] {
   const isLost = all.every(({ state }) => state !== 'steady');
-  const times = all.map(({ state, us }) => (state === 'again' ? us : Infinity));
+  // An outage that is still going on loses a tie.
+  const times = all.map(
+    ({ state, totalUs }) =>
+      Math.round(totalUs / 1000) + (state === 'without' || state === 'never' ? 0.5 : 0),
+  );
   const least = Math.min(...times);
-  const isAlone = times.filter((us) => us === least).length === 1;
-  return times.map((us) => isLost && isAlone && us === least && us < Infinity);
+  const isAlone = times.filter((ms) => ms === least).length === 1;
+  return all.map(
+    ({ state, isUnsafe }, at) =>
+      isLost && isAlone && times[at] === least && state === 'again' && !isUnsafe,
+  );
 }

@@ -8,6 +8,7 @@ import type { Fitted } from '../../scenario/fitted';
 import { fitted } from '../../scenario/fitted';
 import { shiftUsOf } from '../../scenario/shift';
 import type { Command, Deed, Result, Scenario } from '../../scenario/types';
+import { makeStartReachable, retargetFaults } from '../../session/comparedStart';
 import { createSession } from '../../session/createSession';
 import type { CommandRecord, Session } from '../../session/types';
 import { sameDeed } from './counterpart';
@@ -85,7 +86,10 @@ export function underSameFaults(
   for (const [index, one] of given.entries()) {
     const fit = fitted(one, algorithms[index] as Algorithm);
     if (!fit.ok) return fit;
-    fits.push(fit.value);
+    const cluster = { scenario: fit.value.scenario, algorithm: algorithms[index] as Algorithm };
+    const start =
+      index === 0 ? cluster.scenario : makeStartReachable(cluster, { scenario, algorithm });
+    fits.push({ ...fit.value, scenario: start });
   }
   const ledUs = allLedUs(
     fits.map((fit) => fit.scenario),
@@ -102,7 +106,11 @@ export function underSameFaults(
   });
   const isNew = laterUs > 0 || scenario.untilMs !== undefined;
   if (isNew) run.open(first as Scenario, algorithm);
-  const sessions = rest.map((one, index) => createSession(one, algorithms[index + 1] as Algorithm));
+  const sessions = rest.map((one, index) => {
+    const other = { scenario: one, algorithm: algorithms[index + 1] as Algorithm };
+    const retargeted = retargetFaults(other, { scenario: first as Scenario, algorithm });
+    return createSession(retargeted, other.algorithm);
+  });
   const unlike = doAgain({ run, byHand, laterUs, isNew }, sessions);
   // Undo goes back to where the comparison began.
   const fresh = sessions.map((session, index) =>

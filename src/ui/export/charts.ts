@@ -29,6 +29,8 @@ export interface ChartOrder {
   readonly title: string;
   /** How it is to be read; null: as the sheet says. */
   readonly how: string | null;
+  /** Sentences to print after `how`. */
+  readonly notes: readonly string[];
   readonly style: Style & { readonly wide: boolean };
   readonly as: 'svg' | 'png';
 }
@@ -41,12 +43,17 @@ export async function saveCharts({
   name,
   title,
   how,
+  notes,
   style,
   as,
 }: ChartOrder): Promise<void> {
   const charts = [...within.querySelectorAll<SVGSVGElement>('svg.many__plot')].map(chartOf);
   const told = how ?? within.querySelector('.many__told')?.textContent ?? '';
-  const svg = chartsPicture({ title, how: told, charts }, style, SCALE);
+  const svg = chartsPicture(
+    { title, how: [told.trim(), ...notes].join(' '), charts },
+    style,
+    SCALE,
+  );
   if (as === 'svg') saveText(`${name}.svg`, svg, 'image/svg+xml');
   else saveBlob(`${name}.png`, await pngOf(svg));
 }

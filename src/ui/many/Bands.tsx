@@ -6,13 +6,17 @@ import { useTranslation } from 'react-i18next';
 import { curvesFor } from '../../lab/curves';
 import { useWidth } from '../strip/useStrip';
 import type { Figure } from './figures';
+import { readStatistic } from './figures';
 import type { Point } from './manyStore';
+import { StatisticCells, StatisticHeaders } from './Statistics';
 import { useAmount, useFigureName } from './useAmount';
 
 const HEIGHT_PX = 190;
 const LEFT_PX = 64;
 const FOOT_PX = 26;
 const TICKS = 5;
+/** The height of the area above the axis for runs that never recovered. */
+const NEVER_PX = 52;
 
 export const valueText = (value: Point['value']): string =>
   Array.isArray(value) ? value.join('–') : String(value);
@@ -42,25 +46,40 @@ export function Bands({ points, over, overWords, figure }: Props): ReactNode {
   const published = points.map(({ value }) => curve?.at(value) ?? null);
   const most = Math.max(
     1,
-    ...spreads.map(({ p95 }) => p95 ?? 0),
+    ...spreads.map(({ p5, p25, p50, p75, p95 }) => p95 ?? p75 ?? p50 ?? p25 ?? p5 ?? 0),
     ...published.map((one) => one ?? 0),
   );
-  const y = scaleLinear([0, most], [HEIGHT_PX, 8]).nice(TICKS);
+  const hasCensored = spreads.some(({ neverRecovered }) => neverRecovered > 0);
+  const scale = scaleLinear([0, most], [HEIGHT_PX, hasCensored ? NEVER_PX + 16 : 8]).nice(TICKS);
+  const y = (value: number): number => (value === Infinity ? NEVER_PX - 9 : scale(value));
   const stepPx = (widthPx - LEFT_PX) / Math.max(1, points.length);
   const x = (at: number): number => LEFT_PX + (at + 0.5) * stepPx;
   const places = (values: readonly (number | null)[]): readonly Place[] =>
     values.flatMap((value, at) => (value === null ? [] : [[x(at), y(value)] as const]));
   const band = (low: 'p5' | 'p25', high: 'p75' | 'p95'): string => {
-    const below = places(spreads.map((one) => one[low]));
-    const above = places(spreads.map((one) => one[high]));
+    const below = places(spreads.map((one) => readStatistic(one, low)));
+    const above = places(spreads.map((one) => readStatistic(one, high)));
     return below.length === 0 ? '' : `${line([...below, ...[...above].reverse()])}Z`;
   };
-  const middle = places(spreads.map(({ p50 }) => p50));
+  const middle = places(spreads.map((one) => readStatistic(one, 'p50')));
   const label = t('many.bands', { figure: nameOf(figure), over: overWords });
   return (
     <div className="many__chart" ref={frame}>
       <svg className="many__plot" height={HEIGHT_PX + FOOT_PX} role="img" aria-label={label}>
-        {y.ticks(TICKS).map((tick) => (
+        {hasCensored && (
+          <g className="many__never">
+            <rect x={LEFT_PX} width={Math.max(0, widthPx - LEFT_PX)} height={NEVER_PX} />
+            <text x={(LEFT_PX + widthPx) / 2} y={15}>
+              {t('many.never.column')}
+            </text>
+            {points.map(({ value }, at) => (
+              <text key={valueText(value)} x={x(at)} y={32}>
+                {spreads[at]?.neverRecovered}
+              </text>
+            ))}
+          </g>
+        )}
+        {scale.ticks(TICKS).map((tick) => (
           <g key={tick}>
             <line className="many__grid" x1={LEFT_PX} x2={widthPx} y1={y(tick)} y2={y(tick)} />
             <text className="many__tick many__tick--side" x={LEFT_PX - 8} y={y(tick) + 4}>
@@ -91,21 +110,21 @@ export function Bands({ points, over, overWords, figure }: Props): ReactNode {
         <thead>
           <tr>
             <th scope="col">{overWords}</th>
-            <th scope="col">{t('many.p50')}</th>
-            <th scope="col">{t('many.p95')}</th>
-            <th scope="col">{t('many.max')}</th>
+            <StatisticHeaders hasCensored={hasCensored} />
             {curve && <th scope="col">{t('many.published')}</th>}
           </tr>
         </thead>
         <tbody>
-          {spreads.map(({ p50, p95, max }, at) => (
-            <tr key={valueText(points[at]?.value ?? at)}>
-              <th scope="row">{valueText(points[at]?.value ?? at)}</th>
-              {[p50, p95, max, ...(curve ? [published[at] ?? null] : [])].map((value, column) => (
-                <td key={column}>{value === null ? '–' : amount(value)}</td>
-              ))}
-            </tr>
-          ))}
+          {points.map(({ value, report }, at) => {
+            const expected = published[at] ?? null;
+            return (
+              <tr key={valueText(value)}>
+                <th scope="row">{valueText(value)}</th>
+                <StatisticCells figure={figure} report={report} hasCensored={hasCensored} />
+                {curve && <td>{expected === null ? '–' : amount(expected)}</td>}
+              </tr>
+            );
+          })}
         </tbody>
       </table>
     </div>

@@ -16,12 +16,13 @@ interface Props {
   readonly title: string;
   /** How the chart is to be read; null: as the sheet says. */
   readonly how: string | null;
+  readonly notes: readonly string[];
 }
 
 const KINDS = ['svg', 'png'] as const;
 const WISHES = ['wide', 'night', 'transparent'] as const;
 
-export function ChartButtons({ within, title, how }: Props): ReactNode {
+export function ChartButtons({ within, title, how, notes }: Props): ReactNode {
   const { t } = useTranslation();
   const theme = useStore(pageStore, (state) => state.theme);
   const shown = shownTheme(theme, useDarkSystem());
@@ -30,7 +31,7 @@ export function ChartButtons({ within, title, how }: Props): ReactNode {
   const save = async (as: (typeof KINDS)[number]): Promise<void> => {
     const { saveCharts } = await loadExport();
     if (within.current === null) return;
-    await saveCharts({ within: within.current, name: 'runs', title, how, style, as });
+    await saveCharts({ within: within.current, name: 'runs', title, how, notes, style, as });
   };
   const buttons = KINDS.map((kind) => (
     <Press

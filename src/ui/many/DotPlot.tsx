@@ -8,6 +8,7 @@ import { Press } from '../chrome/Press';
 import { useWidth } from '../strip/useStrip';
 import { nearestDot, stackDots } from './dots';
 import type { Figure } from './figures';
+import { readStatistic } from './figures';
 import { useAmount, useFigureName } from './useAmount';
 
 const DOTS_PX = 170;
@@ -18,32 +19,40 @@ const AXIS_PX = 26;
 const TICKS_MAX = 6;
 /** So much room a number on the axis needs, px. */
 const TICK_PX = 90;
+/** The width of the area right of the axis for runs that never recovered, and the gap before it. */
+const NEVER_PX = 104;
+const NEVER_GAP_PX = 28;
 
 interface Props {
   readonly report: ClusterReport;
   readonly figure: Figure;
   /** The largest value on the axis. */
   readonly most: number;
+  /** True if this chart, or one that shares its scale, has runs that never recovered. */
+  readonly hasCensored: boolean;
   readonly onOpen: (row: CompareRow) => void;
 }
 
-export function DotPlot({ report, figure, most, onOpen }: Props): ReactNode {
+export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): ReactNode {
   const { t } = useTranslation();
   const amount = useAmount(figure);
   const nameOf = useFigureName();
   const frame = useRef<HTMLDivElement>(null);
   const widthPx = useWidth(frame);
-  const ticks = Math.max(2, Math.min(TICKS_MAX, Math.floor(widthPx / TICK_PX)));
+  const axisPx = hasCensored ? Math.max(0, widthPx - NEVER_PX - NEVER_GAP_PX) : widthPx;
+  const neverX = widthPx - NEVER_PX / 2;
+  const ticks = Math.max(2, Math.min(TICKS_MAX, Math.floor(axisPx / TICK_PX)));
   const rows = useMemo(
     () => report.perRun.filter((row) => figure.of(row) !== null),
     [report, figure],
   );
   const drawn = useMemo(() => {
     const values = rows.map((row) => figure.of(row) ?? 0);
-    const x = scaleLinear([0, Math.max(1, most)], [0, Math.max(1, widthPx - 12)]).nice(ticks);
-    return { x, dots: stackDots(values, x, DOTS_PX) };
-  }, [rows, figure, most, widthPx, ticks]);
-  const { x, dots } = drawn;
+    const scale = scaleLinear([0, Math.max(1, most)], [0, Math.max(1, axisPx - 12)]).nice(ticks);
+    const x = (value: number): number => (value === Infinity ? neverX : scale(value));
+    return { scale, x, dots: stackDots(values, x, DOTS_PX) };
+  }, [rows, figure, most, axisPx, neverX, ticks]);
+  const { scale, x, dots } = drawn;
   const [chosen, setChosen] = useState(-1);
   const at = Math.min(chosen, rows.length - 1);
   const dot = dots.dots[at];
@@ -83,13 +92,25 @@ export function DotPlot({ report, figure, most, onOpen }: Props): ReactNode {
     event.preventDefault();
     setChosen(Math.min(rows.length - 1, Math.max(0, Math.max(0, at) + step)));
   };
-  if (rows.length === 0) return <p>{t('many.none')}</p>;
-  const { p50, p95 } = figure.measure(report);
+  if (rows.length === 0) {
+    // An SVG, so that an exported chart includes this cluster too.
+    return (
+      <div className="many__chart" ref={frame}>
+        <svg className="many__plot" height={AXIS_PX} role="img" aria-label={t('many.none')}>
+          <text className="many__empty" y={18}>
+            {t('many.none')}
+          </text>
+        </svg>
+      </div>
+    );
+  }
+  const spread = figure.measure(report);
+  const [p50, p95] = [readStatistic(spread, 'p50'), readStatistic(spread, 'p95')];
   return (
     <div className="many__chart" ref={frame}>
       <svg
         className="many__plot"
-        height={TOP_PX + DOTS_PX + AXIS_PX}
+        height={TOP_PX + DOTS_PX + AXIS_PX + (hasCensored ? MARK_LINE_PX : 0)}
         role="slider"
         tabIndex={0}
         aria-label={t('many.dots', { figure: nameOf(figure) })}
@@ -103,6 +124,17 @@ export function DotPlot({ report, figure, most, onOpen }: Props): ReactNode {
         onPointerUp={press}
       >
         <g transform={`translate(0 ${TOP_PX})`}>
+          {hasCensored && (
+            <g className="many__never">
+              <rect x={widthPx - NEVER_PX} width={NEVER_PX} height={DOTS_PX} />
+              <text x={neverX} y={DOTS_PX + 18}>
+                {t('many.never')}
+              </text>
+              <text x={neverX} y={DOTS_PX + 18 + MARK_LINE_PX}>
+                {t('many.promises.count', { count: spread.neverRecovered })}
+              </text>
+            </g>
+          )}
           <path className="many__dots" d={pathOf(dots.dots, dots.radius)} />
           {p50 !== null && (
             <Mark
@@ -123,8 +155,8 @@ export function DotPlot({ report, figure, most, onOpen }: Props): ReactNode {
           {dot !== undefined && (
             <circle className="many__chosen" cx={dot.x} cy={dot.y} r={dots.radius + 3} />
           )}
-          <line className="many__axis" x2={widthPx} y1={DOTS_PX} y2={DOTS_PX} />
-          {x.ticks(ticks).map((tick) => (
+          <line className="many__axis" x2={axisPx} y1={DOTS_PX} y2={DOTS_PX} />
+          {scale.ticks(ticks).map((tick) => (
             <text key={tick} className="many__tick" x={x(tick)} y={DOTS_PX + 18}>
               {amount(tick)}
             </text>
@@ -158,7 +190,7 @@ interface MarkProps {
 }
 
 /** So much room its words need to the right of a mark, px. */
-const WORDS_PX = 150;
+const WORDS_PX = 170;
 
 function Mark({ x, words, line, widthPx }: MarkProps): ReactNode {
   const top = -line * MARK_LINE_PX;

@@ -31,7 +31,8 @@ import type { Cluster, ManyState, Point } from './manyStore';
 import { makeRuns, manyStore, stopRuns } from './manyStore';
 import { scriptOf } from './script';
 import { Promises } from './Promises';
-import { useAmount, useFigureName } from './useAmount';
+import { StatisticCells, StatisticHeaders } from './Statistics';
+import { useFigureName } from './useAmount';
 import './many.css';
 
 addPageTexts(manyTexts);
@@ -222,6 +223,7 @@ function Outcome(): ReactNode {
   const selection = usualSelection(first.report.scenario) === 'fault' ? 'fault' : 'last';
   const { isWhole } = figure;
   const about = isWhole ? '' : t(`many.figure.about.${selection}`);
+  const notes = listNotes(t, state, figure);
   return (
     <section ref={outcome} className="many__outcome" aria-busy={progress !== null}>
       <label>
@@ -236,7 +238,7 @@ function Outcome(): ReactNode {
       </label>{' '}
       {about !== '' && <span>{about}</span>}
       <Picture state={state} figure={figure} />
-      <Notes state={state} isWhole={isWhole} />
+      <Notes state={state} notes={notes} />
       <Promises points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="many__saves">
         <Press
@@ -250,7 +252,11 @@ function Outcome(): ReactNode {
         >
           {t('many.save')}
         </Press>
-        <ChartButtons within={outcome} {...wordsOf(t, state, nameOf(figure), about)} />
+        <ChartButtons
+          within={outcome}
+          notes={notes}
+          {...wordsOf(t, state, nameOf(figure), about)}
+        />
       </div>
     </section>
   );
@@ -284,7 +290,8 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
     return <Bands points={points} over={over} overWords={overWords(t, over)} figure={figure} />;
   }
   // One scale for all, so that they can be compared at a glance.
-  const most = Math.max(...points.map(({ report }) => figure.measure(report).max ?? 0));
+  const values = points.flatMap(({ report }) => report.perRun.map((row) => figure.of(row) ?? 0));
+  const most = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   const [first] = points;
   if (first === undefined) return null;
   return (
@@ -296,6 +303,7 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
             report={point.report}
             figure={figure}
             most={most}
+            hasCensored={values.includes(Infinity)}
             onOpen={(row) => void openRun(app, point, row)}
           />
         </section>
@@ -316,55 +324,50 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
 interface LineProps {
   readonly name: string;
   readonly figure: Figure;
-  readonly report: Point['report'] | undefined;
+  readonly report: Point['report'];
 }
 
 /** Of one cluster all figures, of several the one that is shown. */
 function Summary({ lines }: { readonly lines: readonly LineProps[] }): ReactNode {
   const { t } = useTranslation();
+  const hasCensored = lines.some(({ figure, report }) => figure.measure(report).neverRecovered > 0);
   return (
     <table className="many__table">
       <caption>{t('many.table')}</caption>
       <thead>
         <tr>
           <th scope="col">{t('many.what')}</th>
-          <th scope="col">{t('many.p50')}</th>
-          <th scope="col">{t('many.p95')}</th>
-          <th scope="col">{t('many.max')}</th>
+          <StatisticHeaders hasCensored={hasCensored} />
         </tr>
       </thead>
       <tbody>
-        {lines.map((line) => (
-          <Line key={line.name} {...line} />
+        {lines.map(({ name, figure, report }) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            <StatisticCells figure={figure} report={report} hasCensored={hasCensored} />
+          </tr>
         ))}
       </tbody>
     </table>
   );
 }
 
-function Line({ name, figure, report }: LineProps): ReactNode {
-  const amount = useAmount(figure);
-  if (report === undefined) return null;
-  const { p50, p95, max } = figure.measure(report);
-  return (
-    <tr>
-      <th scope="row">{name}</th>
-      {([p50, p95, max] as const).map((value, column) => (
-        <td key={column}>{value === null ? '–' : amount(value)}</td>
-      ))}
-    </tr>
-  );
+/** Explains the runs that have no finite value, on the page and in an exported chart. */
+function listNotes(t: Words, { points }: ManyState, figure: Figure): readonly string[] {
+  const values = points.flatMap(({ report }) => report.perRun.map(figure.of));
+  const count = values.filter((value) => value === null).length;
+  return [
+    ...(values.includes(Infinity) ? [t('many.never.note')] : []),
+    ...(count > 0 ? [t('many.survived', { count })] : []),
+  ];
 }
 
-/** What the picture does not show. */
-function Notes({ state, isWhole }: { readonly state: ManyState; readonly isWhole: boolean }) {
+function Notes({ state, notes }: { readonly state: ManyState; readonly notes: readonly string[] }) {
   const { t } = useTranslation();
-  const unfinished = state.points.reduce((sum, { report }) => sum + report.unfinished, 0);
   const made = state.points.reduce((sum, { report }) => sum + report.perRun.length, 0);
   return (
     <p role="status">
-      {state.isStopped && t('many.stopped', { count: made })}{' '}
-      {!isWhole && unfinished > 0 && t('many.unfinished', { count: unfinished })}
+      {state.isStopped && t('many.stopped', { count: made })} {notes.join(' ')}
     </p>
   );
 }

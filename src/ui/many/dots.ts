@@ -1,4 +1,5 @@
 /** A dot for every run: dots of about the same value stand on each other. Pure. */
+import { ascending } from 'd3';
 
 export interface Dot {
   /** Which of the values. */
@@ -35,7 +36,9 @@ export function stackDots(
   x: (value: number) => number,
   heightPx: number,
 ): Dots {
-  const sorted = values.map((value, index) => ({ value, index })).sort((a, b) => a.value - b.value);
+  const sorted = values
+    .map((value, index) => ({ value, index }))
+    .sort((a, b) => ascending(a.value, b.value));
   const places = sorted.map(({ value }) => x(value));
   let size = LARGEST_PX;
   while (size > SMALLEST_PX && Math.max(0, ...heights(places, size)) * size > heightPx) size--;

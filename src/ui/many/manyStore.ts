@@ -9,8 +9,10 @@ import { runComparison, underOneScript } from '../../lab/compare';
 import { seedRanges } from '../../lab/lab';
 import { changed } from '../../lab/sweep';
 import { loadProperties } from '../../properties/registry';
+import { fitted } from '../../scenario/fitted';
 import { validate } from '../../scenario/schema';
 import type { Problem, Scenario } from '../../scenario/types';
+import { makeStartReachable } from '../../session/comparedStart';
 import type { Crew } from './crew';
 import { createCrew } from './crew';
 
@@ -67,6 +69,8 @@ export const manyStore = createStore<ManyState>(() => NOTHING);
 
 /** What a scenario does not say and an algorithm can draw is drawn: the order of a ring. */
 function leftToChance({ scenario, algorithm }: Cluster): Scenario {
+  // Shuffling the IDs would leave the initial leader with an ID that cannot win.
+  if (scenario.initial?.leader !== undefined) return scenario;
   const open = algorithm.params.filter(
     ({ name, choices }) =>
       choices?.includes('random') === true && scenario.params?.[name] === undefined,
@@ -89,7 +93,8 @@ export function plan({ clusters, varies, over }: Order): {
   const planned: Planned[] = [];
   const wanted = over === null ? clusters : over.values.map(() => first);
   for (const [index, cluster] of wanted.entries()) {
-    const given = varies ? leftToChance(cluster) : cluster.scenario;
+    const scenario = cluster === first ? first.scenario : makeStartReachable(cluster, first);
+    const given = varies ? leftToChance({ ...cluster, scenario }) : scenario;
     const value = over?.values[index] ?? null;
     const document = over === null ? given : changed(given, over.name, value);
     const result = validate(document, cluster.algorithm, 'link');
@@ -101,10 +106,13 @@ export function plan({ clusters, varies, over }: Order): {
     planned.map(({ algorithm }) => algorithm),
     varies,
   );
-  return {
-    planned: planned.map((one, index) => ({ ...one, scenario: scripts[index] ?? one.scenario })),
-    problems: [],
-  };
+  const fits: Planned[] = [];
+  for (const [index, one] of planned.entries()) {
+    const fit = fitted(scripts[index] ?? one.scenario, one.algorithm);
+    if (!fit.ok) return { planned: [], problems: fit.problems };
+    fits.push({ ...one, scenario: fit.value.scenario });
+  }
+  return { planned: fits, problems: [] };
 }
 
 /** The one that is at work. */

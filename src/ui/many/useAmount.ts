@@ -6,8 +6,9 @@ import { spaceOf } from '../i18n/setup';
 import type { Figure } from './figures';
 
 export function useAmount({ isTime }: Figure): (value: number) => string {
-  const { i18n } = useTranslation();
+  const { t, i18n } = useTranslation();
   return (value) => {
+    if (value === Infinity) return t('many.never');
     if (!isTime) return number(value, value < 1 ? 3 : 1, i18n.language);
     if (value >= 10_000) return `${number(value / 1000, 1, i18n.language)} s`;
     return `${number(value, value < 10 ? 1 : 0, i18n.language)} ms`;

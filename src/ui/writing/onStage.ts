@@ -28,7 +28,8 @@ export async function showScene(app: App, { key, ...scene }: DraftScene): Promis
   const { scenario, from } = ahead;
   const shown = { ...scenario, ...(scene.show && { view: scene.show }) };
   noteOnStage(shown, key);
-  const others = await loadBeside(scene.beside ?? [], scenario, 'beside', 'file');
+  const first = { scenario, algorithm: ahead.run.algorithm };
+  const others = await loadBeside(scene.beside ?? [], first, 'beside', 'file');
   await app.ways.openPlace(shown, from, 'push', others.ok ? others.value : []);
 }
 

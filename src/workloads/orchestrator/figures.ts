@@ -44,3 +44,12 @@ export function figures(
     respawns: respawned(facts),
   };
 }
+
+/** API downtime keeps growing while any API server is crashed or switched off. */
+export function listOngoing(world: WorldView): readonly string[] {
+  const isDown = world.ids.some((id) => {
+    const { kind, up, role } = world.node(id);
+    return kind === 'api' && (!up || role === 'switchedOff');
+  });
+  return isDown ? ['apiDownMs'] : [];
+}

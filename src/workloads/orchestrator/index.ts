@@ -5,7 +5,7 @@
 import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
 import { face } from './face';
-import { figures } from './figures';
+import { figures, listOngoing } from './figures';
 import { otherNodes, params, resolveParams } from './params';
 import { presets } from './presets';
 import { rules } from './rules';
@@ -22,6 +22,7 @@ export const workload: Workload = {
   resolveParams,
   figures,
   levels: ['apiUptime', 'apisUp'],
+  ongoing: listOngoing,
   rules,
   face,
   presets,

@@ -58,3 +58,12 @@ export function figures(world: WorldView): { readonly [name: string]: number } {
     unavailableMs: vainUs / 1000,
   };
 }
+
+/** The register is still unavailable if the latest operation of a live user got no answer. */
+export function listOngoing(world: WorldView): readonly string[] {
+  const isFailing = usersOf(world).some((id) => {
+    const { up, state } = world.node(id);
+    return up && (state as UserState).hasLastFailed;
+  });
+  return isFailing ? ['unavailableMs'] : [];
+}

@@ -5,7 +5,7 @@
 import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
 import { face } from './face';
-import { figures } from './figures';
+import { figures, listOngoing } from './figures';
 import { otherNodes, params, resolveParams } from './params';
 import { presets } from './presets';
 import { rules } from './rules';
@@ -23,6 +23,7 @@ export const workload: Workload = {
   resolveParams,
   figures,
   levels: ['waitMs'],
+  ongoing: listOngoing,
   rules,
   face,
   presets,

@@ -134,6 +134,8 @@ export interface UserState {
   /** How long it has waited in vain, in us, and how often. */
   vainUs: Micros;
   failed: number;
+  /** True if its latest completed operation got no answer. */
+  hasLastFailed: boolean;
 }
 
 // ----------------------------------------------------------------------------------- context

@@ -69,6 +69,7 @@ function close(s: UserState, value: number | null, ctx: UserContext): void {
   if (open === null) return;
   ctx.cancelTimer('opWait');
   s.open = null;
+  s.hasLastFailed = value === null;
   const { kind, from } = open;
   const seen: Seen = {
     kind,
@@ -118,7 +119,12 @@ export const userPart: Part<UserState, ToUsers, UserTimer, Over<RegisterParams>>
   suspect: '',
   init: () => ({
     stable: { made: 0, op: 0 },
-    ...{ open: null, guess: 0, seen: empty<Seen>(), vainUs: 0, failed: 0 },
+    open: null,
+    guess: 0,
+    seen: empty<Seen>(),
+    vainUs: 0,
+    failed: 0,
+    hasLastFailed: false,
   }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
   onStart: begin,

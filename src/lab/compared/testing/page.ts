@@ -1,6 +1,7 @@
 /** Comparisons as the table and the picture of docs/compared.md. */
 import type { ClusterReport, Comparison } from '../../compare';
 import type { Measure } from '../../measures';
+import { measure } from '../../measures';
 import { CLUSTERS, FAULTS } from './faults';
 
 /** What one table holds: how its figures are found, and what stands above it. */
@@ -8,42 +9,37 @@ export interface Figure {
   readonly title: string;
   readonly unit: string;
   readonly of: (cluster: ClusterReport) => Measure;
-  /** True: it goes on for as long as the cluster does not recover. */
-  readonly lasts: boolean;
 }
 
-const NONE: Measure = {
-  ...{ min: null, p5: null, p25: null, p50: null, p75: null, p95: null, p99: null },
-  ...{ max: null, mean: null },
-};
+const NONE = measure([]);
 
 export const FIGURES: readonly Figure[] = [
   {
     title: 'messages of the election',
     unit: '',
     of: ({ measures }) => measures.messages,
-    lasts: false,
   },
   {
     title: 'time without a leader',
     unit: ' ms',
     of: ({ measures }) => measures.compared?.leaderlessMs ?? NONE,
-    lasts: false,
   },
   {
     title: 'time with two',
     unit: ' ms',
     of: ({ measures }) => measures.compared?.splitBrainMs ?? NONE,
-    lasts: true,
   },
 ];
 
-const whole = (value: number | null): string => (value === null ? '–' : String(Math.round(value)));
+const NEVER = 'never recovered';
+
+const whole = (value: number | null): string =>
+  value === null ? NEVER : String(Math.round(value));
 
 /** `192 (165–240) ms`, or one number where nearly all runs have the same. */
-function cell({ of, unit, lasts }: Figure, cluster: ClusterReport): string {
-  if (lasts && 2 * cluster.neverRecovered > cluster.runs) return 'for ever';
-  const { p5, p50, p95 } = of(cluster);
+function cell({ of, unit }: Figure, cluster: ClusterReport): string {
+  const { p5, p50, p95, neverRecovered } = of(cluster);
+  if (p50 === null) return neverRecovered > 0 ? NEVER : '–';
   const span = whole(p5) === whole(p95) ? '' : ` (${whole(p5)}–${whole(p95)})`;
   return `${whole(p50)}${span}${unit}`;
 }
@@ -84,11 +80,10 @@ const text = (x: number, y: number, anchor: string, words: string): string =>
 
 /** One time of all clusters after all faults: a bar from the 5th to the 95th of a hundred runs, a mark at the median. */
 function panel(figure: Figure, left: number, comparisons: readonly Comparison[]): string[] {
-  const isEndless = ({ neverRecovered, runs }: ClusterReport): boolean =>
-    figure.lasts && 2 * neverRecovered > runs;
+  const isEndless = (cluster: ClusterReport): boolean => figure.of(cluster).p50 === null;
   const shown = comparisons.flatMap(({ clusters }) => clusters.filter((one) => !isEndless(one)));
   const longest = roundUp(Math.max(...shown.map((one) => figure.of(one).p95 ?? 0)));
-  const x = (ms: number | null): number => Math.round(left + (PANEL * (ms ?? 0)) / longest);
+  const x = (ms: number | null): number => Math.round(left + (PANEL * (ms ?? longest)) / longest);
   const ticks = [0, 1, 2, 3, 4].flatMap((tick) => {
     const ms = (tick * longest) / 4;
     const line = `<path d="M${x(ms)} ${TOP - 8}V${BOTTOM - GAP + 4}" stroke="#ddd"/>`;
@@ -101,7 +96,7 @@ function panel(figure: Figure, left: number, comparisons: readonly Comparison[])
       const [from, to] = isEndless(cluster) ? [left, left + PANEL] : [x(p5), x(p95)];
       const size = `width="${Math.max(2, to - from)}" height="14"`;
       const bar = `<rect x="${from}" y="${y}" ${size} fill="${COLOURS[index]}" opacity="0.35"/>`;
-      if (isEndless(cluster)) return [bar, text(left + PANEL / 2, y + 12, 'middle', 'for ever')];
+      if (isEndless(cluster)) return [bar, text(left + PANEL / 2, y + 12, 'middle', NEVER)];
       const mark = `<rect x="${x(p50) - 2}" y="${y - 2}" width="4" height="18" fill="${COLOURS[index]}"/>`;
       return [bar, mark];
     }),

@@ -1,0 +1,80 @@
+/**
+ * Right-censoring: a metric that is still growing when the run ends has no value, only a lower bound. Reports call
+ * such a run "never recovered" for that metric.
+ */
+import type { ElectionRecord, History } from '../properties/reigns';
+import type { Selection } from './selection';
+
+export const OUTCOMES = [
+  'elected',
+  'leaderSurvived',
+  'noLeader',
+  'unresolved',
+  'noSuchElection',
+  'unknown',
+] as const;
+
+/**
+ * - `elected`: the election ended.
+ * - `leaderSurvived`: the leader stayed in place, so no election began, or the one that began replaced nobody.
+ * - `noLeader`: the run ended without a leader.
+ * - `unresolved`: the run ended with a leader, but the election was still open after an outage or in split brain.
+ * - `noSuchElection`: the Nth election was requested, and the run had fewer.
+ * - `unknown`: the row comes from a report that did not record outcomes.
+ */
+export type Outcome = (typeof OUTCOMES)[number];
+
+/** The metrics of an election that grow for as long as it is open, with or without a leader. */
+const OPEN_ELECTION_METRICS = ['doubtMs', 'electedMs', 'rounds', 'messages'];
+
+export const ELECTION_METRICS: readonly string[] = ['downtimeMs', ...OPEN_ELECTION_METRICS];
+
+/** The state of a cluster when its run ends. */
+export interface EndState {
+  readonly hasLeader: boolean;
+  readonly hasSplitBrain: boolean;
+}
+
+export function findEndState({ reigns, selfBeliefs }: History): EndState {
+  return {
+    hasLeader: reigns.some(({ toUs }) => toUs === null),
+    hasSplitBrain: selfBeliefs.filter(({ toUs }) => toUs === null).length > 1,
+  };
+}
+
+/** `election` is null if the run has no such election. */
+export function findOutcome(
+  election: ElectionRecord | null,
+  { reigns, elections }: History,
+  { hasLeader, hasSplitBrain }: EndState,
+  selection: Selection,
+): Outcome {
+  if (election !== null && election.endUs !== null) return 'elected';
+  if (!hasLeader) return 'noLeader';
+  if (election === null) {
+    return selection === 'fault' || elections.length === 0 ? 'leaderSurvived' : 'noSuchElection';
+  }
+  const hasSurvived = reigns.some(
+    ({ fromUs, toUs }) => fromUs <= election.startUs && toUs === null,
+  );
+  return hasSurvived && !hasSplitBrain ? 'leaderSurvived' : 'unresolved';
+}
+
+/** The names of the cluster's metrics that the end of the run cut off. */
+export function listCensored(election: ElectionRecord | null, end: EndState): readonly string[] {
+  const names: string[] = [];
+  const hasEnded = election !== null && election.endUs !== null;
+  if (!hasEnded && !end.hasLeader) names.push(...ELECTION_METRICS);
+  else if (!hasEnded && election !== null) names.push(...OPEN_ELECTION_METRICS);
+  if (!end.hasLeader) names.push('leaderlessMs');
+  if (end.hasSplitBrain) names.push('splitBrainMs');
+  return names;
+}
+
+/** A workload's metric is named with its prefix: `workload.unavailableMs`. */
+export function isCensored(
+  { neverRecovered }: { readonly neverRecovered?: readonly string[] },
+  metric: string,
+): boolean {
+  return neverRecovered?.includes(metric) === true;
+}

@@ -1,0 +1,62 @@
+/** Exchanges the names of two nodes in parts of a scenario. */
+import type { NodeId } from '../engine/protocol';
+import type { Command, Scenario } from './types';
+
+export type NodeSwap = readonly [NodeId, NodeId];
+
+/** Handles a node (`n1`), a link (`n1>n2`) and a message (`n1>n2#14`). */
+function swapName(name: string, [a, b]: NodeSwap): string {
+  return name.replace(/#.*|[^>#]+/g, (id) => (id === a ? b : id === b ? a : id));
+}
+
+function swapInValues(value: unknown, swap: NodeSwap): unknown {
+  if (typeof value === 'string') return swapName(value, swap);
+  if (Array.isArray(value)) return value.map((one) => swapInValues(one, swap));
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, one]) => [key, swapInValues(one, swap)]),
+  );
+}
+
+function swapInKeys<T>(byName: Readonly<Record<string, T>>, swap: NodeSwap): Record<string, T> {
+  return Object.fromEntries(Object.entries(byName).map(([key, one]) => [swapName(key, swap), one]));
+}
+
+/** The keys of a command that can name nodes. */
+const NODE_KEYS = [
+  'node',
+  'nodes',
+  'from',
+  'to',
+  'groups',
+  'link',
+  'disk',
+  'args',
+  'key',
+  'message',
+];
+
+export function swapInCommands(commands: readonly Command[], swap: NodeSwap): readonly Command[] {
+  return commands.map((command) => {
+    const named = Object.entries(command).filter(([key]) => NODE_KEYS.includes(key));
+    return { ...command, ...(swapInValues(Object.fromEntries(named), swap) as object) };
+  });
+}
+
+/** Swaps the nodes in the initial state, clocks, disks and network links. */
+export function swapInConditions(scenario: Scenario, swap: NodeSwap): Scenario {
+  const { initial, clocks, disk, network } = scenario;
+  return {
+    ...scenario,
+    ...(initial && {
+      initial: {
+        ...initial,
+        ...(initial.leader !== undefined && { leader: swapName(initial.leader, swap) }),
+        ...(initial.logs && { logs: swapInKeys(initial.logs, swap) }),
+      },
+    }),
+    ...(clocks && { clocks: swapInKeys(clocks, swap) }),
+    ...(disk?.nodes && { disk: { ...disk, nodes: swapInKeys(disk.nodes, swap) } }),
+    ...(network?.links && { network: { ...network, links: swapInKeys(network.links, swap) } }),
+  };
+}
