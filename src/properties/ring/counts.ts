@@ -15,10 +15,8 @@ function outside(step: Step, what: string, count: number, [least, most]: Bounds)
   return breach(step, `the election took ${count} ${what} instead of ${wanted}`, []);
 }
 
-/** What one election came to, if it is one of those that are counted. */
-function wrongCount(step: Step, n: number, began: readonly NodeId[], round: Round): Breach | null {
+function checkCounts(step: Step, n: number, began: readonly NodeId[], round: Round): Breach | null {
   const { election, announced } = round.counts();
-  if (new Set(began).size < began.length) return null;
   if (began.length === n) {
     const bounds: Bounds = [2 * n - 1, (n * (n + 1)) / 2];
     return (
@@ -26,7 +24,6 @@ function wrongCount(step: Step, n: number, began: readonly NodeId[], round: Roun
       outside(step, 'ELECTED messages', announced, [n, n])
     );
   }
-  if (began.length !== 1) return null;
   return outside(step, 'messages in all', election + announced, [2 * n, 3 * n - 1]);
 }
 
@@ -47,9 +44,14 @@ export const messageCounts: Property = {
       see: (step) => {
         round.see(step);
         const began = round.initiators();
-        if (!isCounted || round.afloat() > 0 || began.length === 0) return null;
-        const wrong = wrongCount(step, n, began, round);
-        if (began.length === 1 || began.length === n) done.set('counted', true);
+        if (!isCounted || began.length === 0 || !round.isOver(step.world)) return null;
+        // The bounds are for one election among n live nodes, started by one of them or by all.
+        const hasBounds =
+          !round.hasOverlap() &&
+          (began.length === 1 || began.length === n) &&
+          run.candidates.every((id) => step.world.node(id).up);
+        const wrong = hasBounds ? checkCounts(step, n, began, round) : null;
+        if (hasBounds) done.set('counted', true);
         round.close();
         return wrong;
       },

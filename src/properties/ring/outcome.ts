@@ -4,52 +4,44 @@ import type { Fact, NodeId, Step, WorldView } from '../../engine/protocol';
 import { breach, cell, remembering } from '../history';
 import type { Breach, Property, RunFacts } from '../types';
 import { ASSUMES, assumedOf, roundOf } from './surroundings';
-import type { Round } from './surroundings';
 import { takesPart } from './view';
 
-/**
- * Who must win: the best of all, in the passive form the best of those who stand: who began, and who led
- * when they did.
- */
-function winnerOf(run: RunFacts, standing: readonly NodeId[]): NodeId | null {
-  const { variant, winner } = run.params as RingParams;
-  const admitted = variant === 'passive' ? standing : run.candidates;
-  let best: NodeId | null = null;
-  for (const id of admitted) {
-    if (best === null) best = id;
-    else if (winner === 'max' ? run.rank(id) > run.rank(best) : run.rank(id) < run.rank(best)) {
-      best = id;
-    }
-  }
-  return best;
+function findBest(run: RunFacts, nodes: readonly NodeId[]): NodeId | null {
+  const sign = (run.params as RingParams).winner === 'max' ? -1 : 1;
+  return nodes.toSorted((a, b) => sign * (run.rank(a) - run.rank(b)))[0] ?? null;
 }
 
-/** What contradicts the claim once nothing goes round any more. */
-function contradiction(
-  world: WorldView,
-  run: RunFacts,
-  round: Round,
-  led: readonly NodeId[],
-): string {
-  const wanted = winnerOf(run, [...led, ...round.initiators()]);
-  const isTorn = world.candidates.some((a) =>
-    world.candidates.some((b) => a !== b && !world.linked(a, b)),
-  );
-  for (const id of run.candidates) {
-    const { leader } = world.node(id).belief;
-    if (leader === wanted) continue;
-    const belief = leader === null ? 'knows no leader' : `follows ${leader}`;
-    // Who should have won on a whole ring explains nothing on a torn one.
-    if (isTorn) return `the ring is torn, and the election has died out: ${id} ${belief}`;
-    return `the election has died out: ${id} ${belief}, and it should be ${wanted ?? 'nobody'}`;
+/**
+ * How the outcome of a finished election violates G2; empty if it does not. `contenders` are the nodes that
+ * may win, crashed or not.
+ */
+function describeViolation(world: WorldView, run: RunFacts, contenders: readonly NodeId[]): string {
+  const isUp = (id: NodeId): boolean => world.node(id).up;
+  const getLeader = (id: NodeId): NodeId | null => world.node(id).belief.leader;
+  const live = run.candidates.filter(isUp);
+  const [first] = live;
+  if (first === undefined) return '';
+  const isPartitioned = live.some((a) => live.some((b) => a !== b && !world.linked(a, b)));
+  const prefix = isPartitioned ? 'the ring is partitioned, and ' : '';
+  const leaderless = live.find((id) => getLeader(id) === null);
+  const leader = getLeader(first);
+  if (leader === null || leaderless !== undefined) {
+    return `${prefix}the election has died out: ${leaderless} knows no leader`;
   }
-  return '';
+  const dissenter = live.find((id) => getLeader(id) !== leader);
+  if (dissenter !== undefined) {
+    return `${prefix}the election ended without agreement: ${first} takes ${leader} for the leader, and ${dissenter} takes ${getLeader(dissenter)}`;
+  }
+  // A winner that crashes while it is being announced has still won.
+  const eligible = contenders.filter((id) => isUp(id) || id === leader);
+  const expected = findBest(run, eligible);
+  return expected === leader ? '' : `${leader} was elected instead of ${expected ?? 'a candidate'}`;
 }
 
 export const oneWinner: Property = {
   id: 'G2',
   kind: 'IF',
-  claim: 'An election ends with one winner, the best one, and everybody learns it.',
+  claim: 'An election ends with one winner, the best live node, and every live node learns it.',
   assumes: ASSUMES,
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
   start: (run) => {
@@ -63,8 +55,11 @@ export const oneWinner: Property = {
         }
         // Alone, it talks to itself only, and what goes round is not seen.
         const isAlone = run.candidates.length === 1;
-        if (isAlone || round.afloat() > 0 || round.initiators().length === 0) return null;
-        const why = contradiction(step.world, run, round, led.now ?? []);
+        if (isAlone || round.initiators().length === 0 || !round.isOver(step.world)) return null;
+        // In the passive variant only the initiators and the previous leader compete.
+        const isPassive = (run.params as RingParams).variant === 'passive';
+        const contenders = isPassive ? [...(led.now ?? []), ...round.initiators()] : run.candidates;
+        const why = describeViolation(step.world, run, contenders);
         round.close();
         led.now = null;
         return why === '' ? null : breach(step, why, run.candidates);
@@ -102,11 +97,14 @@ export const soonOver: Property = {
       },
       judge: (world, ledger): Breach | null => {
         const since = round.lastBeginUs();
-        const limitUs = hops * Math.max(ledger.delayUsMax, run.delayUs.min);
+        // Skipping a crashed node takes one acknowledgment timeout on each of up to three laps.
+        const down = run.candidates.filter((id) => !world.node(id).up).length;
+        const skippingUs = 3 * down * ((run.params as RingParams).ackWaitUs ?? 0);
+        const limitUs = hops * Math.max(ledger.delayUsMax, run.delayUs.min) + skippingUs;
         if (since === null || world.us - since <= limitUs) return null;
         const busy = run.candidates.find((id) => {
-          const { state } = world.node(id);
-          return state !== null && takesPart(state as RingState);
+          const { up, state } = world.node(id);
+          return up && state !== null && takesPart(state as RingState);
         });
         if (busy === undefined) return null;
         const why = `${busy} still knows no leader ${(world.us - since) / 1000} ms after somebody last began`;

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../algorithms/ring/index';
 import type { Algorithm, Json, Part } from '../../engine/protocol';
-import type { Scenario } from '../../scenario/types';
+import type { Command, Scenario } from '../../scenario/types';
 import { runToEnd } from '../../session/runToEnd';
 import { loadProperties, propertiesOf } from '../registry';
 import type { Finding } from '../types';
@@ -54,6 +54,83 @@ describe('an undisturbed election', () => {
       expect(counted).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
     }
     expect(found(ring({ initiators: ['n1', 'n2'] })).get('G4')?.verdict).not.toBe('holds');
+  });
+});
+
+/** A ring that elects nobody until the commands make it. */
+function createIdleRing(
+  nodes: number,
+  params: { readonly [name: string]: Json },
+  commands: readonly Command[],
+): Scenario {
+  return {
+    v: 2,
+    algorithm: 'ring',
+    nodes,
+    params: { initiators: 'detector', ...params },
+    network: { delayMs: 10, fifo: true },
+    commands,
+    untilMs: 1000,
+  };
+}
+
+const crash = (atMs: number, ...node: string[]): Command => ({ atMs, do: 'crash', node });
+const timeout = (atMs: number, node: string): Command => ({ atMs, do: 'timeout', node });
+
+function listViolations(scenario: Scenario): readonly string[] {
+  return [...found(scenario).values()].flatMap(({ id, breach }) =>
+    breach === null ? [] : [`${id}: ${breach.why}`],
+  );
+}
+
+describe('a ring with crashed nodes', () => {
+  it.each(['list', 'chang-roberts', 'passive'])('%s: skipping them violates nothing', (variant) => {
+    for (const down of [['n4'], ['n2'], ['n3', 'n4'], ['n2', 'n3', 'n4']]) {
+      for (const winner of ['max', 'min']) {
+        const commands = [crash(50, ...down), timeout(100, 'n1')];
+        const scenario = createIdleRing(4, { variant, winner, ackWaitMs: 50 }, commands);
+        expect(listViolations(scenario), `${down.join()} down, ${winner}`).toEqual([]);
+      }
+    }
+  });
+
+  it('G2 holds if the winner crashes after every node has learned the result', () => {
+    // n3 wins at 130 ms, and its announcement reaches n2 at 150 ms.
+    const scenario = createIdleRing(3, { ackWaitMs: 50 }, [timeout(100, 'n3'), crash(155, 'n3')]);
+    expect(listViolations(scenario)).toEqual([]);
+  });
+
+  it('G2 and G3 name a live node when the election dies out', () => {
+    const commands = [timeout(100, 'n1'), crash(115, 'n1'), timeout(900, 'n2')];
+    const scenario = createIdleRing(3, {}, commands);
+    expect(listViolations(scenario)).toEqual([
+      'G2: The election has died out: n2 knows no leader',
+      expect.stringContaining('G3: n2 still knows no leader'),
+    ]);
+  });
+
+  it('G2 reports both leaders of a partitioned ring', () => {
+    const scenario = createIdleRing(4, { variant: 'list' }, [
+      { atMs: 50, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
+      timeout(100, 'n1'),
+      timeout(100, 'n3'),
+    ]);
+    expect(found(scenario).get('G2')?.breach?.why).toContain(
+      'n1 takes n2 for the leader, and n3 takes n4',
+    );
+  });
+});
+
+describe('overlapping elections', () => {
+  it('G4 does not count one that starts during an announcement with the one before', () => {
+    // n2 wins at 130 ms, and its announcement returns at 150 ms.
+    const scenario = createIdleRing(2, {}, [timeout(100, 'n1'), timeout(135, 'n2')]);
+    expect(listViolations(scenario)).toEqual([]);
+  });
+
+  it('G4 does not count a retry with the first attempt', () => {
+    const scenario = createIdleRing(2, { restartMs: 15 }, [timeout(100, 'n2')]);
+    expect(found(scenario).get('G4')?.breach ?? null).toBeNull();
   });
 });
 

@@ -3,7 +3,7 @@
  * sends are acknowledged, acknowledgements in time. Read from what happened.
  */
 import type { RingParams, RingState } from '../../algorithms/ring/types';
-import type { NodeId, Step, Micros, WorldView } from '../../engine/protocol';
+import type { NodeId, NodeView, Step, Micros, WorldView } from '../../engine/protocol';
 import { cell, history } from '../history';
 import type { Rewindable } from '../history';
 import type { Assumed, Ledger, RunFacts } from '../types';
@@ -15,8 +15,10 @@ export const ASSUMES = 'No node crashes or pauses, and no message is lost, doubl
 export interface Round {
   readonly memory: readonly Rewindable[];
   see(step: Step): void;
-  /** Messages that go round now. */
-  afloat(): number;
+  /** True if no election message is in flight and no live node may still resend one. */
+  isOver(world: WorldView): boolean;
+  /** True if a node started another election before the current one was over. */
+  hasOverlap(): boolean;
   /** Who began since all was quiet, in this order: not those that a message made begin. */
   initiators(): readonly NodeId[];
   /** When somebody last began, us; null: nobody has. */
@@ -36,6 +38,11 @@ interface Counted {
   readonly announced: number;
 }
 
+/** When its acknowledgment timer fires, such a node sends the message on to the next node. */
+function isAwaitingAck({ up, state }: NodeView): boolean {
+  return up && (state as RingState).unacked.length > 0;
+}
+
 export function roundOf(candidates: readonly NodeId[]): Round {
   const afloat = history<'n', number>();
   const began_ = cell<readonly NodeId[]>([]);
@@ -43,6 +50,7 @@ export function roundOf(candidates: readonly NodeId[]): Round {
   const counted = cell<Counted>({ election: 0, announced: 0 });
   const spoilt = cell<string | null>(null);
   const behind = cell('');
+  const overlap = cell(false);
   const note = (step: Step): void => {
     if (spoilt.now !== null) return;
     const broken = candidates.find((id) => {
@@ -53,10 +61,9 @@ export function roundOf(candidates: readonly NodeId[]): Round {
     spoilt.now = broken === undefined ? '' : `${broken} took part in an election before this one`;
   };
   return {
-    memory: [afloat, began_, last, counted, spoilt, behind],
+    memory: [afloat, began_, last, counted, spoilt, behind, overlap],
     see: (step) => {
       note(step);
-      const isQuiet = (afloat.get('n') ?? 0) === 0;
       const { kind, message: index } = step.event;
       const isEnd =
         (kind === 'deliver' || kind === 'drop') && index !== null && isToken(step.message);
@@ -69,8 +76,10 @@ export function roundOf(candidates: readonly NodeId[]): Round {
         last.set('us', step.event.us);
         if (handled(step) === null) {
           began_.now = [...began_.now, seen.node];
-          if (!isQuiet && counted.now.announced > 0 && behind.now === '') {
-            behind.now = `${seen.node} began anew while an announcement went round`;
+          const isAnnounced = counted.now.announced > 0;
+          if (isAnnounced || takesPart(seen.before)) overlap.now = true;
+          if (isAnnounced && behind.now === '') {
+            behind.now = `${seen.node} started an election while an announcement was circulating`;
           }
         }
       }
@@ -82,12 +91,15 @@ export function roundOf(candidates: readonly NodeId[]): Round {
         announced: counted.now.announced + announced.length,
       };
     },
-    afloat: () => afloat.get('n') ?? 0,
+    isOver: (world) =>
+      (afloat.get('n') ?? 0) === 0 && !candidates.some((id) => isAwaitingAck(world.node(id))),
+    hasOverlap: () => overlap.now,
     initiators: () => began_.now,
     lastBeginUs: () => last.get('us') ?? null,
     counts: () => counted.now,
     close: () => {
       began_.now = [];
+      overlap.now = false;
       counted.now = { election: 0, announced: 0 };
     },
     spoilt: () => spoilt.now ?? '',
