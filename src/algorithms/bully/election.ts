@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../engine/protocol';
 import { unwatch, watch } from '../shared/pinging';
+import { startWait } from './deadline';
 import type { BullyContext, BullyMessageContext, BullyState, Coordinator } from './types';
 
 /** The nodes that outrank this one, in list order. */
@@ -37,7 +38,7 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
   ctx.believes(null, null);
   for (const node of higher) ctx.send(node, { type: 'ELECTION' });
   s.waitingSinceUs = ctx.now;
-  ctx.setTimer('okWait', ctx.params.okWaitUs);
+  startWait(s, 'okWait', ctx.params.okWaitUs, ctx);
 }
 
 /**
@@ -48,7 +49,7 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
 function hasJustBeenDecided(s: BullyState, ctx: BullyContext): boolean {
   if (s.announcedUs === null) return false;
   const sinceUs = ctx.now - s.announcedUs;
-  return sinceUs >= 0 && sinceUs < ctx.params.okWaitUs; // Below 0 the clock was set back.
+  return sinceUs >= 0 && sinceUs <= ctx.params.okWaitUs; // Below 0 the clock was set back.
 }
 
 /** A node below asks whether anyone above it is alive. */
@@ -80,7 +81,7 @@ export function onOk(s: BullyState, _m: object, ctx: BullyMessageContext): void 
   s.status = 'waiting';
   ctx.becomes('waiting', 'answered');
   s.waitingSinceUs = ctx.now;
-  ctx.setTimer('coordWait', ctx.params.coordinatorWaitUs);
+  startWait(s, 'coordWait', ctx.params.coordinatorWaitUs, ctx);
 }
 
 /** The answer window ran out in silence: everyone above must be dead. */

@@ -16,6 +16,7 @@ import {
   shown,
 } from '../shared/guards';
 import { pingingGuards } from '../shared/pingingGuards';
+import { isDeferral } from './deadline';
 import { guards as original } from './original/guards';
 import { rules as originalRules } from './original/rules';
 import { higher, rules } from './rules';
@@ -91,12 +92,12 @@ function decided(s: BullyState, step: Step, isDecided: boolean): Guard {
   const now = step.node === null ? 0 : step.world.node(step.node).clock.localUs;
   const { okWaitUs } = params(step);
   const sinceUs = s.announcedUs === null ? null : now - s.announcedUs;
-  const recent = sinceUs !== null && sinceUs >= 0 && sinceUs < okWaitUs;
+  const recent = sinceUs !== null && sinceUs >= 0 && sinceUs <= okWaitUs;
   const found = s.status === 'normal' && recent;
   const heard = sinceUs === null ? 'never' : `${ms(sinceUs)} ago`;
   const text = isDecided
-    ? 'status = NORMAL, and a leader was announced less than okWait ago'
-    : 'no leader was announced less than okWait ago, or status is not NORMAL';
+    ? 'status = NORMAL, and a leader was announced at most okWait ago'
+    : 'no leader was announced at most okWait ago, or status is not NORMAL';
   return guard(
     text,
     `${heard}; okWait ${ms(okWaitUs)}; ${s.status.toUpperCase()}`,
@@ -163,7 +164,11 @@ const textbook: Guards = {
 function inVariant(isOriginal: boolean, ids: readonly RuleText[], asks: Guards): Guards {
   const gated = ({ id }: RuleText): [string, Ask] => [
     id,
-    (step) => ('variant' in step.params === isOriginal ? (asks[id]?.(step) ?? null) : null),
+    (step) => {
+      if ('variant' in step.params !== isOriginal) return null;
+      if (isDeferral(step)) return id === (isOriginal ? 'DL2' : 'DL1') ? [] : null;
+      return asks[id]?.(step) ?? null;
+    },
   ];
   return Object.fromEntries(ids.map(gated));
 }

@@ -98,8 +98,10 @@ describe('ER: ELECTION', () => {
     told.receive('n2', 'ELECTION');
     expect(told.did.slice(-2)).toEqual(['ER3', 'send n2 OK']);
 
-    // The context of these tests stands at local time 0; one window later it is a new question.
-    const later = one({ self: 'n4', state: { ...follower, announcedUs: -50_000 } });
+    // The context of these tests stands at local time 0; after more than one window it is a new question.
+    const tie = one({ self: 'n4', state: { ...follower, announcedUs: -50_000 } });
+    expect(tie.receive('n2', 'ELECTION').did).toContain('ER3');
+    const later = one({ self: 'n4', state: { ...follower, announcedUs: -50_001 } });
     expect(later.receive('n2', 'ELECTION').did).toContain('EL2');
     // A clock that was set back must not silence a node.
     const setBack = one({ self: 'n4', state: { ...follower, announcedUs: 1 } });

@@ -16,7 +16,7 @@ import { rules } from './rules';
 
 export const algorithm: Algorithm = {
   id: 'bully',
-  version: 1,
+  version: 2,
   idea: 'The highest node that answers wins; silence counts as a crash.',
   mandate: 'component',
   variantNames: ['textbook', 'garcia-molina'],

@@ -1,8 +1,9 @@
 /** The table of Bully's handlers: which message and which timer leads where. Start reading here. */
 import type { Part } from '../../engine/protocol';
 import { MESSAGES } from './messages';
-import { onPing, onPingDue, onPong } from '../shared/pinging';
-import { onSuspect } from './detection';
+import { onPing, onPong } from '../shared/pinging';
+import { deferTimeout } from './deadline';
+import { onPingTimer, onSuspect } from './detection';
 import { onCoordinator, onCoordWait, onElection, onOk, onOkWait } from './election';
 import { onSeat, onStart } from './starting';
 import { copyState, init } from './state';
@@ -24,5 +25,10 @@ export const bully: Part<BullyState, BullyMessages, BullyTimer, BullyParams> = {
     PING: onPing,
     PONG: onPong,
   },
-  timeouts: { ping: onPingDue, pingWait: onSuspect, okWait: onOkWait, coordWait: onCoordWait },
+  timeouts: {
+    ping: onPingTimer,
+    pingWait: deferTimeout('DL1', 'pingWait', onSuspect),
+    okWait: deferTimeout('DL1', 'okWait', onOkWait),
+    coordWait: deferTimeout('DL1', 'coordWait', onCoordWait),
+  },
 };

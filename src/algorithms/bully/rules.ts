@@ -127,7 +127,7 @@ export const rules: readonly RuleText[] = [
     id: 'ER3',
     source: 'added: keeps late questions from starting elections anew (see README)',
     group: ASKED,
-    lines: ['or, if a leader was announced to or by i less than okWait ago: reply OK, no more'],
+    lines: ['or, if a leader was announced to or by i at most okWait ago: reply OK, no more'],
   },
   {
     id: 'OK1',
@@ -140,6 +140,12 @@ export const rules: readonly RuleText[] = [
     source: TEXTBOOK,
     group: ANSWERED,
     lines: ['else: nothing, the answer is not needed any more or comes too late'],
+  },
+  {
+    id: 'DL1',
+    source: `${TEXTBOOK}: the timeout T is an upper bound, so a reply may take exactly T`,
+    group: 'At the deadline of any wait',
+    lines: ['handle the messages that arrive at this instant, then time out'],
   },
   {
     id: 'WN1',

@@ -122,6 +122,7 @@ const SAY: { readonly [rule: string]: (seen: Seen) => { key: string; values?: Va
     if (seen.before.status === 'waiting') return { key: 'say.answeredAgain' };
     return seen.before.leader === seen.node ? tooLate(seen) : { key: 'say.answeredInVain' };
   },
+  DL1: () => ({ key: 'say.deadline' }),
   WN1: (seen) => {
     const { step } = seen;
     const said = announcing(step.byHand ? 'say.silence.byHand' : 'say.silence', step);
@@ -170,6 +171,6 @@ export const sentences: { readonly [rule: string]: (step: Step) => Phrase | null
   Object.fromEntries(
     // Only to look rules up by id: the order decides nothing.
     ['ST1', 'ST2', 'ST3', 'PI1', 'PI2', 'PI3', 'PO1', 'PO2', 'SU1', 'SU2', 'ER1', 'ER2', 'ER3']
-      .concat(['OK1', 'OK2', 'WN1', 'CW1', 'CO1', 'CO2'])
+      .concat(['OK1', 'OK2', 'DL1', 'WN1', 'CW1', 'CO1', 'CO2'])
       .map((rule) => [rule, sentenceOf(rule)]),
   );

@@ -11,6 +11,7 @@ export function init(env: Env<BullyParams>): BullyState {
     awaitingPong: false,
     announcedUs: null,
     waitingSinceUs: 0,
+    deadline: null,
     bids: 0,
   };
 }
@@ -23,6 +24,7 @@ export function copyState(s: BullyState): BullyState {
     awaitingPong: s.awaitingPong,
     announcedUs: s.announcedUs,
     waitingSinceUs: s.waitingSinceUs,
+    deadline: s.deadline,
     bids: s.bids,
   };
 }

@@ -102,6 +102,8 @@ const election = {
   'say.answeredTooLate.both':
     'The OK of {{from}} comes {{lateMs}} ms too late: both {{node}} and {{from}} have declared themselves leader.',
   'say.answeredInVain': 'The answer of {{from}} changes nothing: {{node}} knows who leads.',
+  'say.deadline':
+    '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
   'say.silence':
     '{{node}} got no answer from anyone above it for {{okMs}} ms, so it declares itself leader and tells {{told}}.',
   'say.silence.alone':
@@ -128,7 +130,7 @@ const election = {
 
 const panel = {
   'param.okWaitMs':
-    'How long everyone above must be silent before a node declares itself leader. Safe only if longer than a question and its answer can take.',
+    'How long everyone above must be silent before a node declares itself leader. Safe only if it is at least two message delays: a request and its reply.',
   'param.coordinatorWaitMs':
     'How long a node that was answered waits to hear who leads before it asks again.',
   'param.pingEveryMs': 'How often a follower asks its leader for a sign of life.',

@@ -14,7 +14,7 @@ import type { MESSAGES, ORIGINAL_MESSAGES } from './messages';
 export type Status = 'normal' | 'electing' | 'waiting';
 
 /** All that a node keeps. Everything outside `stable` is lost in a crash. */
-export interface BullyState {
+export interface BullyState extends Waiting {
   /** The algorithm needs nothing on disk but the node's own id. */
   stable: { readonly id: NodeId };
   status: Status;
@@ -34,6 +34,12 @@ export interface BullyState {
    * Bookkeeping for the page (it numbers attempts); the algorithm neither sends nor reads it.
    */
   bids: number;
+}
+
+/** A node waits for one message at a time (see `deadline.ts`). */
+export interface Waiting {
+  /** The latest wait: its timer, and when it ends on the local clock. Null once that time is reached. */
+  deadline: { readonly timer: string; readonly localUs: Micros } | null;
 }
 
 export type BullyMessages = MessagesOf<typeof MESSAGES>;
@@ -76,7 +82,7 @@ export type OriginalStatus = 'ELECTION' | 'REORGANIZATION' | 'NORMAL';
 export type Stage = 'higher' | 'halting' | 'informing' | 'readying' | 'checking' | 'asking' | null;
 
 /** All that a node of the paper's variant keeps, by the paper's names. Everything outside `stable` is lost in a crash. */
-export interface OriginalState {
+export interface OriginalState extends Waiting {
   stable: { readonly id: NodeId };
   /** Its state. */
   s: OriginalStatus;

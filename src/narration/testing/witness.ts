@@ -128,6 +128,8 @@ export class Witness {
     this.clockWasSet = setAt !== undefined && clockSet > setAt.event;
     for (const effect of effects) {
       if (effect.do !== 'setTimer') continue;
+      // A timer that sets itself again for 0 ms continues the same wait.
+      if (effect.us === 0 && effect.name === event.timer?.name) continue;
       this.setAt.set(`${node} ${effect.name}`, { localUs, event: event.number });
     }
   }

@@ -142,7 +142,7 @@ function tooSlow(params: Params, ledger: Ledger): string {
   const { slowestPpm, fastestPpm, pauseUsMax, delayUsMax: delayUs } = ledger;
   if (fastestPpm * 100 > slowestPpm * 101) return 'clocks ran at different rates';
   const fits = (waitUs: Micros, neededUs: Micros): boolean =>
-    waitUs * slowestPpm > neededUs * fastestPpm;
+    waitUs * slowestPpm >= neededUs * fastestPpm;
   const ms = delayUs / 1000;
   if (!fits(okWaitUs, 2 * delayUs)) {
     return `a message took ${ms} ms; the wait of ${okWaitUs / 1000} ms for an answer is shorter than two such delays`;

@@ -94,7 +94,7 @@ function shirks(step: Step, { node, before, after }: Stepped): Breach | null {
   if (isAtIt || receivers(step, 'COORDINATOR').length > 0) return null;
   const { okWaitUs } = step.params as BullyParams;
   const sinceUs = step.world.node(node).clock.localUs - (before.announcedUs ?? 0);
-  const isSettled = before.announcedUs !== null && sinceUs >= 0 && sinceUs < okWaitUs;
+  const isSettled = before.announcedUs !== null && sinceUs >= 0 && sinceUs <= okWaitUs;
   if (isSettled) return null;
   return breach(step, `${node} answers ${from} and does not take over`, [node, from]);
 }

@@ -4,6 +4,7 @@
  * means nothing. What follows from an answer or a silence is not here but in `election.ts` and `watching.ts`.
  */
 import type { NodeId } from '../../../engine/protocol';
+import { startWait } from '../deadline';
 import type { Call, OriginalContext, OriginalMessageContext, OriginalState, Stage } from '../types';
 
 /** Numbers of calls begin anywhere below this, so that an answer from before a crash finds no taker. */
@@ -53,8 +54,8 @@ function callFirst(s: OriginalState, ctx: OriginalContext): void {
   else if (s.stage === 'readying') ctx.send(to, { type: 'Ready', call, d: s.d });
   else if (s.stage === 'checking') ctx.send(to, { type: 'AreYouNormal', call });
   else ctx.send(to, { type: 'AreYouThere', call });
-  if (s.stage === 'asking') ctx.setTimer('pingWait', ctx.params.pingWaitUs);
-  else ctx.setTimer('callWait', ctx.params.okWaitUs);
+  if (s.stage === 'asking') startWait(s, 'pingWait', ctx.params.pingWaitUs, ctx);
+  else startWait(s, 'callWait', ctx.params.okWaitUs, ctx);
 }
 
 /** True if this answers the call that is open now; says so by rule where it does not. */

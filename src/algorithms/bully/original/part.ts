@@ -3,6 +3,7 @@
  * here, then `election.ts`.
  */
 import type { Part } from '../../../engine/protocol';
+import { deferTimeout } from '../deadline';
 import { ORIGINAL_MESSAGES } from '../messages';
 import type { OriginalMessages, OriginalParams, OriginalState, OriginalTimer } from '../types';
 import { onAreYouNormal, onAreYouThere, onHalt, onNewCoordinator, onReady } from './answers';
@@ -43,10 +44,10 @@ export const original: Part<OriginalState, OriginalMessages, OriginalTimer, Orig
     ReadyReply: onReadyReply,
   },
   timeouts: {
-    callWait: onCallWait,
-    pingWait: onSuspect,
-    silence: onSilence,
-    coordWait: onStandstill,
+    callWait: deferTimeout('DL2', 'callWait', onCallWait),
+    pingWait: deferTimeout('DL2', 'pingWait', onSuspect),
+    silence: deferTimeout('DL2', 'silence', onSilence),
+    coordWait: deferTimeout('DL2', 'coordWait', onStandstill),
     check: onCheck,
   },
 };

@@ -1,4 +1,5 @@
 /** What a node is and what it waits for while it calls nobody. */
+import { startWait } from '../deadline';
 import type { OriginalContext, OriginalState } from '../types';
 
 /** The role of a node that calls nobody. */
@@ -13,11 +14,12 @@ export function roleAtRest({ s, c }: OriginalState, ctx: OriginalContext): strin
  * coordinator, or how long a node may stand still. A coordinator that has been answered from above in the
  * middle of its own reorganization stands still too: it has nobody but itself to ask.
  */
-export function watch({ s, c }: OriginalState, ctx: OriginalContext): void {
+export function watch(state: OriginalState, ctx: OriginalContext): void {
+  const { s, c } = state;
   const { pingEveryUs, okWaitUs, coordinatorWaitUs } = ctx.params;
   const leads = c === ctx.self;
   if (s === 'ELECTION' || (leads && s === 'REORGANIZATION')) {
-    ctx.setTimer('coordWait', coordinatorWaitUs);
-  } else if (!leads) ctx.setTimer('silence', pingEveryUs + okWaitUs);
+    startWait(state, 'coordWait', coordinatorWaitUs, ctx);
+  } else if (!leads) startWait(state, 'silence', pingEveryUs + okWaitUs, ctx);
   else if (ctx.peers.length > 0) ctx.setTimer('check', pingEveryUs);
 }

@@ -65,6 +65,12 @@ export const rules: readonly RuleText[] = [
   ]),
   rule('RD4', CALLED, ['Ready(x) of j, else: answer, no more']),
   rule('LA1', CALLED, ['an answer that i no longer waits for: nothing'], OURS),
+  rule(
+    'DL2',
+    'At the deadline of any wait',
+    ['handle the messages that arrive at this instant, then time out'],
+    `${PAPER}: the timeout T is an upper bound, so a reply may take exactly T`,
+  ),
   rule('CK1', CHECK, [
     'every period, if s = NORMAL and c = i:',
     '  call AreYouNormal of all others',

@@ -72,6 +72,7 @@ const SAY: { readonly [rule: string]: (seen: Seen) => Said } = {
   RD3: () => ({ key: 'say.works' }),
   RD4: () => ({ key: 'say.noTask' }),
   LA1: () => ({ key: 'say.late' }),
+  DL2: () => ({ key: 'say.deadline' }),
   CK1: () => ({ key: 'say.checks' }),
   CK2: ({ after }) => ({ key: after.stage === null ? 'say.allNormal' : 'say.isNormal' }),
   CK4: ({ after }) => ({ key: after.stage === null ? 'say.checkEnds' : 'say.checkSilent' }),
@@ -104,7 +105,7 @@ export const sentences: { readonly [rule: string]: (step: Step) => Phrase | null
   Object.fromEntries(
     // Only to look rules up by id: the order decides nothing.
     ['RC2', 'AS1', 'AS2', 'AS3', 'HA1', 'HA2', 'HA3', 'NC1', 'NC2', 'RD1', 'RD2', 'NO1']
-      .concat(['AN1', 'AN2', 'HL1', 'NC4', 'NC5', 'RD3', 'RD4', 'LA1'])
+      .concat(['AN1', 'AN2', 'HL1', 'NC4', 'NC5', 'RD3', 'RD4', 'LA1', 'DL2'])
       .concat(['CK1', 'CK2', 'CK4', 'TO1', 'TO2'])
       .map((rule) => [rule, sentenceOf(rule)]),
   );

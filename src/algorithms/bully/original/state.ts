@@ -14,6 +14,7 @@ export function init(env: Env<OriginalParams>): OriginalState {
     stage: null,
     calling: [],
     call: 0,
+    deadline: null,
     bids: 0,
   };
 }
@@ -29,6 +30,7 @@ export function copyState(state: OriginalState): OriginalState {
     stage: state.stage,
     calling: state.calling,
     call: state.call,
+    deadline: state.deadline,
     bids: state.bids,
   };
 }

@@ -143,13 +143,15 @@ const watching = {
     '{{down}} does not answer and counts as down, which is no reason for an election. {{node}} asks {{to}} next.',
   'say.checkEnds':
     '{{down}} does not answer and counts as down, which is no reason for an election. {{node}} has asked everybody.',
+  'say.deadline':
+    '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
   'say.misses': '{{node}} misses its coordinator {{c}} and asks whether it is there.',
   'say.there': '{{from}} is there, so {{node}} has nothing to do.',
 };
 
 const panel = {
   'param.okWaitMs':
-    'How long a call may stay unanswered before the called node counts as down. Safe only if longer than a question and its answer can take.',
+    'How long a call may stay unanswered before the called node counts as down. Safe only if it is at least two message delays: a request and its reply.',
   'param.coordinatorWaitMs':
     'How long a node may stand still in ELECTION before it begins an election itself.',
   'param.pingEveryMs':

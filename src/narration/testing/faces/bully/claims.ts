@@ -29,6 +29,13 @@ function waitedFor({ witness }: Court, ms: number): boolean {
 
 const asking: readonly Claim[] = [
   {
+    words: rx(`^${N} reaches its deadline`),
+    holds: ({ step }, node) =>
+      step?.event.kind === 'timer' &&
+      step.node === node &&
+      step.effects.some((effect) => effect.do === 'setTimer' && effect.us === 0),
+  },
+  {
     words: rx(`asks everyone above (?:it|itself) \\(${L}\\)`),
     holds: (court, list = '') =>
       lists(list, above(court, self(court))) && lists(list, sentTo(court, 'ELECTION')),
