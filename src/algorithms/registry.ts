@@ -16,13 +16,15 @@ export interface Entry {
   readonly id: string;
   /** Its name as the page shows it. */
   readonly name: string;
+  /** Its sources assume FIFO channels, so a scenario that is started on the page gets them. */
+  readonly fifo?: true;
   readonly load: () => Promise<Loaded>;
 }
 
 export const registry: readonly Entry[] = [
   { id: 'raft', name: 'Raft', load: () => import('./raft/index') },
   { id: 'bully', name: 'Bully', load: () => import('./bully/index') },
-  { id: 'ring', name: 'Ring', load: () => import('./ring/index') },
+  { id: 'ring', name: 'Ring', fifo: true, load: () => import('./ring/index') },
   { id: 'paxos', name: 'Paxos', load: () => import('./paxos/index') },
   { id: 'zookeeper-fle', name: 'ZooKeeper FLE', load: () => import('./zookeeper-fle/index') },
   { id: 'zookeeper', name: 'ZooKeeper', load: () => import('./zookeeper/index') },
@@ -31,6 +33,10 @@ export const registry: readonly Entry[] = [
   { id: 'kubernetes', name: 'Kubernetes Lease', load: () => import('./kubernetes/index') },
   { id: 'etcd', name: 'etcd', load: () => import('./etcd/index') },
 ];
+
+export function assumesFifo(id: string): boolean {
+  return registry.some((line) => line.id === id && line.fifo === true);
+}
 
 /** Loads an algorithm by id; null if there is none of that name. */
 export async function loadAlgorithm(id: string): Promise<Algorithm | null> {

@@ -18,6 +18,7 @@ import type { Ways } from './opening';
 import { createWays, seekFirstReign } from './opening';
 import { createAddressSync } from './player/addressSync';
 import type { Controls } from './player/controls';
+import { notifyOfEdit } from './player/editNotices';
 import { edited } from './player/edits';
 import { createControls } from './player/controls';
 import { createPlayer } from './player/player';
@@ -110,8 +111,12 @@ export function composeApp(session: Session): Composed {
     frames,
     player,
     address: sync,
-    edit: (change) =>
-      ways.openScenario(edited(asWritten(stores.lesson, session.scenario), change), 'firstReign'),
+    edit: async (change) => {
+      const before = asWritten(stores.lesson, session.scenario);
+      const after = edited(before, change);
+      await ways.openScenario(after, 'firstReign');
+      notifyOfEdit(before, after);
+    },
     drawSeed,
   });
   // The codec loads with the first write: the first moving frame does not wait for it.

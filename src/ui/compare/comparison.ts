@@ -18,6 +18,7 @@ import type { Beside, BesideRun, Side } from '../beside';
 import { besideStore } from '../beside';
 import { wantsStillness } from '../chrome/theme';
 import { drawSeed } from '../compose';
+import { notifyOfEdit } from '../player/editNotices';
 import type { Edit } from '../player/edits';
 import { edited } from '../player/edits';
 import { createPlayer } from '../player/player';
@@ -171,6 +172,7 @@ function keepInStep(sides: readonly Side[]): readonly (() => void)[] {
 async function changeAll(own: App, { runs }: Together, change: Edit): Promise<void> {
   const [first, ...others] = runs.map(({ scenario }) => edited(scenario, change));
   if (first === undefined) return;
+  notifyOfEdit(own.session.scenario, first);
   await own.ways.openScenario(first, 'firstReign');
   await compareWith(own, others);
 }

@@ -2,8 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
 import { libraryOf } from '../../scenario/library';
+import { nodePriorities } from '../../scenario/nodes';
 import { validate } from '../../scenario/schema';
 import type { Scenario } from '../../scenario/types';
+import { runToEnd } from '../../session/runToEnd';
+import { summarise } from '../../session/summary';
+import { listEditNotices } from './editNotices';
+import type { Edit } from './edits';
 import { edited } from './edits';
 
 const FULL: Scenario = {
@@ -96,4 +101,67 @@ it('forgets who begins where other nodes will stand, and keeps limits that are s
     restartMs: 900,
   });
   expect(edited(given, { seed: '2' }).params).toEqual(params);
+});
+
+const listNoticeKeys = (before: Scenario, change: Edit): readonly string[] =>
+  listEditNotices(before, edited(before, change)).map(({ key }) => key);
+
+async function countElectionMessages(scenario: Scenario): Promise<number | undefined> {
+  const session = runToEnd({ ...scenario, untilMs: 900 }, (await loadAlgorithm('ring'))!, () => []);
+  return summarise(session).messages.byType['ELECTION'];
+}
+
+describe('resizing a scenario', () => {
+  const createRing = (...priorities: number[]): Scenario => ({
+    v: 2,
+    algorithm: 'ring',
+    nodes: priorities.map((priority, at) => ({ id: `n${at + 1}`, priority })),
+    network: { fifo: true },
+  });
+
+  it('keeps the worst and the best order of a ring', async () => {
+    expect(await countElectionMessages(edited(createRing(5, 4, 3, 2, 1), { nodes: 8 }))).toBe(36);
+    expect(await countElectionMessages(edited(createRing(1, 2, 3, 4, 5), { nodes: 8 }))).toBe(15);
+    expect(listNoticeKeys(createRing(5, 4, 3, 2, 1), { nodes: 8 })).toEqual([]);
+  });
+
+  it('says when it resets any other order', () => {
+    expect(nodePriorities(edited(createRing(3, 1, 2), { nodes: 4 }).nodes)).toEqual([1, 2, 3, 4]);
+    expect(listNoticeKeys(createRing(3, 1, 2), { nodes: 4 })).toEqual(['notice.reset.layout']);
+  });
+
+  it('says which scenario was left, and that its script or its initiators are gone', () => {
+    expect(listNoticeKeys(FULL, { nodes: 3 })).toEqual([
+      'notice.leftScenario',
+      'notice.reset.setup',
+    ]);
+    expect(listNoticeKeys(FULL, { seed: '8' })).toEqual(['notice.leftScenario']);
+    const params = { initiators: ['n2'] };
+    expect(listNoticeKeys({ ...createRing(1, 2), params }, { nodes: 3 })).toEqual([
+      'notice.reset.setup',
+    ]);
+  });
+});
+
+describe('FIFO channels', () => {
+  const params = { placement: 'random' };
+  const saved: Scenario = { v: 2, algorithm: 'ring', nodes: 4, seed: '79', params };
+
+  it('keep a new ring within the textbook bound, and are announced', async () => {
+    const resized = edited({ ...saved, nodes: 5 }, { nodes: 4 });
+    expect(await countElectionMessages(resized)).toBeLessThanOrEqual(10);
+    expect(listNoticeKeys(saved, { nodes: 5 })).toEqual(['notice.fifo']);
+    expect(edited(FULL, { algorithm: 'ring' }).network).toEqual({ loss: 0.1, fifo: true });
+    expect(listNoticeKeys(FULL, { algorithm: 'ring' })).toContain('notice.fifo');
+  });
+
+  it('are not added to an existing scenario, nor against its explicit choice', async () => {
+    expect(await countElectionMessages(edited(saved, { seed: '79' }))).toBe(14);
+    const network = { fifo: false };
+    expect(edited({ ...saved, network }, { nodes: 5 }).network).toEqual(network);
+  });
+
+  it('do not carry over to the next algorithm', () => {
+    expect(edited(edited(saved, { nodes: 5 }), { algorithm: 'raft' }).network).toBeUndefined();
+  });
 });

@@ -10,6 +10,7 @@ import { ActButton } from '../chrome/ActButton';
 import { leaveSheet } from '../chrome/leaveSheet';
 import { Press } from '../chrome/Press';
 import { instant } from '../format';
+import { notifyOfLeaving } from '../player/editNotices';
 import { askedOf } from '../unclear';
 import { draftsOf } from './paramForm';
 import type { Plan } from './paramPlan';
@@ -104,6 +105,7 @@ function Applied({ plan, refused, children }: AppliedProps): ReactNode {
   const startAnew = (): void => {
     if (reason !== null || anew === null) return;
     leaveSheet();
+    notifyOfLeaving(session.scenario);
     void ways.openScenario(anew, 'firstReign');
   };
   const changeHere = (): void => {

@@ -9,6 +9,14 @@ export const noticeTexts: { readonly [key: string]: string } = {
     'You changed the past: {{count}} thing you did later is undone. “What you did” can bring it back.',
   'notice.forked_other':
     'You changed the past: {{count}} things you did later are undone. “What you did” can bring them back.',
+  'notice.leftScenario': 'You left the scenario “{{name}}”. Its description may no longer apply.',
+  'notice.reset.layout': 'Node names and IDs were reset to the defaults.',
+  'notice.reset.setup':
+    'The initial state, scripted commands and settings for individual nodes were not carried over.',
+  'notice.reset.both':
+    'Node names and IDs were reset. The initial state, scripted commands and settings for individual nodes were not carried over.',
+  'notice.fifo':
+    'This ring uses FIFO channels, as the textbooks assume: messages arrive in the order they were sent.',
   'notice.nothingCut': 'Every link is whole.',
   'message.none': 'No message is on its way now.',
   'notice.noLeader': 'Nobody leads now. Select a node first.',
