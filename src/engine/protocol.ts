@@ -95,6 +95,14 @@ export interface AnyMessage {
   readonly [field: string]: unknown;
 }
 
+/**
+ * The message types that elect or announce a leader, and when each does: `always`, only as the `reply` to such a
+ * message, or as a function decides from the message and the step that sends it.
+ */
+export type ElectionMessages<T extends string = string> = {
+  readonly [K in T]?: 'always' | 'reply' | ((message: AnyMessage, step: Step) => boolean);
+};
+
 /** A request from outside (a person, a workload): what the cluster is asked to do. */
 export type Op = { readonly put: readonly [string, string] } | { readonly get: string };
 
@@ -322,6 +330,7 @@ export type Variant = Partial<
     | 'doubts'
     | 'authority'
     | 'storeLeader'
+    | 'electionMessages'
     | 'rules'
     | 'face'
   >
@@ -427,6 +436,8 @@ export interface Algorithm {
    * target `store-leader` means. Left out: there is no such service.
    */
   readonly storeLeader?: (world: WorldView) => NodeId | null;
+  /** What an election's `protocolMessages` counts. Left out: nothing. */
+  readonly electionMessages?: ElectionMessages;
   readonly rules: readonly RuleText[];
   readonly face: Face;
 }

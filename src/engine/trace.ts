@@ -89,6 +89,7 @@ export class Trace {
   private sendTo = new Uint8Array(1024);
   private sendType = new Uint8Array(1024);
   private sendCopy = new Uint8Array(1024);
+  private sendElection = new Uint8Array(1024);
   private sendNumber = new Uint32Array(1024);
   private sendDue = new Float64Array(1024);
   private sendEnd = new Int32Array(1024);
@@ -152,6 +153,7 @@ export class Trace {
     this.sendType[at] = typeId;
     this.sendNumber[at] = number;
     this.sendCopy[at] = copy ? 1 : 0;
+    this.sendElection[at] = 0;
     this.sendDue[at] = dueUs;
     this.sendEnd[at] = -1;
     this.sendFate[at] = 0;
@@ -165,9 +167,14 @@ export class Trace {
     this.sendType = grown(this.sendType, size);
     this.sendNumber = grown(this.sendNumber, size);
     this.sendCopy = grown(this.sendCopy, size);
+    this.sendElection = grown(this.sendElection, size);
     this.sendDue = grown(this.sendDue, size);
     this.sendEnd = grown(this.sendEnd, size);
     this.sendFate = grown(this.sendFate, size);
+  }
+
+  markElectionMessage(sent: number): void {
+    this.sendElection[sent] = 1;
   }
 
   /** Says how a message ended (or that it waits), at the event that was added last. */
@@ -231,6 +238,10 @@ export class Trace {
   /** True for the second copy of a duplicated message. */
   isCopy(sent: number): boolean {
     return this.sendCopy[sent] === 1;
+  }
+
+  isElectionMessage(sent: number): boolean {
+    return this.sendElection[sent] === 1;
   }
 
   /** The directed link of a send as `from * 256 + to`, by actor index. */

@@ -10,6 +10,7 @@ import { Trace } from '../engine/trace';
 import { Monitor } from '../properties/monitor';
 import type { Finding, Property, RunFacts } from '../properties/types';
 import { Keyframes } from './keyframes';
+import { markElectionMessages } from './protocolMessages';
 import type { RunEnd } from './types';
 
 /** Shortest, mean and longest one-way delay the links of a run can draw. */
@@ -68,7 +69,10 @@ export class Recorder {
     this.kernel.observe({
       trace: this.trace,
       facts: this.facts,
-      onStep: (step) => this.monitor.see(step, this.facts),
+      onStep: (step) => {
+        markElectionMessages(spec.algorithm, step, this.trace);
+        this.monitor.see(step, this.facts);
+      },
     });
     this.takeKeyframe();
   }

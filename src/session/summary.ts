@@ -14,6 +14,7 @@ import { didOf } from './did';
 import { electionFigures } from './electionFigures';
 import type { ElectionFigures } from './electionFigures';
 import { leaderlessSpans, sharedUs } from './leaderless';
+import { countProtocolMessages } from './protocolMessages';
 import { countedUsOf, whyEnded } from './runEnd';
 
 /** Sends by wire name. */
@@ -44,7 +45,12 @@ export interface Summary {
     readonly fromMs: number;
     readonly toMs: number | null;
   }[];
-  readonly elections: readonly (ElectionFigures & { readonly messages: Counts })[];
+  readonly elections: readonly (ElectionFigures & {
+    /** Everything sent from its start until a leader is established. */
+    readonly messages: Counts;
+    /** Only its election and announcement messages, up to the last one. */
+    readonly protocolMessages: Counts;
+  })[];
   readonly messages: {
     readonly sent: number;
     readonly delivered: number;
@@ -155,6 +161,10 @@ export function splitAuthorityUs(
 /** A duplicate is no send: the network made it. */
 const isCopy = (name: string): boolean => name.endsWith('b');
 
+function toCounts(counts: Iterable<readonly [string, number]>): Counts {
+  return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
 /** Sends by type made by the events in [from, to]; `to` null: to the end. */
 export function sendsBetween(trace: TraceView, from: number, to: number | null): Counts {
   const counts = new Map<string, number>();
@@ -166,8 +176,7 @@ export function sendsBetween(trace: TraceView, from: number, to: number | null):
     if (isCopy(name)) continue;
     counts.set(type, (counts.get(type) ?? 0) + 1);
   }
-  const types = [...counts].sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(types);
+  return toCounts(counts);
 }
 
 function messagesOf(trace: TraceView): Summary['messages'] {
@@ -195,6 +204,7 @@ export function summarise(session: Session): Summary {
   const endUs = countedUsOf(session);
   const leaderless = leaderlessSpans(reigns, endUs);
   session.seekEvent(session.frontier.event);
+  const protocolMessages = countProtocolMessages(session);
   const { world } = session;
   const { workload } = session.algorithm;
   const ended = session.ended?.reason ?? 'until';
@@ -216,9 +226,10 @@ export function summarise(session: Session): Summary {
       fromMs: ms(fromUs),
       toMs: msOrNull(toUs),
     })),
-    elections: elections.map((election) => ({
+    elections: elections.map((election, index) => ({
       ...electionFigures(election, leaderless),
       messages: sendsBetween(trace, election.startEvent, election.endEvent),
+      protocolMessages: toCounts(protocolMessages[index] ?? []),
     })),
     messages: messagesOf(trace),
     leaderlessMs: ms(sharedUs(leaderless, 0, endUs)),

@@ -40,6 +40,10 @@ export interface TraceView {
   kind(event: number): EventKind;
   event(event: number): EventRecord;
   sent(index: number): Sent;
+  /** True for the second copy of a duplicated message. */
+  isCopy(sent: number): boolean;
+  /** True for a send that the algorithm's `electionMessages` covers. */
+  isElectionMessage(sent: number): boolean;
   /** Number of events whose time is <= us. */
   countAt(us: Micros): number;
   /** For deliver, drop, arrive: index of the send; else -1. */

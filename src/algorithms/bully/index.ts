@@ -10,6 +10,7 @@ import { face } from './face';
 import { originalFace } from './original/face';
 import { original } from './original/part';
 import { rules as originalRules } from './original/rules';
+import { ELECTION_MESSAGES, ORIGINAL_ELECTION_MESSAGES } from './messages';
 import { originalParams, params, resolveOriginal, resolveParams } from './params';
 import { bully } from './part';
 import { rules } from './rules';
@@ -25,6 +26,7 @@ export const algorithm: Algorithm = {
       kinds: { replica: { parts: { bully: original }, order: ['bully'] } },
       params: originalParams,
       resolveParams: resolveOriginal,
+      electionMessages: ORIGINAL_ELECTION_MESSAGES,
       rules: originalRules,
       face: originalFace,
     },
@@ -34,6 +36,7 @@ export const algorithm: Algorithm = {
   candidates: 'replica',
   resolveParams,
   authority,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

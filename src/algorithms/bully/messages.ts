@@ -1,4 +1,5 @@
 /** What Bully's nodes say, in both of its variants: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 
 export const MESSAGES = {
   ELECTION: {},
@@ -27,3 +28,21 @@ export const ORIGINAL_MESSAGES = {
   Ready: { ...CALL, d: { list: 'id' } },
   ReadyReply: CALL,
 } as const;
+
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
+  ELECTION: 'always',
+  OK: 'always',
+  COORDINATOR: 'always',
+};
+
+/** `AreYouThere` is also how a follower pings its coordinator, which is not counted. */
+export const ORIGINAL_ELECTION_MESSAGES: ElectionMessages<keyof typeof ORIGINAL_MESSAGES> = {
+  AreYouThere: (_message, { after }) => (after as { stage?: string } | null)?.stage === 'higher',
+  AreYouThereReply: 'reply',
+  Halt: 'always',
+  HaltReply: 'always',
+  NewCoordinator: 'always',
+  NewCoordinatorReply: 'always',
+  Ready: 'always',
+  ReadyReply: 'always',
+};

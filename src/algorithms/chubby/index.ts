@@ -6,6 +6,7 @@
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { authority } from './authority';
 import { face } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { otherNodes, params, resolveParams } from './params';
 import { clientPart, replicaPart } from './parts';
 import { rules } from './rules';
@@ -26,6 +27,7 @@ export const algorithm: Algorithm = {
   otherNodes,
   resolveParams,
   authority,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

@@ -1,4 +1,5 @@
 /** What replicas and clients say: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { idOrNull, intOrNull } from '../../lib/orNull';
 
 const DATABASE = {
@@ -64,3 +65,9 @@ export const TO_CLIENTS = {
   LOCK: { generation: intOrNull, holder: idOrNull },
   CONTENTS_SET: { generation: 'int', done: 'bool' },
 } as const;
+
+/** The election of the master. Replicas learn the result from `RENEW`, its heartbeat. */
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof AMONG_REPLICAS> = {
+  VOTE_REQ: 'always',
+  VOTE: 'always',
+};

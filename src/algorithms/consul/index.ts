@@ -7,6 +7,7 @@ import { embeddedGuards, embeddedRaft } from '../raft/embedded';
 import { guardsOf } from '../shared/ruleTable';
 import { RAFT, authority, storeLeader } from './authority';
 import { face } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { doubts, otherNodes, params, resolveParams } from './params';
 import { clientPart, serverPart } from './parts';
 import { rules, table } from './rules';
@@ -28,6 +29,7 @@ export const algorithm: Algorithm = {
   doubts,
   authority,
   storeLeader,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

@@ -1,4 +1,5 @@
 /** What clients and servers say: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { idOrNull, intOrNull } from '../../lib/orNull';
 
 /** A request in the name of a session: renew it, destroy it, acquire or release with it. */
@@ -33,3 +34,12 @@ export const TO_CLIENTS = {
   /** The process of a server has ended: its machine closes the connection. */
   Closed: {},
 } as const;
+
+/** A `QueryReply` counts if a change of the key causes it, not if it answers a poll or a query that timed out. */
+export const ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof TO_SERVERS | keyof typeof TO_CLIENTS
+> = {
+  Acquire: 'always',
+  AcquireReply: 'always',
+  QueryReply: (_message, { event, message }) => event.kind !== 'timer' && message?.type !== 'Query',
+};

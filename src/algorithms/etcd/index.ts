@@ -7,6 +7,7 @@ import type { Algorithm, Guards } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';
 import { RAFT, authority, storeLeader } from './authority';
 import { face } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { otherNodes, params, resolveParams } from './params';
 import { clientPart, storePart } from './parts';
 import { guardsOf } from '../shared/ruleTable';
@@ -30,6 +31,7 @@ export const algorithm: Algorithm = {
   resolveParams,
   authority,
   storeLeader,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

@@ -1,4 +1,5 @@
 /** What clients and replicas say: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { idOrNull, intOrNull } from '../../lib/orNull';
 
 /** If the key of this lease still has this create revision: change it. */
@@ -42,3 +43,15 @@ export const TO_CLIENTS = {
   /** The process at the other end of the connection died. */
   Closed: {},
 } as const;
+
+/** The campaign and its notifications, without the upkeep of leases. */
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof TO_STORE | keyof typeof TO_CLIENTS> =
+  {
+    Campaign: 'always',
+    CampaignReply: 'always',
+    Range: 'always',
+    RangeReply: 'always',
+    Watch: 'always',
+    Deleted: 'always',
+    Leader: 'always',
+  };

@@ -6,6 +6,7 @@
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { authority } from './authority';
 import { face } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { doubts, otherNodes, params, resolveParams } from './params';
 import { candidatePart, serverPart } from './parts';
 import { guardsOf } from '../shared/ruleTable';
@@ -27,6 +28,7 @@ export const algorithm: Algorithm = {
   resolveParams,
   doubts,
   authority,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

@@ -1,4 +1,5 @@
 /** What candidates and the API server say: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { textOrNull } from '../../lib/orNull';
 
 /**
@@ -37,3 +38,13 @@ export const TO_CANDIDATES = {
    */
   Reset: { number: { maybe: 'int' } },
 } as const;
+
+/** The writes that try to acquire the Lease. Polling and renewals are its heartbeats. */
+export const ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof TO_SERVER | keyof typeof TO_CANDIDATES
+> = {
+  Create: 'always',
+  CreateReply: 'always',
+  Update: ({ holder, acquireTime, renewTime }) => holder !== null && acquireTime === renewTime,
+  UpdateReply: 'reply',
+};

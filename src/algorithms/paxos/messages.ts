@@ -1,4 +1,5 @@
 /** What proposers, acceptors and learners say: the fields of each message, in hash order. `b` is a ballot. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { idOrNull, textOrNull } from '../../lib/orNull';
 
 /** `b`: the ballot that is refused; `maxBal`: what the acceptor has promised. */
@@ -30,3 +31,20 @@ export const MULTI = {
   Heartbeat: { b: 'int', chosen: 'int' },
   HeartbeatReply: { b: 'int', chosen: 'int' },
 } as const;
+
+/** The value that is chosen is the leader, so both phases are the election. */
+export const SINGLE_ELECTION_MESSAGES: ElectionMessages<keyof typeof SINGLE> = {
+  Prepare: 'always',
+  Promise: 'always',
+  Accept: 'always',
+  Accepted: 'always',
+  Nack: 'always',
+  Chosen: 'always',
+};
+
+/** Phase 1 elects the leader. Phase 2 replicates commands. */
+export const MULTI_ELECTION_MESSAGES: ElectionMessages<keyof typeof MULTI> = {
+  Prepare: 'always',
+  Promise: 'always',
+  Nack: 'reply',
+};

@@ -6,6 +6,7 @@
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { authority, voters } from './authority';
 import { face } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { params, resolveParams } from './params';
 import { raft } from './part';
 import { guardsOf } from '../shared/ruleTable';
@@ -23,6 +24,7 @@ export const algorithm: Algorithm = {
   resolveParams,
   authority,
   voters,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

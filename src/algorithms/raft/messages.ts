@@ -1,4 +1,5 @@
 /** What servers say: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { intOrNull, textOrNull } from '../../lib/orNull';
 
 /** A candidate, with index and term of its last entry; 0 and 0 for an empty log. */
@@ -49,3 +50,12 @@ export const MESSAGES = {
   /** The leader tells the receiver to stand for election at once. */
   TimeoutNow: { term: 'int', leader: 'id' },
 } as const;
+
+/** Raft has no announcement message: followers learn of the leader from its heartbeats. */
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
+  PreVote: 'always',
+  PreVoteReply: 'always',
+  RequestVote: 'always',
+  RequestVoteReply: 'always',
+  TimeoutNow: 'always',
+};

@@ -12,6 +12,7 @@ import {
   passiveFace,
   petersonFace,
 } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { paramsOf, resolveParams } from './params';
 import { changRobertsPart, hirschbergSinclairPart, listPart, petersonPart } from './parts';
 import {
@@ -63,6 +64,7 @@ export const algorithm: Algorithm = {
   candidates: 'replica',
   resolveParams,
   authority,
+  electionMessages: ELECTION_MESSAGES,
   rules: changRobertsRules,
   face: changRobertsFace,
 };

@@ -1,4 +1,5 @@
 /** What travels round the rings, and the signs of life: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { idOrNull, intOrNull } from '../../lib/orNull';
 
 /**
@@ -36,3 +37,14 @@ export const PETERSON = {
   ELECTED: { id: 'int', by: 'id' },
   ...SIGNS,
 } as const;
+
+/** For all variants. */
+export const ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof CHANG_ROBERTS | keyof typeof LIST | keyof typeof HIRSCHBERG_SINCLAIR
+> = {
+  ELECTION: 'always',
+  ELECTED: 'always',
+  COORDINATOR: 'always',
+  PROBE: 'always',
+  REPLY: 'always',
+};

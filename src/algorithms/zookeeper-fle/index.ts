@@ -6,6 +6,7 @@
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { authority } from './authority';
 import { face } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { params, resolveParams } from './params';
 import { fle } from './part';
 import { guardsOf } from '../shared/ruleTable';
@@ -25,6 +26,7 @@ export const algorithm: Algorithm = {
   // Who accepted an epoch that nobody came to lead is outside until the next election.
   rejoinsBy: () => 'suspicion',
   authority,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

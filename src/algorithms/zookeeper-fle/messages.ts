@@ -1,4 +1,5 @@
 /** What servers say in an election, on activation and while they serve: fields in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { intOrNull, textOrNull } from '../../lib/orNull';
 
 export const MESSAGES = {
@@ -26,3 +27,14 @@ export const MESSAGES = {
   PING: { epoch: 'int', zxid: 'int', committed: 'int' },
   CLOSE: {},
 } as const;
+
+/** The votes, and the handshake that establishes the leader. `ACK` counts only as the reply to `NEWLEADER`. */
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
+  NOTIFICATION: 'always',
+  FOLLOWERINFO: 'always',
+  LEADERINFO: 'always',
+  ACKEPOCH: 'always',
+  NEWLEADER: 'always',
+  ACK: 'reply',
+  UPTODATE: 'always',
+};

@@ -7,6 +7,7 @@ import type { Algorithm, Guards } from '../../engine/protocol';
 import { embeddedFle, embeddedGuards } from '../zookeeper-fle/embedded';
 import { authority, storeLeader } from './authority';
 import { EMBEDDING, face } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { otherNodes, params, resolveParams } from './params';
 import { clientPart, serverPart } from './parts';
 import { guardsOf } from '../shared/ruleTable';
@@ -29,6 +30,7 @@ export const algorithm: Algorithm = {
   resolveParams,
   authority,
   storeLeader,
+  electionMessages: ELECTION_MESSAGES,
   rules,
   face,
 };

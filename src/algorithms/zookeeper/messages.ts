@@ -1,4 +1,5 @@
 /** What candidates and servers say: the fields of each message, in hash order. */
+import type { ElectionMessages } from '../../engine/protocol';
 import { intOrNull } from '../../lib/orNull';
 
 /** A packet of a connection, numbered in each direction, as TCP does. */
@@ -54,3 +55,17 @@ export const AMONG_SERVERS = {
   RevalidateReply: { client: 'id', conn: 'int', upTo: 'int' },
   Touch: { epoch: 'int', sessions: { list: 'int' } },
 } as const;
+
+/** The recipe's requests. A waiting candidate also sends `GetChildren` in place of a ping, which is not counted. */
+export const ELECTION_MESSAGES: ElectionMessages<
+  keyof typeof TO_SERVERS | keyof typeof TO_CLIENTS
+> = {
+  Create: 'always',
+  CreateReply: 'always',
+  GetChildren: (_message, { after }) =>
+    (after as { asked?: readonly string[] } | null)?.asked?.at(-1) === 'list',
+  GetChildrenReply: 'reply',
+  Exists: 'always',
+  ExistsReply: 'always',
+  NodeDeleted: 'always',
+};

@@ -2,6 +2,7 @@
  * What proposers, acceptors and learners of PaxosLease say: the fields of each message, in hash order.
  * `extends`: the sender holds the lease and wants it for longer. For the picture; nothing depends on it.
  */
+import type { AnyMessage, ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/orNull';
 
 export const LEASE = {
@@ -17,3 +18,15 @@ export const LEASE = {
   /** `first`: the ballot by which the lease was acquired; `forUs`: how much is left of it as this is sent. */
   Learn: { b: 'int', first: 'int', forUs: 'int' },
 } as const;
+
+const isAcquiring = (message: AnyMessage): boolean => message['extends'] === false;
+
+/** Extending a lease uses the same messages as acquiring it, and is not counted. */
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof LEASE> = {
+  Prepare: isAcquiring,
+  PrepareReply: isAcquiring,
+  Propose: isAcquiring,
+  ProposeReply: isAcquiring,
+  Nack: 'reply',
+  Learn: ({ b, first }) => b === first,
+};

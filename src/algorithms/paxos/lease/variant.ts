@@ -2,6 +2,7 @@
 import type { Variant } from '../../../engine/protocol';
 import { authority } from './authority';
 import { leaseFace } from './face';
+import { ELECTION_MESSAGES } from './messages';
 import { leaseParams, resolveLease } from './params';
 import { leasePart } from './part';
 import { leaseRules } from './rules';
@@ -14,6 +15,7 @@ export const leaseVariant: Variant = {
   params: leaseParams,
   resolveParams: resolveLease,
   authority,
+  electionMessages: ELECTION_MESSAGES,
   rules: leaseRules,
   face: leaseFace,
 };

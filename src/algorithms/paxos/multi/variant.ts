@@ -3,6 +3,7 @@ import type { Variant } from '../../../engine/protocol';
 import { multiParams, resolveMulti } from '../params';
 import { authority } from './authority';
 import { multiFace } from './face';
+import { MULTI_ELECTION_MESSAGES } from '../messages';
 import { multiPart } from './part';
 import { multiRules } from './rules';
 
@@ -12,6 +13,7 @@ export const multiVariant = {
   params: multiParams,
   resolveParams: resolveMulti,
   authority,
+  electionMessages: MULTI_ELECTION_MESSAGES,
   rules: multiRules,
   face: multiFace,
 } as const satisfies Variant;

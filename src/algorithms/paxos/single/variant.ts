@@ -3,6 +3,7 @@ import type { Variant } from '../../../engine/protocol';
 import { authority } from '../../shared/authority';
 import { resolveSingle, singleParams } from '../params';
 import { singleFace } from './face';
+import { SINGLE_ELECTION_MESSAGES } from '../messages';
 import { singlePart } from './part';
 import { singleRules } from './rules';
 
@@ -14,6 +15,7 @@ export const singleVariant = {
   params: singleParams,
   resolveParams: resolveSingle,
   authority,
+  electionMessages: SINGLE_ELECTION_MESSAGES,
   rules: singleRules,
   face: singleFace,
 } as const satisfies Variant;
