@@ -18,6 +18,13 @@ const of = (algorithm: string, names: string): readonly string[] =>
 /** Scenarios that run otherwise today, by the mistakes that were corrected. */
 const CORRECTED: { readonly [mistake: string]: readonly string[] } = {
   'a leader of Raft that hands over says so once': of('raft', 'hand-over'),
+  'Bully handles the messages that arrive at a deadline before it times out': [
+    ...of('bully', 'answerer-dies highest-returns leader-crashes lowest-notices overtaken'),
+    ...of('bully', 'short-wait slow-answer two-leaders original-candidate-dies original-crash'),
+    ...of('bully', 'original-forgets original-joins original-returns original-slow original-split'),
+    'payments/rank-token',
+    'register/bully-split',
+  ],
   'the record of Kubernetes holds whole seconds': [
     ...of('kubernetes', 'best cut-off drift lost-answer no-server pause race typical worst'),
     'payments/granted-token',
