@@ -128,6 +128,19 @@ describe('overlapping elections', () => {
     expect(listViolations(scenario)).toEqual([]);
   });
 
+  it('may stall without FIFO channels, which is no bug', () => {
+    // n1 forwards the announcement at 140 ms. Its own ELECTION reaches n2 first and is discarded.
+    const scenario = createIdleRing(3, {}, [
+      timeout(100, 'n3'),
+      { atMs: 141, do: 'set', network: { delayMs: 5, fifo: false } },
+      timeout(142, 'n1'),
+    ]);
+    expect(found(scenario).get('G2')).toMatchObject({
+      verdict: 'lesson',
+      unmet: expect.stringContaining('messages were reordered'),
+    });
+  });
+
   it('G4 does not count a retry with the first attempt', () => {
     const scenario = createIdleRing(2, { restartMs: 15 }, [timeout(100, 'n2')]);
     expect(found(scenario).get('G4')?.breach ?? null).toBeNull();

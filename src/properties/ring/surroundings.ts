@@ -9,7 +9,8 @@ import type { Rewindable } from '../history';
 import type { Assumed, Ledger, RunFacts } from '../types';
 import { began, handled, isToken, sent, stepped, takesPart } from './view';
 
-export const ASSUMES = 'No node crashes or pauses, and no message is lost, doubled or late.';
+export const ASSUMES =
+  'No node crashes or pauses, and no message is lost, doubled or late. Overlapping elections need FIFO channels.';
 
 /** What is on its way round, and who began. */
 export interface Round {
@@ -141,6 +142,8 @@ export function assumedOf(
     (world.holding.length > 0 ? 'a person holds back what falls due' : '') ||
     spoilt() ||
     // Its winner is the best of those who stand: who stands, the announcement has not been told.
-    (params.variant === 'passive' ? behind() : '');
+    (params.variant === 'passive' ? behind() : '') ||
+    // An election message that overtakes the announcement is discarded as part of the previous election.
+    (ledger.reordered > 0 && behind() !== '' ? `${behind()}, and messages were reordered` : '');
   return { held: why === '', why };
 }
