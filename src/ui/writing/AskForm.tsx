@@ -7,13 +7,14 @@ import type { Option, Question } from '../../lessons';
 import { OPTIONS_MAX } from '../../lessons/limits';
 import { ABOUT_POINTS_MAX } from '../../scenario/limits';
 import { Press } from '../chrome/Press';
-import { NEW_GOAL } from './ready';
-import { changeScene } from './ourDesk';
+import { removeExercise } from './edits';
+import { describeNewLeader } from './ready';
+import { changeScene, desk } from './ourDesk';
 import { Field } from './Field';
 import { Filled } from './Filled';
 import { GoalPlace } from './GoalPlace';
 import type { Seen } from './useAhead';
-import { useRight } from './useAhead';
+import { isPlayed, useRight } from './useAhead';
 
 interface Props {
   readonly scene: string;
@@ -33,6 +34,7 @@ export function AskForm({ scene, ask, seen }: Props): ReactNode {
       { options: options.map((one, index) => (index === at ? { ...one, ...next } : one)) },
       isTyped,
     );
+  const newGoal = isPlayed(seen) ? describeNewLeader(seen) : ({ when: 'seated' } as const);
   const said = { 0: 'writing.noneRight', 1: 'writing.oneRight' }[count] ?? 'writing.manyRight';
   return (
     <section className="writing__ask">
@@ -71,7 +73,7 @@ export function AskForm({ scene, ask, seen }: Props): ReactNode {
             icon={Plus}
             iconSize={16}
             onPress={() =>
-              change({ options: [...options, { text: '', right: NEW_GOAL, because: '' }] })
+              change({ options: [...options, { text: '', right: newGoal, because: '' }] })
             }
           >
             {t('writing.addAnswer')}
@@ -82,7 +84,7 @@ export function AskForm({ scene, ask, seen }: Props): ReactNode {
           label={t('writing.removeQuestion')}
           icon={Trash2}
           iconSize={16}
-          onPress={() => changeScene(scene, { ask: undefined })}
+          onPress={() => desk.change(removeExercise(scene, 'ask'))}
         >
           {t('writing.removeQuestion')}
         </Press>

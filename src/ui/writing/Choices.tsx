@@ -3,9 +3,11 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Press } from '../chrome/Press';
-import { changeScene } from './ourDesk';
+import type { SceneChange } from './edits';
+import { addExercise } from './edits';
+import { desk } from './ourDesk';
 import type { Say } from './ready';
-import { NEW_GOAL, readyQuestions, readyTasks } from './ready';
+import { describeNewLeader, readyQuestions, readyTasks } from './ready';
 import type { Seen } from './useAhead';
 import { isPlayed } from './useAhead';
 
@@ -23,13 +25,18 @@ export function Choices({ scene, seen }: Props): ReactNode {
   const ready = useMemo(() => {
     if (!isPlayed(seen)) return null;
     const say: Say = (key, values = {}) => t(key, values);
-    return { questions: readyQuestions(seen, say), tasks: readyTasks(seen, say) };
+    return {
+      questions: readyQuestions(seen, say),
+      tasks: readyTasks(seen, say),
+      goal: describeNewLeader(seen),
+    };
   }, [seen, t]);
   if (ready === null) return null;
   const questions = all ? ready.questions : ready.questions.slice(0, FEW);
   const tasks = all ? ready.tasks : ready.tasks.slice(0, 1);
-  const option = { text: '', right: NEW_GOAL, because: '' };
-  const other = { text: '', right: { not: NEW_GOAL }, because: '' };
+  const add = (change: SceneChange): void => desk.change(addExercise(scene, change));
+  const option = { text: '', right: ready.goal, because: '' };
+  const other = { text: '', right: { not: ready.goal }, because: '' };
   return (
     <>
       <div className="writing__ready" role="group" aria-labelledby={`${scene}-ask`}>
@@ -41,7 +48,7 @@ export function Choices({ scene, seen }: Props): ReactNode {
             key={id}
             className="button--outlined"
             label={ask.text}
-            onPress={() => changeScene(scene, { ask, ...(until && { until }) })}
+            onPress={() => add({ ask, ...(until && { until }) })}
           >
             {ask.text}
           </Press>
@@ -50,7 +57,7 @@ export function Choices({ scene, seen }: Props): ReactNode {
           <Press
             className="button--outlined"
             label={t('writing.own')}
-            onPress={() => changeScene(scene, { ask: { text: '', options: [option, other] } })}
+            onPress={() => add({ ask: { text: '', options: [option, other] } })}
           >
             {t('writing.own')}
           </Press>
@@ -65,7 +72,7 @@ export function Choices({ scene, seen }: Props): ReactNode {
             key={id}
             className="button--outlined"
             label={task.text}
-            onPress={() => changeScene(scene, { task, until: undefined })}
+            onPress={() => add({ task, until: undefined })}
           >
             {task.text}
           </Press>
@@ -74,9 +81,7 @@ export function Choices({ scene, seen }: Props): ReactNode {
           <Press
             className="button--outlined"
             label={t('writing.ownTask')}
-            onPress={() =>
-              changeScene(scene, { task: { text: '', goal: NEW_GOAL }, until: undefined })
-            }
+            onPress={() => add({ task: { text: '', goal: ready.goal }, until: undefined })}
           >
             {t('writing.ownTask')}
           </Press>

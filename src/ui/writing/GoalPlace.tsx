@@ -9,7 +9,7 @@ import type { Goal } from '../../scenario/types';
 import { useApp, useTick } from '../app';
 import { GoalForm } from '../conditions/GoalForm';
 import { computeOn } from './ahead';
-import { NEW_GOAL } from './ready';
+import { describeNewLeader } from './ready';
 import { isOnStage } from './onStage';
 import { ToStage } from './ToStage';
 import type { Seen } from './useAhead';
@@ -50,7 +50,7 @@ export function GoalPlace({ scene, label, goal, seen, onChange }: Props): ReactN
         goal={goal}
         from={seen.from}
         // One condition there must be: whoever takes the last away begins anew.
-        onChange={(next) => onChange(next ?? NEW_GOAL)}
+        onChange={(next) => onChange(next ?? describeNewLeader(seen))}
       />
     );
   }

@@ -49,7 +49,16 @@ export function StretchPart({ scene, seen }: Props): ReactNode {
           {t('writing.endsNever')} {missing?.why}
         </p>
       ) : (
-        <p>{t('writing.ends', { time: time(until) })}</p>
+        <p>
+          {t(
+            scene.previousEnd === undefined
+              ? 'writing.ends'
+              : scene.ask
+                ? 'writing.endsForQuestion'
+                : 'writing.endsForTask',
+            { time: time(until) },
+          )}
+        </p>
       )}
       <Press
         className="button--outlined"

@@ -7,7 +7,8 @@ import type { Task } from '../../lessons';
 import { ABOUT_POINTS_MAX } from '../../scenario/limits';
 import { judgeGoal } from '../../session/goals';
 import { Press } from '../chrome/Press';
-import { changeScene } from './ourDesk';
+import { removeExercise } from './edits';
+import { changeScene, desk } from './ourDesk';
 import { Field } from './Field';
 import { GoalPlace } from './GoalPlace';
 import type { Seen } from './useAhead';
@@ -87,7 +88,7 @@ export function TaskForm({ scene, task, seen }: Props): ReactNode {
         label={t('writing.removeTask')}
         icon={Trash2}
         iconSize={16}
-        onPress={() => changeScene(scene, { task: undefined })}
+        onPress={() => desk.change(removeExercise(scene, 'task'))}
       >
         {t('writing.removeTask')}
       </Press>

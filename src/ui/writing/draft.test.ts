@@ -13,7 +13,7 @@ import { playAhead, runOf } from './ahead';
 import type { Ahead } from './ahead';
 import type { Draft, DraftScene } from './draft';
 import { draftOf, draftText, EMPTY, lessonOf, readDraft, typed, typedLine } from './draft';
-import { moved, renamed, withScene } from './edits';
+import { addExercise, moved, removeExercise, renamed, withScene } from './edits';
 import { stretchOf } from './stretch';
 import type { Say } from './ready';
 import { readyQuestions, readyTasks } from './ready';
@@ -132,3 +132,45 @@ describe('a scenario of the library', () => {
     },
   );
 });
+
+describe('a scene that starts at 0 ms with an initial leader', () => {
+  it.each([
+    ['raft', 0],
+    ['raft', 50],
+    ['bully', 50],
+    ['zookeeper-fle', 50],
+  ])('asks for the next leader when the %s leader crashes at %d ms', async (algorithm, atMs) => {
+    const commands = [{ atMs, do: 'crash', node: 'n3' }] as const;
+    const initial = { leader: 'n3' };
+    const scenario = { v: 2, algorithm, nodes: 3, initial, commands } as const;
+    const seen = await ahead({ scenario });
+    const next = seen.run.reigns.find(({ leader }) => leader !== 'n3');
+    const questions = readyQuestions(seen, say);
+    for (const [id, right] of [
+      ['seated', next?.leader],
+      ['elected', 'Yes'],
+    ]) {
+      const { ask, until } = questions.find((one) => one.id === id)!;
+      const played = await ahead({ scenario, until: until! });
+      expect(played.until?.us).toBe(next?.fromUs);
+      const met = judgeOptions(played.run, ask, played.from, played.until!);
+      expect(ask.options.filter((_, at) => met[at]?.met).map(({ text }) => text)).toEqual([right]);
+    }
+  });
+});
+
+it.each([[{ until: { atMs: 900 } }], [{}]])(
+  'restores the end of the scene (%j) when a question or task is removed, also after a reload',
+  (end) => {
+    const scene = { key: 'k', title: 'Scene', scenario: 'raft/old-leader', ...end };
+    const draft: Draft = { title: 'Lesson', scenes: [scene] };
+    const option = { text: 'Yes', right: { when: 'seated' }, because: '' } as const;
+    const ask = { text: 'Who?', options: [option, option] };
+    const asked = addExercise('k', { ask, until: { when: 'seated' } })(draft);
+    expect(lessonOf(asked, new Map(), NAMES).scenes[0]).not.toHaveProperty('previousEnd');
+    expect(removeExercise('k', 'ask')(readDraft(draftText(asked))!)).toEqual(draft);
+    const task = { text: 'Crash it.', goal: { when: 'crashes' } } as const;
+    const withTask = addExercise('k', { task, until: undefined })(draft);
+    expect(removeExercise('k', 'task')(withTask)).toEqual(draft);
+  },
+);

@@ -3,13 +3,15 @@
  * leaves the page is made of it by `lessonOf`, which leaves out what is not finished.
  */
 import { newKey } from '../newKey';
-import type { Lesson, Question, Scene, Task } from '../../lessons';
+import type { Lesson, Moment, Question, Scene, Task } from '../../lessons';
 import { lessonShape, withSlots } from '../../lessons';
 import { ABOUT_POINTS_MAX, LABEL_POINTS_MAX, NOTES_POINTS_MAX } from '../../scenario/limits';
 
 export interface DraftScene extends Scene {
   /** Stays the same whatever is changed in the scene. */
   readonly key: string;
+  /** `until` as it was before a question or task moved it; null if it was not set. */
+  readonly previousEnd?: Moment | null;
 }
 
 export interface Draft extends Omit<Lesson, 'v' | 'scenes'> {
@@ -106,28 +108,30 @@ export function lessonOf(
   names: Names,
 ): Lesson {
   const titles = titlesOf(draft, names);
-  const scenes = draft.scenes.map(({ key, say, notes, ask, task, part, ...scene }, at): Scene => {
-    const known = slots.get(key) ?? [];
-    const prose: Say = (text) => withSlots(cleaned(text, ABOUT_POINTS_MAX), known);
-    const asked = ask && questionOf(ask, prose);
-    const set = task && taskOf(task, prose);
-    const seeable = asked && {
-      ...asked,
-      options: asked.options.map(({ see, ...option }) => ({
-        ...option,
-        ...(see !== undefined && titles.includes(see) && { see }),
-      })),
-    };
-    return {
-      ...scene,
-      title: titles[at] as string,
-      ...told({ part }, label),
-      ...told({ say }, prose),
-      ...(seeable && { ask: seeable }),
-      ...(set && { task: set }),
-      ...told({ notes }, (text) => withSlots(cleaned(text, NOTES_POINTS_MAX), known)),
-    };
-  });
+  const scenes = draft.scenes.map(
+    ({ key, previousEnd: _, say, notes, ask, task, part, ...scene }, at): Scene => {
+      const known = slots.get(key) ?? [];
+      const prose: Say = (text) => withSlots(cleaned(text, ABOUT_POINTS_MAX), known);
+      const asked = ask && questionOf(ask, prose);
+      const set = task && taskOf(task, prose);
+      const seeable = asked && {
+        ...asked,
+        options: asked.options.map(({ see, ...option }) => ({
+          ...option,
+          ...(see !== undefined && titles.includes(see) && { see }),
+        })),
+      };
+      return {
+        ...scene,
+        title: titles[at] as string,
+        ...told({ part }, label),
+        ...told({ say }, prose),
+        ...(seeable && { ask: seeable }),
+        ...(set && { task: set }),
+        ...told({ notes }, (text) => withSlots(cleaned(text, NOTES_POINTS_MAX), known)),
+      };
+    },
+  );
   const plain: Say = (text) => withSlots(cleaned(text, ABOUT_POINTS_MAX), []);
   const { about, end } = draft;
   return {
@@ -160,16 +164,37 @@ export function readDraft(text: string): Draft | null {
     return null;
   }
   if (typeof found !== 'object' || found === null) return null;
-  const { keys, lesson } = found as { readonly keys?: unknown; readonly lesson?: unknown };
+  const { keys, lesson, previousEnds } = found as { readonly [name: string]: unknown };
   if (!Array.isArray(keys) || !keys.every((key) => typeof key === 'string')) return null;
   if (keys.length === 0) return readEmpty(lesson);
   const shape = lessonShape(lesson, 'file');
-  return shape.ok ? draftOf(shape.value, keys) : null;
+  if (!shape.ok) return null;
+  const draft = draftOf(shape.value, keys);
+  const ends = new Map<string, unknown>(Object.entries(previousEnds ?? {}));
+  return {
+    ...draft,
+    scenes: draft.scenes.map((scene) => addPreviousEnd(scene, ends.get(scene.key))),
+  };
+}
+
+/** Ignores a stored value that is not a valid `until`. */
+function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
+  if (until === undefined) return scene;
+  if (until === null) return { ...scene, previousEnd: null };
+  const scenes = [{ title: '', scenario: scene.scenario, until }];
+  const shape = lessonShape({ v: 1, title: '', scenes }, 'file');
+  const previousEnd = shape.ok ? shape.value.scenes[0]?.until : undefined;
+  return previousEnd === undefined ? scene : { ...scene, previousEnd };
 }
 
 /** The text that `readDraft` reads. */
 export function draftText({ scenes, ...draft }: Draft): string {
   const keys = scenes.map(({ key }) => key);
-  const lesson = { v: 1, ...draft, scenes: scenes.map(({ key: _, ...scene }) => scene) };
-  return JSON.stringify({ keys, lesson });
+  const lesson = {
+    v: 1,
+    ...draft,
+    scenes: scenes.map(({ key: _, previousEnd: _end, ...scene }) => scene),
+  };
+  const previousEnds = Object.fromEntries(scenes.map(({ key, previousEnd }) => [key, previousEnd]));
+  return JSON.stringify({ keys, lesson, previousEnds });
 }

@@ -1,9 +1,10 @@
 /** Changes of a draft: each makes another one, and gives the same back where nothing changes. */
-import type { Scene } from '../../lessons';
 import type { Draft, DraftScene } from './draft';
 
 /** New values of some keys of a scene; undefined: the key goes. */
-export type SceneChange = { readonly [K in keyof Scene]?: Scene[K] | undefined };
+export type SceneChange = {
+  readonly [K in Exclude<keyof DraftScene, 'key'>]?: DraftScene[K] | undefined;
+};
 
 function changed(scene: DraftScene, change: SceneChange): DraftScene {
   const entries = Object.entries({ ...scene, ...change });
@@ -12,12 +13,29 @@ function changed(scene: DraftScene, change: SceneChange): DraftScene {
   ) as unknown as DraftScene;
 }
 
-export function withScene(key: string, change: SceneChange) {
+function updateScene(key: string, getChange: (scene: DraftScene) => SceneChange) {
   return (draft: Draft): Draft => ({
     ...draft,
-    scenes: draft.scenes.map((scene) => (scene.key === key ? changed(scene, change) : scene)),
+    scenes: draft.scenes.map((scene) =>
+      scene.key === key ? changed(scene, getChange(scene)) : scene,
+    ),
   });
 }
+
+export const withScene = (key: string, change: SceneChange) => updateScene(key, () => change);
+
+/** Adds a question or a task. If that moves the end of the scene, the previous end is remembered. */
+export const addExercise = (key: string, change: SceneChange) =>
+  updateScene(key, ({ until }) => {
+    const movesEnd = 'until' in change && JSON.stringify(change.until) !== JSON.stringify(until);
+    return movesEnd ? { ...change, previousEnd: until ?? null } : change;
+  });
+
+export const removeExercise = (key: string, kind: 'ask' | 'task') =>
+  updateScene(key, ({ previousEnd }) => ({
+    [kind]: undefined,
+    ...(previousEnd !== undefined && { until: previousEnd ?? undefined, previousEnd: undefined }),
+  }));
 
 /** Another title; answers that lead to this scene follow it. */
 export function renamed(key: string, title: string) {

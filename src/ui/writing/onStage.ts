@@ -38,5 +38,11 @@ export async function moveEdge(app: App, key: string, edge: 'from' | 'until'): P
   const place: Moment = momentOf(app.session.playhead) ?? { atMs: 0 };
   const scenario = await runNow(app);
   const isStart = edge === 'from' && 'atMs' in place && place.atMs === 0;
-  changeScene(key, { scenario, beside: besideNow(), [edge]: isStart ? undefined : place });
+  changeScene(key, {
+    scenario,
+    beside: besideNow(),
+    [edge]: isStart ? undefined : place,
+    // An end that the author chose stays when the question is removed.
+    ...(edge === 'until' && { previousEnd: undefined }),
+  });
 }

@@ -4,7 +4,7 @@
  */
 import type { Moment, Option, Question, Task } from '../../lessons';
 import type { NodeId } from '../../engine/protocol';
-import type { Goal } from '../../scenario/types';
+import type { Condition, Goal } from '../../scenario/types';
 import { firstMet } from '../../session/conditions';
 import { figureNames } from '../../session/figures';
 import { judgeGoal } from '../../session/goals';
@@ -28,20 +28,30 @@ const NOTHING_MS = 3_000;
 /** Figures that a lesson fills in: they go through the catalogue as they are. */
 const SLOTS = { leader: '{{leader}}', lengthMs: '{{lengthMs}}', leaderlessMs: '{{leaderlessMs}}' };
 
-const SEATED: Goal = { when: 'seated' };
-/** What an answer or a task of one's own begins with. */
-export const NEW_GOAL = SEATED;
+const SEATED: Condition = { when: 'seated' };
 /** Two of them for a moment are two; where it lasts, one looks a little longer. */
 const RIVALS: Goal = { when: 'rivals', forMs: 1 };
 const RIVALS_LONG: Goal = { when: 'rivals', forMs: 100 };
 
 const not = (goal: Goal): Goal => ({ not: goal });
 
+/** A node becomes the leader. The scenario's initial leader is established at 0 ms, and is not a new leader. */
+export function describeNewLeader({ scenario, run, from }: Ahead): Condition {
+  const startsWithLeader = run.facts.some(
+    (fact) =>
+      fact.fact === 'seated' &&
+      fact.us === 0 &&
+      fact.event >= from.event &&
+      fact.node === scenario.initial?.leader,
+  );
+  return startsWithLeader ? { ...SEATED, afterMs: 0.001 } : SEATED;
+}
+
 /** The first candidate to which something happens after the scene has opened; null: none in sight. */
-function first({ run, from }: Ahead, when: 'seated' | 'stands'): First | null {
+function first({ run, from }: Ahead, condition: Condition): First | null {
   const { candidates } = run.world;
   const all = candidates.flatMap((node) => {
-    const met = firstMet(run, [{ when, node }], from.event, run.trace.length);
+    const met = firstMet(run, [{ ...condition, node }], from.event, run.trace.length);
     return met === null ? [] : [{ node, event: met.event }];
   });
   return all.sort((a, b) => a.event - b.event)[0] ?? null;
@@ -63,7 +73,7 @@ function yesOrNo(say: Say, yes: Goal, why: string): readonly Option[] {
 /** One answer for each node that may be meant; where there are too many, the others are one answer together. */
 function nodesAsked(
   { run }: Ahead,
-  when: 'seated' | 'stands',
+  condition: Condition,
   { node: winner }: First,
   say: Say,
 ): readonly Option[] {
@@ -71,8 +81,8 @@ function nodesAsked(
   const isShort = candidates.length <= NODES_SHOWN;
   const named = candidates.filter((id, at) => isShort || id === winner || at < NODES_SHOWN - 2);
   const others = candidates.filter((id) => !named.includes(id));
-  const right = (node: NodeId | readonly NodeId[]): Goal => ({ when, node });
-  const because = say(`ready.${when}.because`, SLOTS);
+  const right = (node: NodeId | readonly NodeId[]): Goal => ({ ...condition, node });
+  const because = say(`ready.${condition.when}.because`, SLOTS);
   return [
     ...named.map((id): Option => ({ text: id, right: right(id), because })),
     ...(others.length === 0 ? [] : [{ text: say('ready.other'), right: right(others), because }]),
@@ -131,25 +141,26 @@ export function readyQuestions(ahead: Ahead, say: Say): readonly ReadyQuestion[]
     const stale: Goal = { figure: 'staleReads', atLeast: 1 };
     add('stale', yesOrNo(say, stale, say('ready.stale.because', { reads: '{{staleReads}}' })));
   }
-  const [seated, stands] = [first(ahead, 'seated'), first(ahead, 'stands')];
+  const newLeader = describeNewLeader(ahead);
+  const [seated, stands] = [first(ahead, newLeader), first(ahead, { when: 'stands' })];
   const addElected = (): void => {
     const came = say(seated === null ? 'ready.elected.none' : 'ready.seated.because', SLOTS);
     const lastMs = Math.min(from.us / 1000 + NOTHING_MS, run.frontier.us / 1000);
-    const known = seated === null ? { atMs: Math.floor(lastMs) } : SEATED;
-    add('elected', yesOrNo(say, SEATED, came), known);
+    const known = seated === null ? { atMs: Math.floor(lastMs) } : newLeader;
+    add('elected', yesOrNo(say, newLeader, came), known);
   };
   if (seated === null) addElected();
-  else add('seated', nodesAsked(ahead, 'seated', seated, say), SEATED);
+  else add('seated', nodesAsked(ahead, newLeader, seated, say), newLeader);
   const seen = [RIVALS_LONG, RIVALS].find((goal) => judgeGoal(run, goal, from, run.frontier).met);
   const came = say(seen === undefined ? 'ready.rivals.none' : 'ready.rivals.because');
   const isShown = until !== null && judgeGoal(run, RIVALS, from, until).met;
   add('rivals', yesOrNo(say, RIVALS, came), isShown ? undefined : seen);
   if (stands !== null && (seated === null || stands.event < seated.event)) {
     const node = run.world.candidates;
-    add('stands', nodesAsked(ahead, 'stands', stands, say), { when: 'stands', node });
+    add('stands', nodesAsked(ahead, { when: 'stands' }, stands, say), { when: 'stands', node });
   }
   if (seated !== null) {
-    add('length', lengths(say), SEATED);
+    add('length', lengths(say), newLeader);
     addElected();
   }
   return ready;

@@ -10,6 +10,9 @@ export const writingTexts = {
   'writing.close': 'Close: the lesson is kept',
   'writing.notSaved':
     'This browser does not keep your lesson. Save it as a file before you close the page.',
+  'writing.noFile':
+    'This version is stored only in your browser, which may delete it (Safari does after a week without a visit). Save it as a file under “Save, share”.',
+  'writing.notDownloaded': 'not saved as a file',
   'writing.takenOver': 'This lesson was changed in another tab. You see the new version.',
   'writing.apart':
     'This lesson was changed in another tab too. Both versions are kept; you see yours.',
@@ -41,6 +44,8 @@ export const writingTexts = {
   'writing.linkOne': 'Copy a link to this scene alone',
   'writing.opens': 'Begins at {{time}}',
   'writing.ends': 'Ends at {{time}}',
+  'writing.endsForQuestion': 'Ends at {{time}}, to fit the question',
+  'writing.endsForTask': 'Ends at {{time}}, to fit the task',
   'writing.endsNever': 'It never ends: what it waits for does not happen.',
   'writing.opensHere': 'Begin here',
   'writing.endsHere': 'End here',
