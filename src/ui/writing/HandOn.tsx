@@ -20,6 +20,11 @@ function fileName(title: string): string {
   return `${safe.toLowerCase() || 'lesson'}.json`;
 }
 
+function saveLesson(lesson: Lesson): void {
+  saveText(fileName(lesson.title), JSON.stringify(lesson, null, 2));
+  desk.markSavedAsFile();
+}
+
 /** The lesson as it stands, ready to leave; null: it is being made. */
 function useDocument(): Lesson | null {
   const draft = useStore(desk.store, (state) => state.draft);
@@ -61,7 +66,7 @@ export function HandOn({ onBack }: { readonly onBack: () => void }): ReactNode {
         reason={reason}
         onPress={() => {
           if (lesson === null) return;
-          void tryExport(() => saveText(fileName(lesson.title), JSON.stringify(lesson, null, 2)));
+          void tryExport(() => saveLesson(lesson));
         }}
       >
         {t('writing.file')}

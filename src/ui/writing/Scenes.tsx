@@ -14,7 +14,7 @@ import { desk } from './ourDesk';
 
 export function Scenes(): ReactNode {
   const { t } = useTranslation();
-  const { draft, open } = useStore(desk.store);
+  const { draft, open, hasFile, isSaved } = useStore(desk.store);
   const list = useRef<HTMLOListElement>(null);
   const reorder = useReorder(list);
   const { scenes, end = '' } = draft;
@@ -64,6 +64,7 @@ export function Scenes(): ReactNode {
           onType={(text) => desk.change((now) => ({ ...now, end: text }), 'end of the lesson')}
         />
       )}
+      {!isEmpty && isSaved && !hasFile && <p className="writing__said">{t('writing.noFile')}</p>}
     </div>
   );
 }

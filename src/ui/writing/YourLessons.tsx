@@ -33,7 +33,7 @@ export function LessonList({ onOpened }: { readonly onOpened: () => void }): Rea
   return (
     <>
       <ul className="writing__kept">
-        {covers.map(({ id, title: given, scenes }) => {
+        {covers.map(({ id, title: given, scenes, hasFile }) => {
           const title = nameOf(given);
           return (
             <li key={id}>
@@ -47,7 +47,10 @@ export function LessonList({ onOpened }: { readonly onOpened: () => void }): Rea
                 }}
               >
                 <span className="entry__title">{title}</span>{' '}
-                <span className="entry__of">{t('writing.scenesOf', { count: scenes })}</span>
+                <span className="entry__of">
+                  {t('writing.scenesOf', { count: scenes })}
+                  {!hasFile && ` · ${t('writing.notDownloaded')}`}
+                </span>
               </button>
               <Press
                 label={t('writing.throwAway', { title })}

@@ -43,7 +43,7 @@ export interface DeskPorts {
 
 export type Desk = ReturnType<typeof createDesk>;
 
-const fresh = (): Kept => ({ id: newKey(), draft: EMPTY, seen: {} });
+const fresh = (): Kept => ({ id: newKey(), draft: EMPTY, seen: {}, hasFile: false });
 
 export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
   const store = createStore<DeskState>(() => ({
@@ -63,6 +63,7 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
       id: isApart ? newKey() : id,
       draft: isApart ? { ...draft, title: copyOf(draft.title) } : draft,
       seen: changedBy(tab, seen),
+      hasFile: get().hasFile && draft === get().draft,
     };
     const isSaved = putIn(drawer, mine, now());
     const told = isApart ? 'apart' : get().told;
@@ -139,6 +140,12 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
       const recent = last !== undefined && now() - last.atMs < FRESH_MS ? last.id : null;
       const kept = takeOut(drawer, id ?? recent ?? '');
       if (kept !== null) lay(kept);
+    },
+    /** Records that a file holds the current version. This is not an edit, so other tabs are not interrupted. */
+    markSavedAsFile(): void {
+      set({ hasFile: true });
+      if (compare(drawer, get()) === 'same') putIn(drawer, get(), now());
+      set({ revision: get().revision + 1 });
     },
     throwAway(id: string): void {
       throwAway(drawer, id);

@@ -173,3 +173,20 @@ describe('a lesson that is written', () => {
     expect(copies, 'some of them were written apart').toBeGreaterThan(20);
   });
 });
+
+it('remembers that a draft was saved as a file, until the next edit', () => {
+  const drawer = device();
+  const desk = open(drawer);
+  add(desk, 'a');
+  const other = open(drawer);
+  other.resume(null);
+  expect(other.store.getState().hasFile).toBe(false);
+  desk.markSavedAsFile();
+  other.look();
+  expect(other.store.getState().told).toBeNull();
+  const reloaded = open(drawer);
+  reloaded.resume(null);
+  expect(reloaded.store.getState().hasFile).toBe(true);
+  type(reloaded, 'More text');
+  expect(coversIn(drawer).covers).toMatchObject([{ hasFile: false }]);
+});

@@ -24,6 +24,8 @@ export interface Kept {
   readonly id: string;
   readonly draft: Draft;
   readonly seen: Seen;
+  /** This version was opened from a file or saved as one, so it survives if the browser clears its storage. */
+  readonly hasFile: boolean;
 }
 
 /** What is told of a lesson without reading all of it. */
@@ -34,6 +36,7 @@ export interface Cover {
   /** Wall ms of the last change. */
   readonly atMs: number;
   readonly seen: Seen;
+  readonly hasFile: boolean;
 }
 
 const PREFIX = 'conclave.lesson.';
@@ -73,10 +76,10 @@ function coverOf(id: string, text: string): Cover | null {
     return null;
   }
   if (typeof found !== 'object' || found === null) return null;
-  const { form, title, scenes, atMs, seen } = found as Readonly<Record<string, unknown>>;
+  const { form, title, scenes, atMs, seen, hasFile } = found as Readonly<Record<string, unknown>>;
   const isWhole = typeof title === 'string' && typeof scenes === 'number' && isSeen(seen);
   if (form !== FORM || !isWhole || typeof atMs !== 'number') return null;
-  return { id, title, scenes, atMs, seen };
+  return { id, title, scenes, atMs, seen, hasFile: hasFile === true };
 }
 
 /** All lessons that are kept here, the latest first, and the names of entries that cannot be read. */
@@ -102,13 +105,13 @@ export function takeOut(drawer: Drawer, id: string): Kept | null {
   const cover = text === null ? null : coverOf(id, text);
   if (text === null || cover === null) return null;
   const draft = readDraft(text.slice(text.indexOf('\n') + 1));
-  return draft && { id, draft, seen: cover.seen };
+  return draft && { id, draft, seen: cover.seen, hasFile: cover.hasFile };
 }
 
 /** Writes a lesson; false if the storage refuses. */
-export function putIn(drawer: Drawer, { id, draft, seen }: Kept, atMs: number): boolean {
+export function putIn(drawer: Drawer, { id, draft, seen, hasFile }: Kept, atMs: number): boolean {
   const { title, scenes } = draft;
-  const cover = JSON.stringify({ form: FORM, title, scenes: scenes.length, atMs, seen });
+  const cover = JSON.stringify({ form: FORM, title, scenes: scenes.length, atMs, seen, hasFile });
   return drawer.set(nameOf(id), `${cover}\n${draftText(draft)}`);
 }
 

@@ -25,5 +25,6 @@ export async function openForWriting(file: File): Promise<boolean> {
   const lesson = await readLessonText(text.value);
   if (!lesson.ok) return refuse(lesson.problems);
   desk.begin(draftOf(lesson.value.lesson));
+  desk.markSavedAsFile();
   return true;
 }

@@ -30,6 +30,14 @@ export function offerBack(key: string, draft: Draft, tone: 'info' | 'alert' = 'i
 desk.resume(notedDesk());
 desk.store.subscribe(({ id }) => noteDesk(id));
 
+// Asked once, and only after the author has written something, because Firefox shows a prompt.
+const stopWaitingForEdit = desk.store.subscribe(({ past }) => {
+  if (past.length === 0) return;
+  stopWaitingForEdit();
+  // Plain HTTP has no storage manager. A refusal needs no message: the editor suggests saving a file in any case.
+  if ('storage' in navigator) navigator.storage.persist().catch(() => false);
+});
+
 // What another tab writes is heard of at once; a tab that slept looks when it is seen again.
 window.addEventListener('storage', ({ key }) => {
   if (key === null || idOf(key) !== null) desk.look();
