@@ -149,3 +149,44 @@ test.describe('beside the page', () => {
     },
   );
 });
+
+test(
+  'the editor reports cut text, lays out Arabic right to left, and asks for a file',
+  LONG,
+  async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.addInitScript(() => {
+      navigator.storage.persist = () => {
+        document.documentElement.dataset['persist'] = 'requested';
+        return Promise.resolve(true);
+      };
+    });
+    const conclave = new Conclave(page);
+    await conclave.open();
+    await conclave.leader();
+    await page.keyboard.press('Shift+L');
+    const panel = panelOf(page);
+    const text = panel.getByRole('textbox', { name: 'Text for the class' });
+    await text.focus();
+    await page.evaluate(() => navigator.clipboard.writeText(`${'a'.repeat(2000)}the rest`));
+    await page.keyboard.press('ControlOrMeta+V');
+    await expect(conclave.notices).toContainText('The last 8 did not fit: “the rest”');
+    await panel.getByRole('textbox', { name: 'Name of the lesson' }).fill(`${'a'.repeat(80)}xyz`);
+    await expect(conclave.notices).toContainText('limited to 80 characters. The last 3');
+
+    const arabic = 'من هو القائد؟';
+    await text.fill(arabic);
+    await expect(text).toHaveCSS('direction', 'rtl');
+
+    await expect(page.locator('html')).toHaveAttribute('data-persist', 'requested');
+    await expect(panel).toContainText('stored only in your browser');
+    await panel.getByRole('button', { name: 'Save, share' }).click();
+    await panel.getByRole('button', { name: 'Save as a file' }).click();
+    await panel.getByRole('button', { name: 'Back to the scenes' }).click();
+    await expect(text).toBeVisible();
+    await expect(panel).not.toContainText('stored only in your browser');
+
+    await panel.getByRole('button', { name: 'Try it' }).click();
+    await expect(page.locator('#lesson-say')).toHaveCSS('direction', 'rtl');
+  },
+);

@@ -27,6 +27,7 @@ import { startTheme } from './ui/chrome/theme';
 import { composeApp, loadWhole } from './ui/compose';
 import { startI18n } from './ui/i18n/setup';
 import { startMemory } from './ui/memory';
+import { watchLengthLimits } from './ui/chrome/lengthLimit';
 import { bindDrop } from './ui/share/openText';
 import { START_SCENARIO } from './ui/startScenario';
 
@@ -48,6 +49,7 @@ async function boot(): Promise<void> {
   await begin();
   bindKeys(app);
   bindDrop(app);
+  watchLengthLimits();
   await presentAgain(app);
   createRoot(root).render(
     <StrictMode>

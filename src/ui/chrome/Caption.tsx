@@ -29,8 +29,12 @@ export function Caption({ words, who }: CaptionProps): ReactNode {
   useNamed(words);
   return (
     <div className="caption" tabIndex={-1} data-terms>
-      <p className="caption__text" data-caption data-long={text.length > LONG}>
-        {when !== '' && <span className="caption__when mono">{when}</span>}
+      <p dir="auto" className="caption__text" data-caption data-long={text.length > LONG}>
+        {when !== '' && (
+          <span className="caption__when mono">
+            <bdi>{when}</bdi>
+          </span>
+        )}
         {/* Another sentence is another text, not the old one moved. */}
         <WithTerms key={text} text={text} />
       </p>

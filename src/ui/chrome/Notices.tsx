@@ -44,7 +44,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
   }, [crowded, id]);
   return (
     <div className={`notice notice--${tone}`} {...(tone === 'alert' && { role: 'alert' })}>
-      <p>{t(key, values)}</p>
+      <p dir="auto">{t(key, values)}</p>
       {way !== null && (
         <Press
           className="button--outlined"

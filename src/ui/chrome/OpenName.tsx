@@ -22,7 +22,7 @@ export function OpenName(): ReactNode {
   if (name === undefined) return <h1 className="title-row__name">{page}</h1>;
   return (
     <h1 className="title-row__name">
-      <button type="button" data-tip={name} onClick={() => openDialog('about')}>
+      <button dir="auto" type="button" data-tip={name} onClick={() => openDialog('about')}>
         {name}
       </button>
     </h1>

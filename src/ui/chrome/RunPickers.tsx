@@ -94,6 +94,7 @@ export function SeedField(): ReactNode {
         {t('title.seed')}
       </label>
       <input
+        dir="auto"
         id={id}
         className="field seed__field"
         value={text}

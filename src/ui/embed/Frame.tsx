@@ -102,8 +102,12 @@ function Sentence(): ReactNode {
   const { text, when, aloud } = words;
   return (
     <div className="caption frame__caption" tabIndex={-1} data-terms>
-      <p className="caption__text" data-caption>
-        {when !== '' && <span className="caption__when mono">{when}</span>}
+      <p dir="auto" className="caption__text" data-caption>
+        {when !== '' && (
+          <span className="caption__when mono">
+            <bdi>{when}</bdi>
+          </span>
+        )}
         <WithTerms key={text} text={text} />
       </p>
       <Announcer text={aloud ? text : null} playing={playing} />
@@ -169,7 +173,7 @@ export function FrameTrouble({ problems }: { readonly problems: readonly Problem
   return (
     <main className="trouble" role="alert">
       <title>{title}</title>
-      <h1>{title}</h1>
+      <h1 dir="auto">{title}</h1>
       <ul className="trouble__list">
         {problems.map(({ path, problem, hint }) => (
           <li key={`${path} ${problem}`}>

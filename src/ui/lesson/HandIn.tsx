@@ -77,6 +77,7 @@ export function HandIn({ task, lesson }: Props): ReactNode {
       <label htmlFor={id}>{t('answer.name')}</label>
       <div className="lesson__row">
         <input
+          dir="auto"
           id={id}
           className="field"
           autoComplete="name"

@@ -139,13 +139,15 @@ function Head({ standing: { loaded, at } }: { readonly standing: Standing }): Re
   const part = partAt(scenes, at);
   return (
     <header className="lesson__head">
-      <p className="lesson__part">{part === '' ? title : part}</p>
+      <p dir="auto" className="lesson__part">
+        {part === '' ? title : part}
+      </p>
       {at < scenes.length && (
         <p className="lesson__place">{t('lesson.place', { at: at + 1, of: scenes.length })}</p>
       )}
       <ActButton act="present" iconSize={18} />
       <Press label={t('lesson.close')} icon={X} iconSize={18} onPress={() => leave(app)} />
-      <h2 className="lesson__title" id="lesson-title">
+      <h2 dir="auto" className="lesson__title" id="lesson-title">
         {scenes[at]?.title ?? t('lesson.end')}
       </h2>
       <div className="lesson__way" aria-hidden>
@@ -176,7 +178,7 @@ function SceneBody({ standing }: { readonly standing: Standing }): ReactNode {
   return (
     <>
       {say !== undefined && (
-        <p id="lesson-say">
+        <p dir="auto" id="lesson-say">
           <Prose text={run.fill(say)} />
         </p>
       )}

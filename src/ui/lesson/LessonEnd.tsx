@@ -99,7 +99,7 @@ function Recap({ standing: { loaded, tried } }: { readonly standing: Standing })
   return (
     <>
       {paragraphs.map((text, index) => (
-        <p key={index}>
+        <p dir="auto" key={index}>
           <Prose text={text} />
         </p>
       ))}
@@ -113,7 +113,7 @@ function Recap({ standing: { loaded, tried } }: { readonly standing: Standing })
           <p id="lesson-missed">{t('lesson.lookAgain')}</p>
           <ul aria-labelledby="lesson-missed">
             {missed.map(({ name, at }) => (
-              <li key={at}>
+              <li dir="auto" key={at}>
                 <Press
                   className="lesson__see"
                   label={name}

@@ -25,14 +25,14 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
   const { phase, chosen, revealed } = standing;
   return (
     <>
-      <p className="lesson__ask" id="lesson-ask">
+      <p dir="auto" className="lesson__ask" id="lesson-ask">
         <Prose text={run.fill(ask.text)} />
       </p>
       {phase === 'stands' && <Options run={run} options={ask.options} />}
       {phase === 'plays' && (
         <>
           {chosen !== null && (
-            <p className="lesson__chosen">
+            <p dir="auto" className="lesson__chosen">
               <Prose text={run.fill(ask.options[chosen]?.text ?? '')} />
             </p>
           )}
@@ -64,6 +64,7 @@ function Options({ run, options }: Pick<Props, 'run'> & Pick<Question, 'options'
         {options.map(({ text }, index) => (
           <li key={index}>
             <button
+              dir="auto"
               type="button"
               className="lesson__option"
               data-option
@@ -128,10 +129,10 @@ function Because({ run, option, at, isChosen = false }: BecauseProps): ReactNode
   const words = run.fill(text);
   return (
     <div className="lesson__because" data-chosen={isChosen}>
-      <p>
+      <p dir="auto">
         <strong>{isChosen ? t('lesson.chosen', { option: words }) : words}</strong>
       </p>
-      <p>
+      <p dir="auto">
         <Prose text={run.fill(because)} />
       </p>
       {explains >= 0 && explains !== at && (

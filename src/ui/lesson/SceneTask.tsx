@@ -37,7 +37,7 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
   const isBegun = app.session.commands.some(({ origin }) => origin === 'hand');
   return (
     <>
-      <p className="lesson__ask" id="lesson-ask" data-task>
+      <p dir="auto" className="lesson__ask" id="lesson-ask" data-task>
         <Prose text={run.fill(task.text)} />
       </p>
       {(most !== undefined || count > 0) && (
@@ -53,7 +53,7 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
           </p>
         )}
         {isDone && solved !== null && (
-          <p>
+          <p dir="auto">
             <Prose text={solved} />
           </p>
         )}
@@ -62,7 +62,7 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
           <p>{t(overText(app.session.ended, most === undefined || count < most))}</p>
         )}
         {isHinted && hint !== undefined && (
-          <p>
+          <p dir="auto">
             <Prose text={run.fill(hint)} />
           </p>
         )}

@@ -12,8 +12,12 @@ export function AboutSheet(): ReactNode {
   const isSilent = about === undefined && notes === undefined && watch.length === 0;
   return (
     <div className="about">
-      <h3>{name}</h3>
-      {about !== undefined && <p className="about__prose">{about}</p>}
+      <h3 dir="auto">{name}</h3>
+      {about !== undefined && (
+        <p dir="auto" className="about__prose">
+          {about}
+        </p>
+      )}
       {isSilent && <p>{t('about.silent')}</p>}
       {watch.length > 0 && (
         <section>
@@ -31,7 +35,7 @@ export function AboutSheet(): ReactNode {
                 >
                   {t('about.beat', { beat })}
                 </Press>
-                <span>{say}</span>
+                <span dir="auto">{say}</span>
               </li>
             ))}
           </ul>
@@ -40,7 +44,9 @@ export function AboutSheet(): ReactNode {
       {notes !== undefined && (
         <section>
           <h4>{t('about.notes')}</h4>
-          <p className="about__prose">{notes}</p>
+          <p dir="auto" className="about__prose">
+            {notes}
+          </p>
         </section>
       )}
     </div>

@@ -150,7 +150,7 @@ function Cue(): ReactNode {
   if (inLesson) return null;
   return (
     <p className="present-cue" aria-hidden="true">
-      <b>{session.scenario.name}</b>
+      <b dir="auto">{session.scenario.name}</b>
       {!playing && !atEnd(session) && <span>{t('present.paused')}</span>}
     </p>
   );

@@ -27,11 +27,13 @@ export function RoomLesson({ standing }: Props): ReactNode {
   return (
     <section className="room" aria-labelledby="room-title">
       <p className="room__place">
-        <span>{part === '' ? title : part}</span>
+        <span dir="auto">{part === '' ? title : part}</span>
         {scene !== undefined && <span>{t('lesson.place', { at: at + 1, of: scenes.length })}</span>}
       </p>
       <div className="room__text" ref={text}>
-        <h2 id="room-title">{scene?.title ?? t('lesson.end')}</h2>
+        <h2 dir="auto" id="room-title">
+          {scene?.title ?? t('lesson.end')}
+        </h2>
         {scene === undefined ? <End standing={standing} /> : <SceneText standing={standing} />}
       </div>
     </section>
@@ -46,7 +48,7 @@ function End({ standing }: Props): ReactNode {
     .split('\n')
     .filter((one) => one.trim())
     .map((one, index) => (
-      <p key={index}>
+      <p dir="auto" key={index}>
         <Prose still text={one} />
       </p>
     ));
@@ -62,21 +64,23 @@ function SceneText({ standing }: Props): ReactNode {
     <>
       {/* It has been read by then, and the answer needs the room. */}
       {say !== undefined && !revealed && (
-        <p>
+        <p dir="auto">
           <Prose still text={run.fill(say)} />
         </p>
       )}
       {ask !== undefined && <Asked run={run} ask={ask} revealed={revealed} />}
       {task !== undefined && (
         <>
-          <p className="room__ask">
+          <p dir="auto" className="room__ask">
             <Prose still text={run.fill(task.text)} />
           </p>
           <div role="status">
             {phase === 'seen' && (
               <p className="room__right">
                 <Check aria-hidden />
-                <span>{solved === null ? t('lesson.done') : <Prose still text={solved} />}</span>
+                <span dir="auto">
+                  {solved === null ? t('lesson.done') : <Prose still text={solved} />}
+                </span>
               </p>
             )}
           </div>
@@ -102,7 +106,7 @@ function Asked({ run, ask: { text, options }, revealed }: AskedProps): ReactNode
   const truth = options[right];
   return (
     <>
-      <p className="room__ask" id="room-ask">
+      <p dir="auto" className="room__ask" id="room-ask">
         <Prose still text={run.fill(text)} />
       </p>
       <ol className="room__options" aria-labelledby="room-ask">
@@ -111,8 +115,12 @@ function Asked({ run, ask: { text, options }, revealed }: AskedProps): ReactNode
             <span className="room__number" aria-hidden>
               {index === right ? <Check /> : index + 1}
             </span>
-            <span>
-              {index === right && <span className="visually-hidden">{t('lesson.right')} </span>}
+            <span dir="auto">
+              {index === right && (
+                <span className="visually-hidden" dir="ltr">
+                  {t('lesson.right')}{' '}
+                </span>
+              )}
               <Prose still text={run.fill(option.text)} />
             </span>
           </li>
@@ -120,7 +128,7 @@ function Asked({ run, ask: { text, options }, revealed }: AskedProps): ReactNode
       </ol>
       <div role="status">
         {truth !== undefined && (
-          <p>
+          <p dir="auto">
             <Prose still text={run.fill(truth.because)} />
           </p>
         )}

@@ -4,9 +4,10 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { noticeStore } from '../../stores/noticeStore';
+import { TEXT_CUT } from '../chrome/lengthLimit';
 import { EXPORT_FAILED } from '../chrome/tryExport';
 
-const KEYS = [EXPORT_FAILED, 'export.longDiagram'];
+const KEYS = [TEXT_CUT, EXPORT_FAILED, 'export.longDiagram'];
 
 export function ExportNotices(): ReactNode {
   const { t } = useTranslation();

@@ -30,6 +30,7 @@ export function Field({
     id,
     value,
     maxLength: most,
+    dir: 'auto',
     className: 'field',
     ...(placeholder !== undefined && { placeholder }),
   };

@@ -14,5 +14,9 @@ export function Filled({ text, seen }: Props): ReactNode {
   const { t } = useTranslation();
   if (!isPlayed(seen) || !text.includes('{{')) return null;
   const filled = fillText(text, seen.run, seen.from, seen.until ?? seen.run.frontier);
-  return <p className="writing__said">{t('writing.reads', { text: filled })}</p>;
+  return (
+    <p className="writing__said">
+      {t('writing.reads')} <bdi>{filled}</bdi>
+    </p>
+  );
 }

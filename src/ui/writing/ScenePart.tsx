@@ -49,6 +49,7 @@ export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): Reac
         {isOpen ? (
           <>
             <input
+              dir="auto"
               className="scene__title"
               aria-label={t('writing.title')}
               placeholder={name}
@@ -88,7 +89,9 @@ function Folded({ scene, name }: Pick<Props, 'scene'> & { readonly name: string 
       aria-expanded={false}
       onClick={() => desk.openScene(key)}
     >
-      <span className="scene__title">{name}</span>
+      <span dir="auto" className="scene__title">
+        {name}
+      </span>
       {kind !== '' && <span className="scene__kind">{kind}</span>}
       <ChevronRight size={16} aria-hidden />
     </button>

@@ -75,6 +75,7 @@ function Head(): ReactNode {
   return (
     <header className="writing__head">
       <input
+        dir="auto"
         className="writing__name"
         aria-label={t('writing.name')}
         placeholder={t('writing.noTitle')}

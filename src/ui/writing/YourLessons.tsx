@@ -46,7 +46,9 @@ export function LessonList({ onOpened }: { readonly onOpened: () => void }): Rea
                   onOpened();
                 }}
               >
-                <span className="entry__title">{title}</span>{' '}
+                <span dir="auto" className="entry__title">
+                  {title}
+                </span>{' '}
                 <span className="entry__of">
                   {t('writing.scenesOf', { count: scenes })}
                   {!hasFile && ` · ${t('writing.notDownloaded')}`}

@@ -26,5 +26,8 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.loadFailed':
     'A part of the page could not be loaded. Check the connection and try again.',
   'notice.exportFailed': 'Export failed: {{why}}',
+  'notice.textCut_one': 'This field is limited to {{limit}} characters. “{{excerpt}}” did not fit.',
+  'notice.textCut_other':
+    'This field is limited to {{limit}} characters. The last {{count}} did not fit: “{{excerpt}}”',
   'notice.runFailed': 'This could not be opened: {{why}}',
 };

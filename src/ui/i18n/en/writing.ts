@@ -71,7 +71,7 @@ export const writingTexts = {
   'writing.rightIf': 'This answer is right if',
   'writing.choose': 'Put this scene on the stage to choose',
   'writing.because': 'Why, said afterwards',
-  'writing.reads': 'It will read: {{text}}',
+  'writing.reads': 'Preview:',
   'writing.addAnswer': 'Add an answer',
   'writing.removeAnswer': 'Remove this answer',
   'writing.twoAnswers': 'A question needs two answers.',

@@ -108,7 +108,9 @@ function Head({ notes: { title, scenes, at, startedMs } }: { readonly notes: Not
   const { clock, since } = timeWords(nowMs, startedMs, i18n.language);
   return (
     <header className="notes__head">
-      <p className="notes__lesson">{title}</p>
+      <p dir="auto" className="notes__lesson">
+        {title}
+      </p>
       <p>{place}</p>
       <p>
         <span className="notes__label">{t('notes.since')}</span> <strong>{since}</strong>
@@ -126,19 +128,19 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
   const none = isRun ? 'notes.noneOfRun' : 'notes.none';
   return (
     <>
-      <h1>{scenes[at] ?? (isRun ? title : t('notes.end'))}</h1>
+      <h1 dir="auto">{scenes[at] ?? (isRun ? title : t('notes.end'))}</h1>
       {at < scenes.length || isRun ? (
         notes === '' ? (
           <p className="notes__label">{t(none)}</p>
         ) : (
-          <p className="notes__notes">
+          <p dir="auto" className="notes__notes">
             <Strong text={notes} />
           </p>
         )
       ) : null}
       {ask !== null && (
         <section aria-label={t('notes.ask')}>
-          <h2>
+          <h2 dir="auto">
             <Strong text={ask.text} />
           </h2>
           <ol className="notes__options">
@@ -146,11 +148,15 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
               <li key={index} data-right={right}>
                 {right ? <Check size={20} aria-hidden /> : <span aria-hidden>{index + 1}</span>}
                 <div>
-                  <p>
-                    {right && <span className="visually-hidden">{t('notes.right')} </span>}
+                  <p dir="auto">
+                    {right && (
+                      <span className="visually-hidden" dir="ltr">
+                        {t('notes.right')}{' '}
+                      </span>
+                    )}
                     <Strong text={text} />
                   </p>
-                  <p className="notes__because">
+                  <p dir="auto" className="notes__because">
                     <Strong text={because} />
                   </p>
                 </div>
@@ -161,7 +167,7 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
       )}
       {task !== null && (
         <section aria-label={t('notes.task')}>
-          <h2>
+          <h2 dir="auto">
             <Strong text={task.text} />
           </h2>
           {task.hint !== '' && <p>{t('notes.hint', { hint: task.hint })}</p>}
@@ -192,6 +198,7 @@ function Scenes({ notes: { scenes, at }, tell }: WaysProps): ReactNode {
         {scenes.map((title, index) => (
           <li key={title}>
             <button
+              dir="auto"
               type="button"
               aria-current={index === at ? 'step' : undefined}
               ref={index === at ? showInList : undefined}
