@@ -8,7 +8,10 @@ const DELIMITERS = ['\t', ';', ',', '|'];
 /** Excel's way to declare the delimiter. */
 const SEP_LINE = /^"?sep=(.)"?[,;\t]*\n/i;
 /** A cell with just a URL, or with HTML or several lines. A sentence split at its commas has no such cell. */
-const ANSWER_CELL = /^(?:[^\s,;|]+$|<[a-z]+[ >])|\n/i;
+const ANSWER_CELL = /^(?:[^\s,;|"]+$|<[a-z]+[ >])|\n/i;
+
+/** The continuation of a link that was wrapped without quotes. Only the plain text reader can rejoin it. */
+const WRAPPED_LINK = /#s=[\w-]+\n[\w-]{40,}\n/;
 
 function parseRows(text: string, delimiter: string): Rows {
   const separator = `[${delimiter.replace(/[\\\]^]/, '\\$&')}\\n]`;
@@ -25,7 +28,7 @@ function parseRows(text: string, delimiter: string): Rows {
 }
 
 /** How much the rows look like a table of answers; 0 if they are more likely prose. */
-function scoreRows(rows: Rows, delimiter: string): number {
+function scoreRows(rows: Rows, delimiter: string, text: string): number {
   const answered = rows.filter((row) => row.some(hasLink));
   if (answered.length === 0) return 0;
   const share = (test: (row: readonly string[]) => boolean): number =>
@@ -36,9 +39,15 @@ function scoreRows(rows: Rows, delimiter: string): number {
   const aligned = share((row) => row.length === width);
   const clean = share((row) => row.every((cell) => !hasLink(cell) || ANSWER_CELL.test(cell)));
   const named = share((row) => row.some((cell) => hasWords(cell) && !hasLink(cell)));
+  // Prose has a space after each comma, and a spreadsheet writes none.
+  const isRegular =
+    answered.length > 1 &&
+    aligned === 1 &&
+    !text.replace(/"[^"]*"/g, '""').includes(`${delimiter} `) &&
+    !/^\s*[[{]/.test(text);
   const isTable =
     header === undefined
-      ? split > 0.6 && named >= 0.5 && (clean >= 0.5 || delimiter === '\t')
+      ? split > 0.6 && named >= 0.5 && (clean >= 0.5 || isRegular || delimiter === '\t')
       : split >= 0.5;
   return isTable ? (header === undefined ? 0 : 2) + split + aligned + clean : 0;
 }
@@ -47,11 +56,12 @@ function scoreRows(rows: Rows, delimiter: string): number {
 export function parseDelimited(text: string): Rows | null {
   const [sepLine = '', declared] = SEP_LINE.exec(text) ?? [];
   const body = text.slice(sepLine.length);
+  if (WRAPPED_LINK.test(body.replace(/"[^"]*"/g, ''))) return null;
   let best: { readonly rows: Rows | null; readonly score: number } = { rows: null, score: 0 };
   for (const delimiter of new Set([declared ?? '\t', ...DELIMITERS])) {
     if (!body.includes(delimiter)) continue;
     const rows = parseRows(body, delimiter);
-    const score = scoreRows(rows, delimiter);
+    const score = scoreRows(rows, delimiter, body);
     if (score > best.score) best = { rows, score };
   }
   return best.rows;

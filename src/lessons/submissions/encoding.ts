@@ -53,7 +53,7 @@ export function decodeAnswersFile(bytes: Uint8Array): Result<string> {
   if (text.ok) return text;
   if (bytes.includes(0)) {
     const hint = 'Save a spreadsheet as CSV and emails as .eml or mbox, and unpack ZIP archives.';
-    return refuseAt('', 'It is not a text file.', hint);
+    return refuseAt('', 'It contains NUL bytes, so it is not a text file.', hint);
   }
   const problem = 'The file is not UTF-8, so it was read as Windows-1252.';
   const hint = 'If names look wrong, save it as UTF-8.';

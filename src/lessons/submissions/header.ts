@@ -9,7 +9,7 @@ const normalize = (label: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
 
-const PERSON = '(?:students?|learners?|participants?|your)';
+const PERSON = '(?:students?|learners?|participants?|pupils?|your)';
 const FIRST_NAME = new RegExp(
   `^${PERSON}?(?:first(?:name)?|givennames?|forename|vorname|prenom|voornaam|nombre|nome|имя)$`,
 );
@@ -17,13 +17,13 @@ const LAST_NAME = new RegExp(
   `^${PERSON}?(?:last(?:name)?|familyname|surname|nachname|familienname|nomdefamille|achternaam|apellidos?|cognome|sobrenome|фамилия)$`,
 );
 const FULL_NAME = new RegExp(
-  `^(?:${PERSON}?(?:full|display)?name|${PERSON}|.*yourname|firstnamelastname|author|from|who|vollstandigername|nom(?:complet)?|naam|nombrecompleto|etudiant|фио|姓名|氏名)$`,
+  `^(?:${PERSON}?(?:full|display)?name|${PERSON}|.*yourname|nameof(?:the)?${PERSON}|firstnamelastname|author|from|who|vollstandigername|nom(?:complet)?|naam|nombrecompleto|etudiant|фио|姓名|氏名)$`,
 );
 const IDENTIFIER = new RegExp(
   `^(?:${PERSON}?(?:e?mail(?:add?ress?e?)?|id(?:number|entifier)?|number|user(?:name|id)?|login)|matrikel(?:nummer|nr))$`,
 );
 const OTHER_LABEL =
-  /^(?:timestamp|date|status|grade|group|(?:your)?(?:answer|response|submission|task|question|exercise|link|url|onlinetext|antwort|abgabe|aufgabe|lien|reponse|enlace|respuesta|ссылка|链接)(?:s|link|url|text)?\d*)$/;
+  /^(?:timestamp|date|status|grade|group|(?:your)?(?:answer|solution|homework|assignment|response|submission|task|question|exercise|link|url|onlinetext|antwort|abgabe|aufgabe|lien|reponse|enlace|respuesta|ссылка|链接)(?:s|link|url|text|to[a-z]+)?\d*)$/;
 const LABELS = [FIRST_NAME, LAST_NAME, FULL_NAME, IDENTIFIER, OTHER_LABEL];
 
 export function isColumnLabel(text: string): boolean {

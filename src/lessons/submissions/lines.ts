@@ -5,13 +5,14 @@ import type { Scan, Submissions } from './types';
 
 /** Up to eight words, without the punctuation of a sentence or a URL. */
 const NAME = /^(?:[\p{L}\p{M}\p{N}.,'’()<>@_-]{1,40}(?: |$)){1,8}$/u;
-const LIST_ENTRY = /^([^:]{1,80}):(?!\/\/|\d)/;
+const CHAT_TIME = /\[?\d\d?:\d\d(?::\d\d)?(?: ?[AP]M)?\]?/i;
+const LIST_ENTRY = /^([^:"]{1,80}):(?!\/\/|\d)/;
 const URL_HOST = /https?:\/\/([^\s/#?]+)/;
 
 /** The line without bullets and separators if it could be a name, otherwise empty. */
 function parseName(line = ''): string {
   if (line.length > 200) return '';
-  const name = collapseSpaces(line)
+  const name = collapseSpaces(line.replace(CHAT_TIME, ''))
     .replace(/^[ >*•#"'.,;:|)\]–—-]+|[ *"',;:|<([–—-]+$/g, '')
     .replace(/^\((.*)\)$/, '$1');
   return NAME.test(name) && hasWords(name) && !isColumnLabel(name) ? name : '';
@@ -31,6 +32,10 @@ export function* readLines(text: string, found: Submissions): Scan<void> {
   const isList =
     links.length > 0 &&
     gaps.slice(0, -1).every((gap) => gap.length === 1 || gap.at(-1)?.includes(':'));
+  // A paragraph above a list that has no blank lines of its own is a title.
+  const isCompact =
+    gaps.length > 2 && gaps.slice(1, -1).every((gap) => gap.slice(1).every(hasWords));
+  const titleEnd = isCompact ? (gaps[0] ?? []).lastIndexOf('') : 0;
   const hosts = new Set(links.map(({ from, to }) => URL_HOST.exec(text.slice(from, to))?.[1]));
 
   /** Removes the name on this line from the gap, and returns it. */
@@ -42,14 +47,20 @@ export function* readLines(text: string, found: Submissions): Scan<void> {
   const takeHeading = (gap: string[], isFirst: boolean): string => {
     const index = gap.slice(0, -1).findLastIndex(hasWords);
     const signsPreviousLink = !isFirst && index === 1 && gap.length > 3;
-    return signsPreviousLink ? '' : takeName(gap, index);
+    if (signsPreviousLink) return '';
+    // In "Ada / Here is my answer: / link", the name is the first line of the paragraph.
+    const isSentence = parseName(gap[index]) === '' || / \p{Ll}+ \p{Ll}/u.test(gap[index] ?? '');
+    const blank = gap.slice(0, Math.max(0, index)).findLastIndex((line) => !hasWords(line));
+    const startsParagraph = isSentence && (blank > 0 || isFirst);
+    return (startsParagraph && takeName(gap, blank + 1)) || takeName(gap, index);
   };
   const reportUnused = (gap: string[]): void => {
     for (const [index, line] of gap.entries()) {
       if (index === 0 || index === gap.length - 1 || !hasWords(line)) continue;
       const url = URL_HOST.exec(line);
       const isCutOff = url !== null && hosts.has(url[1]);
-      const entry = isList ? LIST_ENTRY.exec(line)?.[1] : undefined;
+      const isTitle = gap === gaps[0] && index < titleEnd;
+      const entry = isList && !isTitle ? LIST_ENTRY.exec(line)?.[1] : undefined;
       const label = entry ?? (isCutOff ? line.slice(0, url.index) || gap[index - 1] : undefined);
       if (label === undefined) found.skippedLines.push(line);
       else found.submissions.push({ note: parseName(label) || collapseSpaces(line), fragment: '' });

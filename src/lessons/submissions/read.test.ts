@@ -59,6 +59,8 @@ describe('Ada and Zoë hand in a link and Bob does not', () => {
       <tr><td><td>Bob<tr><td><a href="${B}">run</a><td>Zo&euml;</table></table>`,
     ],
     ['an HTML list', `<ul><li>Ada L: <a href="${A}">run</a><li>Bob:<li>Zo&#235;: ${B}</ul>`],
+    ['no header, and words around the links', `Ada L,here it is ${A}\nBob,sorry\nZoë,mine: ${B}`],
+    ['a list with a title', `Exported: today\n\nAda L: ${A}\nBob:\nZoë: ${B}`],
     ['a list', `Ada L: ${A}\nBob: was ill\nZoë: ${B}`],
     ['a list in which a link lost its fragment', `Ada L ${A}\nBob ${HOST}\nZoë ${B}`],
     [
@@ -106,6 +108,8 @@ describe('plain text', () => {
   it.each([
     ['above', `Ada\n${A}\n\nBob\n${A}\n`],
     ['above, without blank lines', `Ada:\n${A}\nBob:\n${A}`],
+    ['above a message', `Ada\nHere is my answer:\n${A}\n\nBob\nHi!\n${A}`],
+    ['above, in a chat', `Ada  10:01 AM\n${A}\nBob  10:02 AM\n${A}`],
     ['below', `${A}\nAda\n\n${A}\nBob`],
     ['after', `${A} - Ada\n${A} (Bob)`],
     ['before, with the link repeated by an email client', `Ada: ${A}\n<${A}>\nBob: [${A}](${A})`],
@@ -127,6 +131,10 @@ describe('plain text', () => {
       'Lovelace, Ada=A',
       'Kahn, Bob=B',
     ]);
+  });
+
+  it('rejoins a link that was wrapped in an unquoted table row', () => {
+    expect(summarize(`Ada,${wrap(A, 70, '\n')}\nBob,${B}`)).toEqual(['Ada=A', 'Bob=B']);
   });
 
   it('reports the lines that it could not attribute', () => {
