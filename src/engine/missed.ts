@@ -120,8 +120,9 @@ export const MISSED = {
     sentence: 'The leader refused the request, because a leadership transfer is in progress.',
   },
   noTransferee: {
-    brief: 'the target is not another voter',
-    sentence: 'The leadership transfer was refused, because its target is not another voter.',
+    brief: 'the target is not another voter, or is losing its vote',
+    sentence:
+      'The leadership transfer was refused, because its target is not another voter, or is about to lose its vote.',
   },
   nothingHeld: {
     brief: 'it holds no lock, lease or place in the queue',

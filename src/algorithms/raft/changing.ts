@@ -8,6 +8,7 @@ import { advanceCommit, hasCommittedOwn } from './committing';
 import { stepDown } from './contact';
 import { lastIndex, lastTerm } from './log';
 import { entryOf, isVoter } from './members';
+import { hasLearnerCaughtUp, recordAppend, updateProgress } from './progress';
 import { MAX_ENTRIES, sendToAll } from './sending';
 import type { Configuration, RaftContext, RaftState } from './types';
 
@@ -90,7 +91,7 @@ function isSame(a: Configuration, b: Configuration): boolean {
 // ------------------------------------------------------------------------------------ the change
 
 /** True until the last change is over: committed, and in no joint configuration. */
-function isChanging({ members, wanted, commitIndex }: RaftState): boolean {
+export function isChanging({ members, wanted, commitIndex }: RaftState): boolean {
   return members.index > commitIndex || members.old !== null || wanted !== null;
 }
 
@@ -103,16 +104,19 @@ function findInvalid(s: RaftState, change: Change, next: Configuration): Missed 
 }
 
 function onChange(s: RaftState, args: Json, ctx: RaftContext): void {
-  const { members, matchIndex, commitIndex } = s;
+  const { members, transferee } = s;
   const change = changeOf(args, s, ctx.all);
   const next = changed(members, change, ctx.all);
   const invalid = findInvalid(s, change, next);
   ctx.when('MC1', invalid !== null, { invalid });
   if (invalid !== null) return ctx.refuse(invalid);
+  const isBusy = transferee !== null || (!change.careless && isChanging(s));
+  if (ctx.when('MC2', isBusy, { transferee })) {
+    return ctx.refuse(transferee === null ? 'changePending' : 'transferPending');
+  }
   if (!change.careless) {
-    if (ctx.when('MC2', isChanging(s))) return ctx.refuse('changePending');
     const behind = members.learners.find(
-      (id) => next.voters.includes(id) && (matchIndex[id] ?? 0) < commitIndex,
+      (id) => next.voters.includes(id) && !hasLearnerCaughtUp(s, id, ctx),
     );
     if (ctx.when('MC3', behind !== undefined, { behind: behind ?? null }))
       return ctx.refuse('learnerBehind');
@@ -144,7 +148,10 @@ function begin(s: RaftState, next: Configuration, isCareless: boolean, ctx: Raft
 /** It counts as soon as it stands in the log. */
 function write(s: RaftState, next: Configuration, ctx: RaftContext): void {
   s.stable.log = append(s.stable.log, entryOf(next, s.stable.currentTerm));
-  s.members = { index: lastIndex(s.stable.log), ...next };
+  const members = { index: lastIndex(s.stable.log), ...next };
+  recordAppend(s, ctx);
+  updateProgress(s, members, ctx);
+  s.members = members;
   sendToAll(s, MAX_ENTRIES, ctx);
   ctx.persist();
   advanceCommit(s, ctx);
@@ -161,6 +168,8 @@ export function goOn(s: RaftState, ctx: RaftContext): void {
   if (isSettled || s.role !== 'leader' || members.index > commitIndex) return;
   const { voters, old, learners } = members;
   if (old !== null) {
+    // An entry appended during a transfer would leave the target behind, and it could lose its election.
+    if (s.transferee !== null || !hasCommittedOwn(s)) return;
     ctx.rule('MC6', told(members));
     write(s, { voters, old: null, learners }, ctx);
   } else if (!isVoter(members, ctx.self)) {

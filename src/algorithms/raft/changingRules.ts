@@ -58,15 +58,20 @@ export const changingRules = {
   },
   MC2: {
     ...onChange,
-    source: 'Raft thesis §4.1',
-    if: 'the last change is not over',
+    source: 'Raft thesis §3.10, §4.1; etcd-io/raft',
+    if: 'leadership is being transferred, or the last change is not over',
     do: 'refuse',
-    say: '{{node}} refuses: the last change of the members is not committed yet, and there may only be one at a time.',
+    say: {
+      by: 'transferee',
+      null: '{{node}} refuses: the last change of the members is not committed yet, and there may only be one at a time.',
+      other:
+        '{{node}} refuses the membership change: it is transferring leadership to {{transferee}}.',
+    },
   },
   MC3: {
     ...onChange,
     source: 'Raft thesis §4.2.1; etcd',
-    if: 'a learner that would vote lacks committed entries',
+    if: 'a learner that would vote lacks a committed entry older than an election timeout',
     do: 'refuse',
     say: '{{node}} refuses: {{behind}} has not caught up yet, so the others could not count on it.',
   },
@@ -85,6 +90,7 @@ export const changingRules = {
       'else: append the new configuration; it counts at once',
       '  if it differs by more than one voter: a joint one, in which a majority of the old voters',
       '  and a majority of the new ones must agree',
+      '  for a server that joins: matchIndex := 0, and CheckQuorum counts it as active',
       '  send it to all whom it names',
     ],
     news: 3,
@@ -111,7 +117,10 @@ export const changingRules = {
   MC6: {
     ...onCommit,
     source: 'Raft §6; thesis §4.3',
-    do: 'if it is a joint one: append the new configuration alone',
+    do: [
+      'if it is a joint one, an entry of currentTerm is committed and no transfer is in progress:',
+      '  append the new configuration alone',
+    ],
     news: 3,
     say: 'Both majorities have agreed, so {{node}} ends the change: from now on the new voters decide alone ({{members}}).',
     tell: voters,
@@ -147,6 +156,12 @@ export const changingRules = {
     if: 'no vote in the configuration, nor needed for it to be committed',
     do: 'do nothing until a leader is heard from',
     say: '{{node}} has no vote, so it does not ask for any: it waits for a leader to write to it.',
+  },
+  MC10: {
+    group: 'On becoming leader during a membership change',
+    source: 'Raft §8; thesis §4.2.2',
+    if: 'the last configuration is joint, or not known to be committed',
+    do: 'append an empty entry, even without noop: committing it completes the change',
   },
 } satisfies Rules<RaftState, RaftParams>;
 

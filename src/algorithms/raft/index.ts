@@ -14,7 +14,7 @@ import { rules, table } from './rules';
 
 export const algorithm: Algorithm = {
   id: 'raft',
-  version: 2,
+  version: 3,
   idea: 'A majority votes for one leader a term; the log decides who may win.',
   mandate: 'majority',
   variantNames: [],

@@ -37,7 +37,7 @@ const BROKEN: { readonly [id: string]: readonly string[] } = {
   // A disk that forgets the term breaks what hangs on it.
   'forgotten-terms': ['R6', 'R4', 'R5'],
   'two-at-once': ['R18', 'R4', 'R1'],
-  'changed-too-early': ['R18', 'R4', 'R7'],
+  'changed-too-early': ['R18', 'R4', 'R5'],
 };
 
 describe('presets', () => {

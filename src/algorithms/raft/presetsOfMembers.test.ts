@@ -1,5 +1,6 @@
 /** What each preset about changes of membership promises in its `watch` text is what happens. */
 import { describe, expect, it } from 'vitest';
+import { toArray } from '../../lib/list';
 import { validate } from '../../scenario/schema';
 import { algorithm } from './index';
 import { playScenario } from './testing/runs';
@@ -117,9 +118,14 @@ describe('presets of membership', () => {
     run.to(600);
     expect(run.in('leader')).toContain('n1');
     expect(run.state('n1').machine).toEqual({ x: 'one' });
-    expect(brokenIn(run)).toEqual(['R18', 'R4']);
+    expect(brokenIn(run)).toEqual(['R18', 'R4', 'R5']);
     run.to(1500);
-    expect(run.state('n3').stable.log.length).toBe(2);
+    expect(run.terms('n3')).toEqual(run.terms('n1'));
+    expect(
+      toArray(run.state('n3').stable.log)
+        .map(({ command }) => command)
+        .join(),
+    ).not.toContain('paid');
   });
 });
 

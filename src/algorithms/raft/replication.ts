@@ -5,11 +5,12 @@
  */
 import type { Op } from '../../engine/protocol';
 import { append } from '../../lib/list';
-import { goOn } from './changing';
+import { goOn, isChanging } from './changing';
 import { advanceCommit } from './committing';
 import { beginContact, noteContact } from './contact';
 import { lastIndex } from './log';
-import { others } from './members';
+import { belongs, others } from './members';
+import { mayPredateRemoval, recordAppend } from './progress';
 import { answerReads, onRead, readsAside, take } from './reads';
 import { MAX_ENTRIES, lacksEntries, sendEntries, sendToAll } from './sending';
 import { lacksSnapshot, sendSnapshot } from './snapshots';
@@ -37,12 +38,13 @@ export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void 
   s.electionTimeoutUs = 0;
   takeOffice(s, ctx);
 
-  if (ctx.when('L2', ctx.params.noop)) {
+  const needsEntry = ctx.when('L2', ctx.params.noop) || ctx.when('MC10', isChanging(s));
+  if (needsEntry) {
     s.stable.log = append(s.stable.log, { term: s.stable.currentTerm, command: null });
   }
   setTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
   sendToAll(s, MAX_ENTRIES, ctx);
-  if (ctx.params.noop) {
+  if (needsEntry) {
     ctx.persist();
     advanceCommit(s, ctx);
   }
@@ -95,8 +97,8 @@ export function onAppendEntriesReply(
   }
   const { role } = s;
   const { currentTerm } = s.stable;
-  const isLate = role !== 'leader' || m.term < currentTerm;
-  if (ctx.when('AER1', isLate, { role, asked: m.term, currentTerm })) return;
+  const isIgnored = role !== 'leader' || m.term < currentTerm || !belongs(s.members, ctx.from);
+  if (ctx.when('AER1', isIgnored, { role, asked: m.term, currentTerm })) return;
   noteContact(s, ctx.from, m.round ?? 0, ctx);
   if (ctx.when('AER2', m.success)) onStored(s, m.matchIndex, ctx);
   else onRefused(s, m.hint ?? 0, ctx); // Without a hint only if the term was old: handled above.
@@ -108,12 +110,13 @@ export function onAppendEntriesReply(
 function onStored(s: RaftState, stored: number, ctx: RaftMessageContext): void {
   const match = s.matchIndex[ctx.from] ?? 0;
   const next = s.nextIndex[ctx.from] ?? 1;
-  if (stored > match) s.matchIndex = put(s.matchIndex, ctx.from, stored);
+  const isAhead = stored > match && !mayPredateRemoval(s, ctx.from, stored);
+  if (isAhead) s.matchIndex = put(s.matchIndex, ctx.from, stored);
   if (stored >= next) s.nextIndex = put(s.nextIndex, ctx.from, stored + 1);
   // Told once: if that is lost, the transfer comes to nothing.
-  const isNews = stored > match && s.transferee === ctx.from;
+  const isNews = isAhead && s.transferee === ctx.from;
   if (isNews && isCaughtUp(s, ctx.from)) handOver(s, ctx.from, ctx);
-  if (stored > match && advanceCommit(s, ctx)) {
+  if (isAhead && advanceCommit(s, ctx)) {
     sendToAll(s, MAX_ENTRIES, ctx); // So that followers learn of it without waiting for a heartbeat.
     return;
   }
@@ -160,6 +163,7 @@ export function onRequest(s: RaftState, op: Op, ctx: RaftContext): void {
   ctx.rule('CR1', { index: lastIndex(s.stable.log) + 1 });
   const entry: Entry = { term: s.stable.currentTerm, command: JSON.stringify(op) };
   s.stable.log = append(s.stable.log, entry);
+  recordAppend(s, ctx);
   if ('get' in op) take(s, op.get, { round: null, index: lastIndex(s.stable.log) });
   sendToAll(s, MAX_ENTRIES, ctx);
   // Followers may store it while this disk still writes; the leader's own copy counts afterwards.

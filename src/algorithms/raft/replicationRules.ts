@@ -1,6 +1,7 @@
 /** Log replication (Raft §5.3, §5.4.2, §8): rules by id, with what is said of them, and the messages. */
 import type { AnyMessage, Face, Values } from '../../engine/protocol';
 import type { Rules, Told } from '../shared/ruleTable';
+import { mayPredateRemoval } from './progress';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from './types';
 
 const FIGURE_2 = 'Raft, Figure 2';
@@ -121,7 +122,9 @@ type Step = Told<RaftState, RaftParams>;
 function stored({ step, before, message }: Step): Values {
   const index = Number(message['matchIndex']);
   const sendsOn = step.effects.some((effect) => effect.do === 'send');
-  const isNews = index > (before.matchIndex[step.from ?? ''] ?? 0);
+  const from = step.from ?? '';
+  const isAhead = index > (before.matchIndex[from] ?? 0);
+  const isNews = isAhead && !mayPredateRemoval(before, from, index);
   return { index, what: sendsOn ? 'rest' : isNews ? 'news' : 'nothing' };
 }
 
@@ -137,13 +140,17 @@ const answers = {
   AER1: {
     ...onReply,
     source: FIGURE_2,
-    if: 'not leader or its term < currentTerm',
+    if: 'not leader, or its term is older, or the sender is not a member',
     do: 'ignore',
     say: {
-      by: 'role',
+      by: 'why',
       leader: '{{node}} ignores the answer of {{from}}, which is of an older term.',
+      removed: '{{node}} ignores the reply from {{from}}, which is no longer a member.',
       other: '{{node}} does not lead any more, so the answer of {{from}} changes nothing.',
     },
+    tell: ({ values: { role = null, asked, currentTerm } }) => ({
+      why: role === 'leader' && asked === currentTerm ? 'removed' : role,
+    }),
   },
   AER2: {
     ...onReply,

@@ -7,6 +7,7 @@ import { empty } from '../../lib/list';
 import { firstMembers } from './members';
 import type {
   Answer,
+  Append,
   ByPeer,
   Flags,
   Machine,
@@ -22,6 +23,7 @@ export const NO_PEERS: ByPeer = {};
 export const NO_FLAGS: Flags = {};
 export const NO_ROUNDS: readonly Round[] = [];
 export const NO_READS: readonly PendingRead[] = [];
+export const NO_APPENDS: readonly Append[] = [];
 const NO_ANSWERS: readonly Answer[] = [];
 const EMPTY: Machine = {};
 
@@ -41,6 +43,8 @@ export function init(env: Env<RaftParams>): RaftState {
     nextIndex: NO_PEERS,
     matchIndex: NO_PEERS,
     overdue: NO_FLAGS,
+    removedAt: NO_PEERS,
+    recentAppends: NO_APPENDS,
     machine: EMPTY,
     tickedUs: 0,
     heardLeaderUs: null,
@@ -74,6 +78,8 @@ export function copyState(s: RaftState): RaftState {
     nextIndex: s.nextIndex,
     matchIndex: s.matchIndex,
     overdue: s.overdue,
+    removedAt: s.removedAt,
+    recentAppends: s.recentAppends,
     machine: s.machine,
     tickedUs: s.tickedUs,
     heardLeaderUs: s.heardLeaderUs,

@@ -2,7 +2,7 @@
  * What makes a server stand for election: its timer, or the leader's word. Raft §5.2; thesis 3.10 and 9.6.
  */
 import { startElection } from './election';
-import { mayStand } from './members';
+import { isVoter, mayStand } from './members';
 import { startPreVote } from './preVote';
 import { updateTerm } from './terms';
 import type { RaftContext, RaftMessageContext, RaftState, TimeoutNow } from './types';
@@ -20,11 +20,14 @@ export function onElectionTimeout(s: RaftState, ctx: RaftContext): void {
 
 /** The leader hands over: no pre-vote, and no voter may ignore the request. */
 export function onTimeoutNow(s: RaftState, m: TimeoutNow, ctx: RaftMessageContext): void {
-  updateTerm(s, m.term, m.leader, ctx); // What it changes is written with the election below.
+  const termIsNew = updateTerm(s, m.term, m.leader, ctx);
   const { role } = s;
   const { currentTerm } = s.stable;
-  const isOff = m.term < currentTerm || role === 'leader';
-  if (ctx.when('TN1', isOff, { asked: m.term, currentTerm, role })) return;
+  const isOff = m.term < currentTerm || role === 'leader' || !isVoter(s.members, ctx.self);
+  if (ctx.when('TN1', isOff, { asked: m.term, currentTerm, role })) {
+    if (termIsNew) ctx.persist();
+    return;
+  }
   ctx.rule('TN2');
   startElection(s, 'told', true, ctx);
 }

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../engine/protocol';
 import { unanswered } from './log';
 import { followerRole } from './members';
-import { NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
+import { NO_APPENDS, NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
 import { drawElectionTimeout } from './timing';
 import type { RaftContext, RaftState } from './types';
 
@@ -43,6 +43,8 @@ function leaveOffice(s: RaftState, ctx: RaftContext): void {
   s.nextIndex = NO_PEERS;
   s.matchIndex = NO_PEERS;
   s.overdue = NO_FLAGS;
+  s.removedAt = NO_PEERS;
+  s.recentAppends = NO_APPENDS;
   s.active = NO_FLAGS;
   s.round = 0;
   s.answeredRound = NO_PEERS;

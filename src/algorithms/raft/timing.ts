@@ -57,7 +57,7 @@ export function setTimer(
 }
 
 /** True if less than the shortest election timeout has gone since an instant of the local clock. */
-function isRecent(s: RaftState, sinceUs: Micros, now: Micros, params: RaftParams): boolean {
+export function isRecent(s: RaftState, sinceUs: Micros, now: Micros, params: RaftParams): boolean {
   const { electionTimeoutUsMin, tickUs } = params;
   if (tickUs === null) return now - sinceUs < electionTimeoutUsMin;
   const tickAt = (us: Micros): number => Math.floor((us - s.tickedUs) / tickUs);

@@ -18,7 +18,7 @@ function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): Missed {
   const named = readTarget(args);
   if (named !== null && !ctx.all.some((id) => id === named)) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
-  return targetOf(s, args, otherVoters(s, ctx)) === null ? 'noTransferee' : 'transferPending';
+  return targetOf(s, args, findEligible(s, ctx)) === null ? 'noTransferee' : 'transferPending';
 }
 
 /** The follower that is meant; nobody named: the one that is furthest, the first of equals. */
@@ -33,9 +33,14 @@ export function targetOf(s: RaftState, args: Json, peers: readonly NodeId[]): No
   return best;
 }
 
+/** The other voters, except those that a pending change removes or demotes: they would have to step down again. */
+function findEligible(s: RaftState, ctx: RaftContext): readonly NodeId[] {
+  return otherVoters(s, ctx).filter((peer) => (s.wanted ?? s.members).voters.includes(peer));
+}
+
 /** The action `transfer`, to `{"to": "n2"}`, to `"n2"` or to whoever is furthest. */
 export function onTransfer(s: RaftState, args: Json, ctx: RaftContext): void {
-  const target = targetOf(s, args, otherVoters(s, ctx));
+  const target = targetOf(s, args, findEligible(s, ctx));
   const { role } = s;
   const isNothing = role !== 'leader' || target === null || target === s.transferee;
   if (ctx.when('TL1', isNothing, { role, target }) || target === null)
@@ -48,8 +53,9 @@ export function onTransfer(s: RaftState, args: Json, ctx: RaftContext): void {
   else sendEntries(s, target, ctx);
 }
 
+/** True if the target has the whole log, and no accepted change is still waiting to be appended. */
 export function isCaughtUp(s: RaftState, target: NodeId): boolean {
-  return (s.matchIndex[target] ?? 0) === lastIndex(s.stable.log);
+  return s.wanted === null && (s.matchIndex[target] ?? 0) === lastIndex(s.stable.log);
 }
 
 /** The follower has the whole log. From here on it may win at any time, whatever a lease says. */

@@ -10,12 +10,13 @@ export const transferRules = {
   TL1: {
     ...onTransfer,
     source: 'etcd-io/raft',
-    if: 'not leader, or to itself, to nobody known, or to the same again',
+    if: 'not leader, or the target is not another voter that stays one, or is the target already',
     do: 'nothing',
     say: {
       by: 'why',
       follows: '{{node}} does not lead, so it has nothing to hand over.',
-      nobody: '{{node}} knows nobody like that to hand over to, so it goes on.',
+      nobody:
+        '{{node}} keeps leading: it can only transfer leadership to another voter that is not being removed or demoted.',
       same: '{{node}} goes on handing over to {{transferee}}.',
     },
     tell: ({ before: { role, transferee } }) => ({
@@ -26,7 +27,7 @@ export const transferRules = {
   TL2: {
     ...onTransfer,
     do: [
-      'else: take no more requests; wait for min at most',
+      'else: accept no requests or membership changes; wait for min at most',
       '  send the target the entries that it lacks',
     ],
     news: 4,
@@ -39,7 +40,7 @@ export const transferRules = {
   },
   TL3: {
     ...onTransfer,
-    do: 'when the target has the whole log: send it TimeoutNow',
+    do: 'when the target has the whole log, with any accepted change: send it TimeoutNow',
     news: 3,
     say: '{{from}} has the whole log of {{node}} now, which tells it to stand for election.',
   },
@@ -51,13 +52,17 @@ export const transferRules = {
   TN1: {
     ...onTold,
     source: 'etcd-io/raft',
-    if: 'its term < currentTerm, or leader',
+    if: 'its term is older, or leader, or not a voter',
     do: 'ignore',
     say: {
-      by: 'role',
+      by: 'why',
+      nonVoter: '{{node}} is not a voter, so it ignores TimeoutNow from {{from}}.',
       leader: '{{node}} leads term {{term}} itself, so it need not stand again for {{from}}.',
       other: '{{node}} is in term {{term}} already, so the word of {{from}} comes too late.',
     },
+    tell: ({ values: { role = null, asked, currentTerm } }) => ({
+      why: role !== 'leader' && asked === currentTerm ? 'nonVoter' : role,
+    }),
   },
   TN2: {
     ...onTold,

@@ -110,6 +110,13 @@ export interface Round {
   readonly sentUs: Micros;
 }
 
+/** An entry that a leader has appended. */
+export interface Append {
+  readonly index: number;
+  /** When, on the leader's clock. */
+  readonly us: Micros;
+}
+
 /** All that a server keeps. Everything outside `stable` is lost in a crash. */
 export interface RaftState {
   stable: RaftStable;
@@ -139,6 +146,10 @@ export interface RaftState {
    * sent. If such a peer answers, the entries were lost, and are sent again.
    */
   overdue: Flags;
+  /** Leaders: for each peer removed in this term, the index of the configuration that removed it. */
+  removedAt: ByPeer;
+  /** Leaders with learners: the entries appended within about one election timeout, oldest first. */
+  recentAppends: readonly Append[];
   /** The state machine: the requests of the log up to `lastApplied`, applied in order. */
   machine: Machine;
   /** With ticks: an instant of the local clock at which this server ticked; its phase. Else 0. */

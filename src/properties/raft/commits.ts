@@ -2,8 +2,10 @@
  * Raft's claims about committed entries: R4, R5, R7, R8, R9.
  */
 import type { NodeId, Step } from '../../engine/protocol';
-import type { Entry, Log } from '../../algorithms/raft/types';
+import type { Entry, Log, RaftState } from '../../algorithms/raft/types';
 import { breach, history, journal, remembering, stateless } from '../history';
+import { isAfterCommit } from '../succession';
+import type { Commit, Leadership } from '../succession';
 import type { Breach, Property } from '../types';
 import { DURABLE, forgotten } from './durability';
 import {
@@ -26,17 +28,18 @@ function committing(step: Step): Stepped | null {
   return seen.after.commitIndex > seen.before.commitIndex ? seen : null;
 }
 
-/** The last entry committed by the leader of a term. Log matching (R3) covers those before it. */
-interface Committed {
-  readonly index: number;
-  readonly entry: Entry;
-  /** The term in which it was committed, which may be later than the entry's own. */
-  readonly inTerm: number;
+function isLeading({ world }: Step, node: NodeId): boolean {
+  const { up, state } = world.node(node);
+  return up && (state as RaftState).role === 'leader';
 }
 
-interface Led {
-  readonly term: number;
-  readonly node: NodeId;
+/** The last entry committed by the leader of a term. Log matching (R3) covers those before it. */
+interface Committed extends Commit {
+  readonly index: number;
+  readonly entry: Entry;
+}
+
+interface Led extends Leadership {
   /** The log with which it began to lead; as a leader it never loses an entry (R2). */
   readonly log: Log;
 }
@@ -55,48 +58,63 @@ export const leaderCompleteness: Property = {
   start: () => {
     const commits = journal<Committed>();
     const leaders = journal<Led>();
+    const campaigns = history<NodeId, number>();
+    /** The latest leadership of each node. */
+    const latest = history<NodeId, Led>();
     /** The greatest term led; the place in `commits` of the greatest index. */
     const greatest = history<'term' | 'commit', number>();
 
     const lacks = (step: Step, led: Led, committed: Committed): Breach | null => {
       if (hasEntry(led.log, committed.index, committed.entry)) return null;
       const what = `entry ${committed.index} of term ${committed.entry.term}`;
-      const why = `${led.node} became the leader of term ${led.term} without ${what}, committed in term ${committed.inTerm}`;
+      const why = `${led.node} became the leader of term ${led.term} without ${what}, committed in term ${committed.by.term}`;
       return breach(step, why, [led.node]);
     };
 
     const elected = (step: Step, { node, after }: Stepped): Breach | null => {
-      const led: Led = { term: after.stable.currentTerm, node, log: after.stable.log };
+      const { currentTerm: term, log } = after.stable;
+      const electedEvent = step.event.number;
+      const campaignEvent = campaigns.get(node) ?? electedEvent;
+      const led: Led = { node, term, campaignEvent, electedEvent, log };
+      latest.set(node, led);
       leaders.push(led);
       if (led.term > (greatest.get('term') ?? 0)) greatest.set('term', led.term);
       const top = commits.items[greatest.get('commit') ?? 0];
       if (top === undefined) return null;
-      if (top.inTerm < led.term) return lacks(step, led, top);
+      if (isAfterCommit(led, top, true)) return lacks(step, led, top);
       for (const committed of commits.items) {
-        const wrong = committed.inTerm < led.term ? lacks(step, led, committed) : null;
+        const wrong = isAfterCommit(led, committed, true) ? lacks(step, led, committed) : null;
         if (wrong !== null) return wrong;
       }
       return null;
     };
 
-    const commit = (step: Step, { after }: Stepped): Breach | null => {
+    const commit = (step: Step, { node, after }: Stepped): Breach | null => {
       const index = after.commitIndex;
       const entry = entryAt(after.stable.log, index);
-      if (entry === undefined) return null; // R7 says so.
-      const committed: Committed = { index, entry, inTerm: after.stable.currentTerm };
+      const by = latest.get(node);
+      if (entry === undefined || by === undefined) return null; // R7 reports a missing entry.
+      const committed: Committed = { index, entry, by, event: step.event.number };
       const top = commits.items[greatest.get('commit') ?? 0];
       commits.push(committed);
       if (top === undefined || index > top.index) greatest.set('commit', commits.items.length - 1);
-      if (committed.inTerm >= (greatest.get('term') ?? 0)) return null;
+      if (by.term >= (greatest.get('term') ?? 0)) return null;
       for (const led of leaders.items) {
-        const wrong = led.term > committed.inTerm ? lacks(step, led, committed) : null;
+        const isStillLeading = latest.get(led.node) === led && isLeading(step, led.node);
+        const wrong = isAfterCommit(led, committed, isStillLeading)
+          ? lacks(step, led, committed)
+          : null;
         if (wrong !== null) return wrong;
       }
       return null;
     };
 
-    return remembering([commits, leaders, greatest], {
+    return remembering([commits, leaders, campaigns, latest, greatest], {
       see: (step) => {
+        const seen = stepped(step);
+        if (seen === null) return null;
+        const isNewTerm = seen.after.stable.currentTerm !== seen.before.stable.currentTerm;
+        if (isNewTerm) campaigns.set(seen.node, step.event.number);
         const leader = newLeader(step);
         const wrong = leader === null ? null : elected(step, leader);
         const moved = wrong === null ? committing(step) : null;

@@ -4,6 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../algorithms/raft/index';
+import { disksExamples } from '../../algorithms/raft/presets/disks';
+import { changing } from '../../algorithms/raft/testing/members';
 import { runFacts } from '../../algorithms/raft/testing/runs';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm, Fact } from '../../engine/protocol';
@@ -74,6 +76,54 @@ describe('an emptied disk', () => {
     const found = broken(findings(FORGETS_ENTRY));
     expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R4', 'R5']));
     expect(found.filter(({ verdict }) => verdict !== 'lesson')).toEqual([]);
+  });
+
+  it('blames the leader that lacks the entry, not one from before the terms were forgotten', () => {
+    const { scenario } = disksExamples['forgotten-terms'] ?? {};
+    const r4 = findings({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
+    expect(r4?.breach?.why).toBe(
+      'n2 became the leader of term 2 without entry 4 of term 1, committed in term 1',
+    );
+  });
+
+  it('finds an entry lost by a later leader whose term is lower', () => {
+    const all = ['n1', 'n2', 'n3'];
+    const scenario = staged(
+      3,
+      [
+        put(10, 'n1', 'a'),
+        { atMs: 30, do: 'wipe', node: all },
+        { atMs: 31, do: 'restart', node: all },
+        hup(40, 'n2'),
+      ],
+      { initial: { leader: 'n1', logs: { n1: [3], n2: [3], n3: [3] } } },
+    );
+    expect(findings(scenario).find(({ id }) => id === 'R4')?.breach?.why).toBe(
+      'n2 became the leader of term 1 without entry 2 of term 3, committed in term 3',
+    );
+  });
+
+  it('does not expect a leader to commit what it accepted in the same term before the wipe', () => {
+    const all = ['n1', 'n2', 'n3'];
+    const scenario = changing(3, 3, [
+      { atMs: 21, do: 'wipe', node: all },
+      { atMs: 100, do: 'restart', node: all },
+      hup(110, 'n1'),
+    ]);
+    expect(findings(scenario).find(({ id }) => id === 'R11')?.verdict).toBe('holds');
+  });
+
+  it('explains why nothing commits when a wiped voter was not removed and added again', () => {
+    const scenario = changing(3, 3, [
+      { atMs: 200, do: 'wipe', node: 'n3' },
+      { atMs: 210, do: 'restart', node: 'n3' },
+      { atMs: 400, do: 'crash', node: 'n2' },
+      put(500, 'n1', 'b'),
+    ]);
+    expect(findings(scenario).find(({ id }) => id === 'R11')).toMatchObject({
+      verdict: 'lesson',
+      unmet: 'n3 lost entries that it had acknowledged, and was not removed and added again',
+    });
   });
 
   it('excuses nothing that had broken before', () => {

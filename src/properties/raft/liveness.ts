@@ -7,7 +7,7 @@ import type { RaftParams, RaftState } from '../../algorithms/raft/types';
 import { breach, cell, history, remembering } from '../history';
 import type { History } from '../history';
 import type { Assumed, Breach, Ledger, Property } from '../types';
-import { majorityOf, stepped } from './view';
+import { majorityOf, newLeader, stepped } from './view';
 
 /** A leader is there after so many of the longest election timeouts. */
 const TIMEOUTS_TO_ELECT = 50;
@@ -89,6 +89,22 @@ function unfitMembers(world: WorldView, ids: readonly NodeId[]): string | null {
   if (ids.some(isRival)) return 'a node that has no vote any more does not know it';
   const core = largestCore(world).filter((id) => voters.includes(id));
   return unfit(world, core, voters);
+}
+
+/** Why a leader cannot bring a wiped voter up to date; empty if there is no such voter. */
+function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Ledger): string {
+  if (wiped === 0) return '';
+  const stateOf = (id: NodeId): RaftState => world.node(id).state as RaftState;
+  const live = ids.filter((id) => world.node(id).up);
+  for (const { members, matchIndex } of live.map(stateOf)) {
+    const voter = live.find(
+      (id) => members.voters.includes(id) && (matchIndex[id] ?? 0) > stateOf(id).stable.log.length,
+    );
+    if (voter !== undefined) {
+      return `${voter} lost entries that it had acknowledged, and was not removed and added again`;
+    }
+  }
+  return '';
 }
 
 /** Why time itself was not what it would have been; empty if it was. */
@@ -173,7 +189,8 @@ function watchRequest({ pending }: Memory, step: Step): void {
   const { currentTerm, log } = after.stable;
   const open = pending.get('request');
   const isDone = open?.node === node && after.commitIndex >= open.index;
-  if (isDone || (open !== undefined && open.term < currentTerm)) pending.delete('request');
+  // Not judged by terms: after a wipe, a new leadership can reuse an old term.
+  if (isDone || newLeader(step) !== null) pending.delete('request');
   if (pending.get('request') !== undefined || step.event.kind !== 'request') return;
   if (after.commitIndex >= log.length) return;
   pending.set('request', { node, term: currentTerm, index: log.length, us: step.event.us });
@@ -277,7 +294,11 @@ export const liveness: Property = {
         const slow = versions.now
           .map((params) => tooSlow(params, ledger))
           .find((why) => why !== '');
-        const why = unfitNow(world) || tampered(world, ledger) || (slow ?? '');
+        const why =
+          unfitNow(world) ||
+          describeLostLog(world, run.candidates, ledger) ||
+          tampered(world, ledger) ||
+          (slow ?? '');
         return { held: why === '', why };
       },
       remark: unfitNow,

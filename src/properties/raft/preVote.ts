@@ -5,7 +5,7 @@ import type { NodeId, Step, Micros } from '../../engine/protocol';
 import type { RaftParams } from '../../algorithms/raft/types';
 import { breach, cell, history, remembering } from '../history';
 import type { Assumed, Breach, Property } from '../types';
-import { handled, isMajority, newLeader, sends, shareOf, stepped } from './view';
+import { handled, isMajority, listMembers, newLeader, sends, shareOf, stepped } from './view';
 import type { Stepped } from './view';
 
 export const harmlessPreVotes: Property = {
@@ -88,7 +88,7 @@ export const answeredLeaders: Property = {
         }
         const seen = stepped(step);
         if (seen === null || !(step.params as RaftParams).checkQuorum) return null;
-        const { node, after } = seen;
+        const { node, before, after } = seen;
         if (after.role !== 'leader') {
           contacts.delete(node);
           return null;
@@ -106,6 +106,13 @@ export const answeredLeaders: Property = {
         let answered = known.answered;
         if (reply?.term === term && step.from !== null && !answered.includes(step.from)) {
           answered = [...answered, step.from];
+        }
+        // A server that joins counts as active: it has had no chance to reply.
+        if (after.members !== before.members) {
+          const joined = listMembers(after.members).filter(
+            (id) => !listMembers(before.members).includes(id),
+          );
+          answered = [...answered, ...joined];
         }
         if (isMajority(shareOf(after.members, answered))) {
           contacts.set(node, { term, sinceUs: nowUs, answered: [node] });

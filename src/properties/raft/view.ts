@@ -117,6 +117,11 @@ export function sharedLength(a: Log, b: Log): number {
   return shared;
 }
 
+/** Voters and learners. In a joint configuration a voter may be listed twice. */
+export function listMembers({ voters, old, learners }: Configuration): readonly string[] {
+  return [...voters, ...(old ?? []), ...learners];
+}
+
 /** How many of a majority there are among some servers: in a joint configuration where more are missing. */
 export interface Share {
   readonly have: number;

@@ -1,12 +1,15 @@
 /** F8 to F11: what is committed stays, and logs agree. */
-import type { Entry, Log, Zxid } from '../../algorithms/zookeeper-fle/types';
+import type { Entry, FleState, Log, Zxid } from '../../algorithms/zookeeper-fle/types';
 import type { NodeId, Step } from '../../engine/protocol';
 import { at } from '../../lib/list';
 import { breach, history, journal, remembering, stateless } from '../history';
+import { isAfterCommit } from '../succession';
+import type { Commit, Leadership } from '../succession';
 import type { Breach, Property } from '../types';
 import {
   DURABLE,
   activated,
+  deciding,
   forgotten,
   leads,
   lengthTo,
@@ -18,21 +21,19 @@ import {
 import type { Stepped } from './view';
 
 /** A transaction that a leader has committed, and in which epoch it did so. */
-interface Committed {
+interface Committed extends Commit {
   readonly zxid: Zxid;
-  readonly inEpoch: number;
 }
 
-interface Led {
-  readonly epoch: number;
-  readonly node: NodeId;
+interface Led extends Leadership {
   /** The log with which it began to serve; as a leader it never loses anything of it. */
   readonly log: Log;
 }
 
-function lacks(step: Step, led: Led, { zxid, inEpoch }: Committed): Breach | null {
-  if (inEpoch >= led.epoch || lengthTo(led.log, zxid) >= 0) return null;
-  const why = `${led.node} leads in epoch ${led.epoch} without transaction ${named(zxid)}, which was committed in epoch ${inEpoch}`;
+function lacks(step: Step, led: Led, committed: Committed, isStillLeading: boolean): Breach | null {
+  const { zxid, by } = committed;
+  if (!isAfterCommit(led, committed, isStillLeading) || lengthTo(led.log, zxid) >= 0) return null;
+  const why = `${led.node} leads in epoch ${led.term} without transaction ${named(zxid)}, which was committed in epoch ${by.term}`;
   return breach(step, why, [led.node]);
 }
 
@@ -46,26 +47,44 @@ export const leaderCompleteness: Property = {
   start: () => {
     const commits = journal<Committed>();
     const leaders = journal<Led>();
+    const campaigns = history<NodeId, number>();
+    /** The latest leadership of each node. */
+    const latest = history<NodeId, Led>();
     const activation = (step: Step, { node, after }: Stepped): Breach | null => {
-      const led: Led = { epoch: after.epoch, node, log: after.stable.log };
+      const electedEvent = step.event.number;
+      const campaignEvent = campaigns.get(node) ?? electedEvent;
+      const led: Led = {
+        node,
+        term: after.epoch,
+        campaignEvent,
+        electedEvent,
+        log: after.stable.log,
+      };
+      latest.set(node, led);
       leaders.push(led);
       for (let i = commits.items.length - 1; i >= 0; i--) {
-        const wrong = lacks(step, led, commits.items[i] as Committed);
+        const wrong = lacks(step, led, commits.items[i] as Committed, true);
         if (wrong !== null) return wrong;
       }
       return null;
     };
-    const commit = (step: Step, { after }: Stepped): Breach | null => {
-      const committed: Committed = { zxid: after.committed, inEpoch: after.epoch };
+    const commit = (step: Step, { node, after }: Stepped): Breach | null => {
+      const by = latest.get(node);
+      if (by === undefined) return null;
+      const committed: Committed = { zxid: after.committed, by, event: step.event.number };
       commits.push(committed);
       for (const led of leaders.items) {
-        const wrong = lacks(step, led, committed);
+        const { up, state } = step.world.node(led.node);
+        const isStillLeading = latest.get(led.node) === led && up && leads(state as FleState);
+        const wrong = lacks(step, led, committed, isStillLeading);
         if (wrong !== null) return wrong;
       }
       return null;
     };
-    return remembering([commits, leaders], {
+    return remembering([commits, leaders, campaigns, latest], {
       see: (step) => {
+        const decided = deciding(step);
+        if (decided !== null) campaigns.set(decided.node, step.event.number);
         const leader = activated(step);
         const wrong = leader === null ? null : activation(step, leader);
         const seen = stepped(step);

@@ -122,3 +122,36 @@ describe('each checker finds its mistake', () => {
     expect(finding).toMatchObject({ verdict: 'lesson' });
   });
 });
+
+describe('F8 after every disk was wiped, so that epochs start over', () => {
+  const all = ['n1', 'n2', 'n3'];
+  const put = (atMs: number): Command => ({
+    atMs,
+    do: 'request',
+    node: 'leader',
+    op: { put: ['x', '1'] },
+  });
+  const judge = (request: Command, keep: readonly string[] = []): Finding | undefined =>
+    found({
+      v: 2,
+      algorithm: 'zookeeper-fle',
+      nodes: 3,
+      untilMs: 4000,
+      initial: { leader: 'n3', logs: { n1: [3], n2: [3], n3: [3] } },
+      commands: [
+        { atMs: 500, do: 'wipe', node: all, keep },
+        { atMs: 600, do: 'restart', node: all },
+        request,
+      ],
+    }).get('F8');
+
+  it('does not blame a leadership that ended before the wipe', () => {
+    expect(judge(put(3000), ['log'])?.breach).toBeNull();
+  });
+
+  it('blames the new leader for a lost transaction, although its epoch is lower', () => {
+    expect(judge(put(100))?.breach?.why).toMatch(
+      /leads in epoch 1 without .* committed in epoch 3$/,
+    );
+  });
+});

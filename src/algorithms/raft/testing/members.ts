@@ -49,7 +49,25 @@ const behind = (more: Partial<Scenario>): Scenario =>
     more,
   );
 
+/** The leader is asked to demote n2 while it transfers leadership to n2. */
+export const CHANGE_IN_TRANSFER = changing(3, 3, [
+  asked(100, 'transfer', 'n2'),
+  asked(101, 'demote', 'n2'),
+]);
+
+/** TimeoutNow is so slow that the transfer times out, and n2 is demoted before the message arrives. */
+export const LATE_TIMEOUT_NOW = changing(3, 3, [
+  { atMs: 110, do: 'set', network: { delayMs: 400 } },
+  asked(111, 'transfer', 'n2'),
+  { atMs: 112, do: 'set', network: { delayMs: 10 } },
+  asked(300, 'demote', 'n2'),
+]);
+
 export const MEMBERS: readonly Scenario[] = [
+  CHANGE_IN_TRANSFER,
+  LATE_TIMEOUT_NOW,
+  // A reply from n3 is in flight when n3 is removed.
+  changing(3, 3, [asked(80, 'add', 'n9'), asked(90, 'add', 'n3'), asked(105, 'remove', 'n3')]),
   // One after the other, up to four and down to one, which then decides alone.
   changing(4, 1, [
     asked(100, 'add', 'n2'),
@@ -71,6 +89,14 @@ export const MEMBERS: readonly Scenario[] = [
     asked(300, 'promote', ['n4', 'n5']),
   ]),
   stuck({}),
+  // The new leader's empty entry is lost, so both majorities first acknowledge older entries.
+  stuck(
+    {},
+    asked(45, 'addLearner', ['n4', 'n5']),
+    { atMs: 125, do: 'timeout', node: 'n2' },
+    { atMs: 146, do: 'block', types: ['AppendEntries'] },
+    { atMs: 160, do: 'unblock', types: ['AppendEntries'] },
+  ),
   behind({}),
   behind({ params: { preVote: true } }),
   stuck({ params: { preVote: true } }),

@@ -50,6 +50,24 @@ function newcomers(seed: string): Scenario {
   };
 }
 
+/** The leader crashes before it has committed a membership change. */
+function interruptChange(seed: string): Scenario {
+  return {
+    v: 2,
+    algorithm: 'raft',
+    nodes: 4,
+    seed,
+    initial: { leader: 'n1' },
+    untilMs: 2000,
+    params: { members: 3 },
+    commands: [
+      { atMs: 100, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
+      { atMs: 300, do: 'act', node: 'n1', action: 'addLearner', args: 'n4' },
+      { atMs: 301, do: 'crash', node: 'n1' },
+    ],
+  };
+}
+
 export const sights: Sights = {
   lookouts: [together, ofRaft],
   own: [
@@ -74,6 +92,7 @@ export const sights: Sights = {
     'rule:MC3': newcomers,
     'rule:MC6': newcomers,
     'rule:MC7': newcomers,
+    'rule:MC10': interruptChange,
     'restart:learner': newcomers,
     'restart:outside': newcomers,
   },
