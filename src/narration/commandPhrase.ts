@@ -215,11 +215,17 @@ function timeout(
   return told('timeout', targets, phrase('timeoutNamed', { node, timer }));
 }
 
+/** The nodes that the arguments of an action name: one node, a list, or lists by kind of change. */
+function findNames(args: unknown): string[] {
+  if (typeof args === 'string') return [args];
+  return typeof args === 'object' && args !== null ? Object.values(args).flatMap(findNames) : [];
+}
+
 /** What was asked of a node, and about whom if the action is about others. */
 function act(run: RunView, deed: Deed & { do: 'act' }, targets: readonly NodeId[]): Phrase {
   const { action, args = null } = deed;
   const isAbout = run.algorithm.face.aboutNodes?.[action] !== undefined;
-  const whom = isAbout && args !== null ? [args].flat().map(String) : [];
+  const whom = isAbout ? findNames(args) : [];
   const values = { action: actionWord(run, action) };
   if (whom.length === 0) return several('act', targets, values);
   return phrase('actAbout', { node: list(targets), whom: list(whom), ...values });

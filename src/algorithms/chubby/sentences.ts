@@ -77,10 +77,10 @@ export const sentences: Face['sentences'] = {
   SE2: onReplica('say.notMaster'),
   SE3: onReplica('say.keepsForLater'),
   SE4: onReplica('say.unknownSession'),
-  SE5: onReplica('say.wrongEpoch', ({ message }, _before, { stable }) => ({
-    old: Number(message['epoch']),
-    epoch: stable.database.epoch,
-  })),
+  SE5: onReplica('say.wrongEpoch', ({ message: { epoch: old } }, _before, { stable }) =>
+    // A KeepAlive that waited for the new epoch is refused in the step of another message.
+    typeof old === 'number' ? { old, epoch: stable.database.epoch } : null,
+  ),
   SE6: onReplica('say.holds'),
   SE7: onReplica('say.answers', ({ params }) => ({ leaseMs: ms(params.sessionLeaseUs) })),
   SE8: onReplica('say.opens'),
