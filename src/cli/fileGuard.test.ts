@@ -3,6 +3,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { pack } from '../scenario/link';
 import { command } from './command';
 import { createFileGuard } from './fileGuard';
 import { processIo } from './io';
@@ -62,6 +63,25 @@ describe.each([
     expect((await runCli(subcommand, input, ...options, output)).code).toBe(0);
     expect(fs.readFileSync(output, 'utf8')).not.toBe(SCENARIO);
   });
+});
+
+it('grade --out overwrites neither the lesson nor the answers', async () => {
+  const scenario = { v: 2, algorithm: 'raft', nodes: 3 };
+  const task = { text: 'Crash a node.', goal: { when: 'leaderless', forMs: 50 } };
+  const lesson = inFolder('lesson.json');
+  const answers = inFolder('answers.txt');
+  fs.writeFileSync(
+    lesson,
+    JSON.stringify({ v: 1, title: 'L', scenes: [{ title: 'T', scenario, task }] }),
+  );
+  fs.writeFileSync(answers, pack(JSON.stringify({ scenario, made: { engine: 1, algorithm: 1 } })));
+  for (const output of [lesson, answers]) {
+    const before = fs.readFileSync(output, 'utf8');
+    const { code, stderr } = await runCli('grade', lesson, answers, '--out', output);
+    expect(stderr).toContain('same file as the input');
+    expect(code).toBe(1);
+    expect(fs.readFileSync(output, 'utf8')).toBe(before);
+  }
 });
 
 describe('the file guard', () => {
