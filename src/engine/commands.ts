@@ -7,6 +7,7 @@ import type { Actor, TimerSlot } from './actor';
 import { localNow, unarmed } from './actor';
 import { trueDue } from './clock';
 import { HoldCommands } from './holdCommands';
+import { writeInitialDisk } from './initialDisk';
 import { LinkCommands } from './linkCommands';
 import { MessageCommands } from './messageCommands';
 import { changedParams } from './params';
@@ -118,6 +119,7 @@ export class Commands {
     if (!actor.up) return 'alreadyDown';
     const { world } = this;
     const kept = world.spec.crashedInbox === 'kept';
+    if (!actor.started && actor.incarnation === 1) writeInitialDisk(world, actor);
     actor.up = false;
     actor.started = false;
     actor.paused = false;

@@ -1,7 +1,7 @@
 /** Commands at 0 ms run before the nodes start, and must still mean what they say. */
 import { describe, expect, it } from 'vitest';
-import { canSeat } from '../scenario/fitting';
-import { summarise } from './summary';
+import { canSeat, canServe } from '../scenario/fitting';
+import { exitCodeOf, summarise } from './summary';
 import type { Summary } from './summary';
 import { loadVariants, runDocument } from './testing/documents';
 
@@ -61,6 +61,44 @@ describe('a command at 0 ms', () => {
       expect(listBugs(summarise(session))).toEqual([]);
     }
   });
+
+  it.each(variants)(
+    'lets a node that never started restart later: $name',
+    async ({ base, algorithm }) => {
+      const initial = canSeat(algorithm) ? { leader: 'n3' } : {};
+      for (const word of ['crash', 'wipe']) {
+        for (const node of ['n1', 'n3']) {
+          const commands = [
+            { atMs: 0, do: word, node },
+            { atMs: 400, do: 'restart', node },
+          ];
+          const summary = summarise(
+            await runDocument({ ...base, nodes: 3, initial, commands, untilMs: 1500 }),
+          );
+          expect(exitCodeOf(summary), `${word} ${node} ${JSON.stringify(listBugs(summary))}`).toBe(
+            0,
+          );
+        }
+      }
+    },
+  );
+
+  it.each(variants.filter(({ algorithm }) => canServe(algorithm)))(
+    'leaves the initial log on the disk of a crashed node: $name',
+    async ({ base }) => {
+      const initial = { leader: 'n1', logs: { n1: [1, 1], n2: [1, 1], n3: [1] } };
+      const crashAt = (atMs: number, untilMs: number) => {
+        const commands = [
+          { atMs, do: 'crash', node: ['n1', 'n2'] },
+          { atMs: 20, do: 'restart', node: ['n1', 'n2'] },
+        ];
+        return runDocument({ ...base, nodes: 3, initial, commands, untilMs });
+      };
+      const [before, after] = [await crashAt(0, 10), await crashAt(0.001, 10)];
+      expect(before.world.node('n2').durable).toEqual(after.world.node('n2').durable);
+      expect(listBugs(summarise(await crashAt(0, 2000)))).toEqual([]);
+    },
+  );
 
   it.each(variants)('pauses a node after its start: $name', async ({ base }) => {
     const commands = [{ atMs: 0, do: 'pause', node: 'n1', forMs: 50 }];

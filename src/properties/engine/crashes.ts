@@ -103,8 +103,9 @@ function disk(memory: Memory, step: Stepped): Breach | null {
   if (event.kind === 'restart') {
     memory.wiped.delete(node);
     const left = JSON.stringify(kept === undefined ? null : leftOf(step.before.stable, kept));
-    const blank: object = JSON.parse(memory.blank.get(node) ?? 'null');
-    if (isWiped && left !== JSON.stringify(leftOf(blank, kept))) {
+    // Null for a node that went down at 0 ms: its first start was never observed.
+    const blank: object | null = JSON.parse(memory.blank.get(node) ?? 'null');
+    if (isWiped && blank !== null && left !== JSON.stringify(leftOf(blank, kept))) {
       return breach(step, `${node} restarts with durable state from before its disk was emptied`, [
         node,
       ]);
