@@ -2,6 +2,7 @@
  * An algorithm in one of its variants: that one's own parts, rules and face in place of the shared ones.
  * Everything that runs, draws or speaks is handed the result and never asks for the variant's name.
  */
+import { getOwn } from '../lib/getOwn';
 import type { Algorithm } from './protocol';
 
 const known = new WeakMap<Algorithm, Map<string, Algorithm>>();
@@ -9,7 +10,7 @@ const known = new WeakMap<Algorithm, Map<string, Algorithm>>();
 /** The algorithm as this variant has it; the algorithm itself where the variant has nothing of its own. */
 export function variantOf<A extends Algorithm>(algorithm: A, name: unknown): A {
   if (typeof name !== 'string') return algorithm;
-  const variant = algorithm.variants?.[name];
+  const variant = getOwn(algorithm.variants, name);
   if (variant === undefined) return algorithm;
   let byName = known.get(algorithm);
   if (byName === undefined) known.set(algorithm, (byName = new Map()));

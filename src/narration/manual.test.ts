@@ -278,7 +278,7 @@ describe('every event of runs with all of it has a true sentence', () => {
         }).goOn(1.2e6);
         for (const { phrase } of beatsOf(run).all) {
           const text = say(phrase, plainly(algorithm.face.texts.en));
-          if (/[{}@]|narration:|undefined/.test(text)) wrong.push(text);
+          if (/[{}\p{Cc}]|narration:|undefined/u.test(text)) wrong.push(text);
         }
         expect(wrong).toEqual([]);
       }),

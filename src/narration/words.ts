@@ -18,19 +18,22 @@ export function phrase(key: string, values: Values = {}): Phrase {
   return { key: `${NAMESPACE}:${key}`, values };
 }
 
+/** A control character, which no text in a scenario may contain: a user's text is never taken for a key. */
+const WORD_MARK = '\u0001';
+
 /**
  * A value that is itself a key of the face's texts (the word for a term, a role, a message). `say`
  * puts it into words before it enters the sentence.
  */
 export function word(key: string): string {
-  return `@${key}`;
+  return WORD_MARK + key;
 }
 
 /** A phrase in words. Values made by `word` are translated first. */
 export function say(spoken: Phrase, translate: Translate): string {
   const values: { [name: string]: string | number } = {};
   for (const [name, value] of Object.entries(spoken.values ?? {})) {
-    const isWord = typeof value === 'string' && value.startsWith('@');
+    const isWord = typeof value === 'string' && value.startsWith(WORD_MARK);
     values[name] = isWord ? translate(value.slice(1), {}) : value;
   }
   return translate(spoken.key, values);

@@ -21,7 +21,7 @@ const FATES: { readonly [key: string]: string } = {
 export function falseClaims(spoken: Phrase, step: Step, run: RunView): readonly string[] {
   const text = say(spoken, plainly(run.algorithm.face.texts.en));
   const wrong: string[] = [];
-  if (text === spoken.key || /[{}@]|narration:|undefined/.test(text)) {
+  if (text === spoken.key || /[{}\p{Cc}]|narration:|undefined/u.test(text)) {
     wrong.push(`not in words: ${text}`);
   }
   if (!/\.$/.test(text)) wrong.push(`not a sentence: ${text}`);

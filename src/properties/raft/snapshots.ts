@@ -24,7 +24,7 @@ export const trueSnapshots: Property = {
 
     /** The table and the members after so many entries; null: not all of them were seen. */
     const after = (index: number) => {
-      const machine: { [key: string]: string } = {};
+      const machine = new Map<string, string>();
       let members: Omit<Members, 'index'> | null = null;
       for (let at = 1; at <= index; at++) {
         const command = applied.get(at);
@@ -33,10 +33,10 @@ export const trueSnapshots: Property = {
           put?: [string, string];
           members?: Omit<Members, 'index'>;
         } | null;
-        if (entry?.put !== undefined) machine[entry.put[0]] = entry.put[1];
+        if (entry?.put !== undefined) machine.set(...entry.put);
         if (entry?.members !== undefined) members = entry.members;
       }
-      return { machine: machine as Machine, members };
+      return { machine: Object.fromEntries(machine) as Machine, members };
     };
 
     return remembering([applied], {
