@@ -108,5 +108,5 @@ test('split brain that never ends is shown as never recovered', SLOW, async ({ p
     return readFile(await file.path(), 'utf8');
   };
   expect(await save('Chart as SVG')).toContain('median: never recovered');
-  expect((await save('Save as CSV')).match(/^"Bully".*,never recovered/gm)).toHaveLength(100);
+  expect((await save('Save as CSV')).match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
 });

@@ -99,6 +99,26 @@ describe('medals and verdicts', () => {
     ]);
   });
 
+  it('show nothing before the first event', async () => {
+    const { together, ledUs } = await compare(PARTITIONED, { algorithm: 'bully' });
+    together.seekUs(1_000_000);
+    together.seekEvent(0);
+    expect(columnsOf(together.runs, ledUs).filter(({ values }) => values[0] !== null)).toEqual([]);
+    expect(recoveries(together.runs, ledUs).map(({ state }) => state)).toEqual([
+      'steady',
+      'steady',
+    ]);
+  });
+
+  it('go to the first cluster that recovers, at the instant it does', async () => {
+    const commands = [{ atMs: 500, do: 'crash', node: 'leader' }] as const;
+    const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
+    together.seekUs(3_000_000);
+    together.seekUs(together.reigns.at(-1)?.fromUs ?? NaN);
+    expect(firstOf(recoveries(together.runs, ledUs))).toEqual([true, false]);
+    expect(columnsOf(together.runs, ledUs)[0]?.best).toEqual([true, false]);
+  });
+
   it('use the total downtime of the table after several outages', async () => {
     const commands = [500, 3000].map((atMs) => ({ atMs, do: 'crash', node: 'leader' }) as const);
     const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });

@@ -34,6 +34,11 @@ export function noticedMs({ algorithm, params }: RunView): number {
   return algorithm.face.periods(params).detectionUs / 1000;
 }
 
+/** False until the playhead has passed the events that give every cluster its first leader. */
+export function hasStarted({ playhead, trace }: RunView, ledUs: Micros): boolean {
+  return playhead.us >= ledUs && playhead.event > 0 && playhead.event >= trace.countAt(ledUs);
+}
+
 function isOngoing(run: RunView, figure: string): boolean {
   const { world } = run;
   if (figure === 'leaderlessMs') return world.seats.length === 0;
@@ -56,7 +61,7 @@ export function columnsOf(runs: readonly RunView[], ledUs: Micros): readonly Col
     const ongoing = runs.map((run) => isOngoing(run, figure));
     const values = runs.map((run) => {
       const { playhead, trace } = run;
-      if (playhead.us < ledUs) return null;
+      if (!hasStarted(run, ledUs)) return null;
       return figureOver(run, figure, { event: trace.countAt(ledUs), us: ledUs }, playhead);
     });
     // As they are written: of two that read the same none is better, unless one is still growing.

@@ -8,6 +8,7 @@ import { deadEnd } from '../../narration/deadEnd';
 import { serversOf } from '../../narration/service';
 import { leaderlessSpans, sharedUs } from '../../session/leaderless';
 import type { RunView } from '../../session/types';
+import { hasStarted } from './figures';
 import { findViolatedProperty, hasSplitAuthority, hasViolatedSafety } from './safety';
 
 /**
@@ -98,6 +99,7 @@ export function recoveries(runs: readonly RunView[], ledUs: Micros): readonly Re
       isUnsafe: hasViolatedSafety(run),
       violated: findViolatedProperty(run),
     };
+    if (!hasStarted(run, ledUs)) return { ...none, state: 'steady' };
     if (hasSplitAuthority(run)) return { ...none, state: 'split' };
     if (last === undefined) return { ...none, state: isLed ? 'steady' : 'without' };
     const us = last.toUs - Math.max(last.fromUs, ledUs);

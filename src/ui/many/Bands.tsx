@@ -50,7 +50,8 @@ export function Bands({ points, over, overWords, figure }: Props): ReactNode {
     ...published.map((one) => one ?? 0),
   );
   const hasCensored = spreads.some(({ neverRecovered }) => neverRecovered > 0);
-  const scale = scaleLinear([0, most], [HEIGHT_PX, hasCensored ? NEVER_PX + 16 : 8]).nice(TICKS);
+  const ticks = hasCensored ? TICKS - 2 : TICKS;
+  const scale = scaleLinear([0, most], [HEIGHT_PX, hasCensored ? NEVER_PX + 16 : 8]).nice(ticks);
   const y = (value: number): number => (value === Infinity ? NEVER_PX - 9 : scale(value));
   const stepPx = (widthPx - LEFT_PX) / Math.max(1, points.length);
   const x = (at: number): number => LEFT_PX + (at + 0.5) * stepPx;
@@ -79,7 +80,7 @@ export function Bands({ points, over, overWords, figure }: Props): ReactNode {
             ))}
           </g>
         )}
-        {scale.ticks(TICKS).map((tick) => (
+        {scale.ticks(ticks).map((tick) => (
           <g key={tick}>
             <line className="many__grid" x1={LEFT_PX} x2={widthPx} y1={y(tick)} y2={y(tick)} />
             <text className="many__tick many__tick--side" x={LEFT_PX - 8} y={y(tick) + 4}>

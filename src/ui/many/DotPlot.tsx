@@ -50,7 +50,10 @@ export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): R
     const values = rows.map((row) => figure.of(row) ?? 0);
     const scale = scaleLinear([0, Math.max(1, most)], [0, Math.max(1, axisPx - 12)]).nice(ticks);
     const x = (value: number): number => (value === Infinity ? neverX : scale(value));
-    return { scale, x, dots: stackDots(values, x, DOTS_PX) };
+    // Runs that never recovered have no order, so their dots fill the width of their area.
+    const placeDot = (value: number, index: number): number =>
+      x(value) + (value === Infinity ? ((index % 8) - 3.5) * (NEVER_PX / 10) : 0);
+    return { scale, x, dots: stackDots(values, placeDot, DOTS_PX) };
   }, [rows, figure, most, axisPx, neverX, ticks]);
   const { scale, x, dots } = drawn;
   const [chosen, setChosen] = useState(-1);

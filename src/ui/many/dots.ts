@@ -33,13 +33,13 @@ function heights(places: readonly number[], size: number): readonly number[] {
  */
 export function stackDots(
   values: readonly number[],
-  x: (value: number) => number,
+  x: (value: number, index: number) => number,
   heightPx: number,
 ): Dots {
   const sorted = values
     .map((value, index) => ({ value, index }))
     .sort((a, b) => ascending(a.value, b.value));
-  const places = sorted.map(({ value }) => x(value));
+  const places = sorted.map(({ value, index }) => x(value, index));
   let size = LARGEST_PX;
   while (size > SMALLEST_PX && Math.max(0, ...heights(places, size)) * size > heightPx) size--;
   const tallest = Math.max(1, ...heights(places, size));
