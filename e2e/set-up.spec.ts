@@ -22,6 +22,24 @@ test('Bully is one choice away, and its highest node leads', async ({ page }) =>
   await expect.poll(() => conclave.address()?.algorithm).toBe('bully');
 });
 
+test('resizing the worst-case ring keeps its order and says what changed', async ({ page }) => {
+  const conclave = new Conclave(page);
+  await conclave.open();
+  await conclave.button('Scenarios').click();
+  await conclave.dialog.getByRole('searchbox').fill('The worst order');
+  await conclave.dialog.getByRole('button', { name: 'The worst order' }).click();
+  await expect.poll(() => conclave.address()?.algorithm).toBe('ring');
+  await page.getByRole('combobox', { name: 'Nodes' }).selectOption('8');
+  await expect(conclave.notices).toContainText('You left the scenario “The worst order');
+  await expect(conclave.notices).toContainText('FIFO channels');
+  await expect
+    .poll(() => conclave.address()?.document)
+    .toMatchObject({
+      nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((priority) => ({ priority })),
+      network: { fifo: true },
+    });
+});
+
 test('from 1 to 25 nodes, each with a leader', SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
