@@ -52,6 +52,12 @@ describe('the textbook variant', () => {
     expect(run({ pingWaitMs: 19.999 }, []).elections).not.toEqual([]);
   });
 
+  it('does not blame the algorithm if a command ends the wait for a PONG early', () => {
+    const summary = run({ shortcut: true }, [{ atMs: 1015, do: 'timeout', node: 'n5' }]);
+    expect(summary.splitBrainMs).toBeGreaterThan(0);
+    expect(summary.properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+  });
+
   it('accepts a COORDINATOR that arrives at the deadline', () => {
     // n1 gets its first OK at 120 ms and the announcement at 170 ms.
     expect(run({ coordinatorWaitMs: 50 }).messages.byType['ELECTION']).toBe(15);

@@ -108,7 +108,7 @@ export function surroundings(params: Params): Surroundings {
       const { shortcut } = step.params as BullyParams;
       // Without the shortcut a wrong suspicion only costs messages: the leader is asked once more.
       const isWrong = leader !== null && leader !== node && step.world.node(leader).up;
-      if (shortcut && isWrong && !awaitingPong) {
+      if (shortcut && isWrong && (!awaitingPong || step.byHand)) {
         early.set('why', `${node} was made to take its live leader for dead`);
       }
     }
