@@ -65,9 +65,11 @@ describe('lab', () => {
     const single = await sim(['run', '-', '--seed', '11']);
     const { traceHash, elections } = JSON.parse(single.out) as {
       traceHash: string;
-      elections: readonly object[];
+      elections: readonly { protocolMessages?: object }[];
     };
-    expect(row).toMatchObject({ seed: '11', traceHash, ...elections.at(-1) });
+    const { protocolMessages, ...election } = elections.at(-1) ?? {};
+    expect(protocolMessages).toHaveProperty('RequestVote');
+    expect(row).toMatchObject({ seed: '11', traceHash, ...election });
     const { downtimeMs, rounds } = report.measures;
     expect(downtimeMs.min).toBeGreaterThan(75);
     expect(downtimeMs.p50).toBeLessThan(downtimeMs.p95 ?? 0);

@@ -68,7 +68,10 @@ function rowsOfPlayer(scenario: Scenario, algorithm: Algorithm, seed: string): r
     runToEnd({ ...scenario, seed }, algorithm, () => []),
   );
   const ofRun = { seed, traceHash, leaderlessMs, splitBrainMs };
-  return elections.map((election) => ({ ...ofRun, ...election }));
+  return elections.map(({ protocolMessages: _onlyInRun, ...election }) => ({
+    ...ofRun,
+    ...election,
+  }));
 }
 
 function rows(scenario: Scenario, algorithm: Algorithm, election: Selection): readonly LabRow[] {
