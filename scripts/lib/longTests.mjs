@@ -18,6 +18,7 @@ export const LONG_TESTS = [
   'src/scene/messageMarks.test.ts',
   'src/session/extremeSettings.test.ts',
   'src/session/forks.test.ts',
+  'src/session/inheritedNames.test.ts',
   'src/session/seek.test.ts',
   'src/session/walks.test.ts',
   'src/ui/stage/legend.test.ts',

@@ -7,6 +7,7 @@ import type { NodeId, NodeView, Ornament } from '../engine/protocol';
 import { chronicleOf } from '../narration/chronicle';
 import { serversOf } from '../narration/service';
 import type { RunView } from '../session/types';
+import { getOwn } from '../lib/getOwn';
 import { arrange, castOf } from './arrangement';
 import { breakMarks } from './breakMarks';
 import type { MessageMemory } from './messageMarks';
@@ -75,7 +76,7 @@ function layoutKey(cast: Cast, view: SceneView): string {
   const groups = cast.groups.map((ids) => ids.join(' ')).join('|');
   let positions = '';
   for (const id of cast.ids) {
-    const given = view.positions[id];
+    const given = getOwn(view.positions, id);
     if (given !== undefined) positions += `${id}@${given.join(',')}`;
   }
   let places = '';

@@ -5,6 +5,7 @@
  * crosses the tear (tear.ts).
  */
 import type { Face, KindPlace, NodeId } from '../engine/protocol';
+import { getOwn } from '../lib/getOwn';
 import { sidesOf } from '../lib/groups';
 import type { LabelRoom } from './labelDetail';
 import { CLOSE_FROM, NARROW_PX, detailOf } from './labelDetail';
@@ -270,7 +271,7 @@ export function planPositions(
   const groupOf = new Map<NodeId, number>();
   const { sides, between } = sidesOf(cast.groups);
   sides.forEach((members, group) => members.forEach((id) => groupOf.set(id, group)));
-  const byHand = cast.ids.some((id) => stage.positions[id] !== undefined);
+  const byHand = cast.ids.some((id) => getOwn(stage.positions, id) !== undefined);
   const indexed = sides.map((members) => members.map((id) => indexOf.get(id) ?? 0));
   const keepsOrder = cast.layout === 'ring' ? areArcs(indexed, cast.main.length) : true;
   const glides = cast.layout !== 'tiers' && round !== null && rows.length === 0 && !byHand;
@@ -287,7 +288,7 @@ export function planPositions(
     }
   }
   for (const id of cast.ids) {
-    const given = stage.positions[id];
+    const given = getOwn(stage.positions, id);
     if (given !== undefined) {
       positions.set(id, { x: given[0] * width, y: given[1] * stage.height });
     }

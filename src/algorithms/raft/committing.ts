@@ -1,4 +1,5 @@
 /** The commit rule. Raft §5.3 and §5.4.2. */
+import { getOwn } from '../../lib/getOwn';
 import { lastIndex, termAt } from './log';
 import { commitUpTo } from './machine';
 import { reachedByMajority } from './members';
@@ -13,7 +14,7 @@ export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
   const { commitIndex, matchIndex, members } = s;
   const { currentTerm, log } = s.stable;
   const index = reachedByMajority(members, (voter) =>
-    voter === ctx.self ? lastIndex(log) : (matchIndex[voter] ?? 0),
+    voter === ctx.self ? lastIndex(log) : (getOwn(matchIndex, voter) ?? 0),
   );
   if (!ctx.given('C1', index > commitIndex, { index, commitIndex })) return false;
   const entryTerm = termAt(log, index);

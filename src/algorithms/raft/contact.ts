@@ -4,6 +4,7 @@
  * a leader does not listen to others who want to lead (thesis 4.2.3).
  */
 import type { Micros, NodeId } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { countVoters, reachedByMajority } from './members';
 import { NO_FLAGS } from './state';
 import { becomeFollower, believe } from './terms';
@@ -42,7 +43,7 @@ export function onQuorumTimer(s: RaftState, ctx: RaftContext): void {
   if (s.role !== 'leader') return; // Fired by hand at a server that does not lead.
   const { have: active, needed } = countVoters(
     s.members,
-    (voter) => voter === ctx.self || s.active[voter] === true,
+    (voter) => voter === ctx.self || getOwn(s.active, voter) === true,
   );
   if (!ctx.when('CQ1', active >= needed, { active, needed })) {
     ctx.rule('CQ2');
@@ -73,8 +74,9 @@ export function ignores(
 
 /** A follower has answered, and so still takes this server for the leader of its term. */
 export function noteContact(s: RaftState, from: NodeId, round: number, ctx: RaftContext): void {
-  if (ctx.params.checkQuorum && s.active[from] !== true) s.active = { ...s.active, [from]: true };
-  if (round === 0 || round <= (s.answeredRound[from] ?? 0)) return;
+  if (ctx.params.checkQuorum && getOwn(s.active, from) !== true)
+    s.active = { ...s.active, [from]: true };
+  if (round === 0 || round <= (getOwn(s.answeredRound, from) ?? 0)) return;
   s.answeredRound = { ...s.answeredRound, [from]: round };
   renewLease(s, ctx);
 }
@@ -82,7 +84,7 @@ export function noteContact(s: RaftState, from: NodeId, round: number, ctx: Raft
 /** The last round that a majority has answered, this server included; 0: none. */
 export function confirmedRound(s: RaftState, self: NodeId): number {
   return reachedByMajority(s.members, (voter) =>
-    voter === self ? s.round : (s.answeredRound[voter] ?? 0),
+    voter === self ? s.round : (getOwn(s.answeredRound, voter) ?? 0),
   );
 }
 

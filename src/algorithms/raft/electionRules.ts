@@ -1,6 +1,7 @@
 /** Starting, terms and votes (Raft §5.1, §5.2, §5.4.1): rules by id, with what is said of them, and the messages. */
 import type { Face, Values } from '../../engine/protocol';
 import type { Rules, Told } from '../shared/ruleTable';
+import { getOwn } from '../../lib/getOwn';
 import { lastIndex } from './log';
 import type { RaftParams, RaftState, RequestVoteReply } from './types';
 
@@ -247,8 +248,12 @@ export function tellCount({ after, before, step, values }: Step): Values {
   const { members } = after;
   const { granted } = values;
   if (members.old === null) return { how: String(granted) };
-  const votes = { ...before.votes, [step.from ?? '']: before.votes[step.from ?? ''] ?? granted };
-  const yes = (group: readonly string[]): number => group.filter((id) => votes[id] === true).length;
+  const votes = {
+    ...before.votes,
+    [step.from ?? '']: getOwn(before.votes, step.from ?? '') ?? granted,
+  };
+  const yes = (group: readonly string[]): number =>
+    group.filter((id) => getOwn(votes, id) === true).length;
   return {
     how: 'joint',
     ...{ oldYes: yes(members.old), oldVoters: members.old.length },

@@ -13,6 +13,7 @@ import type {
   Values,
   WorldView,
 } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { at } from '../../lib/list';
 import { majority } from '../shared/quorum';
 import { sentencesOf } from '../shared/ruleTable';
@@ -55,7 +56,7 @@ function isRoutine(message: AnyMessage): boolean {
  */
 function votes({ members, votes: given, role }: RaftState): readonly Ornament[] {
   const { voters, old } = members;
-  const isYes = (node: NodeId): boolean => given[node] === true;
+  const isYes = (node: NodeId): boolean => getOwn(given, node) === true;
   const both = [voters, old ?? voters].map((group) => ({
     group,
     yes: group.filter(isYes).length,
@@ -67,7 +68,7 @@ function votes({ members, votes: given, role }: RaftState): readonly Ornament[] 
     kind: 'voters',
     notch,
     voters: group.map((node) => {
-      const vote = given[node];
+      const vote = getOwn(given, node);
       return { node, vote: vote === undefined ? 'pending' : vote ? 'yes' : 'no' };
     }),
     ...(role === 'precandidate' ? { label: 'mark.preVotes' } : { areVotes: true }),

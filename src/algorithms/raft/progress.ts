@@ -3,6 +3,7 @@
  * etcd-io/raft, `confchange/confchange.go`.
  */
 import type { NodeId } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { lastIndex } from './log';
 import { belongs } from './members';
 import { isRecent } from './timing';
@@ -31,7 +32,7 @@ export function updateProgress(s: RaftState, next: Members, ctx: RaftContext): v
  * here, so such a reply says nothing about the disk that the peer has now.
  */
 export function mayPredateRemoval(s: RaftState, peer: NodeId, stored: number): boolean {
-  return stored < (s.removedAt[peer] ?? 0);
+  return stored < (getOwn(s.removedAt, peer) ?? 0);
 }
 
 function findRecentAppends(s: RaftState, ctx: RaftContext): readonly Append[] {
@@ -49,7 +50,7 @@ export function recordAppend(s: RaftState, ctx: RaftContext): void {
  * that it lacks is newer than that. Under steady writes a distant learner always lacks the latest entries.
  */
 export function hasLearnerCaughtUp(s: RaftState, learner: NodeId, ctx: RaftContext): boolean {
-  const match = s.matchIndex[learner] ?? 0;
+  const match = getOwn(s.matchIndex, learner) ?? 0;
   const [oldest] = findRecentAppends(s, ctx);
   return match >= s.commitIndex || (oldest !== undefined && match >= oldest.index - 1);
 }

@@ -4,6 +4,7 @@
  * `following.ts`.
  */
 import type { Op } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { append } from '../../lib/list';
 import { goOn, isChanging } from './changing';
 import { advanceCommit } from './committing';
@@ -108,8 +109,8 @@ export function onAppendEntriesReply(
 
 /** The follower holds this log up to `stored`. */
 function onStored(s: RaftState, stored: number, ctx: RaftMessageContext): void {
-  const match = s.matchIndex[ctx.from] ?? 0;
-  const next = s.nextIndex[ctx.from] ?? 1;
+  const match = getOwn(s.matchIndex, ctx.from) ?? 0;
+  const next = getOwn(s.nextIndex, ctx.from) ?? 1;
   const isAhead = stored > match && !mayPredateRemoval(s, ctx.from, stored);
   if (isAhead) s.matchIndex = put(s.matchIndex, ctx.from, stored);
   if (stored >= next) s.nextIndex = put(s.nextIndex, ctx.from, stored + 1);
@@ -123,7 +124,7 @@ function onStored(s: RaftState, stored: number, ctx: RaftMessageContext): void {
   if (!lacksEntries(s, ctx.from)) return;
   // What it lacks is on its way, unless a full message left it behind or it was lost.
   const wasLeftBehind = stored >= next && lastIndex(s.stable.log) >= next + MAX_ENTRIES;
-  if (!wasLeftBehind && s.overdue[ctx.from] !== true) return;
+  if (!wasLeftBehind && getOwn(s.overdue, ctx.from) !== true) return;
   s.overdue = { ...s.overdue, [ctx.from]: false };
   sendEntries(s, ctx.from, ctx);
 }
@@ -135,9 +136,9 @@ function onRefused(s: RaftState, hint: number, ctx: RaftMessageContext): void {
     sendSnapshot(s, ctx.from, ctx);
     return;
   }
-  const lowest = (s.matchIndex[ctx.from] ?? 0) + 1;
+  const lowest = (getOwn(s.matchIndex, ctx.from) ?? 0) + 1;
   const lowered = Math.max(lowest, hint + 1);
-  if (lowered >= (s.nextIndex[ctx.from] ?? 1)) return; // A late or repeated refusal.
+  if (lowered >= (getOwn(s.nextIndex, ctx.from) ?? 1)) return; // A late or repeated refusal.
   s.nextIndex = put(s.nextIndex, ctx.from, lowered);
   if (lacksEntries(s, ctx.from)) sendEntries(s, ctx.from, ctx);
 }

@@ -1,6 +1,7 @@
 /** Log replication (Raft §5.3, §5.4.2, §8): rules by id, with what is said of them, and the messages. */
 import type { AnyMessage, Face, Values } from '../../engine/protocol';
 import type { Rules, Told } from '../shared/ruleTable';
+import { getOwn } from '../../lib/getOwn';
 import { mayPredateRemoval } from './progress';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from './types';
 
@@ -123,15 +124,15 @@ function stored({ step, before, message }: Step): Values {
   const index = Number(message['matchIndex']);
   const sendsOn = step.effects.some((effect) => effect.do === 'send');
   const from = step.from ?? '';
-  const isAhead = index > (before.matchIndex[from] ?? 0);
+  const isAhead = index > (getOwn(before.matchIndex, from) ?? 0);
   const isNews = isAhead && !mayPredateRemoval(before, from, index);
   return { index, what: sendsOn ? 'rest' : isNews ? 'news' : 'nothing' };
 }
 
 function refused({ step, before, after }: Step): Values {
   const from = step.from ?? '';
-  const next = after.nextIndex[from] ?? 0;
-  return { next, isLate: next === before.nextIndex[from] };
+  const next = getOwn(after.nextIndex, from) ?? 0;
+  return { next, isLate: next === getOwn(before.nextIndex, from) };
 }
 
 const onCommit = { group: 'Commit' };

@@ -3,6 +3,7 @@
  * the start of every server, so that the history it stands for must be one that Raft could have had.
  */
 import type { Seating } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { append, empty } from '../../lib/list';
 import { belongs, followerRole } from './members';
 import { takeOffice } from './replication';
@@ -14,7 +15,7 @@ import type { RaftContext, RaftState } from './types';
 export function onSeat(s: RaftState, seating: Seating, ctx: RaftContext): void {
   ctx.rule('ST2');
   drawPhase(s, ctx);
-  const terms = seating.logs[ctx.self] ?? [];
+  const terms = getOwn(seating.logs, ctx.self) ?? [];
   s.stable.log = append(empty(), ...terms.map((term) => ({ term, command: null })));
   // Who does not belong to the cluster has heard of nothing but what its own log says.
   const isMember = belongs(s.members, ctx.self);
@@ -45,12 +46,12 @@ export function onSeat(s: RaftState, seating: Seating, ctx: RaftContext): void {
 function termOf(seating: Seating, ctx: RaftContext): number {
   let highest = 0;
   for (const node of ctx.all) {
-    for (const term of seating.logs[node] ?? []) highest = Math.max(highest, term);
+    for (const term of getOwn(seating.logs, node) ?? []) highest = Math.max(highest, term);
   }
   if (seating.leader === null) return highest;
-  const own = seating.logs[seating.leader] ?? [];
+  const own = getOwn(seating.logs, seating.leader) ?? [];
   const madeAll = ctx.all.every((node) =>
-    (seating.logs[node] ?? []).every((term, i) => term !== highest || own[i] === highest),
+    (getOwn(seating.logs, node) ?? []).every((term, i) => term !== highest || own[i] === highest),
   );
   return Math.max(1, madeAll ? highest : highest + 1);
 }

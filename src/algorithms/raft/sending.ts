@@ -3,6 +3,7 @@
  * or ReadIndex counts heartbeats, every message to all opens a round, which the answers name again.
  */
 import type { NodeId } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { slice } from '../../lib/list';
 import { countsRounds, renewLease } from './contact';
 import { lastIndex, termAt } from './log';
@@ -19,7 +20,7 @@ type AppendEntriesMessage = { readonly type: 'AppendEntries' } & RaftMessages['A
 
 /** True if it belongs to the cluster and is to be sent more. */
 export function lacksEntries(s: RaftState, peer: NodeId): boolean {
-  return (s.nextIndex[peer] ?? 1) <= lastIndex(s.stable.log) && belongs(s.members, peer);
+  return (getOwn(s.nextIndex, peer) ?? 1) <= lastIndex(s.stable.log) && belongs(s.members, peer);
 }
 
 /** AppendEntries to every other member, with up to `most` of the entries it lacks. */
@@ -28,7 +29,7 @@ export function sendToAll(s: RaftState, most: number, ctx: RaftContext): void {
   let message: AppendEntriesMessage | null = null;
   let builtFor = 0;
   for (const peer of others(s, ctx)) {
-    const next = s.nextIndex[peer] ?? 1;
+    const next = getOwn(s.nextIndex, peer) ?? 1;
     if (message === null || next !== builtFor) {
       message = appendEntriesFrom(s, next, most, ctx);
       builtFor = next;
@@ -40,7 +41,7 @@ export function sendToAll(s: RaftState, most: number, ctx: RaftContext): void {
 
 /** To one server: what it lacks, as much as fits. */
 export function sendEntries(s: RaftState, to: NodeId, ctx: RaftContext): void {
-  ctx.send(to, appendEntriesFrom(s, s.nextIndex[to] ?? 1, MAX_ENTRIES, ctx));
+  ctx.send(to, appendEntriesFrom(s, getOwn(s.nextIndex, to) ?? 1, MAX_ENTRIES, ctx));
 }
 
 function openRound(s: RaftState, ctx: RaftContext): void {

@@ -3,6 +3,7 @@
  * entries is sent that instead. Raft thesis 5.1.
  */
 import type { NodeId } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { append, at, empty, forget } from '../../lib/list';
 import { termAt } from './log';
 import { followerRole, membersIn } from './members';
@@ -54,7 +55,7 @@ export function lacksSnapshot(
   hint: number,
 ): boolean {
   const first = stable.snapshot?.index ?? 0;
-  return hint < first && (matchIndex[from] ?? 0) < first;
+  return hint < first && (getOwn(matchIndex, from) ?? 0) < first;
 }
 
 export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {

@@ -3,6 +3,7 @@
  * stand for election at once. Thesis 3.10. How the follower does so is in `suspicion.ts`.
  */
 import type { Json, Missed, NodeId } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { lastIndex } from './log';
 import { otherVoters } from './members';
 import { sendEntries } from './sending';
@@ -27,8 +28,8 @@ export function targetOf(s: RaftState, args: Json, peers: readonly NodeId[]): No
   if (named !== null) return peers.find((peer) => peer === named) ?? null;
   let best: NodeId | null = null;
   for (const peer of peers) {
-    const reached = s.matchIndex[peer] ?? 0;
-    if (best === null || reached > (s.matchIndex[best] ?? 0)) best = peer;
+    const reached = getOwn(s.matchIndex, peer) ?? 0;
+    if (best === null || reached > (getOwn(s.matchIndex, best) ?? 0)) best = peer;
   }
   return best;
 }
@@ -55,7 +56,7 @@ export function onTransfer(s: RaftState, args: Json, ctx: RaftContext): void {
 
 /** True if the target has the whole log, and no accepted change is still waiting to be appended. */
 export function isCaughtUp(s: RaftState, target: NodeId): boolean {
-  return s.wanted === null && (s.matchIndex[target] ?? 0) === lastIndex(s.stable.log);
+  return s.wanted === null && (getOwn(s.matchIndex, target) ?? 0) === lastIndex(s.stable.log);
 }
 
 /** The follower has the whole log. From here on it may win at any time, whatever a lease says. */

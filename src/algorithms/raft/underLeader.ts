@@ -1,5 +1,6 @@
 /** What is out of the ordinary under a leader of Raft: a lost entry, members that change, a log that is far behind. */
 import type { NodeId, Phrase, WorldView } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { lastIndex, lastTerm } from './log';
 import { belongs, isVoter } from './members';
 import { knowsCommitted } from './reads';
@@ -48,7 +49,8 @@ export function underLeader(world: WorldView, leader: NodeId): Phrase | null {
     const { log, currentTerm } = stateOf(node).stable;
     const last = lastIndex(log);
     // In a later term, another leader may have overwritten the entries.
-    const hasLostEntries = (matchIndex[node] ?? 0) > last && currentTerm <= stable.currentTerm;
+    const hasLostEntries =
+      (getOwn(matchIndex, node) ?? 0) > last && currentTerm <= stable.currentTerm;
     if (world.node(node).up && hasLostEntries) return tell('wiped', { node });
     const count = lastIndex(stable.log) - last;
     const isCompacted = (stable.snapshot?.index ?? 0) > last;

@@ -1,4 +1,5 @@
 /** Counting answers to a request for votes, or for pre-votes: the first of each voter. Raft §5.2. */
+import { getOwn } from '../../lib/getOwn';
 import { countVoters } from './members';
 import type { Count } from './members';
 import type { RaftMessageContext, RaftState } from './types';
@@ -12,11 +13,11 @@ export interface Ballot {
 
 /** Notes the answer of the sender; what all answers so far come to. */
 export function countAnswer(s: RaftState, granted: boolean, ctx: RaftMessageContext): Ballot {
-  if (s.votes[ctx.from] === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
+  if (getOwn(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
   const { members, votes } = s;
   return {
-    granted: countVoters(members, (voter) => votes[voter] === true),
-    possible: countVoters(members, (voter) => votes[voter] !== false),
+    granted: countVoters(members, (voter) => getOwn(votes, voter) === true),
+    possible: countVoters(members, (voter) => getOwn(votes, voter) !== false),
   };
 }
 

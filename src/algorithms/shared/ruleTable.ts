@@ -171,7 +171,7 @@ export function textsOf(table: RuleTable): { readonly [key: string]: string } {
 function keyOf(id: string, say: string | Sentences, values: Values): string | null {
   if (typeof say === 'string') return `say.${id}`;
   const chosen = String(values[say.by]);
-  const isThere = say[chosen] !== undefined || say[`${chosen}_other`] !== undefined;
+  const isThere = Object.hasOwn(say, chosen) || Object.hasOwn(say, `${chosen}_other`);
   if (isThere) return `say.${id}.${chosen}`;
   return say['other'] === undefined ? null : `say.${id}.other`;
 }

@@ -5,6 +5,7 @@
  */
 import type { Values } from '../../engine/protocol';
 import { majority } from '../shared/quorum';
+import { getOwn } from '../../lib/getOwn';
 import { follow } from './following';
 import { lead } from './leading';
 import { notifyAll } from './looking';
@@ -90,7 +91,7 @@ function isConfirmed(
   const count = supportersOf(votes, said, ctx.all);
   const quorum = majority(ctx.all.length);
   if (!ctx.given(rule, count >= quorum, { count, quorum })) return false;
-  const state = votes[said.leader]?.state ?? null;
+  const state = getOwn(votes, said.leader)?.state ?? null;
   return ctx.when(rule, leaderIsThere(votes, said, ctx.self, round), { state });
 }
 

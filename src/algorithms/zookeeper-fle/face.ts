@@ -13,6 +13,7 @@ import type {
   PartState,
   WorldView,
 } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { at } from '../../lib/list';
 import { majority } from '../shared/quorum';
 import { sentencesOf, textsOf } from '../shared/ruleTable';
@@ -71,7 +72,7 @@ function voters(s: FleState, world: WorldView): Ornament {
     notch: majority(world.candidates.length),
     label: 'fle.votes',
     voters: world.candidates.map((node) => {
-      const said = s.recvset[node];
+      const said = getOwn(s.recvset, node);
       return { node, vote: said === undefined ? 'pending' : isSame(said, wanted) ? 'yes' : 'no' };
     }),
   };
@@ -80,7 +81,7 @@ function voters(s: FleState, world: WorldView): Ornament {
 /** Who has joined a server that is elected: at first by agreeing on the epoch, then on the log. */
 function joined(s: FleState, world: WorldView): Ornament {
   const isIn = (node: NodeId): boolean => {
-    const learner = s.learners[node];
+    const learner = getOwn(s.learners, node);
     if (s.zab === 'SYNCHRONIZATION') return learner !== undefined && learner.acked !== null;
     return s.epoch > 0 ? learner?.counts === true : learner !== undefined;
   };
@@ -140,7 +141,7 @@ function voteText({ leader, peerEpoch, zxid }: FleState['vote']): string {
 
 function votesText(votes: FleState['recvset'], world: readonly NodeId[]): Json {
   return world.flatMap((node) => {
-    const vote = votes[node];
+    const vote = getOwn(votes, node);
     return vote === undefined ? [] : [`${node}, ${vote.state}: ${voteText(vote)}`];
   });
 }

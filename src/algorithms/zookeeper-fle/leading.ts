@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../engine/protocol';
 import { majority } from '../shared/quorum';
+import { getOwn } from '../../lib/getOwn';
 import { countOf, isAhead, missing, nextEpoch, put, storedByQuorum, without } from './learners';
 import { NO_LEARNERS } from './state';
 import { lastZxid } from './zxid';
@@ -49,7 +50,7 @@ export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageCont
     ctx.reply({ type: 'LEADERINFO', epoch: s.epoch });
     return;
   }
-  if (!ctx.given('FI3', s.learners[ctx.self] !== undefined)) return;
+  if (!ctx.given('FI3', getOwn(s.learners, ctx.self) !== undefined)) return;
   if (!isQuorum('FI3', s, () => true, ctx)) return;
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   s.epoch = nextEpoch(s.learners, ctx.all);
@@ -74,11 +75,11 @@ function isQuorum(
 
 /** Does something for every other server that has connected, in list order. */
 function toLearners(s: FleState, ctx: FleContext, act: (peer: NodeId) => void): void {
-  for (const peer of ctx.peers) if (s.learners[peer] !== undefined) act(peer);
+  for (const peer of ctx.peers) if (getOwn(s.learners, peer) !== undefined) act(peer);
 }
 
 export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): void {
-  const learner = s.learners[ctx.from];
+  const learner = getOwn(s.learners, ctx.from);
   if (s.state !== 'LEADING' || s.epoch === 0 || learner === undefined) return;
   const isOpen = s.zab === 'DISCOVERY';
   if (ctx.given('AE2', isOpen) && isElectedInVain(s, m, ctx)) {
@@ -94,14 +95,14 @@ export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): vo
     tellLeads(s, ctx.from, ctx);
     return;
   }
-  if (!ctx.given('AE3', s.learners[ctx.self]?.counts === true)) return;
+  if (!ctx.given('AE3', getOwn(s.learners, ctx.self)?.counts === true)) return;
   if (!isQuorum('AE3', s, (one) => one.counts, ctx)) return;
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   s.zab = 'SYNCHRONIZATION';
   s.stable.currentEpoch = s.epoch;
   ctx.persist();
   toLearners(s, ctx, (peer) => {
-    if (s.learners[peer]?.zxid !== null) tellLeads(s, peer, ctx);
+    if (getOwn(s.learners, peer)?.zxid !== null) tellLeads(s, peer, ctx);
   });
   ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: lastZxid(s.stable.log) });
 }
@@ -117,7 +118,7 @@ function isElectedInVain(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
 
 /** NEWLEADER with what the follower lacks. */
 function tellLeads(s: FleState, peer: NodeId, ctx: FleContext): void {
-  const learner = s.learners[peer];
+  const learner = getOwn(s.learners, peer);
   if (learner === undefined || learner.zxid === null) return;
   s.learners = put(s.learners, peer, { ...learner, told: true });
   const lacks = missing(s.stable.log, learner.zxid);
@@ -130,7 +131,7 @@ function tellLeads(s: FleState, peer: NodeId, ctx: FleContext): void {
  */
 export function sendBacklogs(s: FleState, ctx: FleContext): void {
   for (const peer of ctx.peers) {
-    const learner = s.learners[peer];
+    const learner = getOwn(s.learners, peer);
     if (learner?.hasBacklog !== true) continue;
     s.learners = put(s.learners, peer, { ...learner, hasBacklog: false });
     if (learner.acked === null) {
@@ -145,7 +146,7 @@ export function sendBacklogs(s: FleState, ctx: FleContext): void {
 
 /** True for an acknowledgement that a leader waits for. */
 function isAwaitedAck(s: FleState, m: Ack, from: NodeId, self: NodeId): boolean {
-  const learner = s.learners[from];
+  const learner = getOwn(s.learners, from);
   const isOpen = s.zab === 'SYNCHRONIZATION' || s.zab === 'BROADCAST';
   if (s.state !== 'LEADING' || !isOpen || m.epoch !== s.epoch || learner === undefined)
     return false;
@@ -153,7 +154,7 @@ function isAwaitedAck(s: FleState, m: Ack, from: NodeId, self: NodeId): boolean 
 }
 
 export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
-  const learner = s.learners[ctx.from];
+  const learner = getOwn(s.learners, ctx.from);
   if (learner === undefined || !isAwaitedAck(s, m, ctx.from, ctx.self)) return;
   ctx.rule('AK1');
   const isFirst = learner.acked === null;
@@ -179,7 +180,7 @@ function activate(s: FleState, ctx: FleContext): void {
   ctx.cancelTimer('initLimit');
   ctx.setTimer('ping', ctx.params.pingEveryUs);
   toLearners(s, ctx, (peer) => {
-    if (s.learners[peer]?.acked === null) return;
+    if (getOwn(s.learners, peer)?.acked === null) return;
     ctx.send(peer, { type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
   });
 }
@@ -191,7 +192,7 @@ export function advanceCommit(s: FleState, ctx: FleContext): void {
   s.committed = stored;
   sendBacklogs(s, ctx);
   toLearners(s, ctx, (peer) => {
-    if (s.learners[peer]?.told !== true) return;
+    if (getOwn(s.learners, peer)?.told !== true) return;
     ctx.send(peer, { type: 'COMMIT', epoch: s.epoch, zxid: stored });
   });
 }

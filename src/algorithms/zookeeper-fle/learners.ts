@@ -6,6 +6,7 @@ import type { NodeId } from '../../engine/protocol';
 import { majorityReached } from '../shared/quorum';
 import type { Entry, FleParams, Learner, Learners, Log, NewLeader, Zxid } from './types';
 import { lengthUpTo } from './zxid';
+import { getOwn } from '../../lib/getOwn';
 import { slice } from '../../lib/list';
 
 type All = readonly NodeId[];
@@ -14,7 +15,7 @@ type All = readonly NodeId[];
 export function countOf(learners: Learners, all: All, isIn: (one: Learner) => boolean): number {
   let count = 0;
   for (const id of all) {
-    const learner = learners[id];
+    const learner = getOwn(learners, id);
     if (learner !== undefined && isIn(learner)) count += 1;
   }
   return count;
@@ -23,13 +24,13 @@ export function countOf(learners: Learners, all: All, isIn: (one: Learner) => bo
 /** One more than the newest epoch that anybody who has connected has accepted. */
 export function nextEpoch(learners: Learners, all: All): number {
   let newest = 0;
-  for (const id of all) newest = Math.max(newest, learners[id]?.acceptedEpoch ?? 0);
+  for (const id of all) newest = Math.max(newest, getOwn(learners, id)?.acceptedEpoch ?? 0);
   return newest + 1;
 }
 
 /** Up to where a quorum has stored the log. */
 export function storedByQuorum(learners: Learners, all: All): Zxid {
-  return majorityReached(all.map((id) => learners[id]?.acked ?? 0));
+  return majorityReached(all.map((id) => getOwn(learners, id)?.acked ?? 0));
 }
 
 /** True if a server that has acknowledged the epoch has more than this one: a newer epoch, or a longer log. */
@@ -63,7 +64,7 @@ export function put(learners: Learners, id: NodeId, learner: Learner): Learners 
 export function without(learners: Learners, all: All, gone: NodeId): Learners {
   const kept: { [node: NodeId]: Learner } = {};
   for (const id of all) {
-    const learner = learners[id];
+    const learner = getOwn(learners, id);
     if (learner !== undefined && id !== gone) kept[id] = learner;
   }
   return kept;

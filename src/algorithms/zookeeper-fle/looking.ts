@@ -3,6 +3,7 @@
  * followers. FastLeaderElection.lookForLeader, first lines; QuorumPeer.run.
  */
 import type { NodeId } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { NO_LEARNERS, NO_VOTES } from './state';
 import { ownVote, toldVote } from './votes';
 import type { FleContext, FleMessageContext, FleState } from './types';
@@ -15,7 +16,7 @@ export function notifyAll(s: FleState, ctx: FleContext): void {
 
 /** True if it follows this one, or is followed by it: then they have a connection beside that for votes. */
 export function isConnected(s: FleState, peer: NodeId): boolean {
-  return s.state === 'FOLLOWING' ? s.vote.leader === peer : s.learners[peer] !== undefined;
+  return s.state === 'FOLLOWING' ? s.vote.leader === peer : getOwn(s.learners, peer) !== undefined;
 }
 
 /** A connection for votes begins with the last one, since that may have been lost with the one before. */

@@ -3,6 +3,7 @@
  * start of every server, so that the history it stands for must be one that ZooKeeper could have had.
  */
 import type { NodeId, Seating } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { append, empty } from '../../lib/list';
 import { majority } from '../shared/quorum';
 import { look } from './looking';
@@ -14,7 +15,8 @@ type Logs = Seating['logs'];
 /** The newest epoch in any log: a quorum has accepted it. */
 function newestEpoch(logs: Logs, all: readonly NodeId[]): number {
   let newest = 0;
-  for (const node of all) for (const epoch of logs[node] ?? []) newest = Math.max(newest, epoch);
+  for (const node of all)
+    for (const epoch of getOwn(logs, node) ?? []) newest = Math.max(newest, epoch);
   return newest;
 }
 
@@ -24,17 +26,17 @@ function newestEpoch(logs: Logs, all: readonly NodeId[]): number {
  */
 function epochOfLeader(logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
   const newest = newestEpoch(logs, all);
-  const own = logs[leader] ?? [];
+  const own = getOwn(logs, leader) ?? [];
   const madeAll = all.every((node) =>
-    (logs[node] ?? []).every((epoch, i) => epoch !== newest || own[i] === newest),
+    (getOwn(logs, node) ?? []).every((epoch, i) => epoch !== newest || own[i] === newest),
   );
   return Math.max(1, madeAll ? newest : newest + 1);
 }
 
 /** True if this server has the leader's log, no more and no less. */
 function isLevel(logs: Logs, leader: NodeId, node: NodeId): boolean {
-  const own = logs[node] ?? [];
-  const wanted = logs[leader] ?? [];
+  const own = getOwn(logs, node) ?? [];
+  const wanted = getOwn(logs, leader) ?? [];
   return own.length === wanted.length && own.every((epoch, i) => epoch === wanted[i]);
 }
 
@@ -43,15 +45,15 @@ function isLevel(logs: Logs, leader: NodeId, node: NodeId): boolean {
  * it lacks only proposals of the current epoch.
  */
 function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): boolean {
-  const own = logs[node] ?? [];
-  const wanted = logs[leader] ?? [];
+  const own = getOwn(logs, node) ?? [];
+  const wanted = getOwn(logs, leader) ?? [];
   const isPrefix = own.every((entry, i) => entry === wanted[i]);
   return isPrefix && wanted.slice(own.length).every((entry) => entry === epoch);
 }
 
 export function onSeat(s: FleState, { leader, logs }: Seating, ctx: FleContext): void {
   ctx.rule('ST2');
-  s.stable.log = append(empty(), ...laidDown(logs[ctx.self] ?? []));
+  s.stable.log = append(empty(), ...laidDown(getOwn(logs, ctx.self) ?? []));
   s.stable.currentEpoch = epochOf(lastZxid(s.stable.log));
   s.stable.acceptedEpoch = newestEpoch(logs, ctx.all);
   if (leader === null) {
@@ -80,7 +82,7 @@ function committedOf(s: FleState, logs: Logs, leader: NodeId, all: readonly Node
 function seatLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): void {
   const learners: { [node: NodeId]: Learner } = {};
   for (const node of ctx.all) {
-    const zxid = laidDown(logs[node] ?? []).at(-1)?.zxid ?? 0;
+    const zxid = laidDown(getOwn(logs, node) ?? []).at(-1)?.zxid ?? 0;
     const told = isSynced(logs, ctx.self, node, epoch);
     learners[node] = {
       acceptedEpoch: epoch,

@@ -3,6 +3,7 @@
  * out. Leader.java (propose, ping), LearnerHandler.java, Learner.java.
  */
 import type { Op } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { append } from '../../lib/list';
 import { majority } from '../shared/quorum';
 import { TRIES, commitUpTo, hear, isServed } from './following';
@@ -33,7 +34,7 @@ export function propose(s: FleState, commands: readonly string[], ctx: FleContex
     zxid = nextZxid(s.stable.log, s.epoch);
     s.stable.log = append(s.stable.log, { zxid, command });
     for (const peer of ctx.peers) {
-      if (s.learners[peer]?.told !== true) continue;
+      if (getOwn(s.learners, peer)?.told !== true) continue;
       ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, zxid, command });
     }
   }
@@ -46,7 +47,7 @@ export function propose(s: FleState, commands: readonly string[], ctx: FleContex
 export function onPingDue(s: FleState, ctx: FleContext): void {
   if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // Made to ring by hand.
   s.pings += 1;
-  const self = s.learners[ctx.self];
+  const self = getOwn(s.learners, ctx.self);
   if (self !== undefined) s.learners = put(s.learners, ctx.self, { ...self, heardAt: s.pings });
   const count = countOf(s.learners, ctx.all, (one) => isHeard(one, s.pings, ctx.params));
   const quorum = majority(ctx.all.length);
@@ -58,7 +59,8 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
   sendBacklogs(s, ctx);
   ctx.setTimer('ping', ctx.params.pingEveryUs);
   for (const peer of ctx.peers) {
-    if (s.learners[peer]?.acked === null || s.learners[peer] === undefined) continue;
+    if (getOwn(s.learners, peer)?.acked === null || getOwn(s.learners, peer) === undefined)
+      continue;
     ctx.send(peer, {
       type: 'PING',
       epoch: s.epoch,
@@ -88,7 +90,7 @@ function onPinged(s: FleState, m: Ping, ctx: FleMessageContext): void {
 
 /** The answer of a follower, which says how far it has stored the log. */
 function onPong(s: FleState, m: Ping, ctx: FleMessageContext): void {
-  const learner = s.learners[ctx.from];
+  const learner = getOwn(s.learners, ctx.from);
   if (learner === undefined || learner.acked === null || m.epoch !== s.epoch) return;
   ctx.rule('PO1');
   const acked = Math.max(learner.acked, m.zxid);
@@ -99,7 +101,7 @@ function onPong(s: FleState, m: Ping, ctx: FleMessageContext): void {
 /** The other end has closed the connection, or nobody has listened there. */
 export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') {
-    if (!ctx.when('CL1', s.learners[ctx.from] !== undefined)) return;
+    if (!ctx.when('CL1', getOwn(s.learners, ctx.from) !== undefined)) return;
     s.learners = without(s.learners, ctx.all, ctx.from);
     return;
   }

@@ -3,6 +3,7 @@
  * there. Pure functions of votes.
  */
 import type { NodeId, Values } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { lastZxid } from './zxid';
 import type { FleState, Heard, Notification, Vote, Votes } from './types';
 
@@ -45,7 +46,7 @@ export function toldVote(s: Pick<FleState, 'vote' | 'round' | 'state'>): Heard {
 export function supportersOf(votes: Votes, wanted: Heard, all: readonly NodeId[]): number {
   let count = 0;
   for (const id of all) {
-    const vote = votes[id];
+    const vote = getOwn(votes, id);
     if (vote !== undefined && isSame(vote, wanted)) count += 1;
   }
   return count;
@@ -57,7 +58,7 @@ export function supportersOf(votes: Votes, wanted: Heard, all: readonly NodeId[]
  */
 export function leaderIsThere(votes: Votes, n: Heard, self: NodeId, round: number): boolean {
   if (n.leader === self) return n.round === round;
-  return votes[n.leader]?.state === 'LEADING';
+  return getOwn(votes, n.leader)?.state === 'LEADING';
 }
 
 /** What a server has said of itself. */

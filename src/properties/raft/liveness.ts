@@ -7,6 +7,7 @@ import type { RaftParams, RaftState } from '../../algorithms/raft/types';
 import { breach, cell, history, remembering } from '../history';
 import type { History } from '../history';
 import type { Assumed, Breach, Ledger, Property } from '../types';
+import { getOwn } from '../../lib/getOwn';
 import { majorityOf, newLeader, stepped } from './view';
 
 /** A leader is there after so many of the longest election timeouts. */
@@ -98,7 +99,9 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Le
   const live = ids.filter((id) => world.node(id).up);
   for (const { members, matchIndex } of live.map(stateOf)) {
     const voter = live.find(
-      (id) => members.voters.includes(id) && (matchIndex[id] ?? 0) > stateOf(id).stable.log.length,
+      (id) =>
+        members.voters.includes(id) &&
+        (getOwn(matchIndex, id) ?? 0) > stateOf(id).stable.log.length,
     );
     if (voter !== undefined) {
       return `${voter} lost entries that it had acknowledged, and was not removed and added again`;

@@ -3,6 +3,7 @@ import type { NodeId, Step } from '../../engine/protocol';
 import type { Notification, Vote } from '../../algorithms/zookeeper-fle/types';
 import { breach, history, remembering, stateless } from '../history';
 import type { Breach, Property, RunFacts } from '../types';
+import { getOwn } from '../../lib/getOwn';
 import type { Stepped } from './view';
 import { beats, deciding, lastOf, looking, majorityOf, paramsOf, stepped } from './view';
 
@@ -32,7 +33,7 @@ function notBest(step: Step, seen: Stepped, all: readonly NodeId[], rank: Rank):
   const known = looking(recvset, all);
   // Who follows already counts as well, if all of its vote is the same.
   const count = all.filter((id) => {
-    const one = recvset[id];
+    const one = getOwn(recvset, id);
     if (one === undefined || one.round !== round || one.leader !== vote.leader) return false;
     return one.zxid === vote.zxid && one.peerEpoch === vote.peerEpoch;
   }).length;

@@ -14,6 +14,7 @@ import type {
   Zxid,
 } from '../../algorithms/zookeeper-fle/types';
 import type { NodeId, Step, WorldView } from '../../engine/protocol';
+import { getOwn } from '../../lib/getOwn';
 import { at } from '../../lib/list';
 import type { Ledger } from '../types';
 
@@ -80,7 +81,7 @@ export function beats(a: Vote, b: Vote, rank: (id: NodeId) => number): boolean {
 /** The votes of LOOKING servers among these. */
 export function looking(votes: Votes, all: readonly NodeId[]): readonly Heard[] {
   return all.flatMap((id) => {
-    const vote = votes[id];
+    const vote = getOwn(votes, id);
     return vote?.state === 'LOOKING' ? [vote] : [];
   });
 }

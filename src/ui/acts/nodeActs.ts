@@ -5,6 +5,7 @@ import type { Deed } from '../../scenario/types';
 import type { RunView } from '../../session/types';
 import type { Subject } from '../../stores/actStore';
 import { takesRequests } from '../interventions';
+import { getOwn } from '../../lib/getOwn';
 import type { Act, Asked, Choice } from './act';
 import { figures, NOTHING_ASKED, single } from './act';
 
@@ -288,7 +289,7 @@ const putBack: Act<'node'> = {
   of: 'node',
   labelKey: 'act.putBack',
   choices: (_run, { node, role }, _asked, placed) =>
-    role !== undefined || placed[node] === undefined
+    role !== undefined || getOwn(placed, node) === undefined
       ? []
       : [{ id: '', words: null, views: { do: 'putBack', node } }],
 };

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../engine/protocol';
 import type { Range, Scenario } from '../../scenario/types';
 import type { Setup } from '../player/edits';
+import { getOwn } from '../../lib/getOwn';
 import { figureIn } from '../../scenario/figure';
 
 export interface SetupFields {
@@ -27,7 +28,7 @@ export function setupFields(scenario: Scenario, ids: readonly NodeId[]): SetupFi
     writeTo: String(to),
     timers: scenario.initial?.timers ?? 'fresh',
     clocks: Object.fromEntries(
-      ids.map((id) => [id, String((scenario.clocks?.[id]?.ppm ?? 0) / PPM)]),
+      ids.map((id) => [id, String((getOwn(scenario.clocks, id)?.ppm ?? 0) / PPM)]),
     ),
   };
 }
@@ -50,7 +51,7 @@ export function setupOf(
   for (const [node, text] of Object.entries(fields.clocks)) {
     const percent = figure(text, -MOST_PERCENT, MOST_PERCENT, 4);
     if (percent === null) return { refused: 'setup.refused.clock' };
-    const offsetMs = before?.[node]?.offsetMs;
+    const offsetMs = getOwn(before, node)?.offsetMs;
     const ppm = Math.round(percent * PPM);
     if (ppm === 0 && offsetMs === undefined) continue;
     clocks[node] = { ...(ppm !== 0 && { ppm }), ...(offsetMs !== undefined && { offsetMs }) };

@@ -3,6 +3,7 @@
  * numbers count as ballots, its entries as no-ops, so that no two can contradict each other.
  */
 import type { Seating } from '../../../engine/protocol';
+import { getOwn } from '../../../lib/getOwn';
 import { append, empty } from '../../../lib/list';
 import { nextBallot } from '../ballots';
 import type { MultiContext, MultiState, Slot } from '../types';
@@ -14,11 +15,11 @@ export function onSeat(s: MultiState, { leader, logs }: Seating, ctx: MultiConte
   let highest = 0;
   let longest = 0;
   for (const node of ctx.all) {
-    const ballots = logs[node] ?? [];
+    const ballots = getOwn(logs, node) ?? [];
     highest = ballots.reduce((most, ballot) => Math.max(most, ballot), highest);
     longest = Math.max(longest, ballots.length);
   }
-  const own = (logs[ctx.self] ?? []).map((bal): Slot => ({ bal, command: null }));
+  const own = (getOwn(logs, ctx.self) ?? []).map((bal): Slot => ({ bal, command: null }));
   const ballot = leader === null ? highest : nextBallot(highest, leader, ctx.all);
   s.stable.accepted = append(empty<Slot | null>(), ...own);
   s.stable.maxBal = ballot;
