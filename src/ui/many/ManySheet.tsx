@@ -13,6 +13,7 @@ import { valuesOf } from '../../lab/sweep';
 import { usualSelection } from '../../lab/selection';
 import { notify } from '../../stores/noticeStore';
 import { pageStore } from '../../stores/pageStore';
+import { GUARD_TEXT } from '../../session/runEnd';
 import type { App } from '../app';
 import { useApp } from '../app';
 import { besideStore } from '../beside';
@@ -365,9 +366,12 @@ function listNotes(t: Words, { points }: ManyState, figure: Figure): readonly st
 function Notes({ state, notes }: { readonly state: ManyState; readonly notes: readonly string[] }) {
   const { t } = useTranslation();
   const made = state.points.reduce((sum, { report }) => sum + report.perRun.length, 0);
+  const limits = [...new Set(state.limited.map(({ reason }) => GUARD_TEXT[reason]))].join(' or ');
   return (
     <p role="status">
-      {state.isStopped && t('many.stopped', { count: made })} {notes.join(' ')}
+      {state.isStopped && t('many.stopped', { count: made })}{' '}
+      {limits !== '' && t('many.limited', { count: state.limited.length, limits })}{' '}
+      {notes.join(' ')}
     </p>
   );
 }

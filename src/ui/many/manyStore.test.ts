@@ -2,6 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { algorithm as bully } from '../../algorithms/bully/index';
 import { algorithm as raft } from '../../algorithms/raft/index';
+import { algorithm as ring } from '../../algorithms/ring/index';
 import { LAB_JOBS } from '../../lab/jobs';
 import type { Scenario } from '../../scenario/types';
 import { loadWithWorkload } from '../../scenario/withWorkload';
@@ -147,4 +148,19 @@ it('says what is wrong with a value, and why a job failed', async () => {
     crewOf(() => hand(() => Promise.reject(new Error('no room')))),
   );
   expect(manyStore.getState()).toMatchObject({ failed: 'no room', progress: null });
+});
+
+it('lists the runs that stopped at a limit', async () => {
+  const scenario: Scenario = {
+    v: 2,
+    algorithm: 'ring',
+    nodes: 14,
+    network: { duplicate: 1 },
+    untilMs: 1000,
+  };
+  await makeRuns(
+    { ...ORDER, runs: 2, varies: false, clusters: [{ name: 'Ring', scenario, algorithm: ring }] },
+    crewOf(() => hand()),
+  );
+  expect(manyStore.getState().limited.map(({ seed }) => seed)).toEqual(['1', '2']);
 });

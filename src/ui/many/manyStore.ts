@@ -4,6 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, Json } from '../../engine/protocol';
+import type { Stopped } from '../../lab/batch';
 import type { ClusterReport } from '../../lab/compare';
 import { runComparison, underOneScript } from '../../lab/compare';
 import { seedRanges } from '../../lab/lab';
@@ -51,6 +52,8 @@ export interface ManyState {
   readonly over: string | null;
   /** Somebody did not want to wait. */
   readonly isStopped: boolean;
+  /** Runs that the simulator stopped at one of its limits. */
+  readonly limited: readonly Stopped[];
   readonly problems: readonly Problem[];
   /** Why the runs could not be made. */
   readonly failed: string | null;
@@ -61,6 +64,7 @@ const NOTHING: ManyState = {
   points: [],
   over: null,
   isStopped: false,
+  limited: [],
   problems: [],
   failed: null,
 };
@@ -144,13 +148,19 @@ export async function makeRuns(order: Order, start = createCrew): Promise<void> 
         ),
       );
       const judges = order.judged && { properties };
-      const { clusters } = await runComparison({ scenarios, ...seeds, ...judges }, mine.runJobs);
+      const { clusters, stopped } = await runComparison(
+        { scenarios, ...seeds, ...judges },
+        mine.runJobs,
+      );
       if (crew !== mine) return;
       const found = clusters.flatMap((report, index): readonly Point[] => {
         const { value = null, name = '' } = group[index] ?? {};
         return report.perRun.length > 0 ? [{ value, name, report }] : [];
       });
-      manyStore.setState(({ points }) => ({ points: [...points, ...found] }));
+      manyStore.setState(({ points, limited }) => ({
+        points: [...points, ...found],
+        limited: [...limited, ...stopped],
+      }));
       if (manyStore.getState().isStopped) break;
     }
   } catch (error) {

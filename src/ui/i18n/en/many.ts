@@ -31,6 +31,9 @@ export const manyTexts = {
   'many.stop': 'Stop',
   'many.progress': '{{percent}} % done',
   'many.stopped': 'Stopped: {{count}} runs were made.',
+  'many.limited_one': 'One run stopped at the limit of {{limits}}, so its metrics are incomplete.',
+  'many.limited_other':
+    '{{count}} runs stopped at the limit of {{limits}}, so their metrics are incomplete.',
   'many.failed': 'The runs could not be made: {{why}}',
   'many.refused': '{{problem}} {{hint}}',
   'many.figure': 'What is shown',
