@@ -59,3 +59,24 @@ test('what broke stands first, with why, and leads to the event that broke it', 
   await page.keyboard.press('Enter');
   await conclave.expectMs(ms * 1000);
 });
+
+test('a difference from the real system is announced and listed', SLOW, async ({ page }) => {
+  const scenario: Scenario = {
+    v: 2,
+    algorithm: 'consul',
+    nodes: 2,
+    params: { replicas: 3 },
+    commands: [
+      { atMs: 20_000, do: 'set', disk: { node: 'store-leader', stuck: true } },
+      { atMs: 21_000, do: 'act', node: 'leader', action: 'release' },
+    ],
+    untilMs: 40_000,
+  };
+  const { fragment } = await stepAt(scenario, ({ event }) => event.us > 25_000_000);
+  const conclave = new Conclave(page);
+  await conclave.open(fragment);
+  await expect(conclave.notices).toContainText('a leader with a stuck disk stays leader');
+  await conclave.button('Why').click();
+  await page.getByRole('tab', { name: 'Checks' }).click();
+  await expect(page.getByRole('tabpanel')).toContainText('a leader with a stuck disk stays leader');
+});

@@ -108,6 +108,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
       expect(texts[param.help], param.name).toBeTypeOf('string');
     const { assumes, differs } = face.about;
     expect(Math.min(assumes.length, differs.length)).toBeGreaterThan(0);
+    for (const { key } of face.deviations ?? []) expect(differs).toContain(key);
     for (const key of [...assumes, ...differs]) expect(texts[key], key).toBeTypeOf('string');
   });
 

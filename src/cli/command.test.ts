@@ -402,3 +402,11 @@ describe('what goes wrong', () => {
     expect((await sim(['run', '--help'])).said).toMatch(/^run FILE-or-LINK \[--seed S\]/);
   });
 });
+
+it('run says when the real system would behave differently', async () => {
+  const scenario = { ...RAFT, commands: [{ atMs: 1000, do: 'wipe', node: 'n1' }] };
+  const { code, out, said } = await sim(['run', '-'], { '-': JSON.stringify(scenario) });
+  expect(code).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({ deviations: [{ atMs: 1000 }] });
+  expect(said).toContain('From 1000 ms on, the real system may behave differently. Here a wiped');
+});

@@ -66,6 +66,10 @@ export async function run({ given, options }: Args, io: Io): Promise<ExitCode> {
   const isSame = options['seed'] !== undefined || compareWithLink(loaded, io);
   const summary = summarise(session);
   io.out(`${JSON.stringify(summary, null, 2)}\n`);
+  for (const { us, text, isRoutine } of session.deviations) {
+    if (!isRoutine)
+      io.say(`Note: From ${us / 1000} ms on, the real system may behave differently. ${text}`);
+  }
   sayFailures(summary, session, io);
   const code = exitCodeOf(summary);
   return isSame || code === EXIT.crash ? code : EXIT.nondeterminism;

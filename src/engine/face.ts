@@ -3,7 +3,16 @@
  * contract, imported through `protocol.ts`. Scene draws these, narration speaks them, and no other room
  * ever asks which algorithm it is.
  */
-import type { AnyMessage, Json, NodeId, PartState, Step, Micros, WorldView } from './protocol';
+import type {
+  AnyMessage,
+  Fact,
+  Json,
+  NodeId,
+  PartState,
+  Step,
+  Micros,
+  WorldView,
+} from './protocol';
 
 /**
  * Marks that need no colour. `keeps`: in charge of something other than the lead that the run is about (the
@@ -212,6 +221,16 @@ export interface Stranded {
   readonly node?: NodeId;
 }
 
+/** A documented difference from the source or the real system that is reported in the runs it affects. */
+export interface Deviation {
+  /** One of the keys in `about.differs`. */
+  readonly key: string;
+  /** True if the difference takes effect in this step. `facts` are all facts of the run so far. */
+  readonly appliesTo: (step: Step, facts: readonly Fact[]) => boolean;
+  /** It affects ordinary runs too, so the page lists it without showing a notice. */
+  readonly isRoutine?: true;
+}
+
 /** How an algorithm looks and speaks: data only, drawn and spoken by others. */
 export interface Face {
   readonly roles: {
@@ -294,6 +313,7 @@ export interface Face {
   readonly ornaments: (state: PartState, world: WorldView, node: NodeId) => readonly Ornament[];
   /** Keys of sentences for the page: what the algorithm assumes, and where this one differs from its source. */
   readonly about: { readonly assumes: readonly string[]; readonly differs: readonly string[] };
+  readonly deviations?: readonly Deviation[];
   /**
    * `ring`: in order, neighbour to neighbour, closed up over a node that is down. `circle`: everyone
    * talks to everyone. `tiers`: the `service` above, `main` below. Above 25 nodes at the main place

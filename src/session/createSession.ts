@@ -171,6 +171,10 @@ class Player implements Session {
     return this.log.upTo(this.recorder.facts).records;
   }
 
+  get deviations(): Session['deviations'] {
+    return this.recorder.deviations;
+  }
+
   findings(): readonly Finding[] {
     return this.recorder.findings();
   }

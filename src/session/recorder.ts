@@ -3,7 +3,7 @@
  * trace, facts, findings, keyframes. It only goes forward, except when the future is cut off.
  */
 import { Kernel } from '../engine/kernel';
-import type { Fact, Micros } from '../engine/protocol';
+import type { Fact, Micros, Step } from '../engine/protocol';
 import type { CommandSpec, RunSpec } from '../engine/spec';
 import { delayBounds } from '../engine/delay';
 import { Trace } from '../engine/trace';
@@ -11,7 +11,7 @@ import { Monitor } from '../properties/monitor';
 import type { Finding, Property, RunFacts } from '../properties/types';
 import { Keyframes } from './keyframes';
 import { markElectionMessages } from './protocolMessages';
-import type { RunEnd } from './types';
+import type { ReachedDeviation, RunEnd } from './types';
 
 /** Shortest, mean and longest one-way delay the links of a run can draw. */
 export function delaysOf({ link, links }: RunSpec): { min: Micros; mean: Micros; max: Micros } {
@@ -53,6 +53,7 @@ export class Recorder {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
+  deviations: readonly ReachedDeviation[] = [];
   readonly keyframes = new Keyframes();
   /** Virtual time up to which nothing more can happen before the next event. */
   reachedUs: Micros = 0;
@@ -72,6 +73,7 @@ export class Recorder {
       onStep: (step) => {
         markElectionMessages(spec.algorithm, step, this.trace);
         this.monitor.see(step, this.facts);
+        this.recordDeviations(step);
       },
     });
     this.takeKeyframe();
@@ -157,6 +159,7 @@ export class Recorder {
     this.trace.truncate(frame.events);
     const kept = this.facts.findIndex((fact) => fact.event >= frame.events);
     if (kept >= 0) this.facts.length = kept;
+    this.deviations = this.deviations.filter(({ event }) => event < frame.events);
     this.monitor.rewind(frame.mark);
     this.keyframes.truncate(frame.events);
     while (this.kernel.events < events) {
@@ -164,6 +167,19 @@ export class Recorder {
         throw new Error(`The run lost events after ${this.kernel.events} of ${events}`);
       }
       if (this.keyframes.wants(this.kernel.events)) this.takeKeyframe();
+    }
+  }
+
+  private recordDeviations(step: Step): void {
+    const { deviations, texts } = this.spec.algorithm.face;
+    if (deviations === undefined) return;
+    for (const { key, appliesTo, isRoutine = false } of deviations) {
+      if (this.deviations.some((one) => one.key === key) || !appliesTo(step, this.facts)) continue;
+      const { number: event, us } = step.event;
+      this.deviations = [
+        ...this.deviations,
+        { key, text: texts.en[key] ?? key, isRoutine, event, us },
+      ];
     }
   }
 

@@ -81,6 +81,8 @@ export interface Summary {
     readonly atMs?: number;
     readonly why: string;
   }[];
+  /** Documented differences from the source or the real system that affected this run; absent if none did. */
+  readonly deviations?: readonly { readonly atMs: number; readonly text: string }[];
   /** The figures of the workload, by name; absent where there is none. */
   readonly workload?: { readonly [name: string]: number };
 }
@@ -254,6 +256,9 @@ export function summarise(session: Session): Summary {
       ...(breach === null ? {} : { atMs: ms(breach.us) }),
       why,
     })),
+    ...(session.deviations.length > 0 && {
+      deviations: session.deviations.map(({ us, text }) => ({ atMs: ms(us), text })),
+    }),
     ...(workload && { workload: workload.figures(world, session.facts, endUs) }),
   };
 }

@@ -146,6 +146,15 @@ export interface RunEnd {
   readonly detail: string;
 }
 
+/** The first event of a run at which a documented deviation took effect. */
+export interface ReachedDeviation {
+  readonly key: string;
+  readonly text: string;
+  readonly isRoutine: boolean;
+  readonly event: number;
+  readonly us: Micros;
+}
+
 /** What acting did. */
 export interface Acted {
   /** Index in the command log. */
@@ -162,6 +171,8 @@ export interface Change {
 
 /** What a person can do with a run. All times virtual. */
 export interface Session extends RunView {
+  /** Up to the frontier, in order of their events. */
+  readonly deviations: readonly ReachedDeviation[];
   /** Replaces the run. The old one is one undo away. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**

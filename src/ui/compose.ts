@@ -11,6 +11,7 @@ import type { App } from './app';
 import { isOfLesson, learnAddressed } from './chrome/learning';
 import { wantsStillness } from './chrome/theme';
 import { standBeside } from './chrome/comparing';
+import { watchDeviations } from './deviationNotices';
 import type { FrameLoop } from './frame';
 import { browserFrames, createFrameLoop } from './frame';
 import { asWritten, isAddressed } from './lesson/lessonStore';
@@ -124,6 +125,7 @@ export function composeApp(session: Session): Composed {
     if (window.location.hash.length <= 1) sync.edited();
   };
   markMoving(frames, session, () => later(SETTLED_MS, writeFirst));
+  watchDeviations(frames, session, stores);
   const algorithms = registry.map(({ id, name }) => ({ id, name }));
   const hands = createHands();
   const app: App = { session, stores, hands, frames, controls, ways, algorithms };

@@ -10,6 +10,7 @@ import type {
   Ornament,
   PartState,
 } from '../../engine/protocol';
+import { appliesRule } from '../shared/deviations';
 import { electedBy } from './electedBy';
 import { sentences } from './sentences';
 import { en } from './texts';
@@ -94,6 +95,9 @@ export const face: Face = {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
+  deviations: [
+    { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'ER3'), isRoutine: true },
+  ],
   layout: 'circle',
   texts: { en },
 };

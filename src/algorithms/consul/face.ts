@@ -16,6 +16,7 @@ import type {
 import { embeddedFace } from '../raft/embedded';
 import { sentencesOf, textsOf } from '../shared/ruleTable';
 import type { RaftState } from '../raft/types';
+import { deviations } from './deviations';
 import { RAFT, latest } from './authority';
 import { NO_KEY } from './database';
 import { table } from './rules';
@@ -249,8 +250,16 @@ export const face: Face = {
       : ofClient(state as ClientState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
-    differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
+    differs: [
+      'about.differs.1',
+      'about.differs.2',
+      'about.differs.3',
+      'about.differs.4',
+      'about.differs.disk',
+      'about.differs.wipe',
+    ],
   },
+  deviations,
   layout: 'tiers',
   texts: { en: { ...raft.texts, ...en, ...textsOf(table) } },
 };

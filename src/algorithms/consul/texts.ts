@@ -77,10 +77,14 @@ export const en: { readonly [key: string]: string } = {
     'A majority of servers with their disks is in touch. Sessions are kept by the clock of the one that leads.',
   'about.assumes.2':
     'Clients that lead are careful (a switch, off as in Consul’s library) and never paused for long, and their clocks run at less than twice or more than half the rate of the server’s. Otherwise two may believe that they lead.',
+  'about.differs.disk':
+    'Here a server that waits for its disk neither sends nor answers heartbeats, which can trigger an election. Consul (hashicorp/raft) handles heartbeats independently of the disk: a leader with a stuck disk stays leader, although it cannot write.',
+  'about.differs.wipe':
+    'Here the current Raft leader never resends entries that a wiped server had acknowledged. In Consul the leader brings such a server up to date.',
   'about.differs.1':
     'Clients ask the leading server themselves; in Consul a local agent and the other servers pass requests on.',
   'about.differs.2':
-    'Sessions end by their TTL, or by hand. Health checks, and the gossip that finds failed nodes, are left out.',
+    'Here a session ends only by its TTL or manually. Consul also invalidates a session when a health check fails or gossip declares its node dead, so it may release a failed holder’s lock earlier.',
   'about.differs.3':
     'There is one key with one lock. Two times that are fixed in reality follow the TTL: a blocking query waits for one TTL (15 s), and TCP gives a dead connection up after twenty (5 min).',
   'about.differs.4':

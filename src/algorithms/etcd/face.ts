@@ -17,6 +17,7 @@ import type {
 } from '../../engine/protocol';
 import { embeddedFace } from '../raft/embedded';
 import type { RaftState } from '../raft/types';
+import { deviations } from './deviations';
 import { RAFT, latest } from './authority';
 import { queue } from './database';
 import { sentencesOf, textsOf } from '../shared/ruleTable';
@@ -279,8 +280,16 @@ export const face: Face = {
       : ofClient(state as ClientState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
-    differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
+    differs: [
+      'about.differs.1',
+      'about.differs.2',
+      'about.differs.3',
+      'about.differs.4',
+      'about.differs.silence',
+      'about.differs.wipe',
+    ],
   },
+  deviations,
   layout: 'tiers',
   texts: { en: { ...en, ...textsOf(table), ...raft.texts } },
 };

@@ -84,11 +84,15 @@ export const en: { readonly [key: string]: string } = {
     'Clocks may differ, but run at nearly the same rate: a lease is a promise about time.',
   'about.assumes.2':
     'A majority of the replicas is up and linked; their disks keep what was written.',
+  'about.differs.silence':
+    'Here a client switches to the next replica after half an election timeout without a reply. The real client stays on a silent connection until gRPC keepalive probes fail, and those are off by default.',
+  'about.differs.wipe':
+    'Here a wiped replica restarts under its old identity. An etcd member that has lost its data must be removed and added again.',
   'about.differs.1':
     'A replica that does not lead sends clients on to the leader; etcd forwards the request.',
   'about.differs.2': 'Reads go through the log like writes; etcd asks for a read index instead.',
   'about.differs.3':
-    'A lease gets its whole time after a change of the store leader; etcd adds an election timeout.',
+    'Here a new store leader restarts every lease with its full TTL. etcd adds one election timeout, so the lease expires that much later.',
   'about.differs.4':
     'A keep-alive also renews the watch: messages can be lost here, and on a real connection they are not.',
 

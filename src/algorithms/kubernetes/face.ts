@@ -16,6 +16,7 @@ import type {
   WorldView,
 } from '../../engine/protocol';
 import { sentencesOf, textsOf } from '../shared/ruleTable';
+import { deviations } from './deviations';
 import { isMine, nodeOf } from './electing';
 import { SERVER, longestRetry } from './params';
 import { table } from './rules';
@@ -207,6 +208,7 @@ export const face: Face = {
     assumes: ['about.assumes.1', 'about.assumes.2', 'about.assumes.3'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
+  deviations,
   layout: 'tiers',
   texts: { en: { ...en, ...textsOf(table) } },
 };

@@ -62,7 +62,7 @@ export const en: { readonly [key: string]: string } = {
   'about.differs.1':
     'A leader stops retryPeriodMs + renewDeadlineMs after it sent its last successful renewal. client-go counts from the reply, so it stops one round trip later, and later still if the process is paused between two rounds.',
   'about.differs.2':
-    'A program that lost the lead goes on as a candidate. Real ones end and are started again, under a new identity.',
+    'Here a process that loses leadership remains a candidate and can lead again. Real Kubernetes components exit, and are restarted under a new identity.',
   'about.differs.3':
     'The store behind the API server is one server here, not a replicated etcd, and nobody watches the record.',
 

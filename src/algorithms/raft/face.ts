@@ -18,6 +18,7 @@ import { at } from '../../lib/list';
 import { majority } from '../shared/quorum';
 import { sentencesOf } from '../shared/ruleTable';
 import type { Told } from '../shared/ruleTable';
+import { wipesLog } from '../shared/deviations';
 import { membersNow } from './authority';
 import { lastIndex } from './log';
 import { isVoter } from './members';
@@ -283,8 +284,15 @@ export const face: Face = {
   ornaments,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
-    differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
+    differs: [
+      'about.differs.1',
+      'about.differs.2',
+      'about.differs.3',
+      'about.differs.4',
+      'about.differs.wipe',
+    ],
   },
+  deviations: [{ key: 'about.differs.wipe', appliesTo: wipesLog }],
   layout: 'circle',
   texts: { en: { ...en, ...underLeaderTexts } },
 };

@@ -60,6 +60,8 @@ const about = {
     'For safety, nothing about time: messages may be lost, doubled, late or out of order, nodes may crash, and what is on disk survives.',
   'about.assumes.2':
     'For progress, that a majority is up and linked both ways, and that messages are much faster than the election timeout.',
+  'about.differs.wipe':
+    'Here a wiped server restarts with the initial membership, so it can vote and campaign at once. A real server starts with no membership and waits to be added.',
   'about.differs.1':
     'Heartbeats carry no entries: entries go out when they are made, when a follower refuses, and again when one lags; one message carries at most 64.',
   'about.differs.2':

@@ -4,6 +4,7 @@
  */
 import type {
   AnyMessage,
+  Deviation,
   Face,
   Json,
   MessageFace,
@@ -12,6 +13,7 @@ import type {
   PartState,
   WorldView,
 } from '../../engine/protocol';
+import { appliesRule } from '../shared/deviations';
 import { neighbour } from './order';
 import { sentences } from './sentences';
 import { strandedOn } from './stranded';
@@ -124,6 +126,15 @@ function shared(s: RingState): ReturnType<Face['variables']> {
   ];
 }
 
+const DEVIATIONS: readonly Deviation[] = [
+  {
+    key: 'about.differs.restart',
+    appliesTo: ({ event }) => event.kind === 'restart',
+    isRoutine: true,
+  },
+  { key: 'about.differs.list', appliesTo: (step) => appliesRule(step, 'LI4'), isRoutine: true },
+];
+
 function faceOf(
   messages: Face['messages'],
   own: (s: RingState) => ReturnType<Face['variables']>,
@@ -165,6 +176,7 @@ function faceOf(
       assumes: ['about.assumes.1', 'about.assumes.2'],
       differs: ['about.differs.1', 'about.differs.2', ...differs],
     },
+    deviations: DEVIATIONS.filter(({ key }) => differs.includes(key)),
     layout: 'ring',
     ring: { bothWays: () => bothWays, next: sendsTo },
     stranded: strandedOn(bothWays, true),

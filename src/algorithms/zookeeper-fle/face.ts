@@ -17,6 +17,7 @@ import { getOwn } from '../../lib/getOwn';
 import { at } from '../../lib/list';
 import { majority } from '../shared/quorum';
 import { sentencesOf, textsOf } from '../shared/ruleTable';
+import { blocksOnDisk } from '../shared/deviations';
 import { common, table } from './rules';
 import { en } from './texts';
 import type { AckEpoch, FleParams, FleState, Log, Notification } from './types';
@@ -221,8 +222,22 @@ export const face: Face = {
   ornaments,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
-    differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
+    differs: [
+      'about.differs.1',
+      'about.differs.2',
+      'about.differs.3',
+      'about.differs.4',
+      'about.differs.disk',
+    ],
   },
+  deviations: [
+    {
+      key: 'about.differs.disk',
+      appliesTo: (step) =>
+        blocksOnDisk(step, (step.params as FleParams).pingEveryUs) &&
+        step.world.node(step.node ?? '').kind === 'replica',
+    },
+  ],
   layout: 'circle',
   texts: { en: { ...en, ...textsOf(table) } },
 };

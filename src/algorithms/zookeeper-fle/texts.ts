@@ -117,6 +117,8 @@ const about = {
     'For safety, nothing about time: servers may crash and come back, connections may break, messages may be late; what is on disk survives.',
   'about.assumes.2':
     'For progress, that a majority is up and linked both ways, and that messages are much faster than the limits.',
+  'about.differs.disk':
+    'Here a server that waits for its disk neither sends nor answers pings, so it can be suspected. ZooKeeper writes its log on a separate thread: a server with a stuck disk keeps answering pings.',
   'about.differs.1':
     'A follower whose last transaction the leader does not know is sent the whole log; ZooKeeper can cut it back instead. What is sent travels in one message with NEWLEADER.',
   'about.differs.2':

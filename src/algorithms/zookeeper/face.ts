@@ -17,6 +17,7 @@ import type {
   WorldView,
 } from '../../engine/protocol';
 import { embeddedFace, embeddingIn } from '../zookeeper-fle/embedded';
+import { blocksOnDisk } from '../shared/deviations';
 import { isServer, newestTree } from './authority';
 import { NEVER, table } from './rules';
 import { sentencesOf, textsOf } from '../shared/ruleTable';
@@ -271,8 +272,22 @@ export const face: Face = {
   ornaments,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
-    differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
+    differs: [
+      'about.differs.1',
+      'about.differs.2',
+      'about.differs.3',
+      'about.differs.4',
+      'about.differs.disk',
+    ],
   },
+  deviations: [
+    {
+      key: 'about.differs.disk',
+      appliesTo: (step) =>
+        blocksOnDisk(step, (step.params as ZooKeeperParams).pingEveryUs) &&
+        ['server', 'replica'].includes(step.world.node(step.node ?? '').kind),
+    },
+  ],
   layout: 'tiers',
   texts: { en: { ...fle.texts, ...en, ...textsOf(table) } },
 };

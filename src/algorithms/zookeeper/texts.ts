@@ -74,6 +74,8 @@ export const en: { readonly [key: string]: string } = {
     'The service is there: its one server, or a majority of its servers with their disks.',
   'about.assumes.2':
     'Clocks may show anything, but their rates are about the same, and nobody pauses: only then is there one believer at a time.',
+  'about.differs.disk':
+    'Here a server that waits for its disk neither sends nor answers pings, so it can be suspected. ZooKeeper writes its log on a separate thread: a server with a stuck disk keeps answering pings.',
   'about.differs.1':
     'Who waits in the queue asks who is first every third of the session timeout, in place of a ping, so that one sees what it believes. An application would ask when it needs to know.',
   'about.differs.2':

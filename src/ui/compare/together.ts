@@ -163,6 +163,9 @@ export class Together implements Session {
   get facts(): Session['facts'] {
     return this.first.facts;
   }
+  get deviations(): Session['deviations'] {
+    return this.first.deviations;
+  }
   get reigns(): Session['reigns'] {
     return this.first.reigns;
   }

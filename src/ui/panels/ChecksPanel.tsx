@@ -3,7 +3,7 @@
  * algorithm promises and keeps; last the simulator's own checks. Two leaders at once are spoken of first: most
  * ask here whether that is allowed.
  */
-import { Check, CircleAlert, CircleDashed, GraduationCap, Hourglass } from 'lucide-react';
+import { Check, CircleAlert, CircleDashed, GraduationCap, Hourglass, Info } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Breach, Finding } from '../../properties/types';
@@ -26,18 +26,26 @@ const ICONS = {
   simulator: Check,
 } as const;
 
+function hasViolations({ standing }: CheckSection): boolean {
+  return standing === 'bug' || standing === 'stalled' || standing === 'lesson';
+}
+
+function renderSection(section: CheckSection): ReactNode {
+  return <Section key={section.standing} section={section} />;
+}
+
 export function ChecksPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   useTick();
-  const findings = session.findings();
+  const sections = sectionsOf(session.findings());
   const time = instant(session.frontier.us, i18n.language);
   return (
     <div className="checks">
       <Rivals />
-      {sectionsOf(findings).map((section) => (
-        <Section key={section.standing} section={section} />
-      ))}
+      {sections.filter(hasViolations).map(renderSection)}
+      <Deviations />
+      {sections.filter((section) => !hasViolations(section)).map(renderSection)}
       <p className="checks__aside checks__end">{t('checks.upTo', { time })}</p>
     </div>
   );
@@ -54,6 +62,25 @@ function Rivals(): ReactNode {
     <p className="checks__rivals">
       <WithTerms text={say(rivals)} /> {t('checks.rivals')}
     </p>
+  );
+}
+
+function Deviations(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { deviations } = useApp().session;
+  if (deviations.length === 0) return null;
+  return (
+    <section className="checks__section">
+      <h3>
+        <Info size={18} aria-hidden />
+        {t('checks.deviations')}
+      </h3>
+      {deviations.map(({ key, text, us }) => (
+        <p key={key} className="checks__aside">
+          <WithTerms text={t('checks.deviation', { time: instant(us, i18n.language), text })} />
+        </p>
+      ))}
+    </section>
   );
 }
 

@@ -13,6 +13,7 @@ import type {
 } from '../../../engine/protocol';
 import { electedBy } from '../electedBy';
 import type { OriginalParams, OriginalState } from '../types';
+import { appliesRule } from '../../shared/deviations';
 import { sentences } from './sentences';
 import { en } from './texts';
 
@@ -125,6 +126,9 @@ export const originalFace: Face = {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
+  deviations: [
+    { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'TO4'), isRoutine: true },
+  ],
   layout: 'circle',
   texts: { en },
 };

@@ -15,6 +15,7 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { majority } from '../../shared/quorum';
+import { appliesRule } from '../../shared/deviations';
 import { holdsLease } from './authority';
 import { placeOf, runOf } from './ballot';
 import { sentences } from './sentences';
@@ -211,6 +212,9 @@ export const leaseFace: Face = {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
+  deviations: [
+    { key: 'about.differs.4', appliesTo: (step) => appliesRule(step, 'LST4'), isRoutine: true },
+  ],
   layout: 'circle',
   texts: { en },
 };

@@ -3,6 +3,7 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.region': 'Messages of the page',
   'notice.watch': '{{watch}}',
   'notice.more': 'Read on',
+  'notice.deviation': 'The real system may behave differently in this run. {{text}}',
   'notice.doubt': '{{doubt}}',
   'notice.undo': 'Undo',
   'notice.forked_one':

@@ -143,6 +143,8 @@ export const panelTexts = {
   'deed.choose': 'Choose what happens next at',
   'deed.unhold': 'Let go what was held at',
 
+  'checks.deviations': 'Where this run differs from the source or the real system',
+  'checks.deviation': 'From {{time}}: {{text}}',
   'checks.upTo': 'Checked after every event up to {{time}}.',
   'checks.rivals': 'Whether the algorithm allows that is said below.',
   'checks.title.lesson': 'What went wrong: {{count}}',

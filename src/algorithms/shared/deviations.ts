@@ -1,0 +1,33 @@
+/** Conditions for `Deviation.appliesTo` that several algorithms share. */
+import type { Fact, Micros, Step } from '../../engine/protocol';
+
+export function appliesRule({ effects }: Step, id: string): boolean {
+  return effects.some((effect) => effect.do === 'rule' && effect.id === id);
+}
+
+/** True if the step starts a disk write that blocks its node for at least `us`. */
+export function blocksOnDisk({ effects, node, world }: Step, us: Micros): boolean {
+  return effects.some(
+    (effect) =>
+      effect.do === 'persist' &&
+      (effect.writeUs >= us || (node !== null && world.node(node).diskStuck)),
+  );
+}
+
+/** The facts that the step has added to those of the run. */
+export function findNewFacts({ event }: Step, facts: readonly Fact[]): readonly Fact[] {
+  let first = facts.length;
+  while (facts[first - 1]?.event === event.number) first--;
+  return facts.slice(first);
+}
+
+/** True if the step wipes the log of a Raft server. */
+export function wipesLog(step: Step, facts: readonly Fact[]): boolean {
+  if (step.event.kind !== 'command') return false;
+  return findNewFacts(step, facts).some(
+    (fact) =>
+      fact.fact === 'wiped' &&
+      !fact.keep.includes('log') &&
+      step.world.node(fact.node).kind === 'replica',
+  );
+}
