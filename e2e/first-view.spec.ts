@@ -95,3 +95,21 @@ test('a message that is clicked shows its fields', async ({ page }) => {
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   await expect(page.getByRole('region', { name: /^Message n\d>n\d#\d+/ })).toBeVisible();
 });
+
+test('the message counter matches the cluster view in every frame', async ({ page }) => {
+  await new Conclave(page).open();
+  const mismatches = await page.evaluate(async () => {
+    const found: string[] = [];
+    for (let framesWithTicks = 0; framesWithTicks < 8;) {
+      await new Promise(requestAnimationFrame);
+      const paths = [...document.querySelectorAll('svg[data-us] path.tick')];
+      const drawn = paths.flatMap((path) => path.getAttribute('d')?.match(/M/g) ?? []).length;
+      const text = document.querySelector('.transport__count')?.textContent ?? '';
+      const counted = Number(/(\d+) small/.exec(text)?.[1] ?? 0);
+      if (counted !== drawn) found.push(`"${text}" with ${drawn} drawn`);
+      if (drawn > 0) framesWithTicks++;
+    }
+    return found;
+  });
+  expect(mismatches).toEqual([]);
+});

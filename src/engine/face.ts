@@ -256,6 +256,8 @@ export interface Face {
       readonly word: string;
       readonly arc: boolean;
       readonly detection?: boolean;
+      /** The leader sends a round of heartbeats each time it sets this timer. */
+      readonly heartbeat?: boolean;
       /** Key of what the legend says of its arc: what the node does when it has run out. */
       readonly until?: string;
     };

@@ -73,7 +73,7 @@ describe('beats', () => {
     const last = beatsOf(run).all.at(-1);
     expect(last?.us).toBe(run.reigns[1]?.fromUs);
     expect(spoken(last ?? null)).toBe(
-      `${run.reigns[1]?.leader} leads in term 2: 3 of 5 nodes agree.`,
+      `${run.reigns[1]?.leader} leads in term 2: a majority has accepted it.`,
     );
   });
 

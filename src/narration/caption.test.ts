@@ -1,9 +1,11 @@
 /** Shows what stands under the stage while playing, and that it is never ahead of the picture. */
 import { describe, expect, it } from 'vitest';
+import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Command } from '../scenario/types';
 import { captionAt } from './caption';
 import { describeNode, stateSentence } from './state';
+import { stepSentence } from './stepSentence';
 import { Recording, scenarioOf } from './testing/record';
 import { plainly } from './testing/plainly';
 import { say } from './words';
@@ -38,6 +40,31 @@ describe('captionAt', () => {
     expect(captionAt(run, 1e6 + 90_000, 50).beat).toBeNull();
     // At a faster pace the same instants are within the window, and a new leader is graver news.
     expect(captionAt(run, fresh + 10_000, 1000).beat?.kind).toBe('accepted');
+  });
+
+  it('announces a new leader without a count that the remaining followers would outdate', () => {
+    for (const us of [fresh, fresh + 40_000]) {
+      expect(say(captionAt(run, us, 50).phrase, inWords)).toBe(
+        `${second?.leader} leads in term 2: a majority has accepted it.`,
+      );
+    }
+  });
+
+  it('stops reporting a leader as soon as it has stepped down', () => {
+    const deposed = runOf([{ atMs: 1000, do: 'timeout', node: 'follower' }]);
+    const [old] = deposed.reigns;
+    const endUs = old?.toUs ?? 0;
+    expect(captionAt(deposed, 999_000, 1000).beat).toMatchObject({ kind: 'accepted' });
+    expect(captionAt(deposed, endUs, 1000).beat).toMatchObject({ kind: 'unseated', us: endUs });
+  });
+
+  it('stops reporting a follower count that has changed', () => {
+    const commands: Command[] = [{ atMs: 300, do: 'timeout', node: 'n1' }];
+    const suspected = new Recording(scenarioOf(bully, { commands }), bully).goOn(1e6);
+    const format = (us: number): string =>
+      say(captionAt(suspected, us, 1000).phrase, plainly(bully.face.texts.en));
+    expect(format(299_000)).toBe('n5 leads: 5 of 5 nodes agree.');
+    expect(format(300_500)).not.toContain('5 of 5');
   });
 
   it('says how things stand between beats', () => {
@@ -179,4 +206,22 @@ describe('describeNode', () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }], '1', 1001);
     expect(words(run, run.reigns[0]?.leader ?? '')).toBe('down');
   });
+});
+
+it('Bully compares a new leader with the follower, not with the previous leader', () => {
+  const scenario = scenarioOf(bully, {
+    nodes: 8,
+    initial: { leader: 'n8' },
+    commands: [
+      { atMs: 10, do: 'crash', node: 'n8' },
+      { atMs: 11, do: 'timeout', node: 'n7' },
+    ],
+  });
+  const run = new Recording(scenario, bully).goOn(300_000);
+  const captions = Array.from({ length: run.trace.length }, (_, event) =>
+    say(stepSentence(run, event), plainly(bully.face.texts.en)),
+  );
+  expect(captions).toContain(
+    'n1 switches from n8 to n7, because n7 claims to lead and has a higher ID than n1.',
+  );
 });

@@ -5,11 +5,13 @@
 import type { Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { Beat } from './beat';
-import { beatsOf } from './beats';
+import { POINT, beatsOf } from './beats';
+import { chronicleOf } from './chronicle';
 import { inPlay } from './inPlay';
 import { obstacle } from './obstacle';
 import { secondsBefore } from './pace';
 import { stateSentence } from './state';
+import { followersOf } from './turnPhrase';
 
 /** Wall seconds for which a beat stays in the caption. */
 export const CAPTION_SECONDS = 1.8;
@@ -33,7 +35,9 @@ export function captionAt(run: RunView, us: Micros, pace: number | 'auto'): Capt
   const fromUs =
     pace === 'auto' ? secondsBefore(run, us, CAPTION_SECONDS) : us - CAPTION_SECONDS * pace * 1000;
   // The first beat of a run lies at 0 and is part of any window that reaches back to it.
-  const beat = beatsOf(run).gravest(fromUs === 0 ? -1 : fromUs, us);
+  const beats = beatsOf(run);
+  let beat = beats.gravest(fromUs === 0 ? -1 : fromUs, us);
+  while (beat !== null && isOutdated(run, beat, us)) beat = beats.gravest(beat.us, us);
   const before = last.get(run);
   if (beat !== null && before?.beat === beat) return before;
   const said: Caption =
@@ -45,6 +49,24 @@ export function captionAt(run: RunView, us: Micros, pace: number | 'auto'): Capt
   }
   last.set(run, said);
   return said;
+}
+
+/**
+ * True if the cluster at `us` contradicts what a beat says about it in the present tense: a node has stopped believing
+ * that it leads, or the beat counts followers and their number has changed.
+ */
+function isOutdated(
+  run: RunView,
+  { kind, node, phrase, until, us: beatUs }: Beat,
+  us: Micros,
+): boolean {
+  // Violations and a scenario's highlight report an event, and need their time to be read.
+  if (beatUs === us || kind === 'broken' || kind === 'ended' || phrase.key === POINT) return false;
+  const { believers } = chronicleOf(run);
+  const current = believers.at(us).map((believer) => believer.node);
+  if (believers.after(until).some((believer) => !current.includes(believer.node))) return true;
+  if (node === null || !/:(accepted(In)?|takesLeadUnheard(In)?)$/.test(phrase.key)) return false;
+  return followersOf(run, node, until) !== followersOf(run, node, run.trace.countAt(us));
 }
 
 /** How things stand at `us`; at the playhead with what stands in the way of a leader. */

@@ -75,7 +75,7 @@ function eventOf(run: RunView, { kind, event, until, node, us }: Beat): number |
   const facts = chronicleOf(run).factsIn(event, until);
   const found = facts.find((fact) => finds(fact, node));
   if (found === undefined) return null;
-  // A leader that others have accepted is told with their number; one that was granted the lead, with why.
+  // A leader that others have accepted is told by the beat; one that was granted the lead, with why.
   const isGranted = facts.some(({ fact, event: at }) => fact === 'seated' && at === found.event);
   return kind === 'accepted' && !isGranted ? null : found.event;
 }

@@ -28,6 +28,8 @@ export const turnTexts = {
   takesLeadUnheard: '{{node}} takes the lead; the others do not know yet.',
   takesLeadUnheardIn:
     '{{node}} takes the lead in {{word}} {{attempt}}; the others do not know yet.',
+  acceptedByMajority: '{{node}} leads: a majority has accepted it.',
+  acceptedByMajorityIn: '{{node}} leads in {{word}} {{attempt}}: a majority has accepted it.',
   acceptedByVoters: '{{node}} leads: a majority of those with a vote agrees.',
   acceptedByVotersIn:
     '{{node}} leads in {{word}} {{attempt}}: a majority of those with a vote agrees.',
@@ -99,19 +101,23 @@ function accepted(run: RunView, happening: Happening): Told | null {
   const { node, attempt } = seat;
   const total = run.world.candidates.length;
   if (total === 1) return told('accepted', [node], attemptPhrase(run, 'alone', attempt, { node }));
-  const count = followersOf(run, node, happening.until);
   const other = happening.after.find((believer) => believer.node !== node)?.node;
   if (other === undefined) {
     const { leadsBy } = run.algorithm.face;
     if (leadsBy !== undefined) {
       return told('accepted', [node], phrase('granted', { node, why: word(leadsBy) }));
     }
-    const said = attemptPhrase(run, allVote(run) ? 'accepted' : 'acceptedByVoters', attempt, {
-      node,
-      count,
-      total,
-    });
-    return told('accepted', [node], said);
+    // No count here: the remaining nodes accept the leader while the caption is still shown.
+    if (run.algorithm.mandate === 'majority') {
+      const key = allVote(run) ? 'acceptedByMajority' : 'acceptedByVoters';
+      return told('accepted', [node], attemptPhrase(run, key, attempt, { node }));
+    }
+    const count = followersOf(run, node, happening.until);
+    return told(
+      'accepted',
+      [node],
+      attemptPhrase(run, 'accepted', attempt, { node, count, total }),
+    );
   }
   const said = rivalsAfter(run, happening.until);
   if (said === null) return null;
@@ -119,7 +125,7 @@ function accepted(run: RunView, happening: Happening): Told | null {
 }
 
 /** How many live candidates believe in this leader, itself included. */
-function followersOf(run: RunView, leader: NodeId, events: number): number {
+export function followersOf(run: RunView, leader: NodeId, events: number): number {
   const chronicle = chronicleOf(run);
   return run.world.candidates.filter(
     (id) => chronicle.node(id).belief.after(events).leader === leader,

@@ -227,12 +227,8 @@ const DRAWN: { readonly [K in LegendKey]: (initial?: string) => ReactNode } = {
   refusal: (initial) => pill('refusal', 'no', initial),
   answer: (initial) => pill('answer', 'quiet', initial),
   announce: (initial) => pill('announce', 'lead', initial),
-  tick: (initial = '') =>
-    initial === '' ? (
-      <path className="tick tone-quiet" d="M-5 0H5" />
-    ) : (
-      pill('routine', 'quiet', initial)
-    ),
+  routine: (initial) => pill('routine', 'quiet', initial),
+  tick: () => <path className="tick tone-quiet" d="M-5 0H5" />,
   broken: () => <path className="stage-break stage-break--tear" d={breakPath('tear', 0)} />,
   lost: () => <path className="stage-break stage-break--loss" d={breakPath('loss', 0)} />,
   tear: () => <path className="stage-tear-edge" d="M-6 -8L-2 -3L-6 2L-2 8M2 -8L6 -3L2 2L6 8" />,
@@ -277,7 +273,7 @@ const DOTS: { readonly [K in LegendKey]?: ReactNode } = {
   refusal: dot('refusal', 'no'),
   answer: dot('answer', 'quiet'),
   announce: dot('announce', 'lead'),
-  tick: dot('routine', 'lead'),
+  routine: dot('routine', 'lead'),
 };
 
 export interface DrawingProps {

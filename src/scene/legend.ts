@@ -49,14 +49,11 @@ class Seen {
   }
 }
 
-function messageKey(mark: MessageMark): LegendKey {
-  if (mark.form === 'tick' || mark.shape === 'routine') return 'tick';
-  return mark.shape;
-}
-
 /** A message without its word is explained by it, unless others of its kind say something else. */
 function seeMessage(seen: Seen, mark: MessageMark): void {
-  const key = messageKey(mark);
+  // All ticks look alike, so their entry names every message type that is drawn as one.
+  if (mark.form === 'tick') return seen.add('tick', mark.word);
+  const key = mark.shape;
   seen.keys.add(key);
   if (mark.heldBack) seen.add('held');
   if (mark.form === 'pill' && mark.word === '') seen.written.add(key);
@@ -231,6 +228,7 @@ const ORDER: readonly LegendKey[] = [
   'writing',
   'tie',
   'ringStep',
+  'routine',
   'tick',
   'pulse',
   'kind.store',

@@ -42,6 +42,7 @@ export type LegendKey =
   | 'refusal'
   | 'answer'
   | 'announce'
+  | 'routine'
   | 'tick'
   | 'broken'
   | 'lost'

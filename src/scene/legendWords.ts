@@ -5,10 +5,13 @@ import type { LegendKey } from './legendKey';
 import type { SceneView } from './types';
 
 /** Marks for which an algorithm may have words of its own, by the mark's name. */
-const OWN: readonly LegendKey[] = ['leader', 'claims', 'spent', 'danger', 'cells', 'tick'];
+const OWN: readonly LegendKey[] = ['leader', 'claims', 'spent', 'danger', 'cells'];
 
 /** So many initials are spelt out in one entry. */
 const LETTERS_MAX = 3;
+
+/** With more message types than this drawn as ticks, the entry uses its generic label. */
+const TICK_TYPES_MAX = 3;
 
 /** `page`: texts of the page; `words`: those of the algorithm. */
 export function entryWords(
@@ -27,8 +30,9 @@ export function entryWords(
   const isOwn = OWN.includes(key) && `mark.${key}` in face.texts.en;
   const said = legendWords[key] ?? (isOwn ? `mark.${key}` : '');
   // One look, several meanings.
-  if (said !== '')
-    return [...new Set(said.split(' ').map((id) => words(id)))].join(page('legend.or'));
+  const meanings = said === '' ? [] : [...new Set(said.split(' ').map((id) => words(id)))];
+  if (key === 'tick' && meanings.length > TICK_TYPES_MAX) return page('legend.tick');
+  if (meanings.length > 0) return meanings.join(page('legend.or'));
   const [have = '', need = ''] = legendInitials[key]?.split('/') ?? [];
   return page(`legend.${key}`, { context: mandate, have, need });
 }

@@ -141,8 +141,7 @@ export function pulseOf(at: Instant, node: NodeView): number {
   if (!node.up || node.paused || !at.seated.has(node.id)) return 0;
   let age = Infinity;
   for (const timer of node.timers) {
-    const span = timer.dueUs - timer.setUs;
-    if (span <= at.routineUs * 1.5) age = Math.min(age, at.us - timer.setUs);
+    if (at.face.waits[timer.name]?.heartbeat === true) age = Math.min(age, at.us - timer.setUs);
   }
   const whole = at.routineUs * PULSE_SHARE;
   return whole > 0 && age < whole ? 1 - age / whole : 0;

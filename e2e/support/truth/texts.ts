@@ -44,7 +44,7 @@ function sendings(lines: readonly string[]): readonly Claim[] {
   for (const line of lines) {
     const [, word, from, to, times = '1'] =
       /^(.*): from (\w+) to (\w+)(?:, held back)?(?: \((\d+) times\))?$/.exec(line) ?? [];
-    const number = /^(?:and )?(\d+) (?:more|“I’m alive”)/.exec(line)?.[1];
+    const number = /^(?:and )?(\d+) (?:more|background message)/.exec(line)?.[1];
     if (word !== undefined && from !== undefined && to !== undefined) {
       const key = `${word} ${from} ${to}`;
       const known = counts.get(key) ?? { from, to, word, count: 0 };

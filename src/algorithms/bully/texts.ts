@@ -116,9 +116,11 @@ const election = {
     '{{node}} is made to stop waiting for an announcement, so it asks everyone above it ({{higher}}) again.',
   'say.noNews':
     '{{node}} was answered, but no leader was announced within {{coordMs}} ms, so it asks everyone above it ({{higher}}) again.',
-  'say.accept': '{{node}} accepts {{from}} as leader: it has the higher number.',
+  'say.accept':
+    '{{node}} accepts {{from}} as leader, because {{from}} has a higher ID than {{node}}.',
   'say.acceptAgain': '{{node}} hears once more that {{from}} leads.',
-  'say.change': '{{node}} leaves {{old}} and follows {{from}}, which has a higher number.',
+  'say.change':
+    '{{node}} switches from {{old}} to {{from}}, because {{from}} claims to lead and has a higher ID than {{node}}.',
   'say.gives': '{{node}} hears from {{from}}, which has a higher number, and stops leading.',
   'say.bullies.asks':
     '{{from}} claims to lead, but {{node}} is above it, so {{node}} holds an election and asks {{higher}}.',

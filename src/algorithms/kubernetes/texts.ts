@@ -26,7 +26,6 @@ export const en: { readonly [key: string]: string } = {
   'attempt.transition': 'transition',
   'held.lease': 'lease',
 
-  'mark.tick': 'asks about the lease or renews it',
   'mark.leader': 'leads: it holds the lease',
   'mark.claims': 'believes it leads: the lease is not its own',
   'mark.spent': 'has lost the lease, does not know yet',

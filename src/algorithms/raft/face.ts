@@ -258,7 +258,7 @@ export const face: Face = {
   routine: isRoutine,
   waits: {
     election: { word: 'wait.election', arc: true, detection: true, until: 'until.election' },
-    heartbeat: { word: 'wait.heartbeat', arc: false },
+    heartbeat: { word: 'wait.heartbeat', arc: false, heartbeat: true },
     quorum: { word: 'wait.quorum', arc: false },
     lease: { word: 'wait.lease', arc: false },
     transfer: { word: 'wait.transfer', arc: true, until: 'until.transfer' },

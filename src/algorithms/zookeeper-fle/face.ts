@@ -208,7 +208,7 @@ export const face: Face = {
     resend: { word: 'wait.resend', arc: false },
     connect: { word: 'wait.connect', arc: false },
     initLimit: { word: 'wait.initLimit', arc: false },
-    ping: { word: 'wait.ping', arc: false },
+    ping: { word: 'wait.ping', arc: false, heartbeat: true },
   },
   periods: (params) => {
     const { pingEveryUs, syncLimitUs } = params as FleParams;

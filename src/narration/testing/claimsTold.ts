@@ -259,6 +259,11 @@ const standing: readonly Claim[] = [
       ids.length === Number(total),
   },
   {
+    words: rx(`${N} leads[^.]*: a majority has accepted it`),
+    holds: (court, node) =>
+      court.ids.filter((id) => nodeIn(court.now, id).leader === node).length >= majority(court),
+  },
+  {
     words: rx(`${N} leads.*everyone( who is up)? agrees`),
     holds: (court, node, up) =>
       live(court).every((id) => nodeIn(court.now, id).leader === node) &&

@@ -173,11 +173,25 @@ function messageCount(t: TFunction, { shown, quiet, ticks }: ViewState['counts']
   return parts.length === 0 ? t('messages.none') : t('messages.count', { parts: parts.join(', ') });
 }
 
+/** Written directly to the DOM, so that it changes in the same frame as the messages that it counts. */
+function MessageCount(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const element = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    const write = ({ counts }: ViewState): void => {
+      if (element.current !== null) element.current.textContent = messageCount(t, counts);
+    };
+    write(stores.view.getState());
+    return stores.view.subscribe(write);
+  }, [stores, t]);
+  return <span ref={element} className="transport__count" />;
+}
+
 export function MessagesChoice(): ReactNode {
   const { frames, stores } = useApp();
   const { t } = useTranslation();
   const messages = useStore(stores.view, (state) => state.messages);
-  const counts = useStore(stores.view, (state) => state.counts);
   const choose = (next: 'focus' | 'all') => (): void => {
     stores.view.setState({ messages: next });
     frames.invalidate();
@@ -206,7 +220,7 @@ export function MessagesChoice(): ReactNode {
           {t('messages.all')}
         </Press>
       </span>
-      <span className="transport__count">{messageCount(t, counts)}</span>
+      <MessageCount />
     </div>
   );
 }

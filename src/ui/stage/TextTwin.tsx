@@ -14,7 +14,7 @@ import { networkRulesNow } from '../../scene/networkRules';
 import { story } from '../../narration/story';
 import { looksOf } from '../../scene/messageLooks';
 import type { SceneView } from '../../scene/types';
-import type { RunView } from '../../session/types';
+import type { Flight, RunView } from '../../session/types';
 import { useApp, useTick } from '../app';
 import { instant } from '../format';
 import { twinTexts } from '../i18n/en/twin';
@@ -80,7 +80,8 @@ export function TextTwin({ seen = false, of }: Props): ReactNode {
 function messagesTold(run: RunView, t: TFunction, words: Words, all: boolean): readonly string[] {
   const held = run.world.holding.includes('messages');
   const flights = run.flights().filter(({ from, to }) => from !== to);
-  const told = flights.filter((flight) => all || held || story(run, flight));
+  const isListed = (flight: Flight): boolean => all || held || story(run, flight);
+  const told = flights.filter(isListed);
   const lines = told.slice(0, MOST).map((flight) => {
     const { from, to, message } = flight;
     const { face } = looksOf(run, message);
@@ -89,11 +90,14 @@ function messagesTold(run: RunView, t: TFunction, words: Words, all: boolean): r
     return t(late ? 'stage.twin.held' : 'stage.twin.message', { from, to, word });
   });
   const more = told.length - lines.length;
-  const quiet = flights.length - told.length;
+  const quiet = flights.filter((flight) => !isListed(flight));
+  const types = [...new Set(quiet.map(({ message }) => words(looksOf(run, message).face.word)))];
   return [
     ...counted(lines, t),
     ...(more > 0 ? [t('stage.twin.more', { count: more })] : []),
-    ...(quiet > 0 ? [t('stage.twin.quiet', { count: quiet })] : []),
+    ...(quiet.length > 0
+      ? [t('stage.twin.quiet', { count: quiet.length, types: types.join(', ') })]
+      : []),
     ...(flights.length === 0 ? [t('stage.twin.noMessage')] : []),
   ];
 }

@@ -25,7 +25,7 @@ const BETWEEN = 12;
 const DESK = 1280 - 48;
 
 /** They come last and explain themselves: where an election, a tear and a cut meet, these may be cut off. */
-const PLAIN: readonly string[] = ['asking', 'waiting', 'crashed', 'paused', 'tick'];
+const PLAIN: readonly string[] = ['asking', 'waiting', 'crashed', 'paused', 'routine', 'tick'];
 
 const CRASH: Command = { atMs: 2000, do: 'crash', node: 'leader' };
 const TEAR: Command = { atMs: 2000, do: 'partition', groups: [['leader', 'any'], ['rest']] };
@@ -73,8 +73,7 @@ function marksOf(scene: Scene): Set<string> {
   }
   for (const { form, shape, word } of scene.messages) {
     // A pill with its word on it may be left to explain itself.
-    if (form !== 'pill' || word !== '')
-      marks.add(form === 'tick' || shape === 'routine' ? 'tick' : shape);
+    if (form !== 'pill' || word !== '') marks.add(form === 'tick' ? 'tick' : shape);
   }
   for (const { kind } of scene.breaks) marks.add(kind === 'loss' ? 'lost' : 'broken');
   if (scene.tear) marks.add('tear');

@@ -128,7 +128,6 @@ function startPainting(
     const rest = scene.stroke === null ? TELL_MS : TELL_STROKE_MS;
     if (wallMs - loose.toldMs < rest) return true;
     loose.toldMs = wallMs;
-    countMessages(stores.view, scene.counts);
     tell({ scene, algorithm: session.algorithm, width: loose.width, unit: loose.unit });
     return false;
   };
@@ -136,6 +135,8 @@ function startPainting(
     'picture',
     ({ wallMs }) => {
       const again = picture.paint(session, viewNow(stores, loose, words), wallMs);
+      // Not throttled: a message can be sent and delivered between two updates of the legend.
+      if (picture.scene !== null) countMessages(stores.view, picture.scene.counts);
       const untold = picture.scene !== null && tellSometimes(picture.scene, wallMs);
       return again || untold;
     },

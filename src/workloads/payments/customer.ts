@@ -14,6 +14,11 @@ import type {
   ToCustomers,
 } from './types';
 
+/** Invoice numbers start at 1 and are interleaved among the customers. `order` and `customer` count from 0. */
+export function getInvoiceNumber(order: number, customer: number, customers: number): number {
+  return order * customers + customer + 1;
+}
+
 function begin(s: CustomerState, ctx: CustomerContext): void {
   ctx.becomes('shopping', 'payments.begins');
   const place = ctx.all.indexOf(ctx.self);
@@ -28,7 +33,7 @@ function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
   const isNew = s.open === null;
   if (isNew) {
     ctx.rule('PC1');
-    s.open = s.stable.made * ctx.all.length + ctx.all.indexOf(ctx.self) + 1;
+    s.open = getInvoiceNumber(s.stable.made, ctx.all.indexOf(ctx.self), ctx.all.length);
     s.stable.made += 1;
     // Its number must never come again, or somebody else's money would move for it.
     ctx.persist();

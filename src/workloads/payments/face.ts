@@ -7,12 +7,14 @@ import type {
   Face,
   Json,
   MessageFace,
+  NodeId,
   Ornament,
   PartState,
   WorldView,
 } from '../../engine/protocol';
-import { countAt, total } from '../shared/counts';
+import { NONE, countAt, total } from '../shared/counts';
 import type { Over, WorkloadFace } from '../types';
+import { getInvoiceNumber } from './customer';
 import { beyondFirst } from './figures';
 import { sentences } from './sentences';
 import { en } from './texts';
@@ -81,7 +83,26 @@ function door(
   return [{ kind: 'door', number, ...turned, label: 'payments.mark.door' }];
 }
 
-function ornaments(state: PartState, world: { readonly params: object }, kind: string): Ornament[] {
+/** How often the bank has charged a customer, whether or not the customer has been told. */
+function countCharges(world: WorldView, customer: NodeId): Ornament {
+  const nodes = world.ids.map((id) => world.node(id));
+  const customers = nodes.filter(({ kind }) => kind === 'customer');
+  const bank = nodes.find(({ kind }) => kind === 'bank')?.state as BankState | undefined;
+  const index = customers.findIndex(({ id }) => id === customer);
+  const { made } = (world.node(customer).state as CustomerState).stable;
+  let value = 0;
+  let alarm = false;
+  for (let order = 0; order < made; order++) {
+    const invoice = getInvoiceNumber(order, index, customers.length);
+    const charges = countAt(bank?.stable.charges ?? NONE, invoice - 1);
+    value += charges;
+    alarm ||= charges > 1;
+  }
+  return { kind: 'count', word: 'payments.count.charged', value, alarm };
+}
+
+function ornaments(state: PartState, world: WorldView, node: NodeId): Ornament[] {
+  const { kind } = world.node(node);
   const { fence } = (world.params as Over<PaymentsParams>).workload;
   if (kind === 'bank') {
     const { stable, refused } = state as BankState;
@@ -99,8 +120,7 @@ function ornaments(state: PartState, world: { readonly params: object }, kind: s
     const { stable, refused } = state as DatabaseState;
     return [...door('database', fence, stable.maxToken, refused)];
   }
-  const { paid } = state as CustomerState;
-  return [{ kind: 'count', word: 'payments.count.paid', value: paid }];
+  return [countCharges(world, node)];
 }
 
 // -------------------------------------------------------------------------------- variables
@@ -178,7 +198,7 @@ export const face: WorkloadFace = {
     const value = jobs.map(({ invoice }) => invoice).join(' ');
     return [{ kind: 'count', word: 'payments.count.jobs', value }];
   },
-  ornaments: (state, world, node) => ornaments(state, world, world.node(node).kind),
+  ornaments,
   onWaking,
   texts: { en },
 };

@@ -27,7 +27,7 @@ export const en: { readonly [key: string]: string } = {
   'payments.mark.door': 'highest token seen',
   'payments.count.charges': 'charges',
   'payments.count.double': 'extra',
-  'payments.count.paid': 'paid',
+  'payments.count.charged': 'charged',
   'payments.count.jobs': 'invoice',
 
   'payments.figure.invoices': 'invoices {{value}}',

@@ -133,7 +133,7 @@ export const multiFace: Face = {
   routine: ({ type }) => type === 'Heartbeat' || type === 'HeartbeatReply',
   waits: {
     retry: { word: 'wait.retry', arc: true, detection: true, until: 'until.propose' },
-    heartbeat: { word: 'wait.heartbeat', arc: false },
+    heartbeat: { word: 'wait.heartbeat', arc: false, heartbeat: true },
   },
   periods: (params) => {
     const { heartbeatUs, retryUsMax } = params as MultiParams;

@@ -49,7 +49,7 @@ export const page = {
   'messages.group': 'Messages',
   'messages.focus': 'Focus',
   'messages.all': 'All',
-  'messages.focusTip': 'Focus: “I’m alive” messages stay small',
+  'messages.focusTip': 'Focus: background messages, such as heartbeats, are drawn small',
   'messages.allTip': 'All: every message has its word',
   'messages.none': 'no messages now',
   'messages.count': 'messages: {{parts}}',

@@ -156,14 +156,18 @@ const leading: readonly Claim[] = [
 const following: readonly Claim[] = [
   {
     words: rx(
-      `^${N} (?:accepts ${N} as leader|hears once more that ${N} leads|leaves n\\d+ and follows ${N})`,
+      `^${N} (?:accepts ${N} as leader|hears once more that ${N} leads|switches from n\\d+ to ${N})`,
     ),
     holds: (court, node = '', a = '', b = '', c = '') =>
       nodeIn(court.now, node).leader === (a || b || c),
   },
   {
-    words: rx(`^${N} leaves ${N} and follows`),
+    words: rx(`^${N} switches from ${N} to`),
     holds: (court, node = '', old) => nodeIn(court.was, node).leader === old,
+  },
+  {
+    words: rx(`because ${N} (?:claims to lead and )?has a higher ID than ${N}`),
+    holds: (court, high = '', low = '') => court.rank(high) > court.rank(low),
   },
   {
     words: rx(`^${N} hears from ${N}, which has a higher number, and stops leading`),
