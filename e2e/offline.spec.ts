@@ -2,7 +2,7 @@
  * After one visit the page needs no network: its server is stopped for good. A newer version waits until somebody takes
  * it, and no page is ever made of two.
  */
-import { readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright/test';
 import { Conclave } from './support/conclave';
@@ -12,7 +12,7 @@ import { expect, LONG, SLOW, test } from './support/test';
 
 /** The page stands at an address of its own; what looks there for a newer version gets no answer once it is gone. */
 const TOLERATED = [
-  /^request left: http:\/\/site\.localhost|^console: .*(ERR_CONNECTION_REFUSED|404)/,
+  /^request left: http:\/\/site\.localhost|^console: .*(ERR_CONNECTION_REFUSED|ERR_FAILED|404|410|503)/,
 ];
 
 // What is kept belongs to the browser's context.
@@ -26,9 +26,9 @@ const KEEPING_MS = 40_000;
 test.beforeEach(() => test.slow());
 
 /** Opens the page and waits until all of it is kept. */
-async function visit(page: Page, site: Site): Promise<Conclave> {
+async function visit(page: Page, site: Site, query = ''): Promise<Conclave> {
   const conclave = new Conclave(page);
-  await page.goto(addressOf(site));
+  await page.goto(addressOf(site) + query);
   await expect(conclave.nodes.first()).toBeVisible();
   await expect
     .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), {
@@ -110,14 +110,77 @@ test(
   },
 );
 
-test('a page that was taken off its host is forgotten', SLOW, async ({ page }) => {
-  const site = await siteOfPage();
-  await visit(page, site);
-  rmSync(join(site.folder, 'sw.js'));
-  writeFileSync(join(site.folder, 'index.html'), 'Something else');
-  await page.reload();
-  await expect.poll(() => page.evaluate(async () => (await caches.keys()).length)).toBe(0);
-  await page.reload();
-  await expect(page.locator('body')).toHaveText('Something else');
-  await site.close();
-});
+const countCaches = (page: Page): Promise<number> =>
+  page.evaluate(async () => (await caches.keys()).length);
+
+const ALL_BUT_NEW_HOME = /^(?!\/moved\.html)/;
+
+for (const [status, what, paths] of [
+  [301, 'every path', ALL_BUT_NEW_HOME],
+  [302, 'every path', ALL_BUT_NEW_HOME],
+  [308, 'the page only', /^\/(index\.html)?$/],
+  [404, 'every path', ALL_BUT_NEW_HOME],
+  [410, 'every path', ALL_BUT_NEW_HOME],
+  [200, 'every path, with another page', ALL_BUT_NEW_HOME],
+] as const) {
+  test(
+    `the offline copy is deleted when the host returns ${status} for ${what}`,
+    SLOW,
+    async ({ page }) => {
+      const site = await siteOfPage();
+      const conclave = await visit(page, site);
+      const isRedirect = status >= 300 && status < 400;
+      writeFileSync(join(site.folder, 'moved.html'), 'New home');
+      site.override(paths, status, isRedirect ? '/moved.html' : undefined);
+      await page.reload();
+      await expect(conclave.notices).toContainText('This is an offline copy', {
+        timeout: KEEPING_MS,
+      });
+      expect(await countCaches(page)).toBe(0);
+      await conclave.notices.getByRole('button', { name: 'Reload' }).click();
+      await expect(page.locator('body')).toHaveText(isRedirect ? 'New home' : `Status ${status}`);
+      await site.close();
+    },
+  );
+}
+
+test(
+  'a hosted lesson survives outages after one visit, until the host removes it',
+  LONG,
+  async ({ page }) => {
+    const site = await siteOfPage();
+    const writeLesson = (name: string, say: string): void => {
+      const scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 500 };
+      const lesson = { v: 1, title: 'Week 1', scenes: [{ title: 'Election', scenario, say }] };
+      writeFileSync(join(site.folder, name), JSON.stringify(lesson));
+    };
+    const expectText = async (name: string, text: string): Promise<void> => {
+      await page.goto('about:blank');
+      await page.goto(`${addressOf(site)}?lesson=${name}`);
+      await expect(page.locator('body')).toContainText(text);
+    };
+    writeLesson('week1.json', 'First edition');
+    writeLesson('week2.json', 'Withdrawn later');
+    await visit(page, site, '?lesson=week1.json');
+
+    site.override(/^/, 503);
+    const probed = page.waitForResponse(
+      (response) => response.request().method() === 'HEAD' && response.url() === addressOf(site),
+    );
+    await expectText('week1.json', 'First edition');
+    await probed;
+    await expectText('week2.json', 'the server returned HTTP 503');
+    site.override(/^\/week1/, 302, '/embed.html');
+    await expectText('week1.json', 'First edition');
+
+    await expectText('week2.json', 'Withdrawn later');
+    site.override(/^\/week2/, 410);
+    await expectText('week2.json', 'There is no lesson');
+    writeLesson('week1.json', 'Second edition');
+    await expectText('week1.json', 'Second edition');
+
+    await site.close();
+    await expectText('week1.json', 'Second edition');
+    await expectText('week2.json', 'could not be loaded');
+  },
+);

@@ -1,7 +1,7 @@
 /** The built page as a host serves it, at an address of its own, and a host that goes away. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
@@ -14,6 +14,8 @@ export interface Site {
   /** Where its files lie; they may be changed. */
   readonly folder: string;
   readonly port: number;
+  /** Answers all requests whose path matches with this status, instead of the file. Replaces the previous rule. */
+  readonly override: (paths: RegExp, status: number, location?: string) => void;
   readonly close: () => Promise<void>;
 }
 
@@ -29,8 +31,17 @@ export async function siteOfPage(): Promise<Site> {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-site-'));
   cpSync(resolve('dist'), folder, { recursive: true });
   const server = await serve(folder, { host: LOOPBACK, port: 0 });
+  const [serveFile] = server.listeners('request') as RequestListener[];
   return {
     folder,
+    override: (paths, status, location) => {
+      server.removeAllListeners('request').on('request', (request, response) => {
+        if (!paths.test(request.url ?? '')) return serveFile?.(request, response);
+        const headers = { 'Content-Type': 'text/html', 'Cache-Control': 'no-store' };
+        response.writeHead(status, location ? { ...headers, Location: location } : headers);
+        response.end(`<p>Status ${status}</p>`);
+      });
+    },
     port: (server.address() as AddressInfo).port,
     close: async () => {
       await closed(server);

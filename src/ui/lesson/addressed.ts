@@ -4,6 +4,8 @@ import { readLessonLink, readLessonText } from '../../lessons';
 import { refuseAt } from '../../scenario/problems';
 import type { Result } from '../../scenario/types';
 import type { App } from '../app';
+import { fetchHostedFile } from '../offline/fetchHostedFile';
+import { isMissing } from '../offline/hostedFiles';
 import { openRead } from './shelfWays';
 
 const WHERE = 'address';
@@ -21,10 +23,14 @@ async function readBeside(path: string): Promise<Result<LoadedLesson>> {
     const hint = 'Write the place of a file beside this page: ?lesson=folder/file.json';
     return refuseAt(WHERE, 'Only a lesson that lies beside this page can be opened so.', hint);
   }
-  const answer = await fetch(url, { mode: 'same-origin' }).catch(() => null);
+  const answer = await fetchHostedFile(url).catch(() => null);
   if (answer === null) {
     const problem = `The lesson ${path} could not be loaded.`;
     return refuseAt(WHERE, problem, 'Check the connection and try again.');
+  }
+  if (!answer.ok && !isMissing(answer)) {
+    const problem = `The lesson ${path} could not be loaded: the server returned HTTP ${answer.status}.`;
+    return refuseAt(WHERE, problem, 'Try again later, or tell whoever hosts the lesson.');
   }
   const text = answer.ok ? await answer.text() : '';
   // Many servers answer with a page where there is no file.

@@ -1,39 +1,50 @@
 /** Has the page kept on the device, and asks before it goes over to a newer version. */
 import { notify } from '../../stores/noticeStore';
 import { pageStore } from '../../stores/pageStore';
-import { isOneFile, isOwnMachine } from '../host';
 import { offlineTexts } from '../i18n/en/offline';
 import { addPageTexts } from '../i18n/words';
 import { trusted } from '../trusted';
+import { isMissing } from './hostedFiles';
 import { storeOf } from './storeNames';
+import { getAppFolder, getServiceWorkers } from './support';
 import type { Heard, Said } from './worker';
 
 addPageTexts(offlineTexts);
 
-/** Only the built page has what keeps it beside itself. */
-const isBuilt = import.meta.env.PROD && !isOneFile;
+/** Asks the host directly: the service worker handles only GET requests. Null if the host is unreachable. */
+const probe = (path: string): Promise<Response | null> =>
+  fetch(path, { method: 'HEAD', cache: 'no-store', redirect: 'manual' }).catch(() => null);
 
-/** True if the host no longer has this page, and says so. */
+/** Browsers hide the status of a redirect, so a temporary one counts as a move too. */
+const isMovedOrMissing = (response: Response | null): boolean =>
+  response !== null && (response.type === 'opaqueredirect' || isMissing(response));
+
+/** True if the host no longer serves the app here. An outage does not count. */
 async function isGone(): Promise<boolean> {
-  const answer = await fetch('./sw.js', { method: 'HEAD', cache: 'no-store' }).catch(() => null);
-  return answer?.status === 404;
+  const script = await probe('./sw.js');
+  // Some hosts answer every unknown path with their own home page.
+  const isHtml =
+    script?.ok === true && script.headers.get('Content-Type')?.includes('html') === true;
+  if (isHtml || isMovedOrMissing(script)) return true;
+  // Many hosts serve only one of these two URLs and redirect the other one to it.
+  return isMovedOrMissing(await probe('./')) && isMovedOrMissing(await probe('./index.html'));
 }
 
-/** What was kept must not hide what stands at this address now. */
+/** Deletes the offline copy, which would otherwise hide what the host serves at this URL now. */
 async function forget(serviceWorker: ServiceWorkerContainer): Promise<void> {
-  await (await serviceWorker.getRegistration())?.unregister();
-  const ours = storeOf(new URL('./', window.location.href).href, '');
-  const names = (await caches.keys()).filter((name) => name.startsWith(ours));
+  const folder = getAppFolder();
+  const registration = await serviceWorker.getRegistration();
+  const wasCached = registration?.scope === folder && (await registration.unregister());
+  const names = (await caches.keys()).filter((name) => name.startsWith(storeOf(folder, '')));
   await Promise.all(names.map((name) => caches.delete(name)));
+  if (!wasCached || pageStore.getState().present) return;
+  const way = { key: 'offline.reload', go: () => window.location.reload() };
+  notify({ key: 'offline.gone', values: {}, tone: 'info', way });
 }
 
 export async function keepOnDevice(): Promise<void> {
-  if (!isBuilt) return;
-  // From there it needs no network, and the next thing that one serves at that address would be hidden behind it.
-  if (isOwnMachine()) return;
-  // Missing where the address is not a secure one.
-  const { serviceWorker } = navigator as { readonly serviceWorker?: ServiceWorkerContainer };
-  if (serviceWorker === undefined) return;
+  const serviceWorker = getServiceWorkers();
+  if (serviceWorker === null) return;
   if (await isGone()) return forget(serviceWorker);
   const say = (said: Said): void => serviceWorker.controller?.postMessage(said);
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<Heard>) => {

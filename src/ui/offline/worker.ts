@@ -4,6 +4,7 @@
  * versions. A newer one is fetched and waits until somebody takes it. This file is `sw.js` beside the page.
  */
 
+import { fetchWithCache, getHostedFilesCache } from './hostedFiles';
 import { storeOf } from './storeNames';
 
 /** What the build says of itself. */
@@ -51,7 +52,7 @@ const { scope } = worker.registration;
 const PAGE = `${scope}index.html`;
 /** Which version opens, and the lessons that were opened from beside the page. */
 const CHOICE = storeOf(scope, 'choice');
-const LESSONS = storeOf(scope, 'lessons');
+const LESSONS = getHostedFilesCache(scope);
 
 /** The name of the version that opens; null: none was ever kept. */
 async function chosen(): Promise<string | null> {
@@ -114,20 +115,6 @@ async function asset(request: Request): Promise<Response> {
   return own ?? (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
 }
 
-/** A lesson that lies beside the page: as it is now, or as it was when it was opened last. */
-async function lesson(request: Request): Promise<Response> {
-  const store = await caches.open(LESSONS);
-  try {
-    const answer = await fetch(request);
-    if (answer.ok) await store.put(request, answer.clone());
-    return answer;
-  } catch (error) {
-    const known = await store.match(request);
-    if (known === undefined) throw error;
-    return known;
-  }
-}
-
 worker.addEventListener('install', (event) => {
   const installed = keep().then(async () => {
     if ((await chosen()) === null) await choose(VERSION.name);
@@ -157,10 +144,13 @@ worker.addEventListener('message', (event) => {
 
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
-  if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
+  if (request.method !== 'GET') return;
+  // The page's own `fetch` of a hosted file, which can be anywhere on the host: `?lesson=../course/week1.json`.
+  if (request.mode === 'same-origin' && request.destination === '')
+    return event.respondWith(fetchWithCache(request, scope));
+  if (!request.url.startsWith(scope)) return;
   const path = request.url.slice(scope.length).replace(/[?#].*$/s, '');
   if (path === '' || path === 'index.html') event.respondWith(page(request));
   else if (path.startsWith('assets/') || VERSION.files.includes(path))
     event.respondWith(asset(request));
-  else if (request.mode === 'same-origin') event.respondWith(lesson(request));
 });

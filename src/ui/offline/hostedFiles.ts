@@ -1,0 +1,31 @@
+/** Network-first caching of files that the host serves next to the app, such as the lesson named by `?lesson=`. */
+import { storeOf } from './storeNames';
+
+/** The name of the cache for the app in `folder`. */
+export const getHostedFilesCache = (folder: string): string => storeOf(folder, 'lessons');
+
+/** True if the host says that the file does not exist. Any other error may be temporary. */
+export const isMissing = ({ status }: Response): boolean => status === 404 || status === 410;
+
+/** Fetches a file and caches it. Falls back to the cached copy while the host is unreachable or failing. */
+export async function fetchWithCache(request: Request, folder: string): Promise<Response> {
+  // Storage can be blocked or full. The file is then only unavailable offline.
+  const cache = await caches.open(getHostedFilesCache(folder)).catch(() => null);
+  const cached = await cache?.match(request, { ignoreVary: true });
+  try {
+    const response = await fetch(request);
+    if (isMissing(response)) {
+      await cache?.delete(request, { ignoreVary: true });
+      return response;
+    }
+    if (!response.ok) return cached ?? response;
+    // HTML is the host's own page: a login or maintenance page after a redirect, otherwise its "not found" page.
+    const isHtml = /^\s*</.test(await response.clone().text());
+    if (isHtml) return response.redirected ? (cached ?? response) : response;
+    await cache?.put(request, response.clone()).catch(() => null);
+    return response;
+  } catch (error) {
+    if (cached === undefined) throw error;
+    return cached;
+  }
+}
