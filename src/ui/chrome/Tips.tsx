@@ -5,6 +5,7 @@
  */
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
+import { getViewportRect } from '../cssZoom';
 
 /** Wall ms of rest before a tip shows. */
 const REST_MS = 450;
@@ -30,7 +31,7 @@ export function Tips(): ReactNode {
     };
     const show = (element: Element): void => {
       const text = element.getAttribute('data-tip');
-      if (text) setTip({ text, at: element.getBoundingClientRect() });
+      if (text) setTip({ text, at: getViewportRect(element) });
     };
     const over = (event: PointerEvent): void => {
       const element = event.target instanceof Element ? event.target.closest('[data-tip]') : null;

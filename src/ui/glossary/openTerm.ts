@@ -1,5 +1,6 @@
 /** Which entry of the glossary is open, where, and how it was opened. Slow state, written by hand only. */
 import { createStore } from 'zustand/vanilla';
+import { getViewportRect } from '../cssZoom';
 
 export interface OpenTerm {
   readonly id: string;
@@ -27,7 +28,7 @@ export function openTerm(
   const before = termStore.getState().open;
   before?.trigger.setAttribute('aria-expanded', 'false');
   trigger.setAttribute('aria-expanded', 'true');
-  const open = { id, trigger, at: trigger.getBoundingClientRect(), by, byKey };
+  const open = { id, trigger, at: getViewportRect(trigger), by, byKey };
   termStore.setState({ open });
 }
 

@@ -71,7 +71,7 @@ export function Scrubber(): ReactNode {
   const picture = useStripPicture(spanUs, widthPx);
   const { known, pale, head } = useHead(spanUs, widthPx);
   const knownId = useId();
-  const scrub = useScrubbing(root, spanUs, picture.marks);
+  const scrub = useScrubbing(root, spanUs, widthPx, picture.marks);
   useTick();
 
   const atUs = session.playhead.us;

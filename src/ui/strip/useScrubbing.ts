@@ -6,6 +6,7 @@
 import type { PointerEvent, RefObject } from 'react';
 import { useRef, useState } from 'react';
 import { useApp } from '../app';
+import { getLocalPoint } from '../cssZoom';
 import type { Stores } from '../stores';
 import { scrubShare, SIGN_PX } from '../../scene/strip/stripGeometry';
 import type { Mark } from '../../scene/strip/stripTypes';
@@ -41,13 +42,14 @@ const STILL: Scrubbing = { share: 1, finger: false };
 export function useScrubbing(
   root: RefObject<HTMLElement | null>,
   spanUs: number,
+  widthPx: number,
   marks: readonly Mark[],
 ) {
   const { controls, frames, stores } = useApp();
   const scrub = useRef<Scrub | null>(null);
   const [now, setNow] = useState(STILL);
 
-  const goTo = ({ loop, atPx }: Scrub, widthPx: number): void => {
+  const goTo = ({ loop, atPx }: Scrub): void => {
     const clamped = Math.min(widthPx, Math.max(0, atPx));
     const us = (clamped / widthPx) * spanUs;
     if (loop === null) controls.seekUs(us);
@@ -57,34 +59,33 @@ export function useScrubbing(
     }
   };
   const down = (event: PointerEvent): void => {
-    const box = root.current?.getBoundingClientRect();
-    if (box === undefined || event.button !== 0) return;
-    const x = event.clientX - box.left;
-    const height = (event.clientY - box.top) / box.height;
+    const strip = root.current;
+    if (strip === null || event.button !== 0) return;
+    const { x, y } = getLocalPoint(strip, event);
+    const height = y / strip.offsetHeight;
     const moment = momentAt(marks, x, height);
-    const letter = height >= MARK_ROW_TO ? letterAt(stores, x, box.width / spanUs) : null;
+    const letter = height >= MARK_ROW_TO ? letterAt(stores, x, widthPx / spanUs) : null;
     if (moment !== undefined && letter === null && !event.shiftKey) {
       controls.seekEvent(moment.event);
       return;
     }
-    root.current?.setPointerCapture(event.pointerId);
-    if (event.shiftKey && letter === null)
-      markLoop(stores.time, 'fromUs', (x / box.width) * spanUs);
+    strip.setPointerCapture(event.pointerId);
+    if (event.shiftKey && letter === null) markLoop(stores.time, 'fromUs', (x / widthPx) * spanUs);
     const loop = letter ?? (event.shiftKey ? 'toUs' : null);
     scrub.current = { pointer: event.pointerId, lastX: x, atPx: x, loop };
     setNow({ share: 1, finger: event.pointerType === 'touch' });
-    if (loop === null) goTo(scrub.current, box.width);
+    if (loop === null) goTo(scrub.current);
   };
   const move = (event: PointerEvent): void => {
     const held = scrub.current;
-    const box = root.current?.getBoundingClientRect();
-    if (held === null || box === undefined || event.pointerId !== held.pointer) return;
-    const x = event.clientX - box.left;
-    const share = scrubShare(box.top - event.clientY);
+    const strip = root.current;
+    if (held === null || strip === null || event.pointerId !== held.pointer) return;
+    const { x, y } = getLocalPoint(strip, event);
+    const share = scrubShare(-y);
     held.atPx = share === 1 && now.share === 1 ? x : held.atPx + (x - held.lastX) * share;
     held.lastX = x;
     if (share !== now.share) setNow({ ...now, share });
-    goTo(held, box.width);
+    goTo(held);
   };
   const up = (): void => {
     scrub.current = null;

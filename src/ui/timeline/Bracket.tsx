@@ -5,6 +5,7 @@
 import type { PointerEvent, ReactNode, RefCallback } from 'react';
 import { useRef } from 'react';
 import { useApp } from '../app';
+import { getViewportRect } from '../cssZoom';
 import type { TimelineDriver } from './driver';
 
 type Part = 'whole' | 'from' | 'to';
@@ -40,7 +41,7 @@ function Grip({
     if (lastX.current === null || strip === null) return;
     const px = event.clientX - lastX.current;
     lastX.current = event.clientX;
-    const { width } = strip.getBoundingClientRect();
+    const { width } = getViewportRect(strip);
     driver.shift(part, (px / Math.max(1, width)) * stores.span.getState().us);
   };
   const letGo = (): void => {

@@ -7,13 +7,14 @@ import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../app';
+import { getCssZoom } from '../cssZoom';
 
 /** Lanes lower than this show nothing. */
 export const LEAST_PX = 176;
 const STEP_PX = 24;
 const DEFAULT_SHARE = 0.46;
 
-/** How tall the timeline may be, in the room they share with the stage and the caption. */
+/** The timeline's maximum height in its own pixels, within the area that it shares with the stage and the caption. */
 export function mostPx(region: HTMLElement | null): number {
   const room = region?.parentElement;
   if (!room) return LEAST_PX;
@@ -21,12 +22,13 @@ export function mostPx(region: HTMLElement | null): number {
   for (const other of room.children) {
     if (other.classList.contains('caption-row')) taken += other.getBoundingClientRect().height;
   }
-  return Math.max(LEAST_PX, Math.round(room.clientHeight - taken));
+  return Math.max(LEAST_PX, Math.round((room.clientHeight - taken) / getCssZoom(region)));
 }
 
 /** The height wanted, within what there is room for. */
-export function heightPx(wanted: number | null, most: number): number {
-  const height = wanted ?? Math.max(220, most * DEFAULT_SHARE);
+export function heightPx(wanted: number | null, most: number, zoom = 1): number {
+  // A zoomed timeline takes a larger share by default, so that as many lanes fit.
+  const height = wanted ?? Math.max(220, most * DEFAULT_SHARE * zoom);
   return Math.round(Math.min(most, Math.max(LEAST_PX, height)));
 }
 
@@ -59,7 +61,8 @@ export function Divider({ region, height, most }: DividerProps): ReactNode {
     set(goal);
   };
   const onMove = (event: PointerEvent): void => {
-    if (grab.current !== null) set(grab.current.height + grab.current.y - event.clientY);
+    if (grab.current === null) return;
+    set(grab.current.height + (grab.current.y - event.clientY) / getCssZoom(region.current));
   };
   const letGo = (): void => {
     grab.current = null;

@@ -7,6 +7,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../app';
+import { getCssZoom } from '../cssZoom';
 import { pageWidth } from '../pageWidth';
 import { addPageTexts } from '../i18n/setup';
 import { timelineTexts } from '../i18n/en/timeline';
@@ -33,7 +34,7 @@ export function Timeline(): ReactNode {
   const app = useApp();
   const region = useRef<HTMLElement>(null);
   const [driver] = useState(() => new TimelineDriver(app));
-  const { height, most } = useHeight(region);
+  const { height, most, zoom } = useHeight(region);
   const list = useStore(app.stores.timeline, (state) => state.list);
   useOneSheet();
   return (
@@ -44,7 +45,7 @@ export function Timeline(): ReactNode {
       aria-label={t('timeline.region')}
       style={{ height }}
       data-tall={height > TALL_SHARE * most}
-      data-full={most - height < LEAST_STAGE_PX}
+      data-full={(most - height) * zoom < LEAST_STAGE_PX}
     >
       <h2 className="visually-hidden">{t('timeline.title')}</h2>
       <Divider region={region} height={height} most={most} />
@@ -63,20 +64,25 @@ export function Timeline(): ReactNode {
 function useHeight(region: RefObject<HTMLElement | null>): {
   readonly height: number;
   readonly most: number;
+  readonly zoom: number;
 } {
   const { stores } = useApp();
   const wanted = useStore(stores.timeline, (state) => state.heightPx);
   const [most, setMost] = useState(480);
+  const [zoom, setZoom] = useState(1);
   useLayoutEffect(() => {
     const room = region.current?.parentElement;
     if (!room) return;
-    const measure = (): void => setMost(mostPx(region.current));
+    const measure = (): void => {
+      setMost(mostPx(region.current));
+      setZoom(getCssZoom(region.current));
+    };
     const observer = new ResizeObserver(measure);
     observer.observe(room);
     measure();
     return () => observer.disconnect();
   }, [region]);
-  return { height: heightPx(wanted, most), most };
+  return { height: heightPx(wanted, most, zoom), most, zoom };
 }
 
 /** On a phone there is room for one: opening the panel puts the timeline away, and the other way round. */

@@ -28,6 +28,7 @@ import {
   zoomed,
 } from '../../scene/timeline/window';
 import type { App } from '../app';
+import { getCssZoom } from '../cssZoom';
 import type { Frame } from '../frame';
 import type { Stores } from '../stores';
 import { forgetPlaces } from './timelineStore';
@@ -133,8 +134,7 @@ export class TimelineDriver {
   private measure(canvas: HTMLCanvasElement): void {
     this.width = canvas.clientWidth;
     this.height = canvas.clientHeight;
-    const magnified = canvas.getBoundingClientRect().width / this.width || 1;
-    this.scale = window.devicePixelRatio * magnified;
+    this.scale = window.devicePixelRatio * getCssZoom(canvas);
     canvas.width = Math.max(1, Math.round(this.width * this.scale));
     canvas.height = Math.max(1, Math.round(this.height * this.scale));
     this.repaint();

@@ -5,6 +5,7 @@
 import { MOUSE, TOUCH } from '../../scene/timeline/hit';
 import type { TimelineHit } from '../../scene/timeline/hit';
 import type { App } from '../app';
+import { getLocalPoint } from '../cssZoom';
 import { chooseEvent, chooseMessage, laneOf, letGo } from './acts';
 import type { TimelineDriver } from './driver';
 
@@ -31,12 +32,7 @@ export class TimelinePointer {
   /** Listens on the drawing; returns what stops it. The wheel must be heard actively. */
   listen(plot: HTMLElement | null): () => void {
     if (plot === null) return () => undefined;
-    const at = (event: PointerEvent | WheelEvent): { x: number; y: number } => {
-      const box = plot.getBoundingClientRect();
-      // Before a room it is magnified as a whole.
-      const scale = box.width / plot.offsetWidth || 1;
-      return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale };
-    };
+    const at = (event: MouseEvent) => getLocalPoint(plot, event);
     const off = new AbortController();
     const { signal } = off;
     plot.addEventListener(

@@ -1,0 +1,91 @@
+/** Pointer input on elements that are scaled with CSS `zoom`, under both ways in which browsers report their geometry. */
+import type { Locator, Page } from 'playwright/test';
+import { Conclave } from './support/conclave';
+import { momentOf } from './support/moments';
+import { expect, SLOW, slowUnless, test } from './support/test';
+
+test.use({ viewport: { width: 1024, height: 768 } });
+
+/** In the page: reports bounding boxes divided by the zoom, as WebKit does. */
+function emulateWebKitGeometry(): void {
+  Element.prototype.getBoundingClientRect = function (this: Element): DOMRect {
+    const { x, y, width, height } = this.getClientRects()[0] ?? new DOMRect();
+    const zoom = this.currentCSSZoom;
+    return new DOMRect(x / zoom, y / zoom, width / zoom, height / zoom);
+  };
+}
+
+async function getBox(locator: Locator) {
+  const box = await locator.boundingBox();
+  if (box === null) throw new Error('the element is not visible');
+  return box;
+}
+
+async function clickAt(locator: Locator, shareX: number, shareY: number): Promise<void> {
+  const { x, y, width, height } = await getBox(locator);
+  await locator.page().mouse.click(x + width * shareX, y + height * shareY);
+}
+
+async function openPresenting(page: Page, isWebKit: boolean): Promise<Conclave> {
+  if (isWebKit) await page.addInitScript(emulateWebKitGeometry);
+  const { fragment } = await momentOf(
+    {
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      initial: { leader: 'n1' },
+      commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
+    },
+    ({ world }) => world.seats.some(({ node }) => node !== 'n1'),
+  );
+  const conclave = new Conclave(page);
+  await conclave.open(fragment);
+  await page.keyboard.press('f');
+  await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+  return conclave;
+}
+
+for (const engine of ['standard', 'WebKit']) {
+  const isWebKit = engine === 'WebKit';
+
+  test(
+    `the leader bar seeks to the clicked time in present mode (${engine} geometry)`,
+    slowUnless(isWebKit),
+    async ({ page }) => {
+      const { strip } = await openPresenting(page, isWebKit);
+      const readMs = async (): Promise<number> => Number(await strip.getAttribute('aria-valuenow'));
+      const spanMs = Number(await strip.getAttribute('aria-valuemax'));
+      await clickAt(strip, 400 / spanMs, 0.3);
+      await expect.poll(async () => Math.abs((await readMs()) - 400)).toBeLessThan(5);
+      // A click just beside the crash mark snaps to it.
+      await clickAt(strip, 1000 / spanMs - 0.006, 0.7);
+      await expect.poll(readMs).toBe(1000);
+    },
+  );
+
+  test(
+    `the timeline divider and glossary follow the pointer in present mode (${engine} geometry)`,
+    SLOW,
+    async ({ page }) => {
+      await openPresenting(page, isWebKit);
+      const term = page.locator('.legend .term').last();
+      await page.mouse.move(300, 300);
+      await term.click();
+      const [word, card] = [await getBox(term), await getBox(page.locator('.term-card'))];
+      expect(Math.abs(word.y - (card.y + card.height))).toBeLessThan(12);
+      await page.keyboard.press('Escape');
+
+      await page
+        .getByRole('toolbar', { name: 'Present mode' })
+        .getByRole('button', { name: 'Timeline' })
+        .click();
+      const divider = page.locator('.timeline__divider');
+      await divider.hover();
+      const { x, y, width, height } = await getBox(divider);
+      await page.mouse.down();
+      await page.mouse.move(x + width / 2, y + height / 2 - 60);
+      await page.mouse.up();
+      await expect.poll(async () => Math.abs((await getBox(divider)).y - (y - 60))).toBeLessThan(3);
+    },
+  );
+}
