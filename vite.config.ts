@@ -5,6 +5,7 @@
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { BROWSER_TARGETS } from './scripts/lib/browserTargets.mjs';
 import { headersFile, pagePolicy } from './scripts/lib/csp.mjs';
 import { embedPage } from './scripts/lib/embed.mjs';
 import { offlineWorker } from './scripts/lib/offline.mjs';
@@ -96,6 +97,7 @@ export default defineConfig({
     offlineWorker(),
   ],
   build: {
+    target: BROWSER_TARGETS,
     assetsInlineLimit: 0,
     // Every browser we name preloads modules itself; the fallback would be bytes of the first load.
     modulePreload: { polyfill: false },

@@ -160,3 +160,17 @@ test.describe('on a phone', () => {
     },
   );
 });
+
+test('opens an entry in a browser without the Popover API', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const name of ['popover', 'showPopover', 'hidePopover', 'togglePopover']) {
+      Reflect.deleteProperty(HTMLElement.prototype, name);
+    }
+  });
+  const { term, entry } = await openTorn(page);
+  await term.click();
+  await expect(entry).toContainText('A number that only grows');
+  await expect(entry).toBeInViewport({ ratio: 1 });
+  await entry.getByRole('button', { name: 'Close' }).click();
+  await expect(entry).toHaveCount(0);
+});

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
+import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { codeInPage, hashOf } from './oneFile.mjs';
 import { ROOT } from './project.mjs';
 import { treeshake } from './treeshake.mjs';
@@ -59,6 +60,7 @@ async function makePage() {
     base: './',
     plugins: [react()],
     build: {
+      target: BROWSER_TARGETS,
       write: false,
       copyPublicDir: false,
       modulePreload: false,

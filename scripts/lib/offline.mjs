@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { ROOT } from './project.mjs';
 
 /** The code of the worker as one script. */
@@ -12,6 +13,7 @@ async function workerCode() {
     configFile: false,
     logLevel: 'error',
     build: {
+      target: BROWSER_TARGETS,
       write: false,
       copyPublicDir: false,
       modulePreload: false,

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { TRUSTED_TYPES_POLICY, reactAriaStyleHashes } from './csp.mjs';
 import { ROOT } from './project.mjs';
 
@@ -76,6 +77,7 @@ async function workerCode(file, options) {
     configFile: false,
     logLevel: 'error',
     build: {
+      target: BROWSER_TARGETS,
       write: false,
       copyPublicDir: false,
       modulePreload: false,

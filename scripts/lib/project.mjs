@@ -17,6 +17,7 @@ const SOURCES = [
   'index.html',
   'embed.html',
   'vite.config.ts',
+  'scripts/lib/browserTargets.mjs',
   'scripts/lib/csp.mjs',
   'scripts/lib/embed.mjs',
   'scripts/lib/offline.mjs',

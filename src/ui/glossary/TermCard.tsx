@@ -1,9 +1,10 @@
 /**
- * An entry of the glossary, beside the word it was opened from, in the browser's top layer. Loads on first use with the
- * texts of all entries.
+ * A glossary entry next to the word that opened it. Loaded on first use, with the text of all entries. It is a portal
+ * and not a popover because Safari 16 has no Popover API.
  */
 import type { ReactNode } from 'react';
 import { useLayoutEffect, useRef } from 'react';
+import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../stores/pageStore';
 import { Press } from '../chrome/Press';
@@ -33,7 +34,6 @@ export function TermCard({ open }: { readonly open: OpenTerm }): ReactNode {
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null) return undefined;
-    element.showPopover();
     place(element, at);
     if (byKey) element.focus();
     return () => {
@@ -47,10 +47,9 @@ export function TermCard({ open }: { readonly open: OpenTerm }): ReactNode {
     closeTerm();
     pageStore.setState({ dialog: 'glossary' });
   };
-  return (
+  return createPortal(
     <div
       ref={box}
-      popover="manual"
       className="term-card"
       role="dialog"
       aria-labelledby="term-name"
@@ -70,6 +69,7 @@ export function TermCard({ open }: { readonly open: OpenTerm }): ReactNode {
           {t('glossary.close')}
         </Press>
       </div>
-    </div>
+    </div>,
+    document.body,
   );
 }
