@@ -57,5 +57,10 @@ const alone = cell({
   isSeen: (run) => isLeaderless(run),
 });
 
+/** The API server crashes, so its host refuses the next requests. */
+export function crashApiServer(seed: string): Scenario {
+  return three(seed, 1000, [{ atMs: 500, do: 'crash', node: 's1' }]);
+}
+
 /** What faults do to it. */
 export const cells: readonly Cell[] = [pause, drift, alone];
