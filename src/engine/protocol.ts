@@ -384,6 +384,11 @@ export interface Algorithm {
    */
   readonly recovers?: false;
   /**
+   * True: nodes forward every copy of a message, so a network that duplicates messages multiplies them at each hop.
+   * Fuzzing then expects such a run to reach a limit.
+   */
+  readonly forwardsDuplicates?: true;
+  /**
    * What brings back nodes that a fault can leave outside for good, under parameters as a scenario gives them: a new
    * start, or an election that somebody's suspicion begins. No leader is demanded of them before that. Null, or left
    * out: nothing is needed.

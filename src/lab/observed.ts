@@ -35,6 +35,11 @@ export class ObservedRun {
     });
   }
 
+  /** How many messages the network has duplicated so far. */
+  get duplicated(): number {
+    return this.monitor.mark().ledger.book.duplicated;
+  }
+
   private see(step: Step): void {
     this.monitor.see(step, this.facts);
     this.late?.see(step, this.facts);

@@ -13,6 +13,9 @@ import type { Trial } from './schedule';
 /** What came of a trial; the first of these that applies, in this order. */
 export type TrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
 
+/** With fewer duplicates than this, a run that reaches a limit has another cause. */
+const MIN_STORM_DUPLICATES = 1000;
+
 export interface TrialOutcome {
   readonly seed: string;
   readonly verdict: TrialVerdict;
@@ -143,6 +146,11 @@ function playOn(
   }
 }
 
+/** The algorithm assumes that no message is duplicated, and the network has multiplied its messages. */
+function isDuplicateStorm(run: ObservedRun): boolean {
+  return run.spec.algorithm.forwardsDuplicates === true && run.duplicated >= MIN_STORM_DUPLICATES;
+}
+
 /** Plays a trial; what ended it, if it is not the trial's own end. */
 function play(
   run: ObservedRun,
@@ -156,7 +164,7 @@ function play(
     return { verdict: 'crash', why: error instanceof Error ? error.message : String(error) };
   }
   const ended = run.kernel.ended?.reason;
-  if (!isGuardReason(ended)) return null;
+  if (!isGuardReason(ended) || isDuplicateStorm(run)) return null;
   return { verdict: 'budget', why: `stopped at the limit of ${GUARD_TEXT[ended]}` };
 }
 

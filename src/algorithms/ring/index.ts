@@ -46,6 +46,7 @@ export const algorithm: Algorithm = {
   mandate: 'component',
   // A message that is lost, or that nobody is left to stop, can keep them from electing for ever.
   recovers: false,
+  forwardsDuplicates: true,
   variantNames: ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'],
   variants: {
     'chang-roberts': changRoberts,
