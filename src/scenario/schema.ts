@@ -74,10 +74,10 @@ export function validate(
   checkMeaning(shape.value, found, otherNodes);
   let scenario = shape.value;
   let notes: Problem[] = [...(shape.notes ?? [])];
-  if (notes.length > 0 && scenario.commands !== undefined) {
+  if (notes.length > 0) {
     const nodes = [...nodeIds(scenario.nodes), ...(otherNodes ?? [])];
-    const marked = markUnsupportedTargets(current.value, scenario.commands, nodes);
-    scenario = { ...scenario, commands: marked.commands };
+    const marked = markUnsupportedTargets(current.value, scenario, nodes);
+    scenario = marked.scenario;
     const others = notes.filter(({ path }) => !marked.notes.some((note) => note.path === path));
     notes = [...marked.notes, ...others];
   }

@@ -10,7 +10,7 @@ import { isJsonObject } from './plain';
 import type { JsonObject } from './plain';
 import { problemAt, quote } from './problems';
 import type { PathStep } from './problems';
-import type { Command, Problem } from './types';
+import type { Command, Problem, Scenario } from './types';
 
 const TARGET_KEY = /^(nodes?|from|to|links?|groups?|targets?)$/i;
 /** Keys that people add as remarks, even if the remark is just a node's name. */
@@ -56,16 +56,31 @@ function findDroppedTarget(
   return inner === null ? null : ['network', ...inner];
 }
 
-/** Marks the commands that lost such a key when `document` was parsed, with a note for each. */
+/** The settings of a scenario that apply to all nodes, and how to limit each. */
+const SETTING_FIXES = [
+  ['network', 'Use "links", for example {"n1>n2": {"loss": 1}}.'],
+  ['disk', 'Use "nodes", for example {"n1": 20}.'],
+] as const;
+
+/**
+ * Marks the commands that lost such a key when `document` was parsed, with a note for each. A setting cannot be
+ * missed, so its note warns that it applies to all nodes.
+ */
 export function markUnsupportedTargets(
   document: JsonObject,
-  parsed: readonly Command[],
+  parsed: Scenario,
   nodes: readonly NodeId[],
-): { readonly commands: readonly Command[]; readonly notes: readonly Problem[] } {
+): { readonly scenario: Scenario; readonly notes: readonly Problem[] } {
   const written = document['commands'] as readonly Json[];
   const names = new Set([...nodes, ...ROLES, STORE_LEADER].map((name) => name.toLowerCase()));
   const notes: Problem[] = [];
-  const commands = parsed.map((command, index) => {
+  for (const [setting, fix] of SETTING_FIXES) {
+    const [key] = findDroppedTarget(document[setting], parsed[setting] ?? {}, names) ?? [];
+    if (key === undefined) continue;
+    const problem = `The key ${quote(key)} is ignored, so ${quote(setting)} applies to all nodes.`;
+    notes.push(problemAt([setting, key], problem, fix));
+  }
+  const commands = parsed.commands?.map((command, index) => {
     const fix = suggestFix(command);
     const keys = fix === null ? null : findDroppedTarget(written[index], command, names);
     if (fix === null || keys === null) return command;
@@ -74,5 +89,8 @@ export function markUnsupportedTargets(
     notes.push(problemAt(path, problem, fix));
     return { ...command, unsupportedTarget: true as const };
   });
-  return { commands, notes: notes.slice(0, PROBLEMS_MAX) };
+  return {
+    scenario: { ...parsed, ...(commands && { commands }) },
+    notes: notes.slice(0, PROBLEMS_MAX),
+  };
 }
