@@ -96,7 +96,7 @@ export const MISSED = {
     sentence: 'The leader refused the request, because it is still synchronizing its followers.',
   },
   unknownNode: {
-    brief: 'args names a node that does not exist',
+    brief: 'a node in its arguments does not exist',
     sentence: 'The action was refused, because its arguments name a node that does not exist.',
   },
   noChange: {

@@ -3,6 +3,7 @@
  * done. It tells what followed at the same instant only where that changes who leads. Messages, clocks,
  * rules and holds are put into words in `manualPhrase.ts`.
  */
+import { MISSED } from '../engine/missed';
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
 import type { Deed } from '../scenario/types';
 import type { RunView } from '../session/types';
@@ -24,7 +25,8 @@ export function tellCommand(run: RunView, command: CommandFact, happening: Happe
   const refusals = happening.refusals.filter(({ index }) => index === command.index);
   const [refusal] = refusals;
   if (refusal !== undefined && refusals.length === targets.length) {
-    return told('missed', targets, phrase(`missed.${refusal.why}`));
+    const why = MISSED[refusal.why].brief;
+    return told('missed', targets, phrase('refused', { node: list(targets), why }));
   }
   switch (deed.do) {
     case 'crash':

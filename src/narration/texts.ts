@@ -167,6 +167,7 @@ export const texts: { readonly [key: string]: string } = {
   ...paces,
   ...commandTexts,
   ...missed,
+  refused: '{{node}} does not carry out the request: {{why}}.',
   ...rivalTexts,
   ...endTexts,
   ...broken,

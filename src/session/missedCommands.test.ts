@@ -34,8 +34,8 @@ describe('a refused request or action', () => {
     const reported = summarise(session).commands;
     expect(reported.at(-1)).toMatchObject({ effect: 'missed', did: '', why: MISSED[why].brief });
     expect(reported.slice(0, -1).every(({ effect }) => effect === 'done')).toBe(true);
-    const keys = beatsOf(session).all.map(({ phrase }) => phrase.key);
-    expect(keys).toContainEqual(expect.stringContaining(`missed.${why}`));
+    const beat = beatsOf(session).all.find(({ kind }) => kind === 'missed');
+    expect(beat?.phrase.values).toMatchObject({ why: MISSED[why].brief });
   });
 
   it.each(variants.filter(({ algorithm }) => canServe(algorithm)))(
@@ -115,3 +115,11 @@ describe('a command that a file limits with an unsupported key', () => {
     expect(summarise(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe('done');
   });
 });
+
+it.each([{ disk: { node: 'n2', writeMs: 9 } }, { network: { from: 'n1', to: 'n2', loss: 1 } }])(
+  'warns that a setting with an unsupported target applies to all nodes: %j',
+  async (setting) => {
+    const loaded = await loadDocument({ v: 2, ...RAFT, ...setting }, 'file');
+    expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('applies to all nodes');
+  },
+);

@@ -712,6 +712,11 @@ const deeds: readonly Claim[] = [
       ),
   },
   {
+    words: rx(`^${L} does not carry out the request: (it is not the leader)?`),
+    holds: ({ was, now }, nodes = '', notLeader) =>
+      notLeader === '' || each(nodes, (id) => !believes(was, id) || !believes(now, id)),
+  },
+  {
     words: rx(
       '^(?:A command|A client|A node was|The message that|What was chosen|Something was|From now on|Set from now|The clocks? of|The disks? of|The disk writes?|“[^”]+” from [ncs]\\d+ to [ncs]\\d+ (?:is (?:thrown|delayed|sent|chosen)|arrives)|The .* of (?:each of )?[ncs]\\d|Nothing is held|A message was|An election begins|The run begins|[ncs]\\d+ is told by hand|.* messages are delivered again|[ncs][\\d, ncs]+ are (?:told|down))',
     ),
