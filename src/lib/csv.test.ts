@@ -1,3 +1,4 @@
+/** User text stays text in a spreadsheet, whichever delimiter the spreadsheet splits at. */
 import { expect, it } from 'vitest';
 import { formatCsvRow } from './csv';
 

@@ -22,8 +22,11 @@ const FULL_NAME = new RegExp(
 const IDENTIFIER = new RegExp(
   `^(?:${PERSON}?(?:e?mail(?:add?ress?e?)?|id(?:number|entifier)?|number|user(?:name|id)?|login)|matrikel(?:nummer|nr))$`,
 );
-const OTHER_LABEL =
-  /^(?:timestamp|date|status|grade|group|(?:your)?(?:answer|solution|homework|assignment|response|submission|task|question|exercise|link|url|onlinetext|antwort|abgabe|aufgabe|lien|reponse|enlace|respuesta|ссылка|链接)(?:s|link|url|text|to[a-z]+)?\d*)$/;
+const ANSWER =
+  '(?:answer|solution|homework|assignment|response|submission|task|question|exercise|link|url|onlinetext|antwort|abgabe|aufgabe|lien|reponse|enlace|respuesta|ссылка|链接)';
+const OTHER_LABEL = new RegExp(
+  `^(?:timestamp|date|status|grade|group|(?:your)?${ANSWER}(?:s|link|url|text|to[a-z]+)?\\d*)$`,
+);
 const LABELS = [FIRST_NAME, LAST_NAME, FULL_NAME, IDENTIFIER, OTHER_LABEL];
 
 export function isColumnLabel(text: string): boolean {

@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import type { CompareRow } from '../../lab/compare';
 import { scenarioOfRow } from '../../lab/compare';
 import { csvLines } from '../../lab/csv';
-import { formatCsvRow } from '../../lib/csv';
+import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csv';
 import { listed, oversOf } from '../../lab/overs';
 import { valuesOf } from '../../lab/sweep';
 import { usualSelection } from '../../lab/selection';
@@ -248,7 +248,7 @@ function Outcome(): ReactNode {
           icon={Download}
           iconSize={18}
           onPress={() =>
-            void tryExport(() => saveText('runs.csv', `\ufeff${tableOf(state)}`, 'text/csv'))
+            void tryExport(() => saveText('runs.csv', BYTE_ORDER_MARK + tableOf(state), 'text/csv'))
           }
         >
           {t('many.save')}
