@@ -36,7 +36,6 @@ function inspect(session: Session): void {
 function findInheritedReads(names: readonly string[], work: () => void): readonly string[] {
   const places = new Set<string>();
   for (const name of names) {
-    // oxlint-disable-next-line no-extend-native -- removed again below
     Object.defineProperty(Object.prototype, name, {
       configurable: true,
       get: () => void places.add(new Error().stack?.split('\n')[2]?.trim() ?? name),
