@@ -57,6 +57,12 @@ const CASES: readonly (readonly [string, Setup, readonly Command[], readonly str
     ],
     ['2'],
   ],
+  [
+    'Kubernetes, a leader is paused between two rounds of renewal',
+    { algorithm: 'kubernetes', untilMs: 40_000 },
+    [{ atMs: 5000, do: 'pause', node: 'leader', forMs: 30_000 }],
+    ['1'],
+  ],
   ['ring, restart', { algorithm: 'ring' }, [crash('n1'), restart(2100)], ['restart']],
 ];
 

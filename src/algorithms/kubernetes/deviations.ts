@@ -1,6 +1,7 @@
 /** The differences from client-go that can decide a run. */
 import type { Deviation, Fact, Step } from '../../engine/protocol';
-import { findNewFacts } from '../shared/deviations';
+import { appliesRule, findNewFacts } from '../shared/deviations';
+import type { CandidateState, KubernetesParams } from './types';
 
 /** A process leads again although it has given up leadership since it last started. */
 function leadsAgain(step: Step, facts: readonly Fact[]): boolean {
@@ -16,4 +17,14 @@ function leadsAgain(step: Step, facts: readonly Fact[]): boolean {
   });
 }
 
-export const deviations: readonly Deviation[] = [{ key: 'about.differs.2', appliesTo: leadsAgain }];
+/** A leader steps down without one attempt since its last renewal. client-go would start a full round first. */
+function stopsBetweenRounds(step: Step): boolean {
+  if (!appliesRule(step, 'RD1')) return false;
+  const { deadline, triedUs } = step.before as CandidateState;
+  return deadline !== null && triedUs <= deadline - (step.params as KubernetesParams).actUs;
+}
+
+export const deviations: readonly Deviation[] = [
+  { key: 'about.differs.1', appliesTo: stopsBetweenRounds },
+  { key: 'about.differs.2', appliesTo: leadsAgain },
+];
