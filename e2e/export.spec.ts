@@ -1,8 +1,13 @@
 /** What is taken along is downloaded and opened again, by a page that knows nothing of ours. */
 import { readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
 import AxeBuilder from '@axe-core/playwright';
 import type { Download, Page } from 'playwright/test';
+import { runnerImport } from 'vite';
+import type { LibraryEntry } from '../src/scenario/library';
+import { PACE_MAX } from '../src/scenario/limits';
 import { Conclave } from './support/conclave';
+import { linkTo } from './support/moments';
 import { stateOf } from './support/states';
 import { expect, LONG, SLOW, test } from './support/test';
 
@@ -214,3 +219,85 @@ test('the menu of the stage leads there, on a phone too', SLOW, async ({ page })
     conclave.dialog.getByRole('heading', { name: 'For slides and papers' }),
   ).toBeVisible();
 });
+
+test('a failed export shows an error in its dialog', SLOW, async ({ page }) => {
+  const conclave = await openAt(page, 'crashed');
+  await conclave.button('Share').click();
+  await conclave.dialog.getByRole('button', { name: 'For slides and papers' }).click();
+  await expect(conclave.dialog.getByAltText('How the picture will look')).toHaveAttribute(
+    'src',
+    /^blob:/,
+  );
+  await page.evaluate(() => {
+    let failures = 0;
+    URL.createObjectURL = () => {
+      throw new Error(`failure ${++failures}`);
+    };
+  });
+  const buttons = [
+    'Save as SVG',
+    'Save as PNG',
+    'Sequence diagram',
+    'ShiViz log',
+    'Lines of JSON',
+    'Make the animation',
+  ];
+  const alert = conclave.dialog.getByRole('alert');
+  for (const [index, name] of buttons.entries()) {
+    await conclave.button(name).click();
+    await expect(alert).toHaveText(`Export failed: failure ${index + 1}`);
+    await expect(alert).toBeInViewport();
+  }
+});
+
+/** The library finds its scenarios with `import.meta.glob`, which needs Vite. */
+async function loadLibrary(): Promise<readonly LibraryEntry[]> {
+  const path = fileURLToPath(new URL('./support/libraryEntries.ts', import.meta.url));
+  const { module } = await runnerImport<{ entries: readonly LibraryEntry[] }>(path);
+  return module.entries;
+}
+
+/** Only `npm run test:deep` sweeps the library: so many tests would crowd the others out of the sample that CI runs. */
+const SWEPT = process.env['E2E_DEEP'] === 'matrix' ? await loadLibrary() : [];
+
+for (const entry of SWEPT) {
+  test(`${entry.id} exports as PNG, GIF and video`, { tag: '@deep' }, async ({ page }) => {
+    const loaded = entry.load();
+    if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+    const { untilMs = 10_000 } = loaded.value.scenario;
+    // At this pace the whole run takes about six frames of video.
+    const view = { at: 0, pace: Math.min(PACE_MAX, untilMs * 4) };
+    const conclave = new Conclave(page);
+    await conclave.open(await linkTo({ ...loaded.value.scenario, untilMs, view }));
+    await page.keyboard.press('[');
+    await page.keyboard.press('End');
+    await expect.poll(() => conclave.ms()).toBeGreaterThan(0);
+    await page.keyboard.press(']');
+    await conclave.button('Share').click();
+    await conclave.dialog.getByRole('button', { name: 'For slides and papers' }).click();
+    await expect(conclave.dialog.getByText(/^The loop: /)).toBeVisible();
+
+    for (const subject of ['stage', 'strip', 'timeline']) {
+      await conclave.dialog.getByLabel('What').selectOption(subject);
+      const png = await shown(page, addressOf('image/png', await saved(page, 'Save as PNG')));
+      expect(png).toMatchObject({ width: 2560, height: 1440 });
+      expect(png.inks).toBeGreaterThan(20);
+    }
+
+    const format = conclave.dialog.getByLabel('Format');
+    await format.selectOption('gif');
+    const gif = await shown(page, addressOf('image/gif', await saved(page, 'Make the animation')));
+    expect(gif).toMatchObject({ width: 960, height: 540 });
+    expect(gif.inks).toBeGreaterThan(5);
+
+    await format.selectOption('webm');
+    // Not every build of Chromium has an H.264 encoder.
+    const hasMp4 = (await format.locator('option[value=mp4]').count()) > 0;
+    if (!hasMp4) test.info().annotations.push({ type: 'not tested', description: 'MP4' });
+    for (const kind of hasMp4 ? ['webm', 'mp4'] : ['webm']) {
+      await format.selectOption(kind);
+      const video = await played(page, `video/${kind}`, await saved(page, 'Make the animation'));
+      expect(video).toMatchObject({ width: 1280, height: 720 });
+    }
+  });
+}

@@ -1,9 +1,11 @@
 /** One link shows anyone the same run, event for event; the address bar always holds it. */
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { algorithm as raft } from '../src/algorithms/raft/index';
+import { versionsNow } from '../src/scenario/versions';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { linkTo, momentOf } from './support/moments';
@@ -104,6 +106,40 @@ test(
     // It stays usable.
     await page.keyboard.press('c');
     await expect(conclave.leaders).toHaveCount(0);
+  },
+);
+
+test(
+  'older links and files warn, and a saved file records the versions',
+  SLOW,
+  async ({ page }) => {
+    const conclave = new Conclave(page);
+    const scenario = { v: 2, algorithm: 'raft', nodes: 3 } as const;
+    const openFile = async (document: object): Promise<void> => {
+      await conclave.button('Share').click();
+      const buffer = Buffer.from(JSON.stringify(document));
+      const file = { name: 'scenario.json', mimeType: 'application/json', buffer };
+      await conclave.dialog.locator('input[type=file]').setInputFiles(file);
+    };
+    const link = await linkTo(scenario, undefined, { engine: 1, algorithm: 1 });
+    await conclave.open(link);
+    await expect(conclave.notices).toContainText(/raft algorithm \(version 1, .* been corrected/);
+
+    await openFile({ ...scenario, nodes: 4, v: 1 });
+    await expect(conclave.notices).toContainText('This scenario has format version 1');
+
+    await conclave.button('Share').click();
+    const download = page.waitForEvent('download');
+    await conclave.dialog.getByRole('button', { name: 'Save as a file' }).click();
+    const saved = JSON.parse(await readFile(await (await download).path(), 'utf8')) as object;
+    expect(saved).toMatchObject({ v: 2, made: versionsNow(raft) });
+    await page.keyboard.press('Escape');
+    await openFile({ ...saved, nodes: 5 });
+    await expect(conclave.nodes).toHaveCount(5);
+    await expect(conclave.notices).not.toContainText('may differ');
+
+    await page.goto(`embed.html${link}`);
+    await expect(page.getByText('Saved by another version of Conclave.')).toBeInViewport();
   },
 );
 
