@@ -4,7 +4,7 @@ export const LONG_TESTS = [
   'src/algorithms/conformance.test.ts',
   'src/algorithms/rules.test.ts',
   'src/lab/etcdFailover/etcdFailover.test.ts',
-  'src/cli/everyScenario.test.ts',
+  'src/export/everyScenario.test.ts',
   'src/lab/mutants/mutants.test.ts',
   'src/lab/published.test.ts',
   'src/lab/schedule.test.ts',

@@ -2,16 +2,16 @@
 import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { FORMATS } from '../export/events';
-import type { Format } from '../export/events';
-import { SUBJECTS } from '../export/picture';
+import { FORMATS } from './events';
+import type { Format } from './events';
+import { SUBJECTS } from './picture';
 import { library } from '../scenario/library';
 import { nodeIds } from '../scenario/nodes';
 import * as headless from '../session/runToEnd';
 import type { Summary } from '../session/summary';
 import type { Session } from '../session/types';
-import type { CliResult } from './testing/runCli';
-import { runCli } from './testing/runCli';
+import type { CliResult } from '../cli/testing/runCli';
+import { runCli } from '../cli/testing/runCli';
 
 const ONE_RUN = ['--runs', '1', '--jobs', '1'];
 
