@@ -121,7 +121,10 @@ test(
       const file = { name: 'scenario.json', mimeType: 'application/json', buffer };
       await conclave.dialog.locator('input[type=file]').setInputFiles(file);
     };
-    const link = await linkTo(scenario, undefined, { engine: 1, algorithm: 1 });
+    const link = await linkTo({ ...scenario, view: { select: 'n1' } }, undefined, {
+      engine: 1,
+      algorithm: 1,
+    });
     await conclave.open(link);
     await expect(conclave.notices).toContainText(/raft algorithm \(version 1, .* been corrected/);
 

@@ -32,10 +32,13 @@ export function notify(notice: Omit<Notice, 'id'>): void {
   }));
 }
 
+/** The version warning is an alert, because an open panel closes `watch` notices. It still ends with its run. */
+export const OTHER_VERSION = 'opened.otherVersion';
+
 /** Takes away what was said about a run that is no longer open. */
 export function forgetWatch(): void {
   noticeStore.setState(({ notices }) => ({
-    notices: notices.filter(({ tone }) => tone !== 'watch'),
+    notices: notices.filter(({ key, tone }) => tone !== 'watch' && key !== OTHER_VERSION),
   }));
 }
 

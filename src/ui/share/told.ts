@@ -5,7 +5,7 @@ import { findVersionWarning } from '../../scenario/versionWarning';
 import type { Loaded } from '../../scenario/load';
 import type { Problem } from '../../scenario/types';
 import type { Session } from '../../session/types';
-import { notify } from '../../stores/noticeStore';
+import { OTHER_VERSION, notify } from '../../stores/noticeStore';
 import { openedTexts } from '../i18n/en/opened';
 import { addPageTexts } from '../i18n/setup';
 
@@ -50,7 +50,7 @@ function showVersionWarning(loaded: Loaded): void {
   );
   if (warning === undefined) return;
   const { problem, hint } = warning;
-  notify({ key: 'opened.otherVersion', values: { problem, hint }, tone: 'watch', way: null });
+  notify({ key: OTHER_VERSION, values: { problem, hint }, tone: 'alert', way: null });
 }
 
 export function tellOpened(session: Session, loaded: Loaded, notes: readonly Problem[] = []): void {
