@@ -46,7 +46,10 @@ export async function keepOnDevice(): Promise<void> {
   const serviceWorker = getServiceWorkers();
   if (serviceWorker === null) return;
   if (await isGone()) return forget(serviceWorker);
-  const say = (said: Said): void => serviceWorker.controller?.postMessage(said);
+  let registration: ServiceWorkerRegistration | undefined;
+  // Chromium can leave an installed worker waiting for minutes despite `skipWaiting`, so address the newest one.
+  const say = (said: Said): void =>
+    (registration?.waiting ?? serviceWorker.controller)?.postMessage(said);
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<Heard>) => {
     if (data === 'taken') window.location.reload();
     // Before a room is no time for it; it is said again when the page is opened next.
@@ -57,7 +60,13 @@ export async function keepOnDevice(): Promise<void> {
   });
   const script = trusted('offline');
   try {
-    const registration = await serviceWorker.register(script);
+    registration = await serviceWorker.register(script);
+    const askWhenInstalled = (): void =>
+      registration?.installing?.addEventListener('statechange', () => say('isThereNewer'), {
+        once: true,
+      });
+    registration.addEventListener('updatefound', askWhenInstalled);
+    askWhenInstalled();
     say('isThereNewer');
     await registration.update();
   } catch {
