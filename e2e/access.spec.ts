@@ -19,34 +19,34 @@ async function largeText(page: Page): Promise<void> {
   });
 }
 
-const twin = (page: Page) => page.getByRole('region', { name: 'The run in words' });
+const twin = (page: Page) => page.getByRole('region', { name: 'Text description of the run' });
 
 test('a crashed leader and a new one, read from the words alone', async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const words = twin(page);
   await expect(words).toContainText(
-    /At [\d,.]+ ms, after event \d+\. It is paused\. Leading: n\d\./,
+    /At [\d,.]+ ms, after event \d+\. The run is paused\. Leader: n\d\./,
   );
-  const old = /Leading: (n\d)\./.exec((await words.textContent()) ?? '')?.[1] ?? '';
-  await expect(words.getByRole('list', { name: 'Links' })).toHaveText('All links are whole.');
+  const old = /Leader: (n\d)\./.exec((await words.textContent()) ?? '')?.[1] ?? '';
+  await expect(words.getByRole('list', { name: 'Network links' })).toHaveText('All links are up.');
 
   await page.keyboard.press('c');
-  await expect(words).toContainText('Nobody leads.');
-  await expect(words.getByRole('list', { name: 'The nodes' })).toContainText(`${old}: crashed`);
+  await expect(words).toContainText('There is no leader.');
+  await expect(words.getByRole('list', { name: 'Node states' })).toContainText(`${old}: crashed`);
 
   const heard: string[] = [];
-  const asked = words.getByRole('list', { name: 'Messages on their way' });
+  const asked = words.getByRole('list', { name: 'Messages in flight' });
   for (let presses = 0; presses < 60; presses += 1) {
     await page.keyboard.press('ArrowRight');
     heard.push(...(await asked.getByRole('listitem').allTextContents()));
-    if (!((await words.textContent()) ?? '').includes('Nobody leads.')) break;
+    if (!((await words.textContent()) ?? '').includes('There is no leader.')) break;
   }
-  await expect(words).toContainText(/Leading: n\d\./);
-  await expect(words).not.toContainText(`Leading: ${old}.`);
+  await expect(words).toContainText(/Leader: n\d\./);
+  await expect(words).not.toContainText(`Leader: ${old}.`);
   const requests = heard.filter((line) => /: from n\d to n\d$/.test(line));
   expect(new Set(requests).size, 'requests and votes are told on their way').toBeGreaterThan(3);
-  const next = /Leading: (n\d)\./.exec((await words.textContent()) ?? '')?.[1] ?? '';
+  const next = /Leader: (n\d)\./.exec((await words.textContent()) ?? '')?.[1] ?? '';
   await expect(words).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));
 });
 
@@ -57,14 +57,16 @@ test(
     const conclave = new Conclave(page);
     await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
     const words = twin(page);
-    await expect(words.getByRole('list', { name: 'Links' })).toContainText('Cut into 2 groups');
+    await expect(words.getByRole('list', { name: 'Network links' })).toContainText(
+      'Partitioned into 2 groups',
+    );
     expect(
       await words.locator('[aria-live], [role=status], [role=log], [role=alert]').count(),
     ).toBe(0);
     const said = await conclave.said();
     await expect(conclave.twin.getByRole('listitem')).toHaveText([...said]);
     await page.keyboard.press('w');
-    await expect(words).toContainText('Time is held.');
+    await expect(words).toContainText('Events are on hold.');
   },
 );
 
@@ -107,7 +109,7 @@ for (const [how, prepare] of [
       await conclave.node(old).click();
       await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
       await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-      await conclave.button('On to the next leader').click();
+      await conclave.button('Skip to the next leader').click();
       expect(await conclave.leader()).not.toBe(old);
       await conclave.button('Why').click();
       await expect(page.getByRole('tabpanel')).toBeInViewport();
@@ -241,11 +243,11 @@ test('the colours follow the system until a person chooses, and can follow it ag
   await expect(root).toHaveAttribute('data-theme', 'paper');
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect(root).toHaveAttribute('data-theme', 'night');
-  await conclave.button('Paper colours').click();
+  await conclave.button('Light mode').click();
   await expect(root).toHaveAttribute('data-theme', 'paper');
   await page.reload();
   await expect(root, 'the choice is remembered').toHaveAttribute('data-theme', 'paper');
-  await conclave.button('Night colours').click();
+  await conclave.button('Dark mode').click();
   await expect(root).toHaveAttribute('data-theme', 'night');
   await page.emulateMedia({ colorScheme: 'light' });
   await expect(root, 'it follows again').toHaveAttribute('data-theme', 'paper');

@@ -39,15 +39,15 @@ test(
       .locator('input[type=file]')
       .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
     const lesson = page.getByRole('complementary', { name: 'Lesson' });
-    await expect(lesson).toContainText('0 of 2 changes used');
-    await expect(conclave.button('Hand in unfinished'), 'nothing was done').toHaveCount(0);
+    await expect(lesson).toContainText('0 of 2 actions used');
+    await expect(conclave.button('Submit unfinished'), 'nothing was done').toHaveCount(0);
     await page.keyboard.press('h');
     await page.keyboard.press('p');
-    await conclave.button('Hand in unfinished').click();
+    await conclave.button('Submit unfinished').click();
     await expect(lesson).toContainText('Not solved yet. The link shows how far you got.');
     await page.keyboard.press('c');
-    await expect(lesson).toContainText('Solved. The link shows all that you did.');
-    await lesson.getByRole('textbox', { name: 'Your name, if you like' }).fill('Ada =1+1');
+    await expect(lesson).toContainText('Solved. The link includes all of your actions.');
+    await lesson.getByRole('textbox', { name: 'Your name (optional)' }).fill('Ada =1+1');
     await conclave.button('Copy my answer').click();
     await expect(lesson.getByRole('button', { name: 'Copied' })).toBeVisible();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
@@ -65,10 +65,10 @@ test(
     const solved = expected.filter((one) => one.solved).length + 1;
     await expect(conclave.dialog).toContainText(`${solved} of ${expected.length + 1} solved`);
 
-    await conclave.dialog
-      .getByRole('button', { name: 'Open the run: Student 1', exact: true })
-      .click();
-    await expect(conclave.notices).toContainText('This is the answer of Student 1.');
+    await conclave.dialog.getByRole('button', { name: 'Open run: Student 1', exact: true }).click();
+    await expect(conclave.notices).toContainText(
+      'You are viewing the answer submitted by Student 1.',
+    );
     await expect(conclave.leaders).toHaveCount(2);
     await conclave.button('All answers').click();
     await expect(rows).toHaveCount(expected.length + 2);
@@ -77,7 +77,7 @@ test(
     await conclave.dialog
       .locator('input[type=file]')
       .setInputFiles({ name: 'class.csv', mimeType: 'text/csv', buffer: csv });
-    await expect(rows).toHaveText([/Who/, /Zoë.*7.*Solved/, /Bob.*8.*No link/]);
+    await expect(rows).toHaveText([/Student/, /Zoë.*7.*Solved/, /Bob.*8.*No link/]);
     await expect(conclave.dialog).toContainText('read as Windows-1252');
     const [download] = await Promise.all([
       page.waitForEvent('download'),

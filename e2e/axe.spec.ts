@@ -46,7 +46,7 @@ for (const theme of ['paper', 'night'] as const) {
       await page.keyboard.press('c');
       await page.keyboard.press('n');
       expect(await findings(page)).toEqual([]);
-      await conclave.button('Promises').click();
+      await conclave.button('Guarantees').click();
       await expect(conclave.dialog).toBeVisible();
       expect(await findings(page), 'promises').toEqual([]);
     });
@@ -55,8 +55,8 @@ for (const theme of ['paper', 'night'] as const) {
       const conclave = new Conclave(page);
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);
       await page.keyboard.press('s');
-      await conclave.dialog.getByText('In a web page').click();
-      const code = conclave.dialog.getByRole('textbox', { name: 'Code for the page' });
+      await conclave.dialog.getByText('Embed', { exact: true }).click();
+      const code = conclave.dialog.getByRole('textbox', { name: 'Embed code' });
       await expect(code).toBeVisible();
       expect(await findings(page), 'the code').toEqual([]);
       await page.goto(/src="([^"]+)"/.exec(await code.inputValue())?.[1] ?? '');
@@ -93,7 +93,7 @@ for (const theme of ['paper', 'night'] as const) {
         await conclave.openAfresh(moment.fragment);
         expect(await findings(page), kind).toEqual([]);
       }
-      await conclave.button('Set-up').click();
+      await conclave.button('Settings').click();
       await expect(conclave.dialog.getByRole('combobox', { name: 'Workload' })).toBeVisible();
       expect(await findings(page), 'set-up').toEqual([]);
     });
@@ -116,10 +116,10 @@ for (const theme of ['paper', 'night'] as const) {
     test(`each dialog, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open();
-      for (const name of ['Scenarios', 'Share', 'Keys']) {
+      for (const name of ['Scenarios', 'Share', 'Shortcuts']) {
         await conclave.button(name).click();
         await expect(conclave.dialog).toBeVisible();
-        await expect(conclave.dialog.getByText(/^(Loading|Making)/)).toHaveCount(0);
+        await expect(conclave.dialog.getByText(/^(Loading|Creating)/)).toHaveCount(0);
         expect(await findings(page), name).toEqual([]);
         await page.keyboard.press('Escape');
         await expect(conclave.dialog).toHaveCount(0);
@@ -131,7 +131,7 @@ for (const theme of ['paper', 'night'] as const) {
       await conclave.open();
       await page.keyboard.press('Control+k');
       await conclave.dialog.getByRole('combobox').fill('answers');
-      await conclave.dialog.getByRole('option', { name: /^Check the answers/ }).click();
+      await conclave.dialog.getByRole('option', { name: /^Check student answers/ }).click();
       const { fragment } = await stateOf('crashed', 'raft', 5);
       const text = `Ada: ${fragment}\nBob: ${fragment.slice(0, 60)}`;
       await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(text);
@@ -153,17 +153,17 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'acts on a message').toEqual([]);
       await page.keyboard.press('Escape');
       await page.keyboard.press('w');
-      const lines = page.getByRole('list', { name: /^What can happen next/ }).getByRole('button');
+      const lines = page.getByRole('list', { name: /^Pending events/ }).getByRole('button');
       await expect(lines.first()).toBeFocused();
       await page.keyboard.press('5');
       await expect(lines.first()).toContainText('overdue');
       expect(await findings(page), 'choosing').toEqual([]);
       await page.keyboard.press('d');
-      await expect(page.getByRole('list', { name: 'What was done in this run' })).toBeVisible();
+      await expect(page.getByRole('list', { name: 'Actions in this run' })).toBeVisible();
       expect(await findings(page), 'what you did').toEqual([]);
       for (const [key, name] of [
-        ['Control+k', 'Do anything by name'],
-        ['a', 'Rules of the links'],
+        ['Control+k', 'Search commands'],
+        ['a', 'Network settings'],
       ] as const) {
         await page.keyboard.press(key);
         await expect(conclave.dialog.getByRole('heading', { name })).toBeVisible();
@@ -171,7 +171,7 @@ for (const theme of ['paper', 'night'] as const) {
         await page.keyboard.press('Escape');
         await expect(conclave.dialog).toHaveCount(0);
       }
-      await conclave.button('Set-up').click();
+      await conclave.button('Settings').click();
       await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
       expect(await findings(page), 'set-up').toEqual([]);
     });
@@ -181,14 +181,14 @@ for (const theme of ['paper', 'night'] as const) {
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);
       await page.keyboard.press('Shift+L');
       const panel = page.getByRole('complementary', { name: 'Write a lesson' });
-      const question = panel.getByRole('button', { name: 'Who will lead next?' });
+      const question = panel.getByRole('button', { name: 'Which node will be the next leader?' });
       await expect(question).toBeVisible();
       expect(await findings(page), 'a scene').toEqual([]);
       await question.click();
-      await panel.getByRole('button', { name: 'When is answer 1 right?' }).click();
-      await expect(panel.getByRole('group', { name: 'This answer is right if' })).toBeVisible();
+      await panel.getByRole('button', { name: 'When is answer 1 correct?' }).click();
+      await expect(panel.getByRole('group', { name: 'This answer is correct if' })).toBeVisible();
       expect(await findings(page), 'its question').toEqual([]);
-      await panel.getByRole('button', { name: 'Save, share' }).click();
+      await panel.getByRole('button', { name: 'Save and share' }).click();
       await expect(panel.getByRole('list')).toContainText('1 scene');
       expect(await findings(page), 'save and share').toEqual([]);
     });
@@ -197,7 +197,7 @@ for (const theme of ['paper', 'night'] as const) {
       const conclave = new Conclave(page);
       const [broken] = await brokenLinks();
       await page.goto(`./${broken?.fragment}`);
-      await expect(conclave.button('Open the start scenario')).toBeVisible();
+      await expect(conclave.button('Open the default scenario')).toBeVisible();
       expect(await findings(page)).toEqual([]);
     });
 
@@ -208,7 +208,7 @@ for (const theme of ['paper', 'night'] as const) {
         const conclave = new Conclave(page);
         await conclave.open((await stateOf('election', 'raft', 5)).fragment);
         await page.keyboard.press('f');
-        await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+        await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
         expect(await findings(page), 'present').toEqual([]);
         await page.keyboard.press('f');
         await conclave.button('Timeline').click();
@@ -226,9 +226,9 @@ for (const theme of ['paper', 'night'] as const) {
       const notes = await openNotes(page, context);
       expect(await findings(notes), 'notes').toEqual([]);
       await page.keyboard.press('f');
-      await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+      await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
       expect(await findings(page), 'question').toEqual([]);
-      for (const answer = page.getByText('Right.'); (await answer.count()) === 0;)
+      for (const answer = page.getByText('Correct.'); (await answer.count()) === 0;)
         await page.keyboard.press('PageDown');
       expect(await findings(page), 'answer').toEqual([]);
     });
@@ -237,12 +237,12 @@ for (const theme of ['paper', 'night'] as const) {
       await breakable(page);
       await brokenFromTheStart(page, { name: 'data-node', value: /./ });
       await page.goto('./');
-      const alert = page.getByRole('alert').filter({ hasText: 'The picture failed' });
-      await expect(alert.getByRole('list', { name: 'The nodes' })).toBeVisible();
+      const alert = page.getByRole('alert').filter({ hasText: 'The cluster view stopped working' });
+      await expect(alert.getByRole('list', { name: 'Node states' })).toBeVisible();
       expect(await findings(page), 'a part').toEqual([]);
       await breakPart(page, { name: 'data-panel', value: /open/ });
       await page.getByRole('button', { name: 'Why', exact: true }).click();
-      await expect(page.getByRole('heading', { name: 'The page failed' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: 'Something went wrong' })).toBeVisible();
       expect(await findings(page), 'the page').toEqual([]);
     });
 
@@ -266,10 +266,10 @@ for (const theme of ['paper', 'night'] as const) {
       const conclave = new Conclave(page);
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);
       expect(await findings(page)).toEqual([]);
-      await conclave.button('Set-up and more').click();
+      await conclave.button('Settings and more').click();
       await expect(conclave.dialog).toBeVisible();
       expect(await findings(page), 'more').toEqual([]);
-      await conclave.dialog.getByRole('button', { name: 'Set-up' }).click();
+      await conclave.dialog.getByRole('button', { name: 'Settings', exact: true }).click();
       await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
       expect(await findings(page), 'set-up').toEqual([]);
       await page.keyboard.press('Escape');

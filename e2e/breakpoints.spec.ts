@@ -41,7 +41,9 @@ test('stops when a leader is seated, each time, at the fastest pace', async ({ p
 
   const first = await momentOf(CRASH, ({ world }) => world.seats.length === 1);
   await page.keyboard.press('Space');
-  await expect(conclave.caption).toContainText('Stopped: a node becomes the leader.');
+  await expect(conclave.caption).toContainText(
+    'Paused at a breakpoint: a node becomes the leader.',
+  );
   await conclave.expectPlaying(false);
   await conclave.expectMs(first.us);
   await expect.poll(() => conclave.address()?.at?.event).toBe(first.event);
@@ -52,9 +54,11 @@ test('stops when a leader is seated, each time, at the fastest pace', async ({ p
   );
   await page.keyboard.press('Space');
   await conclave.expectMs(second.us);
-  await expect(conclave.caption).toContainText('Stopped: a node becomes the leader.');
+  await expect(conclave.caption).toContainText(
+    'Paused at a breakpoint: a node becomes the leader.',
+  );
   await page.keyboard.press('.');
-  await expect(conclave.caption).not.toContainText('Stopped');
+  await expect(conclave.caption).not.toContainText('Paused at a breakpoint');
 });
 
 test(
@@ -65,8 +69,8 @@ test(
     await openAtStart(conclave, CRASH);
     const sheet = await openStops(conclave);
     const add = async (who: string, what: string): Promise<void> => {
-      await sheet.getByRole('combobox', { name: 'Who' }).selectOption(who);
-      await sheet.getByRole('combobox', { name: 'Does what' }).selectOption(what);
+      await sheet.getByRole('combobox', { name: 'Node' }).selectOption(who);
+      await sheet.getByRole('combobox', { name: 'Condition' }).selectOption(what);
       await sheet.getByRole('button', { name: 'Add' }).click();
     };
     await add('n2', 'grants a vote or a promise');
@@ -79,17 +83,19 @@ test(
     );
     await conclave.button('Play').click();
     await conclave.expectMs(vote.us);
-    await expect(conclave.caption).toContainText('Stopped: n2 grants a vote or a promise.');
+    await expect(conclave.caption).toContainText(
+      'Paused at a breakpoint: n2 grants a vote or a promise.',
+    );
 
     await votes.uncheck();
     await add('any node', 'gets RequestVoteReply');
     await conclave.button('Play').click();
     await expect(conclave.caption).toContainText(
-      'Stopped: a message RequestVoteReply is delivered.',
+      'Paused at a breakpoint: a message RequestVoteReply is delivered.',
     );
     await expect.poll(() => conclave.ms()).toBeGreaterThan(vote.us / 1000);
 
-    const own = sheet.getByRole('button', { name: /^Take away:/ });
+    const own = sheet.getByRole('button', { name: /^Remove breakpoint:/ });
     await expect(own).toHaveCount(2);
     await own.first().click();
     await own.first().click();
@@ -123,9 +129,12 @@ test(
     await expect(sheet).toHaveCount(0);
     for (let step = 0; step < 16; step++) await page.keyboard.press('+');
     await page.keyboard.press('Space');
-    await expect(conclave.caption).toContainText('Stopped: something goes wrong (Checks).', {
-      timeout: 20_000,
-    });
+    await expect(conclave.caption).toContainText(
+      'Paused at a breakpoint: something goes wrong (Checks).',
+      {
+        timeout: 20_000,
+      },
+    );
     await conclave.expectPlaying(false);
   },
 );

@@ -45,7 +45,7 @@ for (const kind of KINDS) {
       tainted: 'tainted' in Object.prototype,
     }));
     expect(left).toEqual({ stored: 0, tainted: false });
-    await conclave.button('Open the start scenario').click();
+    await conclave.button('Open the default scenario').click();
     await expect(conclave.nodes).toHaveCount(5);
     await expect(alert).toHaveCount(0);
     expect(await conclave.leader()).toMatch(/^n\d$/);
@@ -73,7 +73,7 @@ test('a broken link leaves the run that was there untouched, undo included', asy
     window.location.hash = hash;
   }, broken?.fragment ?? '');
   await expect(page.getByRole('heading', { name: 'This link cannot be opened' })).toBeVisible();
-  await expect(page.getByText('Your own run is untouched.')).toBeVisible();
+  await expect(page.getByText('Your current run has not been changed.')).toBeVisible();
   await conclave.button('Keep my work').click();
   await expect.poll(() => conclave.said()).toEqual(said);
   await expect.poll(() => conclave.deeds()).toMatchObject([{ do: 'crash' }]);

@@ -8,7 +8,7 @@ import { stateOf } from './support/states';
 
 /** The list of what can happen next. */
 function listOf(page: Page): Locator {
-  return page.getByRole('list', { name: 'What can happen next, soonest first' });
+  return page.getByRole('list', { name: 'Pending events, earliest first' });
 }
 
 function linesOf(page: Page): Locator {
@@ -34,7 +34,7 @@ test(
     const conclave = await inElection(page);
     await conclave.button('Choose what happens next').click();
     await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
-    await expect(conclave.stage.locator('xpath=..').getByText('Time is held')).toBeVisible();
+    await expect(conclave.stage.locator('xpath=..').getByText('Events on hold')).toBeVisible();
     const lines = linesOf(page);
     const count = await lines.count();
     expect(count).toBeGreaterThan(4);
@@ -59,9 +59,9 @@ test(
 
     await page.getByRole('button', { name: 'Disk writes', exact: true }).click();
     await expect(page.getByText('Held: Messages, Timers')).toBeVisible();
-    await conclave.details.getByRole('button', { name: 'Let everything go' }).click();
+    await conclave.details.getByRole('button', { name: 'Release all events' }).click();
     await expect(listOf(page)).toHaveCount(0);
-    await expect(page.getByText('Time is held')).toHaveCount(0);
+    await expect(page.getByText('Events on hold')).toHaveCount(0);
     await expectReplay(conclave, [
       { do: 'hold' },
       { do: 'choose' },
@@ -110,8 +110,8 @@ test(
     const names = await linesOf(page).evaluateAll((all) => all.map((one) => one.textContent));
     const { hash } = new URL(page.url());
     await conclave.openAfresh(hash);
-    await expect(page.getByText('Time is held', { exact: true })).toBeVisible();
-    await conclave.button('Show what can happen next').first().click();
+    await expect(page.getByText('Events on hold', { exact: true })).toBeVisible();
+    await conclave.button('Show pending events').first().click();
     await expect(linesOf(page)).toHaveText(names);
     await page.keyboard.press('u');
     await expect.poll(() => conclave.acts()).toMatchObject([]);
@@ -121,7 +121,7 @@ test(
 test('on a phone: the list is a sheet below the stage', SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await inElection(page);
-  await conclave.button('Set-up and more').click();
+  await conclave.button('Settings and more').click();
   await conclave.dialog.getByRole('button', { name: 'Choose what happens next' }).click();
   const lines = linesOf(page);
   await expect(lines.first()).toBeVisible();

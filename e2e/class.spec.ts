@@ -22,7 +22,7 @@ interface Wanted {
 }
 
 /** Set as a task in the last scene. */
-const EXERCISE = 'Make two servers believe that they lead, for half a second.';
+const EXERCISE = 'Make two servers claim to be the leader at the same time for half a second.';
 
 /**
  * Seven topics: why a leader; Bully and its partition; a ring; Raft's election, a split vote and an old leader; the herd
@@ -38,10 +38,10 @@ const SCENES: readonly Wanted[] = [
     notes: 'Let three of them play n2, n3 and n4 with name tags.',
   },
   {
-    ...{ find: 'bully cut', title: 'The network is cut and heals', of: 'Bully, first steps' },
+    ...{ find: 'bully cut', title: 'The network is cut and heals', of: 'Bully, beginner' },
     say: 'Now the network between these five is cut, and later it heals.',
     notes: 'Take a show of hands. Most believe that healing helps.',
-    ask: 'Will two believe that they lead, at the same time?',
+    ask: 'Will two nodes claim to be the leader at the same time?',
   },
   {
     ...{ find: 'ring', title: 'One number sets out', of: 'Ring: Who will lead' },
@@ -52,10 +52,10 @@ const SCENES: readonly Wanted[] = [
     notes: 'Point at the arcs before anybody answers.',
   },
   {
-    ...{ find: 'raft split vote', title: 'A split vote', of: 'Raft, next steps' },
+    ...{ find: 'raft split vote', title: 'A split vote', of: 'Raft, intermediate' },
     say: 'Two servers ask for votes at the same instant.',
     notes: 'Ask why the waits are drawn by lot.',
-    ask: 'Who will lead next?',
+    ask: 'Which node will be the next leader?',
   },
   {
     ...{ find: 'raft gives way', title: 'Who gives way?', of: 'Raft: Which of the two' },
@@ -110,29 +110,29 @@ async function prepare(page: Page): Promise<string> {
   const { dialog } = new Conclave(page);
   const panel = page.getByRole('complementary', { name: 'Write a lesson' });
   await page.getByRole('button', { name: 'Write a lesson' }).click();
-  await write(page, panel.getByRole('textbox', { name: 'Name of the lesson' }), NAME);
-  await panel.getByRole('button', { name: 'Choose scenarios' }).click();
+  await write(page, panel.getByRole('textbox', { name: 'Lesson title' }), NAME);
+  await panel.getByRole('button', { name: 'Browse scenarios' }).click();
   for (const { find, title, of } of SCENES) {
     await expect(dialog.getByRole('searchbox')).toBeFocused();
     await page.keyboard.insertText(find);
     const card = dialog.getByRole('listitem').filter({ hasText: `${title} ${of}` });
     await card.getByRole('button', { name: /^Add “/ }).click();
-    await expect(card.getByRole('button', { name: /is in the lesson$/ })).toBeVisible();
+    await expect(card.getByRole('button', { name: /was added to the lesson$/ })).toBeVisible();
   }
   await page.keyboard.press('Escape');
-  const summary = panel.getByRole('textbox', { name: 'Summary, shown after the last scene' });
+  const summary = panel.getByRole('textbox', { name: 'Summary (shown after the last scene)' });
   await write(page, summary, SUMMARY);
   for (const [at, { title, say, notes, ask }] of SCENES.entries()) {
     const scene = panel.getByRole('listitem', { name: `${at + 1}: ${title}` });
     await scene.getByRole('button', { name: title }).last().click();
-    const text = scene.getByRole('textbox', { name: 'Text for the class' });
+    const text = scene.getByRole('textbox', { name: 'Text for students' });
     if (say !== undefined) await write(page, text, say);
     // Before those that came with the scene.
-    await write(page, scene.getByRole('textbox', { name: 'Notes, only for you' }), `${notes}\n`);
+    await write(page, scene.getByRole('textbox', { name: 'Speaker notes' }), `${notes}\n`);
     if (ask !== undefined) await scene.getByRole('button', { name: ask }).click();
   }
-  await panel.getByRole('button', { name: 'Copy a link to this scene alone' }).click();
-  await expect(panel).toContainText('The link is copied.');
+  await panel.getByRole('button', { name: 'Copy a link to this scene' }).click();
+  await expect(panel).toContainText('Link copied.');
   return page.evaluate(() => navigator.clipboard.readText());
 }
 

@@ -51,7 +51,7 @@ test('one crash hits both leaders; the faster one is marked; the link brings it 
 
   // The next leader is Raft's; Bully's comes later.
   await page.keyboard.press('n');
-  await expect(clusterOf(page, 'Raft')).toContainText(/First: leader again after \d+ ms/);
+  await expect(clusterOf(page, 'Raft')).toContainText(/First to recover: \d+ ms/);
   await expect(clusterOf(page, 'Bully')).toContainText(/No leader for \d+ ms/);
   await expect(leaderOf(page, 'Raft')).toHaveCount(1);
   await expect(leaderOf(page, 'Bully')).toHaveCount(0);
@@ -59,7 +59,7 @@ test('one crash hits both leaders; the faster one is marked; the link brings it 
   await expect(leaderOf(page, 'Bully')).toHaveCount(1);
   await expect(async () => {
     const [ofRaft, ofBully] = [await figuresOf(page, 'Raft'), await figuresOf(page, 'Bully')];
-    const without = 'Without a leader';
+    const without = 'Time without a leader';
     expect(number(ofRaft[without])).toBeLessThan(number(ofBully[without]));
     expect(ofRaft[without]).toContain('Best');
     expect(ofBully[without]).not.toContain('Best');
@@ -87,7 +87,7 @@ test('one crash hits both leaders; the faster one is marked; the link brings it 
     expect([await figuresOf(page, 'Raft'), await figuresOf(page, 'Bully')]).toEqual(before);
   }).toPass();
 
-  await page.getByRole('button', { name: 'Leave the comparison' }).click();
+  await page.getByRole('button', { name: 'Exit comparison' }).click();
   await expect(conclave.nodes).toHaveCount(5);
   await expect(conclave.node(raft ?? ''), 'what was done stays').toHaveAccessibleName(/crashed/);
   await expect.poll(() => conclave.address()?.beside).toBeUndefined();
@@ -101,9 +101,9 @@ test('play rests once each has a leader again, and that is told once', SLOW, asy
   // What is slow is worth seeing, but not here.
   for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
   await conclave.button('Play').click();
-  const told = page.getByRole('status', { name: 'Who has a leader again' });
+  const told = page.getByRole('status', { name: 'Recovery status' });
   await expect(told).toHaveText(
-    /^Raft: First: leader again after \d+ ms\. Noticed after \d+ ms, then .* Bully: Leader again/,
+    /^Raft: First to recover: \d+ ms\. Detection took \d+ ms and .* Bully: Recovered after/,
   );
   await conclave.expectPlaying(false);
   const ms = await conclave.ms();
@@ -122,23 +122,26 @@ test(
     await page.keyboard.press('c');
     await page.keyboard.press('Shift+ArrowLeft');
     await page.keyboard.press('Shift+L');
-    await conclave.button('Try it').click();
+    await conclave.button('Preview').click();
     const lesson = page.getByRole('complementary', { name: 'Lesson' });
     await expect(lesson).toContainText('1 of 1');
     await expect(conclave.stage).toHaveCount(2);
-    await expect(page.getByRole('button', { name: 'Leave the comparison' })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: 'Exit comparison' })).toHaveCount(0);
 
     await page.keyboard.press('f');
-    for (let presses = 0; presses < 20 && (await lesson.getByText('That was it').count()) === 0;) {
+    for (
+      let presses = 0;
+      presses < 20 && (await lesson.getByText('Lesson complete').count()) === 0;
+    ) {
       presses++;
       await page.keyboard.press('PageDown');
     }
-    await expect(lesson).toContainText('That was it');
+    await expect(lesson).toContainText('Lesson complete');
     await page.keyboard.press('f');
 
-    await lesson.getByRole('button', { name: 'Leave the lesson' }).click();
+    await lesson.getByRole('button', { name: 'Exit the lesson' }).click();
     await expect(conclave.stage, 'as it was before').toHaveCount(2);
-    await expect(page.getByRole('button', { name: 'Leave the comparison' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Exit comparison' })).toBeVisible();
   },
 );
 
@@ -153,7 +156,7 @@ for (const [name, viewport] of [
       const conclave = new Conclave(page);
       await conclave.open();
       await page.keyboard.press('v');
-      await conclave.button('Add a third').click();
+      await conclave.button('Add a third cluster').click();
       await page.getByRole('button', { name: /^Compare Raft with/ }).click();
       await expect(conclave.stage).toHaveCount(3);
       const middle = async (): Promise<number> => {
@@ -164,7 +167,7 @@ for (const [name, viewport] of [
       const before = await middle();
       await page.keyboard.press('c');
       await page.keyboard.press('n');
-      const verdict = clusterOf(page, 'Raft').getByText(/leader again after/);
+      const verdict = clusterOf(page, 'Raft').getByText(/First to recover/);
       await expect(verdict).toBeVisible();
       const hidden = await verdict.evaluate((one) => {
         const { left, top, width, height } = one.getBoundingClientRect();

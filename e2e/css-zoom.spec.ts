@@ -41,7 +41,7 @@ async function openPresenting(page: Page, isWebKit: boolean): Promise<Conclave> 
   const conclave = new Conclave(page);
   await conclave.open(fragment);
   await page.keyboard.press('f');
-  await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+  await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
   return conclave;
 }
 
@@ -76,7 +76,7 @@ for (const engine of ['standard', 'WebKit']) {
       await page.keyboard.press('Escape');
 
       await page
-        .getByRole('toolbar', { name: 'Present mode' })
+        .getByRole('toolbar', { name: 'Presentation mode' })
         .getByRole('button', { name: 'Timeline' })
         .click();
       const divider = page.locator('.timeline__divider');

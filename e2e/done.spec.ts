@@ -29,14 +29,14 @@ test('an act gets another time, another is added, one goes, and undo takes each 
   await expect(crash).toHaveValue('soon');
   await crash.fill('10');
   await crash.press('Enter');
-  await expect(list).toContainText('Nothing came of it: nobody leads.');
+  await expect(list).toContainText('No effect: nobody leads.');
   await expect(crash).toHaveValue('10 ms');
   await expect(crash).toBeFocused();
   await expect.poll(actMs).toEqual([10]);
 
-  const form = conclave.details.getByRole('region', { name: 'Do something at another time' });
-  await form.getByRole('combobox', { name: 'To whom' }).selectOption('n2');
-  await form.getByRole('textbox', { name: 'At what time' }).fill('0.005 s');
+  const form = conclave.details.getByRole('region', { name: 'Schedule an action' });
+  await form.getByRole('combobox', { name: 'Target' }).selectOption('n2');
+  await form.getByRole('textbox', { name: 'Scheduled time' }).fill('0.005 s');
   await form.getByRole('button', { name: 'Add' }).click();
   await expect(list).toHaveCount(2);
   await expect(list.first()).toContainText('n2 crashes.');
@@ -51,7 +51,7 @@ test('an act gets another time, another is added, one goes, and undo takes each 
   expect(await conclave.said()).toEqual(said);
 
   await page.keyboard.press('d');
-  await conclave.button('Take away: Crash n2').click();
+  await conclave.button('Remove: Crash n2').click();
   await expect(list).toHaveCount(1);
   await expect(conclave.node('n2')).not.toHaveAccessibleName('n2: crashed');
   await conclave.details.getByRole('button', { name: 'Undo' }).click();
@@ -66,7 +66,7 @@ test('an act gets another time, another is added, one goes, and undo takes each 
   await page.keyboard.press('Enter');
   await conclave.toolbar('n4').getByRole('button', { name: 'Crash' }).press('Enter');
   await expect(list).toHaveCount(1);
-  await conclave.details.getByRole('button', { name: 'Do again' }).click();
+  await conclave.details.getByRole('button', { name: 'Reapply' }).click();
   await expect(list).toHaveCount(3);
   await expect.poll(actMs).toEqual([0, 5, 10]);
 });

@@ -31,7 +31,8 @@ async function visit(page: Page, html: string): Promise<() => Promise<void>> {
 }
 
 /** The run in words: of a frame, or of the page itself. */
-const toldBy = (of: FrameLocator | Page) => of.getByRole('region', { name: 'The run in words' });
+const toldBy = (of: FrameLocator | Page) =>
+  of.getByRole('region', { name: 'Text description of the run' });
 
 async function eventOf(of: FrameLocator | Page): Promise<string> {
   const words = (await toldBy(of).textContent()) ?? '';
@@ -51,10 +52,8 @@ test('the code from Share shows the run in another site, at any width, and leads
   await page.keyboard.press('n');
   const leader = await conclave.leader();
   await page.keyboard.press('s');
-  await conclave.dialog.getByText('In a web page').click();
-  const code = await conclave.dialog
-    .getByRole('textbox', { name: 'Code for the page' })
-    .inputValue();
+  await conclave.dialog.getByText('Embed', { exact: true }).click();
+  const code = await conclave.dialog.getByRole('textbox', { name: 'Embed code' }).inputValue();
   const event = await eventOf(page);
 
   const other = await context.newPage();
@@ -65,7 +64,7 @@ test('the code from Share shows the run in another site, at any width, and leads
   const close = await visit(other, frames.join(''));
   for (const px of widths) {
     const frame = other.frameLocator(`#px${px}`);
-    await expect(toldBy(frame)).toContainText(`${event} It is paused. Leading: ${leader}`);
+    await expect(toldBy(frame)).toContainText(`${event} The run is paused. Leader: ${leader}`);
     await frame.getByRole('button', { name: 'Play' }).click();
     await expect(toldBy(frame)).not.toContainText(event);
     await frame.getByRole('button', { name: 'Pause' }).click();
@@ -77,11 +76,11 @@ test('the code from Share shows the run in another site, at any width, and leads
     expect(touched).toEqual([]);
   }
   const frame = other.frameLocator('#px900');
-  await expect(toldBy(frame)).toContainText('It is paused');
+  await expect(toldBy(frame)).toContainText('The run is paused');
   const now = await eventOf(frame);
   const way = frame.getByRole('link', { name: 'Open in Conclave' });
   await page.goto((await way.getAttribute('href')) ?? '');
-  await expect(toldBy(page)).toContainText(`${now} It is paused`);
+  await expect(toldBy(page)).toContainText(`${now} The run is paused`);
   await close();
   await site.close();
 });
@@ -114,7 +113,7 @@ test(
       ['', 'This frame was given no run to show.'],
       [`${link.slice(0, 30)}`, 'The link is damaged'],
       [`${link}&from=soon`, 'Write a time in ms'],
-      [`${link}&loop=yes`, 'This run never ends'],
+      [`${link}&loop=yes`, 'This run has no end'],
     ] as const;
     for (const [fragment, said] of problems) {
       await open(fragment);
@@ -141,7 +140,7 @@ test('every algorithm and every workload runs in it', SLOW, async ({ page }) => 
     const src = address + fragment;
     await page.locator('iframe').evaluate((element, to) => element.setAttribute('src', to), src);
     await expect(toldBy(frame)).toContainText(
-      new RegExp(`after event ${event}\\. It (is paused|has ended)\\. Leading:`),
+      new RegExp(`after event ${event}\\. It (is paused|has ended)\\. Leader:`),
     );
   }
   await close();

@@ -35,7 +35,7 @@ const panel = (name: 'Why' | 'Node' | 'Events' | 'Checks', broken: Break): PartO
     if (name !== 'Why') await page.getByRole('tab', { name }).click();
   },
   whole: ({ page }) => page.getByRole('tabpanel', { name }).locator('p, li, h3, select').first(),
-  says: /failed\. The run goes on\./,
+  says: /stopped working\. Your run is not affected\./,
 });
 
 const dialog = (name: string, broken: Break, key: string): PartOfPage => ({
@@ -43,7 +43,7 @@ const dialog = (name: string, broken: Break, key: string): PartOfPage => ({
   broken,
   open: async ({ page }) => page.keyboard.press(key),
   whole: ({ page }) => page.getByRole('dialog').getByRole('heading', { name, exact: true }),
-  says: /^This sheet failed/,
+  says: /^This dialog stopped working/,
 });
 
 const PARTS: readonly PartOfPage[] = [
@@ -51,43 +51,43 @@ const PARTS: readonly PartOfPage[] = [
     called: 'the title row',
     broken: ofClass('title-row__name'),
     whole: ({ page }) => page.getByRole('heading', { level: 1 }),
-    says: /^The title row failed/,
+    says: /^The header stopped working/,
   },
   {
     called: 'the painter of the stage',
     broken: { name: 'data-node', value: /^n\d$/ },
     whole: ({ nodes }) => nodes.first(),
-    says: /^The picture failed/,
+    says: /^The cluster view stopped working/,
   },
   {
     called: 'the legend',
     broken: ofClass('legend'),
     whole: ({ page }) => page.getByRole('list', { name: 'Marks in the picture' }),
-    says: /^The list of marks failed/,
+    says: /^The legend stopped working/,
   },
   {
     called: 'the caption',
     broken: { name: 'data-caption', value: /.*/ },
     whole: ({ page }) => page.locator('[data-caption]'),
-    says: /^The caption failed/,
+    says: /^The caption stopped working/,
   },
   {
     called: 'the invitation',
     broken: ofClass('invitation'),
     whole: (conclave) => conclave.button('Start here'),
-    says: /^The next step failed/,
+    says: /^The suggestion button stopped working/,
   },
   {
     called: 'the strip',
     broken: ofClass('strip__base'),
     whole: ({ strip }) => strip,
-    says: /^The strip failed/,
+    says: /^The leader bar stopped working/,
   },
   {
     called: 'the row of controls',
     broken: ofClass('transport__pace'),
     whole: (conclave) => conclave.button('Slower'),
-    says: /^The row of controls failed/,
+    says: /^The playback toolbar stopped working/,
   },
   panel('Why', { name: 'class', value: /^why/ }),
   panel('Node', { name: 'class', value: /^node__/ }),
@@ -98,17 +98,17 @@ const PARTS: readonly PartOfPage[] = [
     broken: ofClass('tabs'),
     open: async (conclave) => conclave.button('Why').click(),
     whole: ({ page }) => page.getByRole('tablist', { name: 'Details' }),
-    says: /^The panel failed/,
+    says: /^The panel stopped working/,
   },
   {
     called: 'the timeline',
     broken: ofClass('timeline__plot'),
     open: async (conclave) => conclave.button('Timeline').click(),
     whole: ({ page }) => page.locator('canvas'),
-    says: /^The timeline failed/,
+    says: /^The timeline stopped working/,
   },
-  dialog('Keys', ofClass('keys'), '?'),
-  dialog('Do anything by name', ofClass('palette'), 'Control+k'),
+  dialog('Shortcuts', ofClass('keys'), '?'),
+  dialog('Search commands', ofClass('palette'), 'Control+k'),
   dialog('Share this run', { name: 'class', value: /^share/ }, 's'),
   {
     called: 'the toolbar of a node',
@@ -118,7 +118,7 @@ const PARTS: readonly PartOfPage[] = [
       await conclave.page.mouse.click(x, y);
     },
     whole: (conclave) => conclave.toolbar('n2'),
-    says: /^This menu failed/,
+    says: /^This menu stopped working/,
   },
   {
     called: 'the menu of a node',
@@ -128,20 +128,20 @@ const PARTS: readonly PartOfPage[] = [
       await page.keyboard.press('m');
     },
     whole: ({ page }) => page.getByRole('menu'),
-    says: /^This menu failed/,
+    says: /^This menu stopped working/,
   },
   {
     called: 'the bar of present mode',
     broken: ofClass('present-bar'),
     open: async ({ page }) => page.keyboard.press('f'),
-    whole: ({ page }) => page.getByRole('toolbar', { name: 'Present mode' }),
-    says: /^The bar failed/,
+    whole: ({ page }) => page.getByRole('toolbar', { name: 'Presentation mode' }),
+    says: /^The presentation toolbar stopped working/,
   },
 ];
 
 /** The run can be driven and looked at: by key, and read from whatever still says how it stands. */
 async function expectAlive(page: Page): Promise<void> {
-  const twin = page.getByRole('list', { name: 'The nodes' });
+  const twin = page.getByRole('list', { name: 'Node states' });
   await expect(twin.first()).toContainText('is the leader');
   const old = /(\w+): [^\n]*is the leader/.exec((await twin.first().innerText()) ?? '')?.[1];
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
@@ -175,7 +175,7 @@ for (const part of PARTS) {
       await expect(conclave.leaders).toHaveCount(1);
     }
     await mend(page);
-    await said.getByRole('button', { name: /^(Try again|Show it again)$/ }).click();
+    await said.getByRole('button', { name: /^(Try again|Reload panel)$/ }).click();
     await expect(said).toHaveCount(0);
     await expect(part.whole(conclave)).toBeVisible();
   });
@@ -188,8 +188,8 @@ test(
     await breakable(page);
     await brokenFromTheStart(page, { name: 'data-node', value: /./ });
     await page.goto('./');
-    const alert = page.getByRole('alert').filter({ hasText: 'The picture failed' });
-    await expect(alert.getByRole('list', { name: 'The nodes' })).toContainText('is the leader');
+    const alert = page.getByRole('alert').filter({ hasText: 'The cluster view stopped working' });
+    await expect(alert.getByRole('list', { name: 'Node states' })).toContainText('is the leader');
     await page.keyboard.press('c');
     await expect(alert).toContainText('crashed');
     await page.keyboard.press('n');
@@ -210,28 +210,28 @@ test('a page that fails as a whole: the run is carried away first, and one press
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await breakPart(page, { name: 'data-panel', value: /open/ });
   await conclave.button('Why').click();
-  const screen = page.getByRole('alert').filter({ hasText: 'The page failed' });
+  const screen = page.getByRole('alert').filter({ hasText: 'Something went wrong' });
   await expect(screen).toBeVisible();
   const offers = await screen.getByRole('button').allTextContents();
   expect(offers).toEqual([
-    'Save my run as a file',
-    'Copy its link',
-    'Show the page again',
-    'Load the page again',
+    'Save run as a file',
+    'Copy link',
+    'Try again',
+    'Reload page',
     'Start over',
   ]);
 
   const saving = page.waitForEvent('download');
-  await conclave.button('Save my run as a file').click();
+  await conclave.button('Save run as a file').click();
   const saved: unknown = JSON.parse(readFileSync(await (await saving).path(), 'utf8'));
   expect(saved).toMatchObject({ v: 2, algorithm: 'raft', commands: [{ do: 'crash' }] });
-  await conclave.button('Copy its link').click();
+  await conclave.button('Copy link').click();
   await expect(screen.getByRole('status')).toHaveText('Link copied.');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/#s=/);
 
   await mend(page);
-  await conclave.button('Show the page again').click();
+  await conclave.button('Try again').click();
   await expect(conclave.node(old), 'the run is the same').toHaveAccessibleName(`${old}: crashed`);
   await expect(conclave.details).toBeVisible();
   await conclave.openAfresh(new URL(link).hash);
@@ -296,7 +296,7 @@ test(
     await expect.poll(loads).toBe(2);
     await expect(conclave.nodes.first()).toBeVisible();
     await conclave.button('Why').click();
-    const said = page.getByRole('alert').filter({ hasText: 'The panel failed' });
+    const said = page.getByRole('alert').filter({ hasText: 'The panel stopped working' });
     await expect(said).toBeVisible();
     expect(loads()).toBe(2);
     await said.getByRole('button', { name: 'Close' }).click();

@@ -93,16 +93,16 @@ test('pictures stand alone and look like the page; text says what happened', asy
   const clip = { ...box, width: box.width - 360 };
   const seen = addressOf('image/png', await page.screenshot({ clip }));
   await conclave.button('Share').click();
-  await conclave.dialog.getByRole('button', { name: 'For slides and papers' }).click();
-  await conclave.dialog.getByLabel('For a slide: 16:9, larger words').uncheck();
+  await conclave.dialog.getByRole('button', { name: 'Export' }).click();
+  await conclave.dialog.getByLabel('For slides (16:9, larger text)').uncheck();
   const svg = addressOf('image/svg+xml', await saved(page, 'Save as SVG'));
   const asSeen = await shown(page, svg, seen);
   expect(asSeen.width).toBe(Math.round(clip.width));
   expect(asSeen.unlike).toBeLessThan(0.002);
-  await conclave.dialog.getByLabel('Colours').selectOption('night');
+  await conclave.dialog.getByLabel('Theme').selectOption('night');
   const night = addressOf('image/svg+xml', await saved(page, 'Save as SVG'));
   expect((await shown(page, night, seen)).unlike).toBeGreaterThan(0.5);
-  await conclave.dialog.getByLabel('For a slide: 16:9, larger words').check();
+  await conclave.dialog.getByLabel('For slides (16:9, larger text)').check();
   const png = await shown(page, addressOf('image/png', await saved(page, 'Save as PNG')));
   expect(png).toMatchObject({ width: 2560, height: 1440 });
   expect(png.inks).toBeGreaterThan(20);
@@ -110,7 +110,7 @@ test('pictures stand alone and look like the page; text says what happened', asy
     /^sequenceDiagram\n.* crashes/s,
   );
   expect((await saved(page, 'ShiViz log')).toString()).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
-  expect((await saved(page, 'Lines of JSON')).toString()).toMatch(/^\{"event":\d+,"atMs":/);
+  expect((await saved(page, 'JSON Lines')).toString()).toMatch(/^\{"event":\d+,"atMs":/);
 });
 
 /** How a video plays in a page of its own. */
@@ -146,15 +146,15 @@ test('a marked part becomes a GIF and a video while the page goes on', LONG, asy
   await page.keyboard.press('Control+k');
   await conclave.dialog.getByRole('combobox').fill('slides');
   await page.keyboard.press('Enter');
-  await expect(conclave.dialog.getByText(/^The loop: /)).toBeVisible();
+  await expect(conclave.dialog.getByText(/^Current loop: /)).toBeVisible();
   await conclave.dialog.getByLabel('Format').selectOption('gif');
-  const drawn = await saved(page, 'Make the animation');
+  const drawn = await saved(page, 'Export animation');
   expect(await shown(page, addressOf('image/gif', drawn))).toMatchObject({
     width: 960,
     height: 540,
   });
   await conclave.dialog.getByLabel('Format').selectOption('webm');
-  const video = await played(page, 'video/webm', await saved(page, 'Make the animation'));
+  const video = await played(page, 'video/webm', await saved(page, 'Export animation'));
   expect(video).toMatchObject({ width: 1280, height: 720 });
   expect(video.seconds).toBeGreaterThan(1.5);
 });
@@ -169,29 +169,29 @@ test(
     await conclave.dialog.getByRole('button', { name: /^Compare Raft with/ }).click();
     await expect(conclave.stage).toHaveCount(2);
     await conclave.button('Share').click();
-    await conclave.dialog.getByRole('button', { name: 'For slides and papers' }).click();
+    await conclave.dialog.getByRole('button', { name: 'Export' }).click();
     const both = (await saved(page, 'Save as SVG')).toString();
     for (const name of ['Raft', 'Bully'])
       expect(both).toMatch(new RegExp(`<text[^>]*>${name}</text>`));
     const { violations } = await new AxeBuilder({ page }).include('.dialog').analyze();
     expect(violations.map(({ id }) => id)).toEqual([]);
 
-    await conclave.button('Make the animation').click();
+    await conclave.button('Export animation').click();
     await expect(conclave.dialog.getByRole('progressbar')).toBeVisible();
     await conclave.button('Cancel').click();
-    await expect(conclave.button('Make the animation')).toBeVisible();
-    await expect(conclave.notices.getByText('is saved')).toHaveCount(0);
+    await expect(conclave.button('Export animation')).toBeVisible();
+    await expect(conclave.notices.getByText(/^Saved /)).toHaveCount(0);
     await page.keyboard.press('Escape');
 
     await page.keyboard.press('Control+k');
     await conclave.dialog.getByRole('combobox').fill('many runs');
-    await conclave.dialog.getByRole('option', { name: /^Many runs/ }).click();
+    await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
     await conclave.dialog.getByLabel('Runs').selectOption('100');
     await conclave.dialog.getByRole('button', { name: 'Run', exact: true }).click();
     await expect(conclave.dialog.getByRole('slider')).toHaveCount(2, { timeout: 60_000 });
-    const chart = await saved(page, 'Chart as SVG');
+    const chart = await saved(page, 'Save chart as SVG');
     expect(chart.toString()).toMatch(
-      />Time without a leader<.*>Raft<.*>Bully<.*>A dot for each of/s,
+      />Time without a leader<.*>Raft<.*>Bully<.*>Each dot represents one of/s,
     );
     const [, wide, high] = /viewBox="0 0 (\d+) (\d+)"/.exec(chart.toString()) ?? [];
     expect(Number(wide) * 9).toBe(Number(high) * 16);
@@ -202,11 +202,9 @@ test(
 test('the menu of the stage leads there, on a phone too', SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openAt(page, 'crashed');
-  await conclave.button('Set-up and more').click();
-  await conclave.button('For slides and papers').click();
-  await expect(
-    conclave.dialog.getByRole('img', { name: 'How the picture will look' }),
-  ).toBeVisible();
+  await conclave.button('Settings and more').click();
+  await conclave.button('Export').click();
+  await expect(conclave.dialog.getByRole('img', { name: 'Image preview' })).toBeVisible();
   const wide = await conclave.dialog.evaluate((sheet) => sheet.scrollWidth - sheet.clientWidth);
   expect(wide).toBeLessThanOrEqual(0);
   await page.keyboard.press('Escape');
@@ -214,20 +212,15 @@ test('the menu of the stage leads there, on a phone too', SLOW, async ({ page })
   const box = await conclave.stage.boundingBox();
   if (box === null) throw new Error('no stage');
   await page.mouse.click(box.x + 20, box.y + 20, { button: 'right' });
-  await page.getByRole('menuitem', { name: 'Save a picture' }).click();
-  await expect(
-    conclave.dialog.getByRole('heading', { name: 'For slides and papers' }),
-  ).toBeVisible();
+  await page.getByRole('menuitem', { name: 'Export image' }).click();
+  await expect(conclave.dialog.getByRole('heading', { name: 'Export' })).toBeVisible();
 });
 
 test('a failed export shows an error in its dialog', SLOW, async ({ page }) => {
   const conclave = await openAt(page, 'crashed');
   await conclave.button('Share').click();
-  await conclave.dialog.getByRole('button', { name: 'For slides and papers' }).click();
-  await expect(conclave.dialog.getByAltText('How the picture will look')).toHaveAttribute(
-    'src',
-    /^blob:/,
-  );
+  await conclave.dialog.getByRole('button', { name: 'Export' }).click();
+  await expect(conclave.dialog.getByAltText('Image preview')).toHaveAttribute('src', /^blob:/);
   await page.evaluate(() => {
     let failures = 0;
     URL.createObjectURL = () => {
@@ -239,8 +232,8 @@ test('a failed export shows an error in its dialog', SLOW, async ({ page }) => {
     'Save as PNG',
     'Sequence diagram',
     'ShiViz log',
-    'Lines of JSON',
-    'Make the animation',
+    'JSON Lines',
+    'Export animation',
   ];
   const alert = conclave.dialog.getByRole('alert');
   for (const [index, name] of buttons.entries()) {
@@ -274,11 +267,11 @@ for (const entry of SWEPT) {
     await expect.poll(() => conclave.ms()).toBeGreaterThan(0);
     await page.keyboard.press(']');
     await conclave.button('Share').click();
-    await conclave.dialog.getByRole('button', { name: 'For slides and papers' }).click();
-    await expect(conclave.dialog.getByText(/^The loop: /)).toBeVisible();
+    await conclave.dialog.getByRole('button', { name: 'Export' }).click();
+    await expect(conclave.dialog.getByText(/^Current loop: /)).toBeVisible();
 
     for (const subject of ['stage', 'strip', 'timeline']) {
-      await conclave.dialog.getByLabel('What').selectOption(subject);
+      await conclave.dialog.getByLabel('Content').selectOption(subject);
       const png = await shown(page, addressOf('image/png', await saved(page, 'Save as PNG')));
       expect(png).toMatchObject({ width: 2560, height: 1440 });
       expect(png.inks).toBeGreaterThan(20);
@@ -286,7 +279,7 @@ for (const entry of SWEPT) {
 
     const format = conclave.dialog.getByLabel('Format');
     await format.selectOption('gif');
-    const gif = await shown(page, addressOf('image/gif', await saved(page, 'Make the animation')));
+    const gif = await shown(page, addressOf('image/gif', await saved(page, 'Export animation')));
     expect(gif).toMatchObject({ width: 960, height: 540 });
     expect(gif.inks).toBeGreaterThan(5);
 
@@ -296,7 +289,7 @@ for (const entry of SWEPT) {
     if (!hasMp4) test.info().annotations.push({ type: 'not tested', description: 'MP4' });
     for (const kind of hasMp4 ? ['webm', 'mp4'] : ['webm']) {
       await format.selectOption(kind);
-      const video = await played(page, `video/${kind}`, await saved(page, 'Make the animation'));
+      const video = await played(page, `video/${kind}`, await saved(page, 'Export animation'));
       expect(video).toMatchObject({ width: 1280, height: 720 });
     }
   });

@@ -42,17 +42,17 @@ interface Fault {
 
 const NODE_FAULTS: readonly Fault[] = [
   {
-    path: ['Clock', '10 % fast'],
+    path: ['Clock', '10% fast'],
     deed: { do: 'clock', node: NODE, ppm: 100_000 },
     seen: { node: /, its clock runs fast$/ },
   },
   {
-    path: ['Clock', '50 % slow'],
+    path: ['Clock', '50% slow'],
     deed: { do: 'clock', node: NODE, ppm: -500_000 },
     seen: { node: /, its clock runs slow$/ },
   },
   {
-    path: ['Clock', 'set 1000 ms ahead: no effect here'],
+    path: ['Clock', 'jump forward 1000 ms (no effect here)'],
     deed: { do: 'clock', node: NODE, jumpMs: 1000 },
     seen: { says: /The clock of n2 jumps ahead/ },
   },
@@ -62,22 +62,22 @@ const NODE_FAULTS: readonly Fault[] = [
     seen: { says: /n2/ },
   },
   {
-    path: ['Cut one way', 'It hears nothing'],
+    path: ['One-way partition', 'Drop incoming messages'],
     deed: { do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: NODE, oneWay: true },
     seen: { says: /n2.*cut|cut.*n2/i },
   },
   {
-    path: ['Make a timer ring', /^election timer/],
+    path: ['Fire a timer', /^election timer/],
     deed: { do: 'timeout', node: NODE },
     seen: { node: /^n2: candidate/ },
   },
   {
-    path: ['Pause, then resume', 'with messages first'],
+    path: ['Pause and resume', 'handle messages first'],
     deed: { do: 'pause', node: NODE, resumeFirst: 'messages' },
     seen: { node: /, paused$/ },
   },
   {
-    path: ['Crash and wipe'],
+    path: ['Crash and wipe disk'],
     deed: { do: 'wipe', node: NODE },
     seen: { node: /^n2: crashed, its disk emptied$/ },
   },
@@ -90,12 +90,12 @@ const LINK_FAULTS: readonly Fault[] = [
     seen: { says: /The way from n2 to n4 is cut/ },
   },
   {
-    path: ['Join again', 'both ways'],
+    path: ['Reconnect', 'both directions'],
     deed: { do: 'join', from: NODE, to: OTHER },
     seen: { says: /joined again/ },
   },
   {
-    path: ['Loss', '50 %'],
+    path: ['Message loss', '50%'],
     deed: { do: 'set', link: { from: NODE, to: OTHER, loss: 0.5 } },
     seen: { says: /between n2 and n4: 50 % are lost/ },
   },
@@ -105,22 +105,22 @@ const LINK_FAULTS: readonly Fault[] = [
     seen: { says: /between n2 and n4: a delay of 200 ms/ },
   },
   {
-    path: ['Duplicates', '50 %'],
+    path: ['Duplication', '50%'],
     deed: { do: 'set', link: { from: NODE, to: OTHER, duplicate: 0.5 } },
     seen: { says: /between n2 and n4: 50 % arrive twice/ },
   },
   {
-    path: ['Order', 'messages keep their order'],
+    path: ['Ordering', 'in order (FIFO)'],
     deed: { do: 'set', link: { from: NODE, to: OTHER, fifo: true } },
     seen: { says: /between n2 and n4: order is kept/ },
   },
   {
-    path: ['Stop messages', 'AppendEntries'],
+    path: ['Block messages', 'AppendEntries'],
     deed: { do: 'block', types: ['AppendEntries'], from: [NODE, OTHER], to: [NODE, OTHER] },
     seen: { says: /AppendEntries messages are stopped/ },
   },
   {
-    path: ['Let messages through', /^AppendEntries/],
+    path: ['Unblock messages', /^AppendEntries/],
     deed: { do: 'unblock', types: ['AppendEntries'] },
     seen: { says: /AppendEntries messages are delivered again/ },
   },
@@ -222,9 +222,9 @@ test('every fault of a message, by keyboard', SLOW, async ({ page }) => {
 /** Fills in the sheet of link rules and sets them. */
 async function fillRules(conclave: Conclave): Promise<void> {
   const { dialog, page } = conclave;
-  await dialog.getByRole('textbox', { name: 'Lost, in percent' }).fill('20');
-  await dialog.getByRole('textbox', { name: 'Shortest delay in ms' }).fill('20');
-  await dialog.getByRole('textbox', { name: 'Longest delay in ms' }).fill('40');
+  await dialog.getByRole('textbox', { name: 'Message loss in percent' }).fill('20');
+  await dialog.getByRole('textbox', { name: 'Minimum delay in ms' }).fill('20');
+  await dialog.getByRole('textbox', { name: 'Maximum delay in ms' }).fill('40');
   await page.keyboard.press('Enter');
   await expect(dialog).toHaveCount(0);
 }
@@ -234,8 +234,8 @@ const ALL_LINKS = { do: 'set', network: { loss: 0.2, delayMs: [20, 40] } };
 test('rules of all links, by mouse', SLOW, async ({ page }) => {
   const conclave = await atRest(page);
   await linkByMouse(conclave, NODE, OTHER);
-  await page.getByRole('menuitem', { name: /^All its rules/ }).click();
-  await conclave.dialog.getByRole('combobox', { name: 'Which links' }).selectOption('All links');
+  await page.getByRole('menuitem', { name: /^Network settings/ }).click();
+  await conclave.dialog.getByRole('combobox', { name: 'Links' }).selectOption('All links');
   await fillRules(conclave);
   await expectReplay(conclave, [ALL_LINKS]);
 });
@@ -243,10 +243,10 @@ test('rules of all links, by mouse', SLOW, async ({ page }) => {
 test('rules of all links, by keyboard; what makes no sense is refused', async ({ page }) => {
   const conclave = await atRest(page);
   await page.keyboard.press('a');
-  const loss = conclave.dialog.getByRole('textbox', { name: 'Lost, in percent' });
+  const loss = conclave.dialog.getByRole('textbox', { name: 'Message loss in percent' });
   await loss.fill('101');
   await page.keyboard.press('Enter');
-  await expect(conclave.dialog.getByRole('status')).toContainText('0 to 100 percent');
+  await expect(conclave.dialog.getByRole('status')).toContainText('between 0% and 100%');
   await fillRules(conclave);
   await expectReplay(conclave, [ALL_LINKS]);
 });
@@ -263,16 +263,16 @@ test('the set-up: disks, clocks and what a crashed node loses', SLOW, async ({ p
   // Nothing plays by itself then: the new run stands at its first reign.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = await atRest(page);
-  await conclave.button('Set-up').click();
+  await conclave.button('Settings').click();
   const { dialog } = conclave;
   await dialog
-    .getByRole('combobox', { name: 'A message that reaches a crashed node' })
-    .selectOption('waits for its restart');
-  await dialog.getByRole('combobox', { name: 'At the start, timers are' }).selectOption('random');
-  await dialog.getByRole('textbox', { name: 'Disk write, shortest, in ms' }).fill('1');
-  await dialog.getByRole('textbox', { name: 'Disk write, longest, in ms' }).fill('3');
-  await dialog.getByRole('textbox', { name: 'Clock of n2, percent fast' }).fill('10');
-  await dialog.getByRole('button', { name: 'Start with this' }).click();
+    .getByRole('combobox', { name: 'A message sent to a crashed node' })
+    .selectOption('is queued until the node restarts');
+  await dialog.getByRole('combobox', { name: 'Initial timers' }).selectOption('random');
+  await dialog.getByRole('textbox', { name: 'Minimum disk write time in ms' }).fill('1');
+  await dialog.getByRole('textbox', { name: 'Maximum disk write time in ms' }).fill('3');
+  await dialog.getByRole('textbox', { name: 'Clock drift of n2 in percent' }).fill('10');
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(dialog).toHaveCount(0);
   await expect
     .poll(() => conclave.address()?.document)

@@ -66,7 +66,7 @@ test('two clicks crash the leader and one jumps to the next reign', SLOW, async 
   await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await expect(conclave.toolbar(old)).toHaveCount(0);
-  await conclave.button('On to the next leader').click();
+  await conclave.button('Skip to the next leader').click();
   expect(await conclave.leader()).not.toBe(old);
 });
 
@@ -81,7 +81,7 @@ test('the invitation crashes the leader, and played out in Auto there is a new o
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await expect(conclave.leaders, 'within Auto’s own time').toHaveCount(1, { timeout: 20_000 });
   expect(await conclave.leader()).not.toBe(old);
-  await expect(page.getByRole('button', { name: /^Step back: why did n\d win\?$/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^See why n\d won\.$/ })).toBeVisible();
 });
 
 test('a message that is clicked shows its fields', async ({ page }) => {

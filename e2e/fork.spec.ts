@@ -34,7 +34,7 @@ test('an act in the past drops later acts, says so, and undo brings them back', 
   await page.keyboard.press('Enter');
   await conclave.toolbar('n1').getByRole('button', { name: 'Crash' }).press('Enter');
   await expect(conclave.node('n1')).toHaveAccessibleName('n1: crashed');
-  await expect(conclave.notices).toContainText('2 things you did later are undone');
+  await expect(conclave.notices).toContainText('2 later actions were undone');
   await expect.poll(() => deeds(conclave)).toEqual(['crash']);
 
   await conclave.button('Undo').first().click();
@@ -94,7 +94,7 @@ test('pause, resume, restart and a request through the toolbar', SLOW, async ({ 
   // A paused run shows at once what an act causes at the same instant.
   await expect(conclave.node(leader)).toHaveAccessibleName(/follower/);
   const follower = leader === 'n1' ? 'n2' : 'n1';
-  await does(follower, 'Time out now');
+  await does(follower, 'Force timeout');
   await expect(conclave.node(follower)).toHaveAccessibleName(/candidate/);
   await expect
     .poll(() => deeds(conclave))

@@ -11,7 +11,7 @@ test(
     const conclave = new Conclave(page);
     await conclave.open(await hourLink());
     await conclave.pause();
-    const computing = page.getByText(/^Computing: \d+ %$/);
+    const computing = page.getByText(/^Simulating: \d+%$/);
     const seen = computing.waitFor({ timeout: 60_000 });
     await toTheEnd(conclave);
     await seen;
@@ -33,8 +33,8 @@ test('a far seek is left where it is when something else is done', async ({ page
   await page.keyboard.press('End');
   const at = await conclave.ms();
   await page.keyboard.press('End');
-  await expect(page.getByText(/^Computing: \d+ %$/)).toBeVisible();
-  await conclave.button('One event back').click();
-  await expect(page.getByText(/^Computing: \d+ %$/)).toHaveCount(0);
+  await expect(page.getByText(/^Simulating: \d+%$/)).toBeVisible();
+  await conclave.button('Previous event').click();
+  await expect(page.getByText(/^Simulating: \d+%$/)).toHaveCount(0);
   expect(await conclave.ms()).toBeLessThanOrEqual(at);
 });

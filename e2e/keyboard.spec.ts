@@ -37,7 +37,7 @@ test('from load to a new leader by Tab, arrows and Enter', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await expect(conclave.node(old), 'the focus returns to the node').toBeFocused();
-  await tabTo(page, /^On to the next leader$/);
+  await tabTo(page, /^Skip to the next leader$/);
   await page.keyboard.press('Enter');
   expect(await conclave.leader()).not.toBe(old);
 });
@@ -91,8 +91,10 @@ test('keys rest in fields, and single letters can be switched off', SLOW, async 
   await page.getByRole('textbox', { name: 'Seed' }).fill('3');
   await page.getByRole('heading', { level: 1 }).click();
   await page.keyboard.press('?');
-  await expect(conclave.dialog.getByRole('heading', { name: 'Keys', exact: true })).toBeVisible();
-  await conclave.dialog.getByRole('checkbox', { name: /^Single letters/ }).uncheck();
+  await expect(
+    conclave.dialog.getByRole('heading', { name: 'Shortcuts', exact: true }),
+  ).toBeVisible();
+  await conclave.dialog.getByRole('checkbox', { name: /^Enable single-key/ }).uncheck();
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toHaveCount(0);
   await page.keyboard.press('c');

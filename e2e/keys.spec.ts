@@ -28,7 +28,7 @@ function moves(key: string, way: 1 | -1): Check {
 /** One event on or back: virtual time may stand still, the number of events does not. */
 function steps(key: string, way: 1 | -1): Check {
   return async (_conclave, page) => {
-    const words = page.getByRole('region', { name: 'The run in words' });
+    const words = page.getByRole('region', { name: 'Text description of the run' });
     const event = async (): Promise<number> =>
       Number(/after event (\d+)/.exec((await words.textContent()) ?? '')?.[1]);
     const before = await event();
@@ -51,7 +51,7 @@ function opens(key: string, heading: string): Check {
 const paceOf = async (page: Page): Promise<number> =>
   Number(
     /([\d,.]+)/
-      .exec((await page.getByRole('group', { name: 'Pace' }).textContent()) ?? '')?.[1]
+      .exec((await page.getByRole('group', { name: 'Speed' }).textContent()) ?? '')?.[1]
       ?.replaceAll(',', ''),
   );
 
@@ -175,7 +175,7 @@ const NODES: Readonly<Record<string, Check>> = {
   },
   zoom: async (_conclave, page) => {
     await press(page, 'z');
-    const whole = page.getByRole('button', { name: /whole picture/i });
+    const whole = page.getByRole('button', { name: /reset zoom/i });
     await expect(whole).toBeVisible();
     await press(page, 'z');
     await expect(whole).toHaveCount(0);
@@ -190,7 +190,7 @@ const NETWORK: Readonly<Record<string, Check>> = {
     await press(page, 'Escape');
     await expect(page.getByRole('menu')).toHaveCount(0);
   },
-  network: opens('a', 'Rules of the links'),
+  network: opens('a', 'Network settings'),
   message: async (_conclave, page) => {
     await press(page, 'e');
     const card = page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
@@ -200,9 +200,9 @@ const NETWORK: Readonly<Record<string, Check>> = {
   },
   knife: async (conclave, page) => {
     await press(page, 'k');
-    await expect(conclave.button('Cut')).toHaveAttribute('aria-pressed', 'true');
+    await expect(conclave.button('Partition')).toHaveAttribute('aria-pressed', 'true');
     await press(page, 'k');
-    await expect(conclave.button('Cut')).toHaveAttribute('aria-pressed', 'false');
+    await expect(conclave.button('Partition')).toHaveAttribute('aria-pressed', 'false');
   },
   ...Object.fromEntries(
     DIGITS.map((digit): [string, Check] => [
@@ -250,13 +250,13 @@ const PAGE: Readonly<Record<string, Check>> = {
     }
   },
   done: async (_conclave, page) => {
-    const title = page.getByRole('heading', { name: 'What you did' });
+    const title = page.getByRole('heading', { name: 'Your actions' });
     await press(page, 'd');
     await expect(title).toBeVisible();
     await press(page, 'd');
     await expect(title).toHaveCount(0);
   },
-  palette: opens('Control+k', 'Do anything by name'),
+  palette: opens('Control+k', 'Search commands'),
   share: opens('s', 'Share this run'),
   compare: opens('v', 'Compare'),
   present: async (_conclave, page) => {
@@ -277,7 +277,7 @@ const PAGE: Readonly<Record<string, Check>> = {
     await press(page, 'Escape');
     await expect(conclave.dialog).toHaveCount(0);
   },
-  keys: opens('?', 'Keys'),
+  keys: opens('?', 'Shortcuts'),
   escape: async (conclave, page) => {
     await press(page, '3');
     await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
@@ -333,7 +333,7 @@ test('the sheet shows every key, those of the timeline and the ways of the hand 
   const conclave = new Conclave(page);
   await conclave.open();
   await press(page, '?');
-  await expect(conclave.dialog.getByRole('heading', { name: 'By hand' })).toBeVisible();
+  await expect(conclave.dialog.getByRole('heading', { name: 'Mouse and touch' })).toBeVisible();
   const shown = await conclave.dialog.locator('kbd').allTextContents();
   const written = pageActs.flatMap((act) => {
     const { shown: key, also } = shortcutOf(act);
@@ -342,10 +342,10 @@ test('the sheet shows every key, those of the timeline and the ways of the hand 
   const wanted = [...written, ...TIMELINE_KEYS.map(({ shown: key }) => key)];
   expect(wanted.filter((key) => !shown.includes(key))).toEqual([]);
   expect(shown).toContain('1 … 9');
-  for (const name of ['Time', 'Nodes', 'Network', 'By hand', 'Page']) {
+  for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General']) {
     await expect(conclave.dialog.getByRole('heading', { name, exact: true })).toBeVisible();
   }
-  await expect(conclave.dialog).toContainText('Right click or long press');
+  await expect(conclave.dialog).toContainText('Right-click or long-press');
   const unnamed = await conclave.dialog.locator('dd').allTextContents();
   expect(unnamed.filter((words) => words.trim() === '' || words.includes('.'))).toEqual([]);
 });

@@ -6,12 +6,12 @@ import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 
-const STEP_BACK = /^Step back: why did n\d win\?$/;
+const STEP_BACK = /^See why n\d won\.$/;
 
 /** The invitations that stand on the page now. */
 async function standing(page: Page): Promise<readonly string[]> {
   const all = page.getByRole('button', {
-    name: /^(Start here|Crash the leader|Crash n\d|Step back|Cut n\d off|Restart n\d|Send this run)/,
+    name: /^(Start here|Crash the leader|Crash n\d|See why|Isolate n\d|Restart n\d|Share this run)/,
   });
   return all.allTextContents();
 }
@@ -31,7 +31,7 @@ async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promis
   await expect(conclave.leaders).toHaveCount(1, { timeout: 20_000 });
   await expect(page.getByRole('button', { name: STEP_BACK })).toBeVisible();
   const second = await conclave.leader();
-  expect(await standing(page)).toEqual([`Step back: why did ${second} win?`]);
+  expect(await standing(page)).toEqual([`See why ${second} won.`]);
 
   await press(STEP_BACK);
   await conclave.expectPlaying(false);
@@ -41,11 +41,11 @@ async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promis
   await page.keyboard.press('Escape');
   await expect(conclave.details).toHaveCount(0);
   // One stands before there was a leader: the way on is offered first.
-  const next = page.locator('.next').getByRole('button', { name: 'On to the next leader' });
-  if (await next.isVisible()) await press(/^On to the next leader$/);
-  expect(await standing(page)).toEqual([`Cut ${second} off from the others.`]);
+  const next = page.locator('.next').getByRole('button', { name: 'Skip to the next leader' });
+  if (await next.isVisible()) await press(/^Skip to the next leader$/);
+  expect(await standing(page)).toEqual([`Isolate ${second} from the other nodes.`]);
 
-  await press(/^Cut n\d off from the others\.$/);
+  await press(/^Isolate n\d from the other nodes\.$/);
   await expect(conclave.node(first), 'nothing is taken back').toHaveAccessibleName(
     `${first}: crashed`,
   );
@@ -56,9 +56,9 @@ async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promis
       timeout: 20_000,
     })
     .not.toBe(second);
-  expect(await standing(page)).toEqual(['Send this run as a link.']);
+  expect(await standing(page)).toEqual(['Share this run as a link.']);
 
-  await press(/^Send this run as a link\.$/);
+  await press(/^Share this run as a link\.$/);
   await expect(conclave.dialog.getByRole('textbox', { name: 'Link' })).toHaveValue(/#s=/);
   await page.keyboard.press('Escape');
   expect(await standing(page)).toEqual([]);
@@ -103,9 +103,9 @@ test(
     expect(await standing(page)).toHaveLength(1);
     expect((await standing(page))[0]).toMatch(STEP_BACK);
     await conclave.button('Not now').click();
-    expect((await standing(page))[0]).toMatch(/^Cut n\d off/);
+    expect((await standing(page))[0]).toMatch(/^Isolate n\d/);
     await conclave.button('Not now').click();
-    expect(await standing(page)).toEqual(['Send this run as a link.']);
+    expect(await standing(page)).toEqual(['Share this run as a link.']);
     await conclave.button('Not now').click();
     expect(await standing(page)).toEqual([]);
     await page.reload();

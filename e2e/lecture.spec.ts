@@ -21,7 +21,7 @@ test(
     const notes = await openNotes(page, context);
     await page.keyboard.press('f');
     const room = page.getByRole('complementary', { name: 'Lesson' });
-    const answer = room.getByRole('listitem').filter({ hasText: 'Right.' });
+    const answer = room.getByRole('listitem').filter({ hasText: 'Correct.' });
     const seen = await presentToEnd(page, notes);
     expect(seen.filter((one) => seen.includes(answerOf(one)))).toHaveLength(3);
     await expect(room).toContainText(LESSON_END);
@@ -42,7 +42,7 @@ test(
     await expect(notes.getByText('Scene 2 of 4')).toBeVisible();
     await page.reload();
     await expect(room).toContainText('2 of 4');
-    await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+    await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
     await notes.keyboard.press('b');
     await expect(page.getByRole('status', { name: /^The screen is black/ })).toBeVisible();
     await notes.close();
@@ -50,7 +50,7 @@ test(
     await expect(page.getByRole('status', { name: /^The screen is black/ })).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(
-      room.getByRole('button', { name: 'Again' }),
+      room.getByRole('button', { name: 'Retry' }),
       'the lesson, where it stood',
     ).toBeVisible();
     await expect(room).toContainText('2 of 4');
@@ -77,11 +77,15 @@ for (const [width, height, colorScheme] of [
           .map((one) => one.textContent ?? ''),
       );
     let next = '';
-    for (let presses = 0; presses < PRESSES_MAX && !next.includes('the lesson ends'); presses++) {
+    for (
+      let presses = 0;
+      presses < PRESSES_MAX && !next.includes('the end of the lesson');
+      presses++
+    ) {
       next = await nextPress(notes);
       expect.soft(await cut()).toEqual([]);
       await page.keyboard.press('PageDown');
     }
-    expect(next).toContain('the lesson ends');
+    expect(next).toContain('the end of the lesson');
   });
 }

@@ -39,7 +39,7 @@ const LESSON = {
     },
     {
       title: 'Your turn',
-      part: 'By hand',
+      part: 'Mouse and touch',
       scenario: { v: 2, algorithm: 'bully', nodes: 5, seed: '1' },
       from: { when: 'seated' },
       show,
@@ -94,7 +94,7 @@ test('by keys: a question, its answer, a task, and back to one’s own run', asy
   for (const key of ['.', 'n', 'Shift+ArrowRight']) await page.keyboard.press(key);
   await conclave.expectMs(350_000);
   await page.keyboard.press('2');
-  await expect(lesson).toContainText('Not quite: look what happened.', { timeout: 20_000 });
+  await expect(lesson).toContainText('Not quite. Here is what happened.', { timeout: 20_000 });
   await expect(lesson).toContainText('n5 got a majority.');
   await expect(conclave.button('Next')).toBeFocused();
   const end = await conclave.ms();
@@ -104,19 +104,19 @@ test('by keys: a question, its answer, a task, and back to one’s own run', asy
   await expect(conclave.events).toHaveText(event ?? '');
 
   await page.keyboard.press('Enter');
-  await expect(lesson).toContainText('By hand');
-  await expect(lesson).toContainText('0 of 1 changes used');
+  await expect(lesson).toContainText('Mouse and touch');
+  await expect(lesson).toContainText('0 of 1 actions used');
   for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k', 'Enter']) await page.keyboard.press(key);
-  await expect(lesson).toContainText('1 of 1 changes used');
+  await expect(lesson).toContainText('1 of 1 actions used');
   // What was done plays on by itself.
   await expect(lesson).toContainText('Done.', { timeout: 20_000 });
   await expect(lesson).toContainText('For 500 ms there were two.');
   await expect(conclave.leaders).toHaveCount(2);
   await page.keyboard.press('Enter');
   await expect(lesson).toContainText('Votes decide.');
-  await expect(lesson).toContainText('0 of 1 questions right at the first try.');
+  await expect(lesson).toContainText('You answered 0 of 1 questions correctly on the first try.');
   await expect(lesson.getByRole('button', { name: 'Cut three from two' })).toBeVisible();
-  await expect(conclave.button('Back to my own run')).toBeFocused();
+  await expect(conclave.button('Back to my run')).toBeFocused();
   await page.keyboard.press('Enter');
   await ownRun();
   await page.keyboard.press('u');
@@ -132,7 +132,7 @@ test.describe('on a phone', () => {
     async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open();
-      await page.getByRole('button', { name: 'Set-up and more' }).tap();
+      await page.getByRole('button', { name: 'Settings and more' }).tap();
       await conclave.dialog.getByRole('button', { name: 'Share' }).tap();
       await openFile(page, LESSON);
       const lesson = page.getByRole('complementary', { name: 'Lesson' });
@@ -147,8 +147,8 @@ test.describe('on a phone', () => {
       await expect(lesson).toContainText('Make two servers lead at once.');
       await lesson.getByRole('button', { name: 'Back to the question' }).tap();
       await lesson.getByRole('button', { name: 'The side with three' }).tap();
-      await expect(lesson).toContainText('Right.', { timeout: 20_000 });
-      await lesson.getByRole('button', { name: /^Leave the lesson/ }).tap();
+      await expect(lesson).toContainText('Correct.', { timeout: 20_000 });
+      await lesson.getByRole('button', { name: /^Exit the lesson/ }).tap();
       await expect(lesson).toHaveCount(0);
       await conclave.expectLeader('n5');
       await page.reload();
@@ -168,9 +168,9 @@ test('who left a lesson of the page is offered to go on where it was', SLOW, asy
   await conclave.button('New seed').click();
   await expect(lesson).toHaveCount(0);
   await page.reload();
-  await page.getByRole('button', { name: /^Go on learning: 2 of \d/ }).click();
+  await page.getByRole('button', { name: /^Continue lesson: 2 of \d/ }).click();
   await expect(lesson).toContainText(/2 of \d/);
-  await lesson.getByRole('button', { name: /^Leave the lesson/ }).click();
+  await lesson.getByRole('button', { name: /^Exit the lesson/ }).click();
   await page.keyboard.press('Control+k');
   await conclave.dialog.getByRole('combobox').fill('lesson start here');
   await conclave.dialog.getByRole('option', { name: /^Lesson: Start here/ }).click();

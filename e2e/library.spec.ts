@@ -15,14 +15,14 @@ test('a scenario is found by its question, by a word, and by the palette; its na
   await expect(page).toHaveTitle('Raft – Conclave');
   await conclave.button('Scenarios').click();
   // A few of each question, those of the algorithm that runs first.
-  const crashes = dialog.getByRole('region', { name: 'What if somebody crashes?' });
+  const crashes = dialog.getByRole('region', { name: 'What if a node crashes?' });
   await expect(crashes.getByRole('listitem')).toHaveCount(4);
-  await expect(crashes.getByRole('listitem').first()).toContainText('Raft, first steps');
+  await expect(crashes.getByRole('listitem').first()).toContainText('Raft, beginner');
   expect(await cards.count()).toBeLessThan(40);
   await crashes.getByRole('button', { name: /^\d+ more/ }).click();
   expect(await crashes.getByRole('listitem').count()).toBeGreaterThan(20);
 
-  const field = dialog.getByRole('searchbox', { name: 'Find a scenario' });
+  const field = dialog.getByRole('searchbox', { name: 'Search scenarios' });
   await field.fill('fence');
   await expect(cards.first()).toContainText(/^A fence at the/);
   await field.fill('split vote');
@@ -79,7 +79,7 @@ test('a document says what it is about, and what to watch at its beats', async (
   await expect(conclave.notices).toContainText('Three nodes, one leader.');
   await page.getByRole('heading', { level: 1 }).getByRole('button', { name: told.name! }).click();
   await expect(conclave.dialog).toContainText('Look who asks first.');
-  await conclave.dialog.getByRole('button', { name: 'Event 2 of the story' }).click();
+  await conclave.dialog.getByRole('button', { name: 'Key event 2' }).click();
   await conclave.expectPlaying(false);
   await expect(conclave.notices).toContainText('Look who asks first.');
 });

@@ -38,7 +38,7 @@ test('a copied link opens at the same event with the same hash, and says that it
   const said = await conclave.said();
   const ms = await conclave.ms();
   await page.keyboard.press('s');
-  await conclave.dialog.getByRole('button', { name: 'Copy the link' }).click();
+  await conclave.dialog.getByRole('button', { name: 'Copy link' }).click();
   await expect(conclave.dialog.getByRole('button', { name: 'Copied' })).toBeVisible();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
@@ -82,7 +82,7 @@ test('a link whose run differs says so and stays usable', async ({ page }) => {
   const { scenario, event } = await stateOf('rest', 'raft', 5);
   await conclave.open(await linkTo(scenario, { event, hash: '0'.repeat(32) }));
   await expect(conclave.notices).toContainText(
-    /differs from the one that was linked .*though the version is the same/,
+    /differs from the shared run .*although the version is the same/,
   );
   await page.keyboard.press('c');
   await expect(conclave.leaders).toHaveCount(0);
@@ -97,11 +97,11 @@ test(
     const older = { engine: 999, algorithm: 1 };
     await conclave.open(await linkTo(scenario, { event, hash }, older));
     await expect(conclave.notices).toContainText(
-      `Another version made this link. The run was reproduced exactly, up to event ${event}.`,
+      `This link was created by a different version of Conclave. The run was reproduced exactly, up to event ${event}.`,
     );
     await conclave.open(await linkTo(scenario, { event, hash: '0'.repeat(32) }, older));
     await expect(conclave.notices).toContainText(
-      `differs from the one that was linked (event ${event}): it was made by another version.`,
+      `differs from the shared run at event ${event} because the link was created by a different version`,
     );
     // It stays usable.
     await page.keyboard.press('c');
@@ -142,7 +142,7 @@ test(
     await expect(conclave.notices).not.toContainText('may differ');
 
     await page.goto(`embed.html${link}`);
-    await expect(page.getByText('Saved by another version of Conclave.')).toBeInViewport();
+    await expect(page.getByText('saved by a different version of Conclave')).toBeInViewport();
   },
 );
 
@@ -333,7 +333,7 @@ test(
     await expect(conclave.notices).toContainText('Name: The key "Name" is read as "name".');
     await expect(conclave.notices).toContainText('tint: The key "tint" is not known.');
     await expect.poll(() => new URL(page.url()).hash).toMatch(/^#kept=/);
-    await expect(conclave.notices).toContainText('no longer fits into a link');
+    await expect(conclave.notices).toContainText('too large for a share link');
 
     await page.keyboard.press('c');
     await conclave.expectNobody();

@@ -91,7 +91,7 @@ test(
     await conclave.button('Play').click();
     const [, end = 0] = await ends();
     await expect.poll(() => conclave.ms()).toBeLessThan(end);
-    await sheet.getByRole('button', { name: 'Clear the loop' }).click();
+    await sheet.getByRole('button', { name: 'Clear loop' }).click();
     await expect(page.locator('[data-loop]')).toHaveCount(0);
   },
 );
@@ -101,10 +101,12 @@ test('the timeline shows the loop; another run has none', SLOW, async ({ page })
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await page.keyboard.press('b');
   const sheet = page.getByRole('dialog', { name: 'Breakpoints and loop' });
-  await sheet.getByRole('button', { name: 'End here' }).click();
-  await conclave.button('Back to the previous event of the story').click();
-  await sheet.getByRole('button', { name: 'Begin here' }).click();
-  await expect(sheet.getByRole('status')).toHaveText(/^Play repeats [\d,.]+ ms to [\d,.]+ ms\.$/);
+  await sheet.getByRole('button', { name: 'Set end' }).click();
+  await conclave.button('Previous key event').click();
+  await sheet.getByRole('button', { name: 'Set start' }).click();
+  await expect(sheet.getByRole('status')).toHaveText(
+    /^Playback loops from [\d,.]+ ms to [\d,.]+ ms\.$/,
+  );
   await sheet.getByRole('button', { name: 'Close' }).click();
   const timeline = new Timeline(conclave);
   await timeline.open();

@@ -12,7 +12,7 @@ async function openMany(page: Page): Promise<Conclave> {
   await conclave.open((await stateOf('crashed', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
   await conclave.dialog.getByRole('combobox').fill('many runs');
-  await conclave.dialog.getByRole('option', { name: /^Many runs/ }).click();
+  await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
   await conclave.dialog.getByLabel('Runs').selectOption('100');
   return conclave;
 }
@@ -21,7 +21,7 @@ test('a hundred runs are a hundred dots, and the longest opens by key', async ({
   const conclave = await openMany(page);
   const { dialog } = conclave;
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  const dots = dialog.getByRole('slider', { name: /^Time without a leader: a dot for each run/ });
+  const dots = dialog.getByRole('slider', { name: /^Time without a leader, one dot per run/ });
   await expect(dots).toHaveAttribute('aria-valuemax', '100');
   await dots.focus();
   await page.keyboard.press('End');
@@ -39,7 +39,7 @@ test('a hundred runs are a hundred dots, and the longest opens by key', async ({
 test('one thing is changed step by step, beside the curve of the paper', SLOW, async ({ page }) => {
   test.slow();
   const { dialog } = await openMany(page);
-  await dialog.getByLabel('Change step by step').selectOption('electionTimeoutMs');
+  await dialog.getByLabel('Parameter sweep').selectOption('electionTimeoutMs');
   await dialog.getByLabel('Values').fill('[150,200], [150,300]');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(dialog.getByRole('img', { name: /by electionTimeoutMs$/ })).toBeVisible({
@@ -47,7 +47,7 @@ test('one thing is changed step by step, beside the curve of the paper', SLOW, a
   });
   const row = dialog.getByRole('row', { name: /^150–300/ });
   await expect(row.getByRole('cell')).toHaveText([/ms$/, /ms$/, /ms$/, '171 ms']);
-  await expect(dialog.getByText('figure 16 of the extended Raft paper')).toBeVisible();
+  await expect(dialog.getByText('Figure 16 of the extended Raft paper')).toBeVisible();
   const { violations } = await new AxeBuilder({ page }).include('.dialog').analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);
   await dialog.getByLabel('Values').fill('[150,200], nonsense');
@@ -64,7 +64,7 @@ test('whoever stops it keeps what is known, as a table too', SLOW, async ({ page
     .poll(() => share.evaluate((one: HTMLProgressElement) => one.value))
     .toBeGreaterThan(0);
   await dialog.getByRole('button', { name: 'Stop' }).click();
-  await expect(dialog.getByRole('status')).toContainText(/^Stopped: [\d,]+ runs were made/);
+  await expect(dialog.getByRole('status')).toContainText(/^Stopped after [\d,]+ runs/);
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     dialog.getByRole('button', { name: 'Save as CSV' }).click(),
@@ -92,10 +92,10 @@ test('split brain that never ends is shown as never recovered', SLOW, async ({ p
   await expect(conclave.stage).toHaveCount(2);
   await page.keyboard.press('Control+k');
   await dialog.getByRole('combobox').fill('many runs');
-  await dialog.getByRole('option', { name: /^Many runs/ }).click();
+  await dialog.getByRole('option', { name: /^Run many times/ }).click();
   await dialog.getByLabel('Runs').selectOption('100');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  await dialog.getByLabel('What is shown').selectOption('splitBrainMs', { timeout: 60_000 });
+  await dialog.getByLabel('Metric').selectOption('splitBrainMs', { timeout: 60_000 });
   const cells = (name: RegExp) => dialog.getByRole('row', { name }).getByRole('cell');
   const never = 'never recovered';
   await expect(cells(/^Bully/)).toHaveText([never, never, never, '100 of 100']);
@@ -107,6 +107,6 @@ test('split brain that never ends is shown as never recovered', SLOW, async ({ p
     ]);
     return readFile(await file.path(), 'utf8');
   };
-  expect(await save('Chart as SVG')).toContain('median: never recovered');
+  expect(await save('Save chart as SVG')).toContain('median: never recovered');
   expect((await save('Save as CSV')).match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
 });

@@ -142,21 +142,21 @@ test('the menu of a node holds everything that can be done to it', async ({ page
   expect(await names('n2')).toEqual([
     'Crash',
     'Pause',
-    'Time out now',
-    'Cut off',
+    'Force timeout',
+    'Isolate',
     'Send a request',
     'Link to',
-    'Cut one way',
-    'Make a timer ring',
-    'Pause, then resume',
+    'One-way partition',
+    'Fire a timer',
+    'Pause and resume',
     'Clock',
-    'Crash and wipe',
+    'Crash and wipe disk',
     'Disk',
     'Client request',
-    'Ask it to',
+    'Ask the node to',
     'Membership',
-    'Hold and choose',
-    'Move by keys',
+    'Hold events',
+    'Move with arrow keys',
   ]);
   await page.keyboard.press('c');
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
@@ -170,7 +170,7 @@ test('what happens at one node is held and chosen from its menu', SLOW, async ({
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
   await conclave.node('n2').click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Hold and choose', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Hold events', exact: true }).click();
   await expect(page.getByText('Held at n2')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
   await expect.poll(() => conclave.acts()).toMatchObject([{ do: 'hold', nodes: 'n2' }]);

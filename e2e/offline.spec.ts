@@ -81,12 +81,12 @@ test(
     await conclave.leader();
     await second.keyboard.press('c');
     await conclave.expectNobody();
-    await expect(conclave.notices).toContainText('There is a new version of Conclave', {
+    await expect(conclave.notices).toContainText('A new version of Conclave is available', {
       timeout: KEEPING_MS,
     });
     expect(await isNew(second)).toBe(false);
     await expect.poll(() => conclave.acts().length).toBe(1);
-    await conclave.notices.getByRole('button', { name: 'Take it' }).click();
+    await conclave.notices.getByRole('button', { name: 'Update now' }).click();
     await expect.poll(() => isNew(second)).toBe(true);
     await expect(conclave.nodes.first()).toBeVisible();
     expect(conclave.acts()).toHaveLength(1);

@@ -6,7 +6,7 @@ import { expectReplay } from './support/replay';
 import { stateOf } from './support/states';
 
 function fieldOf({ dialog }: Conclave): Locator {
-  return dialog.getByRole('combobox', { name: 'What is to be done' });
+  return dialog.getByRole('combobox', { name: 'Command' });
 }
 
 test('by keyboard: pause n2, loss 35 %, crash leader', async ({ page }) => {
@@ -23,7 +23,7 @@ test('by keyboard: pause n2, loss 35 %, crash leader', async ({ page }) => {
   };
   await says('pause n2', /^Pause n2/);
   await expect(conclave.node('n2')).toHaveAccessibleName(/, paused$/);
-  await says('loss 35%', /^All links: Loss: 35 %/);
+  await says('loss 35%', /^All links: Message loss: 35%/);
   await expect(conclave.caption).toContainText('35 % are lost');
   await says('crash leader', /^Crash the leader/);
   await expect(conclave.node(leader)).toHaveAccessibleName(`${leader}: crashed`);
@@ -38,17 +38,19 @@ test('by mouse: its button, a line, and what the page itself does', SLOW, async 
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const open = async (text: string): Promise<void> => {
-    await conclave.button('Do anything by name').click();
+    await conclave.button('Search commands').click();
     await fieldOf(conclave).fill(text);
   };
   await open('n1 n4 cut');
-  await conclave.dialog.getByRole('option', { name: /^Link n1 – n4: Cut: both ways/ }).click();
+  await conclave.dialog
+    .getByRole('option', { name: /^Link n1 – n4: Cut: both directions/ })
+    .click();
   await expect(conclave.button('Heal')).toBeVisible();
   await open('heal');
   await conclave.dialog.getByRole('option', { name: /^All links: Heal/ }).click();
   await expect(conclave.button('Heal')).toHaveCount(0);
   await open('xyzzy');
-  await expect(conclave.dialog.getByText(/^Nothing fits/)).toBeVisible();
+  await expect(conclave.dialog.getByText(/^No matching commands/)).toBeVisible();
   await fieldOf(conclave).fill('next leader');
   await expect(conclave.dialog.getByRole('option').first()).toContainText('next leader');
   await page.keyboard.press('Escape');

@@ -34,7 +34,7 @@ test('two leaders at once are spoken of before anything is called unbroken', asy
   await openChecks(page, (await stateOf('two-leaders', 'raft', 5)).fragment);
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText(/n\d still believes it leads/);
-  await expect(body).toContainText('Whether the algorithm allows that is said below.');
+  await expect(body).toContainText('The checks below show whether the algorithm allows this.');
   await expect(section(page, 'Promises kept so far')).toContainText(
     'Each term has at most one leader.',
   );

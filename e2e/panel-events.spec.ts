@@ -77,22 +77,22 @@ test(
     await inElection(page);
     const body = page.getByRole('tabpanel');
     await expect(page.getByText(/^[\d,]+ events$/)).toBeVisible();
-    const kind = page.getByRole('combobox', { name: 'Kind' });
-    await kind.selectOption('Faults and acts');
+    const kind = page.getByRole('combobox', { name: 'Type' });
+    await kind.selectOption('Faults and actions');
     await expect(lines(page).filter({ hasText: 'Crash n3' })).toBeVisible();
     await kind.selectOption('RequestVote');
     const count = await lines(page).count();
     await expect(lines(page).filter({ hasText: 'RequestVote n' })).toHaveCount(count);
     await expect(body).toContainText(/\d+ of [\d,]+ events/);
 
-    await kind.selectOption('Every kind');
+    await kind.selectOption('All types');
     await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n3');
-    await page.getByRole('searchbox', { name: 'Find words' }).fill('crash n3');
+    await page.getByRole('searchbox', { name: 'Search events' }).fill('crash n3');
     await expect(lines(page)).toHaveCount(1);
-    await page.getByRole('searchbox', { name: 'Find words' }).fill('is down n3');
-    await expect(lines(page).first()).toContainText('it is down');
-    await page.getByRole('searchbox', { name: 'Find words' }).fill('nothing of the kind');
-    await expect(body).toContainText('No event fits.');
+    await page.getByRole('searchbox', { name: 'Search events' }).fill('is down n3');
+    await expect(lines(page).first()).toContainText('recipient is down');
+    await page.getByRole('searchbox', { name: 'Search events' }).fill('nothing of the kind');
+    await expect(body).toContainText('No matching events.');
   },
 );
 
@@ -106,9 +106,9 @@ test('playing on does not take the list out of one’s hands', SLOW, async ({ pa
   await expect.poll(() => conclave.ms()).toBeGreaterThan(1410);
   expect(await list(page).evaluate((box) => box.scrollTop)).toBe(0);
   await conclave.pause();
-  await conclave.button('Back to now').click();
+  await conclave.button('Jump to current event').click();
   await expect(current(page)).toBeInViewport();
-  await expect(conclave.button('Back to now')).toHaveCount(0);
+  await expect(conclave.button('Jump to current event')).toHaveCount(0);
 });
 
 test('a long run is searched in slices while the page answers', SLOW, async ({ page }) => {
@@ -130,8 +130,8 @@ test('a long run is searched in slices while the page answers', SLOW, async ({ p
     }).observe({ type: 'longtask' });
   });
   const fromMs = Date.now();
-  await page.getByRole('searchbox', { name: 'Find words' }).fill('crash n4');
-  await expect(body).toContainText(/\d+ found so far: looked at [\d,]+ of [\d,]+/);
+  await page.getByRole('searchbox', { name: 'Search events' }).fill('crash n4');
+  await expect(body).toContainText(/\d+ found so far \([\d,]+ of [\d,]+ searched\)/);
   await expect(page.getByText(/^\d+ of [\d,]+ events$/)).toBeVisible({ timeout: 30_000 });
   const searchedMs = Date.now() - fromMs;
   const found = await lines(page).count();
@@ -142,7 +142,7 @@ test('a long run is searched in slices while the page answers', SLOW, async ({ p
   expect(Math.max(0, ...busyMs)).toBeLessThan(Math.max(50, searchedMs / 4));
 
   // The last line of all can be reached and chosen.
-  await page.getByRole('searchbox', { name: 'Find words' }).fill('');
+  await page.getByRole('searchbox', { name: 'Search events' }).fill('');
   await list(page).focus();
   await page.keyboard.press('Home');
   await expect(lines(page).first()).toHaveAttribute('aria-posinset', '1');

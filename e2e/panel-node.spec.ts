@@ -44,15 +44,17 @@ test('what the event changed: old and new, marked, named, and said', async ({ pa
   await expect(page.getByRole('status').filter({ hasText: 'changed:' })).toContainText(
     `${node} changed: currentTerm from 1 to 2; votedFor from n3 to ${node}; role from follower to candidate`,
   );
-  await expect(body.getByRole('rowheader', { name: 'On disk: survives a crash' })).toBeVisible();
+  await expect(
+    body.getByRole('rowheader', { name: 'Persistent state (survives a crash)' }),
+  ).toBeVisible();
 
   // Another node did nothing here: what it last did is an event away.
   await page
     .getByRole('combobox', { name: 'Node', exact: true })
     .selectOption(node === 'n1' ? 'n2' : 'n1');
-  await expect(body).toContainText(/Its last event changed|Changed in its last event/);
+  await expect(body).toContainText(/last event did not change|Changed in the node’s last event/);
   await body.getByRole('button', { name: /^Event \d+ at / }).click();
-  await expect(body).toContainText(/This event changed nothing|Changed in this event/);
+  await expect(body).toContainText(/This event did not change|Changed in this event/);
 });
 
 test('a variable explains itself, by keyboard', SLOW, async ({ page }) => {
@@ -72,15 +74,17 @@ test('what it will do next comes true', async ({ page }) => {
   const node = asks.step.node ?? '';
   const conclave = await openNode(page, asks.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption(node);
-  await conclave.button('One event back').click();
+  await conclave.button('Previous event').click();
   const next = page.getByRole('tabpanel').locator('section', {
-    has: page.getByRole('heading', { name: 'What it will do next' }),
+    has: page.getByRole('heading', { name: 'What happens next' }),
   });
-  await expect(next).toContainText(/Its election timer is due in [\d.]+ ms, unless/);
+  await expect(next).toContainText(
+    /The next timer \(election time(r|out)\) fires in [\d.]+ ms, unless/,
+  );
   // And by which rule.
   await expect(next).toContainText('E1');
   await expect(next).toContainText('become candidate');
-  await conclave.button('One event on').click();
+  await conclave.button('Next event').click();
   await expect(variable(page, 'role')).toContainText('candidate');
 });
 
@@ -99,12 +103,14 @@ test(
     await openNode(page, later.fragment);
     const body = page.getByRole('tabpanel');
     await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n1');
-    await expect(body.getByRole('heading', { name: 'Timers, on its own clock' })).toBeVisible();
-    await expect(body).toContainText('runs 10 % fast');
+    await expect(body.getByRole('heading', { name: 'Timers (local clock)' })).toBeVisible();
+    await expect(body).toContainText('runs 10% fast');
     await expect(body).toContainText(/[\d.]+ ms left of [\d.]+ ms/);
     await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n2');
-    await expect(body).toContainText('Nothing while it is paused; what reaches it waits.');
-    await expect(body).toContainText(/\d+ waits? to be handled:/);
+    await expect(body).toContainText(
+      'The node is paused. Incoming messages are queued until it resumes.',
+    );
+    await expect(body).toContainText(/\d+ (item is|items are) queued:/);
     await expect(body.getByRole('listitem').first()).toHaveText(/^“.+” from n\d$/);
   },
 );
@@ -114,7 +120,7 @@ test('a node that is down shows what its disk holds', SLOW, async ({ page }) => 
   await openNode(page, down.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n3');
   const body = page.getByRole('tabpanel');
-  await expect(body).toContainText('It is down: only what is on disk is left.');
+  await expect(body).toContainText('This node is down. Only its persistent state remains.');
   await expect(variable(page, 'currentTerm')).toContainText('1');
-  await expect(body).toContainText('Nothing until it is restarted.');
+  await expect(body).toContainText('The node does nothing until it is restarted.');
 });

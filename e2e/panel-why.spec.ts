@@ -35,7 +35,7 @@ function shown(page: Page) {
 }
 
 function conditions(page: Page, rule: string) {
-  return page.getByRole('list', { name: `Conditions of ${rule}` });
+  return page.getByRole('list', { name: `Conditions for ${rule}` });
 }
 
 test('a granted vote: the rule lights up with what made it true, the others say what failed', async ({
@@ -69,7 +69,7 @@ test('a refused vote says why: who has the vote already', SLOW, async ({ page })
 test('rule by rule, by keyboard: through the event, on to the next, and back', async ({ page }) => {
   const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
   const conclave = await openWhy(page, vote.fragment);
-  const steps = page.getByRole('group', { name: 'Rule by rule' });
+  const steps = page.getByRole('group', { name: 'Step through the rules' });
   await expect(steps).toContainText('Rule RV4, 2 of 2');
   await steps.getByRole('button', { name: 'Previous rule' }).focus();
   await page.keyboard.press('Enter');
@@ -96,12 +96,10 @@ test(
     const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
     await openWhy(page, vote.fragment);
     const body = page.getByRole('tabpanel');
-    await expect(body).toContainText(
-      `Because of “Vote for me?” (RequestVote) from ${vote.step.from}, sent at`,
-    );
+    await expect(body).toContainText(`Triggered by RequestVote from ${vote.step.from}, sent at`);
     await body.getByRole('button', { name: /^sent at / }).click();
     await expect(shown(page)).toContainText('E1');
-    await expect(body).toContainText('Because its election timer was due, set at');
+    await expect(body).toContainText('Triggered by a timer (election timer), set at');
     await body.getByRole('button', { name: /^set at / }).click();
     // It was set when the node last heard from its leader.
     await expect(shown(page)).toContainText('AE3');
@@ -127,7 +125,7 @@ test('while it plays the rules change at most four times a second', SLOW, async 
 test('before the first event it says that nothing has happened', SLOW, async ({ page }) => {
   const conclave = await openWhy(page, '');
   await conclave.pause();
-  const back = conclave.button('One event back');
+  const back = conclave.button('Previous event');
   while ((await back.getAttribute('aria-disabled')) !== 'true') {
     await conclave.strip.focus();
     await page.keyboard.press('Home');

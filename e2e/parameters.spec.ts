@@ -9,7 +9,7 @@ async function openSetup(page: Page, state: 'rest' | 'election' = 'rest'): Promi
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = new Conclave(page);
   await conclave.open((await stateOf(state, 'raft', 5)).fragment);
-  await conclave.button('Set-up').click();
+  await conclave.button('Settings').click();
   await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
   return conclave;
 }
@@ -24,13 +24,13 @@ test('what may change during a run changes from here on, and undo takes it back'
   await expect(beat).toHaveValue('50');
   await expect(beat).toHaveAccessibleDescription(/Default: 50 ms.*Source: Raft section 5\.2/s);
   await beat.fill('80');
-  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, highest' }).fill('400');
-  await dialog.getByRole('button', { name: 'Change from here on' }).click();
+  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, maximum' }).fill('400');
+  await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect(dialog).toHaveCount(0);
   const params = { heartbeatMs: 80, electionTimeoutMs: [150, 400] };
   await expect.poll(() => conclave.acts()).toMatchObject([{ do: 'set', params }]);
   expect(await conclave.ms()).toBe(at);
-  await conclave.button('Set-up').click();
+  await conclave.button('Settings').click();
   await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toHaveValue('80');
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');
@@ -43,9 +43,9 @@ test('what may not starts the run anew; undo and the back button bring the old o
   const conclave = await openSetup(page);
   const { dialog } = conclave;
   const params = (): unknown => conclave.address()?.document['params'];
-  await expect(dialog.getByRole('button', { name: 'Start with this' })).toBeDisabled();
+  await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeDisabled();
   await dialog.getByRole('checkbox', { name: 'noop' }).check();
-  await expect(dialog.getByRole('button', { name: 'Change from here on' })).toHaveCount(0);
+  await expect(dialog.getByRole('button', { name: 'Apply', exact: true })).toHaveCount(0);
   // Enter in a field does what the strong button does.
   await dialog.getByRole('textbox', { name: 'heartbeatMs' }).press('Enter');
   await expect(dialog).toHaveCount(0);
@@ -67,15 +67,15 @@ test('what makes no sense is refused at its field, in words, and goes back by on
   await expect(beat).toHaveAttribute('aria-invalid', 'true');
   await expect(beat).toHaveAccessibleDescription(/must be a number of milliseconds, not "soon"/);
   await beat.fill('1,5');
-  await expect(beat).toHaveAccessibleDescription(/“1,5” can mean 1\.5 or 15\./);
-  const start = dialog.getByRole('button', { name: 'Start with this' });
-  await expect(start).toHaveAttribute('aria-description', 'Mend this first: heartbeatMs');
+  await expect(beat).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
+  const start = dialog.getByRole('button', { name: 'Apply and restart' });
+  await expect(start).toHaveAttribute('aria-description', 'Fix this first: heartbeatMs');
   await dialog.getByRole('textbox', { name: 'electionTimeoutMs, lowest' }).fill('500');
   await expect(dialog.getByText('The range [500, 300] is empty.')).toBeVisible();
-  await dialog.getByRole('button', { name: /^Back to the default of heartbeatMs: 50 ms/ }).click();
+  await dialog.getByRole('button', { name: /^Reset heartbeatMs to its default \(50 ms\)/ }).click();
   await expect(beat).toHaveValue('50');
-  await dialog.getByRole('button', { name: 'All to their defaults' }).click();
-  await expect(dialog.getByText('Nothing is changed yet.')).toBeVisible();
+  await dialog.getByRole('button', { name: 'Reset all to defaults' }).click();
+  await expect(dialog.getByText('No changes yet.')).toBeVisible();
 });
 
 for (const { id, name } of registry) {
@@ -87,8 +87,8 @@ for (const { id, name } of registry) {
     await expect.poll(() => conclave.address()?.algorithm).toBe(id);
     const { dialog } = conclave;
     const open = async (): Promise<readonly string[]> => {
-      await conclave.button('Set-up').click();
-      await expect(dialog.getByRole('button', { name: 'All to their defaults' })).toBeVisible();
+      await conclave.button('Settings').click();
+      await expect(dialog.getByRole('button', { name: 'Reset all to defaults' })).toBeVisible();
       const variant = dialog.getByRole('combobox', { name: 'Variant' });
       if ((await variant.count()) === 0) return [];
       return variant
@@ -101,7 +101,7 @@ for (const { id, name } of registry) {
       await open();
       await dialog.getByRole('combobox', { name: 'Variant' }).selectOption(variant);
       expect(await dialog.innerText()).not.toMatch(/\b(param|variant)\.\w|undefined|NaN/);
-      await dialog.getByRole('button', { name: 'Start with this' }).click();
+      await dialog.getByRole('button', { name: 'Apply and restart' }).click();
       await expect(dialog).toHaveCount(0);
       await expect.poll(() => conclave.address()?.document['params']).toEqual({ variant });
     }
@@ -118,8 +118,8 @@ test(
     const { dialog } = conclave;
     for (const width of [390, 320]) {
       await page.setViewportSize({ width, height: 640 });
-      await conclave.button('Set-up and more').click();
-      await dialog.getByRole('button', { name: 'Set-up' }).click();
+      await conclave.button('Settings and more').click();
+      await dialog.getByRole('button', { name: 'Settings', exact: true }).click();
       await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
       const cut = await dialog.evaluate((all) =>
         [...all.querySelectorAll('input, select, button, p')].flatMap((one) => {
@@ -131,7 +131,7 @@ test(
         }),
       );
       expect(cut, `${width}`).toEqual([]);
-      await expect(dialog.getByRole('button', { name: 'Start with this' })).toBeInViewport();
+      await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeInViewport();
       await page.keyboard.press('Escape');
     }
   },
@@ -156,17 +156,17 @@ test(
     const conclave = new Conclave(page);
     await conclave.open((await stateOf('election', 'raft', 5)).fragment);
     await page.keyboard.press('a');
-    const longest = conclave.dialog.getByRole('textbox', { name: 'Longest delay in ms' });
+    const longest = conclave.dialog.getByRole('textbox', { name: 'Maximum delay in ms' });
     await longest.fill('1,5');
-    await expect(conclave.dialog.getByText('“1,5” can mean 1.5 or 15.')).toBeVisible();
+    await expect(conclave.dialog.getByText('“1,5” could mean 1.5 or 15.')).toBeVisible();
     await longest.fill('1,500');
-    await conclave.dialog.getByRole('button', { name: 'Set', exact: true }).click();
+    await conclave.dialog.getByRole('button', { name: 'Apply', exact: true }).click();
     await expect.poll(() => conclave.acts()).toMatchObject([{ network: { delayMs: [5, 1500] } }]);
 
     await page.keyboard.press('e');
     const delay = page.getByRole('textbox', { name: 'Delay in ms' });
     await delay.fill('1,5');
-    await expect(delay).toHaveAccessibleDescription(/“1,5” can mean 1\.5 or 15\./);
+    await expect(delay).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
     await delay.fill('1,500');
     await page.keyboard.press('Enter');
     await expect.poll(() => conclave.acts().at(-1)).toMatchObject({ do: 'delay', byMs: 1500 });

@@ -12,7 +12,7 @@ test('tap the leader, crash it, go to the next leader', async ({ page }) => {
   await conclave.node(old).tap();
   await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).tap();
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-  await conclave.button('On to the next leader').tap();
+  await conclave.button('Skip to the next leader').tap();
   expect(await conclave.leader()).not.toBe(old);
 });
 
@@ -21,7 +21,7 @@ test('the knife by touch', async ({ page }) => {
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   const node = await conclave.middleOf(old);
-  await conclave.button('Cut').tap();
+  await conclave.button('Partition').tap();
   const stage = await conclave.stage.boundingBox();
   if (stage === null) throw new Error('no stage');
   const centre = { x: stage.x + stage.width / 2, y: stage.y + stage.height / 2 };
@@ -73,7 +73,7 @@ test('the sheet at half height leaves the stage in sight; nothing scrolls sidewa
 test('set-up, scenarios and share behind one button', async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
-  await conclave.button('Set-up and more').tap();
+  await conclave.button('Settings and more').tap();
   await expect(conclave.dialog.getByRole('combobox', { name: 'Nodes' })).toBeVisible();
   await conclave.dialog.getByRole('button', { name: 'Scenarios' }).tap();
   await conclave.dialog.getByRole('listitem').getByRole('button').first().tap();
@@ -126,7 +126,7 @@ test(
     expect(stage.height).toBeGreaterThanOrEqual(380);
     expect((await box(page.locator('[data-caption]').locator('xpath=..'))).height).toBe(72);
     expect((await box(conclave.strip)).height).toBe(48);
-    const time = await box(page.getByRole('group', { name: 'Time', exact: true }));
+    const time = await box(page.getByRole('group', { name: 'Playback', exact: true }));
     expect(time.height).toBeGreaterThanOrEqual(48);
     expect(time.y + time.height, 'at the bottom').toBeGreaterThan(840);
   },
@@ -137,7 +137,7 @@ test('a longer caption moves nothing: three lines are reserved', SLOW, async ({ 
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const before = await conclave.middleOf('n1');
   for (let presses = 0; presses < 12; presses += 1) {
-    await conclave.button('One event on').tap();
+    await conclave.button('Next event').tap();
     const { x, y } = await conclave.middleOf('n1');
     expect([Math.round(x), Math.round(y)]).toEqual([Math.round(before.x), Math.round(before.y)]);
   }
@@ -153,10 +153,10 @@ test('the sheet: a peek, half and full; at half the stage has 240 px', SLOW, asy
   expect(Math.round((await conclave.stage.boundingBox())?.height ?? 0)).toBe(240);
   await expect(page.locator('[data-caption]')).toBeInViewport();
   await expect(conclave.strip).toBeInViewport();
-  await conclave.button('Make the sheet shorter').tap();
+  await conclave.button('Shrink panel').tap();
   expect(await height()).toBeLessThan(half);
-  await conclave.button('Make the sheet taller').tap();
-  await conclave.button('Make the sheet taller').tap();
+  await conclave.button('Expand panel').tap();
+  await conclave.button('Expand panel').tap();
   expect(await height()).toBeGreaterThan(half);
   await page.getByRole('button', { name: 'Close details' }).tap();
   await expect(conclave.details).toHaveCount(0);
@@ -165,7 +165,7 @@ test('the sheet: a peek, half and full; at half the stage has 240 px', SLOW, asy
 test('while one chooses what happens next, the network can be read', SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-  await conclave.button('Set-up and more').tap();
+  await conclave.button('Settings and more').tap();
   await conclave.dialog.getByRole('button', { name: 'Choose what happens next' }).tap();
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
   const radii = await conclave.stage.evaluate((stage) =>
@@ -192,7 +192,7 @@ test('what the page says covers no name, no tab and no button', SLOW, async ({ p
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   // Nothing is cut: the page says so.
   await page.keyboard.press('h');
-  const notice = conclave.notices.getByText('Every link is whole.');
+  const notice = conclave.notices.getByText('All network links are already up.');
   await expect(notice).toBeVisible();
   const card = await notice.locator('xpath=..').boundingBox();
   if (card === null) throw new Error('no notice');

@@ -96,7 +96,7 @@ test(
       await page.keyboard.press('3');
       await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
       await page.keyboard.press('m');
-      await page.getByRole('menuitem', { name: /^Move by keys/ }).press('Enter');
+      await page.getByRole('menuitem', { name: /^Move with arrow keys/ }).press('Enter');
       await expect(page.getByText(/^Arrow keys move n3/)).toBeVisible();
       await expect(conclave.node('n3')).toBeFocused();
     };
@@ -123,7 +123,7 @@ test(
     await expectAt(conclave, 'n3', there);
 
     await conclave.node('n3').click({ button: 'right' });
-    await page.getByRole('menuitem', { name: 'Put back', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'Reset position', exact: true }).click();
     await expectAt(conclave, 'n3', home);
     await page.keyboard.press('u');
     await expectAt(conclave, 'n3', there);

@@ -12,7 +12,7 @@ const algorithm = (page: Page) => page.getByRole('combobox', { name: 'Algorithm'
 
 async function present(page: Page): Promise<void> {
   await page.keyboard.press('f');
-  await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+  await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
 }
 
 for (const [width, height] of [
@@ -92,9 +92,9 @@ test('stage, legend, caption and strip alone; Esc and F lead back to what was th
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await conclave.button('Present').click();
-  await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+  await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
   await expect(algorithm(page)).toBeHidden();
-  await expect(conclave.button('Cut')).toBeHidden();
+  await expect(conclave.button('Partition')).toBeHidden();
   await expect(conclave.nodes).toHaveCount(5);
   await expect(conclave.strip).toBeVisible();
   await expect(page.getByRole('list', { name: 'Marks in the picture' })).toBeVisible();
@@ -130,7 +130,7 @@ test(
     });
     await present(page);
     expect(await fills()).toBe(false);
-    await conclave.button('Leave present mode').click();
+    await conclave.button('Exit presentation mode').click();
     await expect(algorithm(page)).toBeVisible();
   },
 );
@@ -156,7 +156,7 @@ test('a clicker drives it, and the keys of the run go on working', async ({ page
   await expect(conclave.leaders).toHaveCount(1);
   await page.keyboard.press('u');
   await expect(conclave.node(old)).not.toHaveAccessibleName(`${old}: crashed`);
-  await conclave.button('Cut the network in two').click();
+  await conclave.button('Partition the network').click();
   await conclave.button('Heal the network').click();
   await conclave.button('Crash the leader').click();
   await expect
@@ -172,7 +172,7 @@ test(
     await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
     await present(page);
     await page.mouse.move(300, 300);
-    const bar = page.getByRole('toolbar', { name: 'Present mode' }).locator('xpath=..');
+    const bar = page.getByRole('toolbar', { name: 'Presentation mode' }).locator('xpath=..');
     await expect(bar).toHaveCSS('opacity', '1');
     await expect(bar).toHaveCSS('opacity', '0', { timeout: 8000 });
     await expect(page.locator('body')).toHaveCSS('cursor', 'none');
@@ -200,7 +200,7 @@ test(
       expect(gap, `the toolbar of ${id} is beside it`).toBeLessThan(260);
       await page.keyboard.press('Escape');
       await expect(conclave.toolbar(id), 'Esc lets go of one thing at a time').toHaveCount(0);
-      await expect(page.getByRole('toolbar', { name: 'Present mode' })).toBeVisible();
+      await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
     }
   },
 );

@@ -23,7 +23,7 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
   await conclave.open();
   await conclave.button('Scenarios').click();
   await dialog.getByRole('searchbox').fill('charged twice');
-  await dialog.getByRole('button', { name: /^Charged twice/ }).click();
+  await dialog.getByRole('button', { name: /^Double charges/ }).click();
   await expect(dialog).toHaveCount(0);
   for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
   const workload = (): unknown => conclave.address()?.document['workload'];
@@ -45,26 +45,26 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
   await expect(await atTheEnd()).toContainText('1');
   await expect(label(conclave, 'b1')).toContainText('charges');
 
-  await conclave.button('Set-up').click();
-  const part = dialog.getByRole('region', { name: 'What the leader is for' });
+  await conclave.button('Settings').click();
+  const part = dialog.getByRole('region', { name: 'What the leader does' });
   await expect(part.getByRole('combobox', { name: 'Workload' })).toHaveValue('payments');
   await expect(part).toContainText('u1, b1, d1');
   const fence = part.getByRole('combobox', { name: 'fence' });
   await expect(fence).toHaveAccessibleDescription(/Who turns away requests of earlier leaders/);
   await fence.selectOption({ label: 'the bank' });
   await part.getByRole('textbox', { name: 'customers' }).fill('99');
-  await expect(dialog.getByRole('status').last()).toHaveText('Mend this first: customers');
+  await expect(dialog.getByRole('status').last()).toHaveText('Fix this first: customers');
   await part.getByRole('textbox', { name: 'customers' }).fill('1');
-  await dialog.getByRole('button', { name: 'Start with this' }).click();
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(dialog).toHaveCount(0);
   const fenced = { kind: 'payments', customers: 1, fence: 'bank' };
   await expect.poll(workload).toEqual(fenced);
   await expect(await atTheEnd()).toContainText('0');
   await page.keyboard.press('Escape');
 
-  await conclave.button('Set-up').click();
+  await conclave.button('Settings').click();
   await part.getByRole('combobox', { name: 'Workload' }).selectOption({ label: 'None' });
-  await dialog.getByRole('button', { name: 'Start with this' }).click();
+  await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(conclave.nodes).toHaveCount(3);
   await expect.poll(workload).toBeUndefined();
   await page.keyboard.press('u');
@@ -73,7 +73,7 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
 });
 
 test(
-  'the store’s leader crashes and the leader leads on; the leader crashes and another leads',
+  'the service’s leader crashes and the leader leads on; the leader crashes and another leads',
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -86,9 +86,9 @@ test(
     const first = await conclave.leader();
     await page.keyboard.press('Control+k');
     await expect(conclave.dialog.getByRole('combobox')).toBeFocused();
-    await page.keyboard.type('crash store leader');
+    await page.keyboard.type('crash service leader');
     const line = conclave.dialog.getByRole('option', { selected: true });
-    await expect(line).toHaveText(/^Crash the store’s leader \(s\d\)/);
+    await expect(line).toHaveText(/^Crash the service’s leader \(s\d\)/);
     await page.keyboard.press('Enter');
     await expect.poll(() => conclave.acts()).toMatchObject([{ do: 'crash', node: 'store-leader' }]);
     const stores = conclave.stage.getByRole('button', { name: /^s\d: head of the servers/ });

@@ -171,13 +171,13 @@ test('the theme follows the system, can be chosen and is remembered', async ({ p
   await conclave.open();
   const ground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const night = await ground();
-  await conclave.button('Paper colours').click();
+  await conclave.button('Light mode').click();
   const paper = await ground();
   expect(paper).not.toBe(night);
   await page.reload();
   await expect(conclave.nodes.first()).toBeVisible();
   expect(await ground()).toBe(paper);
-  await expect(conclave.button('Night colours')).toBeVisible();
+  await expect(conclave.button('Dark mode')).toBeVisible();
 });
 
 test('opening the details moves no node and hides none', SLOW, async ({ page }) => {
@@ -214,7 +214,7 @@ test('the details tell of the event at hand', SLOW, async ({ page }) => {
   await expect(body).toContainText(`Event ${election.event - 1}`);
   await page.getByRole('tab', { name: 'Events' }).click();
   await expect(body.getByRole('option').locator('visible=true').first()).toBeVisible();
-  await page.getByRole('combobox', { name: 'Kind' }).selectOption('commands');
+  await page.getByRole('combobox', { name: 'Type' }).selectOption('commands');
   await body.getByRole('option', { name: /Crash/ }).click();
   await conclave.expectMs(1_200_000);
   await expect(conclave.leaders).toHaveCount(0);

@@ -82,7 +82,7 @@ const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<v
   'a move by key': async (page, side) => {
     const { x } = await middleOf(nodeOf(side, 'n3'));
     await nodeOf(side, 'n3').click({ button: 'right' });
-    await side.getByRole('menuitem', { name: /^Move by keys/ }).press('Enter');
+    await side.getByRole('menuitem', { name: /^Move with arrow keys/ }).press('Enter');
     await expect(nodeOf(side, 'n3')).toBeFocused();
     await page.keyboard.press('Shift+ArrowRight');
     await page.keyboard.press('Enter');
@@ -92,7 +92,7 @@ const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<v
       .toBeLessThan(2);
   },
   play: async (_, side) => {
-    const clock = side.getByRole('button', { name: /^Virtual time/ });
+    const clock = side.getByRole('button', { name: /^Simulated time/ });
     const before = (await clock.textContent()) ?? '';
     await side.getByRole('button', { name: 'Play', exact: true }).click();
     await expect(clock).not.toHaveText(before);
@@ -107,7 +107,7 @@ const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<v
     const { x, y } = await middleOf(nodeOf(side, 'n3'));
     await page.mouse.move(x, y);
     await page.mouse.wheel(0, -400);
-    await expect(side.getByRole('button', { name: 'Whole picture' })).toBeVisible();
+    await expect(side.getByRole('button', { name: 'Reset zoom' })).toBeVisible();
   },
 };
 

@@ -33,7 +33,7 @@ test('one event back and on again is the same event, told in the same words', as
   await expect(conclave.caption).not.toHaveText(told ?? '');
   await expect.poll(() => conclave.address()?.at?.event).toBe(back.event);
   expect(conclave.address()?.at?.hash).toBe(back.hash);
-  for (let i = 0; i < 3; i += 1) await conclave.button('One event on').click();
+  for (let i = 0; i < 3; i += 1) await conclave.button('Next event').click();
   await conclave.expectMs(election.us);
   expect(await conclave.said()).toEqual(said);
   await expect(conclave.caption).toHaveText(told ?? '');
@@ -46,14 +46,14 @@ test('beats lead through the story of a crash, and back', async ({ page }) => {
   await page.keyboard.press('c');
   await conclave.pause();
   const at = await conclave.ms();
-  await conclave.button('On to the next event of the story').click();
+  await conclave.button('Next key event').click();
   await expect.poll(() => conclave.ms()).toBeGreaterThan(at);
   const beat = await conclave.ms();
   await page.keyboard.press('Shift+ArrowRight');
   await expect.poll(() => conclave.ms()).toBeGreaterThan(beat);
   await page.keyboard.press('Shift+ArrowLeft');
   await expect.poll(() => conclave.ms()).toBe(beat);
-  await conclave.button('Back to the previous event of the story').click();
+  await conclave.button('Previous key event').click();
   await expect.poll(() => conclave.ms()).toBeLessThan(beat);
 });
 
@@ -77,7 +77,7 @@ test('the strip scrubs by mouse and by key, back to the start and on again', asy
   await page.mouse.up();
   await expect.poll(() => conclave.ms()).toBeLessThan(spanMs * 0.06);
   await conclave.expectPlaying(false);
-  await expect(conclave.strip).toHaveAttribute('aria-valuetext', /nobody leads$/);
+  await expect(conclave.strip).toHaveAttribute('aria-valuetext', /no leader$/);
 
   await conclave.strip.focus();
   await page.keyboard.press('Home');
@@ -108,13 +108,13 @@ test(
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
-    const pace = page.getByRole('group', { name: 'Pace' });
+    const pace = page.getByRole('group', { name: 'Speed' });
     await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-    await expect(pace).toContainText(/50 ms\/s\s*follows what happens/);
+    await expect(pace).toContainText(/50 ms\/s\s*adapts to activity/);
     await conclave.button('Play').click();
     await expect(pace).toContainText(/ms\/s\s*(quiet|slow)/);
     await conclave.openAfresh((await stateOf('election', 'raft', 5)).fragment);
-    await expect(pace).toContainText(/8 ms\/s\s*follows what happens/);
+    await expect(pace).toContainText(/8 ms\/s\s*adapts to activity/);
     await expect(pace).not.toContainText('slow');
   },
 );
@@ -133,7 +133,7 @@ test('both clocks are shown, and a number typed into either goes there', async (
   const election = await stateOf('election', 'raft', 5);
   await conclave.open(election.fragment);
   const clock = page.getByRole('button', { name: new RegExp(`event ${election.event}$`) });
-  await expect(clock).toHaveAccessibleName(/Virtual time.* ms/);
+  await expect(clock).toHaveAccessibleName(/Simulated time.* ms/);
   await clock.click();
   const sheet = page.getByRole('dialog', { name: 'Go to' });
   const event = sheet.getByRole('textbox', { name: 'Event' });
@@ -148,10 +148,10 @@ test('both clocks are shown, and a number typed into either goes there', async (
   await page.keyboard.press('g');
   await sheet.getByRole('textbox', { name: 'Time' }).fill('soon');
   await sheet.getByRole('button', { name: 'Go to this time' }).click();
-  await expect(sheet.getByRole('alert')).toContainText('Type a number of ms');
+  await expect(sheet.getByRole('alert')).toContainText('Enter a time from 0 to');
   await sheet.getByRole('textbox', { name: 'Time' }).fill('2,5 s');
   await page.keyboard.press('Enter');
-  await expect(sheet.getByRole('alert')).toContainText('“2,5 s” can mean 2.5 or 25.');
+  await expect(sheet.getByRole('alert')).toContainText('“2,5 s” could mean 2.5 or 25.');
   await sheet.getByRole('textbox', { name: 'Time' }).fill('2.5 s');
   await page.keyboard.press('Enter');
   await conclave.expectMs(2_500_000);
@@ -160,10 +160,10 @@ test('both clocks are shown, and a number typed into either goes there', async (
 test('the key of the strip names its marks, and gives the focus back', SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
-  const opener = conclave.button('What the marks mean');
+  const opener = conclave.button('Leader bar legend');
   await opener.click();
-  const sheet = page.getByRole('dialog', { name: 'What the strip shows' });
-  for (const words of ['nobody leads', 'a node crashed', 'believes it leads']) {
+  const sheet = page.getByRole('dialog', { name: 'Leader bar legend' });
+  for (const words of ['no leader', 'a node crashed', 'believes it is the leader']) {
     await expect(sheet.getByText(words)).toBeVisible();
   }
   const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
@@ -190,6 +190,6 @@ test('beside a paused old leader the strip tells a screen reader who alone can d
   await conclave.open(fragment);
   await expect(conclave.strip).toHaveAttribute(
     'aria-valuetext',
-    /ms, n[2-5] leads, n1 believes that it leads$/,
+    /ms, n[2-5] is the leader \(stale: n1\)$/,
   );
 });

@@ -207,7 +207,7 @@ test('another future lets go of what it no longer has', SLOW, async ({ page }) =
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
   await expect(timeline.region.getByText('Dark: its causes and consequences.')).toBeVisible();
-  await conclave.button('Back to the previous event of the story').click();
+  await conclave.button('Previous key event').click();
   await expect.poll(() => conclave.ms()).toBeLessThan(1200);
   await conclave.node('n1').click();
   await conclave.toolbar('n1').getByRole('button', { name: 'Crash' }).click();

@@ -95,7 +95,7 @@ test('two fingers pinch and shift, and neither selects nor drags', SLOW, async (
   await expect.poll(async () => (await conclave.middleOf('n1')).x).toBeCloseTo(before.x + 45, -0.5);
   await expect(page.getByRole('toolbar', { name: /^What to do to/ })).toHaveCount(0);
   expect(conclave.address()?.document['view']).toBeUndefined();
-  await conclave.button('Whole picture').tap();
+  await conclave.button('Reset zoom').tap();
   await expect.poll(apart).toBeCloseTo(wide, 0);
 });
 
@@ -106,7 +106,7 @@ test('in a crowd the first tap looks closer, the second selects', SLOW, async ({
   );
   await conclave.pause();
   await conclave.node('n7').tap();
-  await expect(conclave.button('Whole picture')).toBeVisible();
+  await expect(conclave.button('Reset zoom')).toBeVisible();
   await expect(conclave.toolbar('n7')).toHaveCount(0);
   const [a, b] = [await conclave.middleOf('n7'), await conclave.middleOf('n8')];
   expect(Math.hypot(a.x - b.x, a.y - b.y), 'room for a finger').toBeGreaterThanOrEqual(44);

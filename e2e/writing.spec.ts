@@ -18,10 +18,10 @@ test(
     await conclave.expectNobody();
     await page.keyboard.press('Shift+L');
     const panel = panelOf(page);
-    await panel.getByRole('button', { name: 'Who will lead next?' }).click();
-    await expect(panel).toContainText('The run decides which answer is right.');
-    await expect(panel.getByText('right', { exact: true })).toHaveCount(1);
-    await panel.getByRole('textbox', { name: 'Text for the class' }).fill('Look at the arcs.');
+    await panel.getByRole('button', { name: 'Which node will be the next leader?' }).click();
+    await expect(panel).toContainText('The simulation determines which answer is correct.');
+    await expect(panel.getByText('correct', { exact: true })).toHaveCount(1);
+    await panel.getByRole('textbox', { name: 'Text for students' }).fill('Look at the arcs.');
     await page.close({ runBeforeUnload: false });
 
     const open = async (): Promise<Locator> => {
@@ -33,14 +33,14 @@ test(
     };
     const one = await open();
     await one.getByRole('listitem', { name: /^1: / }).getByRole('button').last().click();
-    const said = one.getByRole('textbox', { name: 'Text for the class' });
+    const said = one.getByRole('textbox', { name: 'Text for students' });
     await expect(said).toHaveValue('Look at the arcs.');
     const two = await open();
     await expect(one.getByRole('listitem', { name: /^3: / })).toBeVisible();
     await expect(one).toContainText('changed in another tab');
-    await one.getByRole('textbox', { name: 'Name of the lesson' }).fill('Week 3');
-    await expect(two.getByRole('textbox', { name: 'Name of the lesson' })).toHaveValue('Week 3');
-    const text = two.getByRole('textbox', { name: 'Text for the class' });
+    await one.getByRole('textbox', { name: 'Lesson title' }).fill('Week 3');
+    await expect(two.getByRole('textbox', { name: 'Lesson title' })).toHaveValue('Week 3');
+    const text = two.getByRole('textbox', { name: 'Text for students' });
 
     await two.page().evaluate(() => {
       const refuse = (): never => {
@@ -50,7 +50,7 @@ test(
     });
     await text.fill('Who is first?');
     await expect(two.getByRole('alert')).toContainText('Save it as a file');
-    await two.getByRole('button', { name: 'Save, share' }).click();
+    await two.getByRole('button', { name: 'Save and share' }).click();
     const [download] = await Promise.all([
       two.page().waitForEvent('download'),
       two.getByRole('button', { name: 'Save as a file' }).click(),
@@ -74,9 +74,9 @@ test(
     await conclave.open();
     await conclave.button('Start here').click();
     const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
-    await expect(lesson.getByRole('list', { name: /How often/ })).toBeVisible();
+    await expect(lesson.getByRole('list', { name: /How many times/ })).toBeVisible();
     await page.keyboard.press('Shift+L');
-    await page.getByRole('button', { name: 'Show it' }).click();
+    await page.getByRole('button', { name: 'Show lesson' }).click();
     const panel = panelOf(page);
     const scenes = panel.getByRole('list', { name: 'Scenes' }).locator('> li');
     await expect(scenes).toHaveAccessibleName('1: Three servers, no leader');
@@ -96,7 +96,7 @@ test(
     await expect(scenes.last()).toHaveAccessibleName('2: Raft');
 
     await panel.getByRole('button', { name: 'Raft', exact: true }).click();
-    const end = panel.getByRole('button', { name: 'End here' });
+    const end = panel.getByRole('button', { name: 'Set end' });
     await expect(end).toHaveAttribute('aria-disabled', 'true');
     await conclave.caption.locator('xpath=..').focus();
     await page.keyboard.press('c');
@@ -106,9 +106,9 @@ test(
     await end.click();
     await expect(panel).toContainText(`Ends at ${ms} ms`);
 
-    await panel.getByRole('button', { name: 'Try it' }).click();
+    await panel.getByRole('button', { name: 'Preview' }).click();
     await expect(lesson).toContainText('2 of 2');
-    await lesson.getByRole('button', { name: /^Leave the lesson/ }).click();
+    await lesson.getByRole('button', { name: /^Exit the lesson/ }).click();
     await panel.getByRole('button', { name: 'Delete this scene' }).click();
     await expect(scenes).toHaveCount(1);
     await page.keyboard.press('Control+z');
@@ -139,12 +139,12 @@ test.describe('beside the page', () => {
       expect(new URL(page.url()).hash).toBe('');
       for (const [address, problem] of [
         ['class/none.json', 'There is no lesson at class/none.json.'],
-        ['https://example.org/a.json', 'Only a lesson that lies beside this page'],
+        ['https://example.org/a.json', 'must be hosted on the same site'],
       ]) {
         await page.goto(`./?lesson=${address}`);
         await expect(page.getByRole('alert')).toContainText(problem!);
       }
-      await page.getByRole('button', { name: 'Open the start scenario' }).click();
+      await page.getByRole('button', { name: 'Open the default scenario' }).click();
       await expect(new Conclave(page).nodes).toHaveCount(5);
     },
   );
@@ -166,12 +166,12 @@ test(
     await conclave.leader();
     await page.keyboard.press('Shift+L');
     const panel = panelOf(page);
-    const text = panel.getByRole('textbox', { name: 'Text for the class' });
+    const text = panel.getByRole('textbox', { name: 'Text for students' });
     await text.focus();
     await page.evaluate(() => navigator.clipboard.writeText(`${'a'.repeat(2000)}the rest`));
     await page.keyboard.press('ControlOrMeta+V');
     await expect(conclave.notices).toContainText('The last 8 did not fit: “the rest”');
-    await panel.getByRole('textbox', { name: 'Name of the lesson' }).fill(`${'a'.repeat(80)}xyz`);
+    await panel.getByRole('textbox', { name: 'Lesson title' }).fill(`${'a'.repeat(80)}xyz`);
     await expect(conclave.notices).toContainText('limited to 80 characters. The last 3');
 
     const arabic = 'من هو القائد؟';
@@ -180,13 +180,13 @@ test(
 
     await expect(page.locator('html')).toHaveAttribute('data-persist', 'requested');
     await expect(panel).toContainText('stored only in your browser');
-    await panel.getByRole('button', { name: 'Save, share' }).click();
+    await panel.getByRole('button', { name: 'Save and share' }).click();
     await panel.getByRole('button', { name: 'Save as a file' }).click();
-    await panel.getByRole('button', { name: 'Back to the scenes' }).click();
+    await panel.getByRole('button', { name: 'Back to scenes' }).click();
     await expect(text).toBeVisible();
     await expect(panel).not.toContainText('stored only in your browser');
 
-    await panel.getByRole('button', { name: 'Try it' }).click();
+    await panel.getByRole('button', { name: 'Preview' }).click();
     await expect(page.locator('#lesson-say')).toHaveCSS('direction', 'rtl');
   },
 );

@@ -31,7 +31,7 @@ async function wheelAt(page: Page, at: { x: number; y: number }, by: number): Pr
 test('the wheel looks closer about the pointer, within its bounds, and back', async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-  await expect(conclave.button('Whole picture')).toHaveCount(0);
+  await expect(conclave.button('Reset zoom')).toHaveCount(0);
   const [home, wide] = [await conclave.middleOf('n3'), await apart(conclave, 'n3', 'n4')];
   await wheelAt(page, home, -400);
   await expect.poll(() => apart(conclave, 'n3', 'n4')).toBeGreaterThan(wide * 1.6);
@@ -44,7 +44,7 @@ test('the wheel looks closer about the pointer, within its bounds, and back', as
   expect(await apart(conclave, 'n3', 'n4'), 'six times, no more').toBeLessThan(wide * 6.1);
   expect(await smallestText(conclave)).toBeGreaterThanOrEqual(12.95);
   for (let turn = 0; turn < 12; turn += 1) await page.mouse.wheel(0, 900);
-  await expect(conclave.button('Whole picture')).toHaveCount(0);
+  await expect(conclave.button('Reset zoom')).toHaveCount(0);
   await expect.poll(async () => (await conclave.middleOf('n3')).x).toBeCloseTo(home.x, 0);
 });
 
@@ -66,14 +66,14 @@ test(
     await drag(80, 60);
     expect(await conclave.middleOf('n1'), 'the whole picture stays').toEqual(home);
     await wheelAt(page, { x: home.x, y: home.y + 200 }, -500);
-    await expect(conclave.button('Whole picture')).toBeVisible();
+    await expect(conclave.button('Reset zoom')).toBeVisible();
     const before = await conclave.middleOf('n1');
     await drag(40, 30);
     await expect.poll(async () => (await conclave.middleOf('n1')).x).toBeCloseTo(before.x + 40, 0);
     expect((await conclave.middleOf('n1')).y).toBeCloseTo(before.y + 30, 0);
     await expect(conclave.leaders).toHaveCount(1);
-    await conclave.button('Whole picture').click();
-    await expect(conclave.button('Whole picture')).toHaveCount(0);
+    await conclave.button('Reset zoom').click();
+    await expect(conclave.button('Reset zoom')).toHaveCount(0);
     await expect.poll(async () => (await conclave.middleOf('n1')).x).toBeCloseTo(home.x, 0);
     expect(conclave.acts(), 'nothing was done to the run').toEqual([]);
   },
@@ -105,7 +105,7 @@ test(
       await expect.poll(() => inSight(id), { message: `${id} is in sight` }).toBe(true);
     }
     await page.keyboard.press('z');
-    await expect(conclave.button('Whole picture')).toHaveCount(0);
+    await expect(conclave.button('Reset zoom')).toHaveCount(0);
     await expect.poll(() => apart(conclave, 'n5', 'n6')).toBeCloseTo(wide, 0);
   },
 );
@@ -121,7 +121,7 @@ test(
     await conclave.pause();
     const middle = await conclave.middleOf('n20');
     for (let turn = 0; turn < 4; turn += 1) await wheelAt(page, middle, -400);
-    await expect(conclave.button('Whole picture')).toBeVisible();
+    await expect(conclave.button('Reset zoom')).toBeVisible();
     const label = conclave.stage.locator('[data-label="n20"]');
     await expect(label.getByText('n20', { exact: true })).toBeVisible();
     expect(await smallestText(conclave)).toBeGreaterThanOrEqual(12.95);
@@ -131,6 +131,6 @@ test(
     await expect(conclave.node('n1')).toHaveAccessibleName('n1: crashed');
     await page.keyboard.press('u');
     await expect(conclave.node('n1')).not.toHaveAccessibleName('n1: crashed');
-    await expect(conclave.button('Whole picture'), 'undo does not know of it').toBeVisible();
+    await expect(conclave.button('Reset zoom'), 'undo does not know of it').toBeVisible();
   },
 );

@@ -18,7 +18,7 @@ test('two clusters side by side hold sixty frames a second', async ({ page }) =>
     await conclave.openAfresh(await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }));
     if (clusters > 1) {
       await page.keyboard.press('v');
-      if (clusters > 2) await conclave.button('Add a third').click();
+      if (clusters > 2) await conclave.button('Add a third cluster').click();
       await page.getByRole('button', { name: /^Compare Raft with/ }).click();
       await expect(conclave.stage).toHaveCount(clusters);
     }

@@ -29,7 +29,7 @@ test('a thousand runs leave the page quick', async ({ page }) => {
     await conclave.pause();
     await page.keyboard.press('Control+k');
     await conclave.dialog.getByRole('combobox').fill('many runs');
-    await conclave.dialog.getByRole('option', { name: /^Many runs/ }).click();
+    await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
     await conclave.button('Run').focus();
     // Until the page has fetched its other parts.
     await page.waitForTimeout(3000);

@@ -33,13 +33,13 @@ export class Conclave {
     this.stage = page.getByRole('group', { name: 'The cluster at this instant' });
     this.nodes = this.stage.getByRole('button');
     this.leaders = this.stage.getByRole('button', { name: SEATED });
-    this.twin = page.getByRole('list', { name: 'The nodes' });
-    this.strip = page.getByRole('slider', { name: 'The run: who led when' });
-    this.caption = page.getByRole('status', { name: 'What happens' });
-    this.clock = page.getByText('Virtual time', { exact: true }).locator('xpath=..');
-    this.events = page.getByRole('button', { name: /^Virtual time/ }).getByText(/^event /);
+    this.twin = page.getByRole('list', { name: 'Node states' });
+    this.strip = page.getByRole('slider', { name: 'Leader bar' });
+    this.caption = page.getByRole('status', { name: 'Caption' });
+    this.clock = page.getByText('Simulated time', { exact: true }).locator('xpath=..');
+    this.events = page.getByRole('button', { name: /^Simulated time/ }).getByText(/^event /);
     this.details = page.getByRole('complementary', { name: 'Details' });
-    this.notices = page.getByRole('log', { name: 'Messages of the page' });
+    this.notices = page.getByRole('log', { name: 'Notifications' });
     this.dialog = page.getByRole('dialog');
   }
 
@@ -165,7 +165,7 @@ export class Conclave {
   }
 
   async chooseTheme(theme: 'paper' | 'night'): Promise<void> {
-    const toggle = this.button(theme === 'night' ? 'Night colours' : 'Paper colours');
+    const toggle = this.button(theme === 'night' ? 'Dark mode' : 'Light mode');
     if (await toggle.isVisible()) await toggle.click();
   }
 }

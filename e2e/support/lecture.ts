@@ -19,19 +19,19 @@ export async function openLesson(page: Page, title: string): Promise<void> {
 /** Opens the lecturer's own window. */
 export async function openNotes(page: Page, context: BrowserContext): Promise<Page> {
   const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('o')]);
-  await expect(notes.getByRole('button', { name: 'On', exact: true })).toBeVisible();
+  await expect(notes.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
   return notes;
 }
 
 /** What the lecturer is told of the next press. */
 export async function nextPress(notes: Page): Promise<string> {
-  const next = notes.getByRole('status').filter({ hasText: 'Next press' });
-  await expect(next).not.toContainText('being opened');
+  const next = notes.getByRole('status').filter({ hasText: 'Up next' });
+  await expect(next).not.toContainText('is loading');
   return (await next.textContent()) ?? '';
 }
 
 /** What stands above the last words of a lesson. */
-export const LESSON_END = 'That was it.';
+export const LESSON_END = 'Lesson complete';
 /** More presses than any lesson takes. */
 export const PRESSES_MAX = 120;
 
@@ -47,7 +47,7 @@ export async function presentToEnd(
   look: (scene: string) => Promise<void> = () => Promise.resolve(),
 ): Promise<readonly string[]> {
   const room = page.getByRole('complementary', { name: 'Lesson' });
-  const right = room.getByRole('listitem').filter({ hasText: 'Right.' });
+  const right = room.getByRole('listitem').filter({ hasText: 'Correct.' });
   const seen: string[] = [];
   for (let presses = 0; presses < PRESSES_MAX && seen.at(-1) !== LESSON_END; presses++) {
     await nextPress(notes);

@@ -109,7 +109,7 @@ const REM_PX = 16;
 function plain(value: string, variables: Values): string {
   const whole = value.replace(/var\(--([\w-]+)\)/g, (all, name: string) => {
     const found = variables[`--${name}`];
-    if (found === undefined) throw new Error(`${all} is in no style sheet`);
+    if (found === undefined) throw new Error(`${all} is not defined in any style sheet`);
     return plain(found, variables);
   });
   return whole

@@ -28,7 +28,7 @@ describe('the keys of the page', () => {
     expect(shortcutOf({ keys: ['+'] })).toMatchObject({ shown: '+', aria: '+' });
     expect(shortcutOf({ keys: ['Shift+ArrowLeft', 'PageUp'] })).toEqual({
       shown: 'Shift ←',
-      also: 'Page up',
+      also: 'Page Up',
       aria: 'Shift+ArrowLeft PageUp',
     });
     expect(shortcutOf({ keys: ['Shift+u', '$mod+Shift+z'] })).toEqual({

@@ -27,8 +27,8 @@ const SHOWN: { readonly [key: string]: string } = {
   $mod: 'Ctrl',
   ArrowLeft: '←',
   ArrowRight: '→',
-  PageUp: 'Page up',
-  PageDown: 'Page down',
+  PageUp: 'Page Up',
+  PageDown: 'Page Down',
   Escape: 'Esc',
   '-': '−',
 };

@@ -18,7 +18,7 @@ const policy = (globalThis as { readonly trustedTypes?: TrustedTypes }).trustedT
   'conclave',
   {
     createScriptURL: (url) => {
-      if (!isOurs(url)) throw new TypeError(`${url} is no script of this page`);
+      if (!isOurs(url)) throw new TypeError(`${url} is not one of this page's scripts`);
       return url;
     },
   },

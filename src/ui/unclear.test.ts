@@ -18,17 +18,17 @@ beforeAll(async () => {
 });
 
 it('asks which of two figures is meant', () => {
-  const asked = '“1,5” can mean 1.5 or 15. Type the one that you mean.';
+  const asked = '“1,5” could mean 1.5 or 15. Enter the value you intended.';
   expect(unclear.askedOf(t, '20', ' 1,5 ')).toBe(asked);
   expect(unclear.askedOf(t, '1,5 s')).toBe(
-    '“1,5 s” can mean 1.5 or 15. Type the one that you mean.',
+    '“1,5 s” could mean 1.5 or 15. Enter the value you intended.',
   );
   expect(unclear.askedOf(t, '1,500', '1500 ms', 'soon', '')).toBeNull();
 });
 
 it('asks whether a comma parts two figures of a list', () => {
   expect(unclear.askedOfList(t, '0, 1,500')).toBe(
-    '“1,500” can mean 1500 or 1, 500. Type the one that you mean.',
+    '“1,500” could mean 1500 or 1, 500. Enter the value you intended.',
   );
   expect(unclear.askedOfList(t, '0,50,100, x')).toBeNull();
 });

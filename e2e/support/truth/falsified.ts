@@ -120,10 +120,10 @@ export function falsified(painted: Painted): readonly Falsified[] {
       twin: painted.twin.map((line) => line.replace(/term \d+/, 'term 0')),
     }),
     one('text twin', 'a leader that is none', {
-      twinNow: painted.twinNow.replace(/Leading: [^.]*/, `Leading: ${other.id}`),
+      twinNow: painted.twinNow.replace(/Leaders?: [^.]*/, `Leader: ${other.id}`),
     }),
     one('text twin', 'a message that is not on its way', {
-      twinMessages: [...painted.twinMessages, `Yes: from ${other.id} to ${seated.id}`],
+      twinMessages: [...painted.twinMessages, `Yes from ${other.id} to ${seated.id}`],
     }),
     one('clock', 'an event too many', { event: 'event 1' }),
     one('text twin', 'a node missing', { twin: painted.twin.slice(1) }),
@@ -141,5 +141,5 @@ function strangerTo(text: string, nodes: Painted['nodes']): string {
 
 /** The other tense. */
 function tense(said: string): string {
-  return said === 'leads' ? 'led' : said === 'led' ? 'leads' : said;
+  return said === 'is' ? 'was' : said === 'was' ? 'is' : said;
 }

@@ -68,7 +68,7 @@ export function falsifiedLeaders(painted: Painted): readonly Falsified[] {
     one('legend', 'only one kind of crown explained', {
       legend: legend.filter(({ look }) => !look.includes('is-seated')),
     }),
-    one('text twin', 'all links whole', { linksInWords: ['All links are whole.'] }),
+    one('text twin', 'all links whole', { linksInWords: ['All links are up.'] }),
     one('title row', 'another seed', { title: marks.title.with(-1, '77') }),
     saying(painted, 'everyone agrees beside two leaders', `${leader.id} leads; everyone agrees.`),
     saying(painted, 'nobody leads beside a crown', 'Nobody leads, but they are choosing.'),

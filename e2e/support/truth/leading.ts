@@ -200,14 +200,14 @@ export function readLinkWords({ marks }: Painted): readonly Claim[] {
   const cuts: string[] = [];
   let all = true;
   const between = marks.linksInWords
-    .map((line) => /^In reach of every group: (.*)$/.exec(line)?.[1]?.split(', '))
+    .map((line) => /^Reachable from every group: (.*)$/.exec(line)?.[1]?.split(', '))
     .find(Boolean);
   for (const line of marks.linksInWords) {
     const [, a = '', b = ''] =
-      /^(\w+) and (\w+) are cut from each other$/.exec(line) ??
-      /^Open only from (\w+) to (\w+)$/.exec(line) ??
+      /^The link between (\w+) and (\w+) is down$/.exec(line) ??
+      /^One-way link from (\w+) to (\w+)$/.exec(line) ??
       [];
-    const groups = /^Cut into \d+ groups: (.*)$/.exec(line)?.[1]?.split(' | ');
+    const groups = /^Partitioned into \d+ groups: (.*)$/.exec(line)?.[1]?.split(' | ');
     if (groups !== undefined) {
       // Within a group not every link need be whole.
       all = false;
@@ -221,7 +221,7 @@ export function readLinkWords({ marks }: Painted): readonly Claim[] {
       }
     } else if (a !== '') {
       cuts.push(`${b}>${a}`);
-      if (line.includes('each other')) cuts.push(`${a}>${b}`);
+      if (line.endsWith('is down')) cuts.push(`${a}>${b}`);
     } else if (/^and \d+ more/.test(line)) all = false;
   }
   return [{ by, on: 'cuts', are: cuts, all }];

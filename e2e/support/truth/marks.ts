@@ -126,7 +126,7 @@ export function readMarks(): PaintedMarks {
         .join(' '),
       words: text(entry),
     })),
-    linksInWords: all('ul[aria-label="Links"] > li').map((item) => text(item)),
+    linksInWords: all('ul[aria-label="Network links"] > li').map((item) => text(item)),
     title: all('.title-row select, .title-row input').map((one) => field(one)),
     why: text(document.querySelector('.why__said')),
   };

@@ -63,11 +63,11 @@ export interface Painted {
       readonly tint: number;
       readonly pattern: number;
       readonly label: string;
-      /** `leads`, `led`, or nothing where there is no room for it. */
+      /** `is`, `was`, or nothing where there is no room for it. */
       readonly said: string;
     })[];
-    /** Times in which nobody reigns; said: `leads`, `led` or nothing. */
-    readonly gaps: readonly (Box & { readonly said: string })[];
+    /** Periods without a leader. */
+    readonly gaps: readonly Box[];
     readonly crowds: readonly Box[];
     readonly lines: readonly (Box & { readonly down: boolean; readonly tip: string })[];
   };
@@ -209,9 +209,9 @@ function readAll(): Omit<Painted, 'marks'> {
     counts: text(document.querySelector('.transport__count')),
     clock: text(document.querySelector('[data-clock]')),
     event: text(document.querySelector('.transport__event')),
-    twin: all('ul[aria-label="The nodes"] > li').map((item) => text(item)),
-    twinNow: text(document.querySelector('section[aria-label="The run in words"] > p')),
-    twinMessages: all('ul[aria-label="Messages on their way"] > li').map((item) => text(item)),
+    twin: all('ul[aria-label="Node states"] > li').map((item) => text(item)),
+    twinNow: text(document.querySelector('section[aria-label="Text description of the run"] > p')),
+    twinMessages: all('ul[aria-label="Messages in flight"] > li').map((item) => text(item)),
     caption: {
       when: text(when),
       text: [...(caption?.childNodes ?? [])]
@@ -226,10 +226,7 @@ function readAll(): Omit<Painted, 'marks'> {
       headX: placed(strip?.querySelector('.strip__head') ?? document.body)[0],
       words: strip?.getAttribute('aria-valuetext') ?? '',
       bands,
-      gaps: all('.strip__gap', strip ?? document).map((gap) => {
-        const words = text(gap.parentElement?.querySelector('.strip__nobody'));
-        return { ...span(gap), said: words.replace(/^nobody /, '') };
-      }),
+      gaps: all('.strip__gap', strip ?? document).map(span),
       crowds: all('.strip__crowd', strip ?? document).map(span),
       lines,
     },

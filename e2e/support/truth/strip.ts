@@ -31,9 +31,9 @@ export function readStrip({ strip, nodes }: Painted): readonly Claim[] {
     bands.some(
       (one) => one.tint === tint && one.pattern === pattern && one.x + one.width > headX - EDGE_PX,
     );
-  for (const { said, ...box } of [...bands.filter((band) => !goesOn(band)), ...gaps]) {
+  for (const { said, ...box } of bands.filter((band) => !goesOn(band))) {
     const isOver = box.x + box.width <= headX - EDGE_PX;
-    const isWrong = isOver ? said === 'leads' : covers(box, headX) && said === 'led';
+    const isWrong = isOver ? said === 'is' : covers(box, headX) && said === 'was';
     if (isWrong)
       claims.push({
         by,
@@ -58,18 +58,18 @@ export function readStrip({ strip, nodes }: Painted): readonly Claim[] {
   return claims;
 }
 
-/** `612 ms, ` and `n3 leads`, `n1, n3 lead at once`, `n3 leads, n1 believes that it leads` or `nobody leads`. */
+/** `612 ms, ` and `n3 is the leader`, `n1, n3 are leaders`, `n3 is the leader (stale: n1)` or `no leader`. */
 export function readStripWords({ strip }: Painted): readonly Claim[] {
   const by = 'strip in words';
   const [, ms, who = ''] = /^([\d,.]+) ms, (.*)$/.exec(strip.words) ?? [];
   if (ms === undefined) return [{ by, on: 'unreadable', text: strip.words }];
   const instant: Claim = { by, on: 'instant', ms: Number(ms.replaceAll(',', '')), within: 0.051 };
+  if (who === 'no leader') return [instant, { by, on: 'leaders', sure: [], maybe: [] }];
   // Who is outdated is still seated.
-  const seated = who.replace(/ leads, (.*) believes that it leads$/, ', $1 lead');
-  const told = /^(.*) leads?( at once)?$/.exec(seated)?.[1];
+  const seated = who.replace(/ is the leader \(stale: (.*)\)$/, ', $1 are leaders');
+  const told = /^(.*) (?:is the leader|are leaders)$/.exec(seated)?.[1];
   if (told === undefined) return [instant, { by, on: 'unreadable', text: strip.words }];
-  const sure = told === 'nobody' ? [] : told.split(', ');
-  return [instant, { by, on: 'leaders', sure, maybe: [] }];
+  return [instant, { by, on: 'leaders', sure: told.split(', '), maybe: [] }];
 }
 
 function hasLook(index: number, tint: number, pattern: number): boolean {

@@ -18,13 +18,13 @@ export function readTwin({ twin }: Painted): readonly Claim[] {
   ];
 }
 
-/** `At 812.4 ms, after event 209. It is paused. Leading: n3.`, and what is on its way. */
+/** `At 812.4 ms, after event 209. The run is paused. Leader: n3.`, and what is on its way. */
 export function readTwinNow({ twinNow, twinMessages }: Painted): readonly Claim[] {
   const by = 'text twin';
   const [, ms, count] = /^At ([\d,.]+) ms, after event ([\d,]+)\./.exec(twinNow) ?? [];
   if (ms === undefined || count === undefined) return [{ by, on: 'unreadable', text: twinNow }];
-  const leading = /Leading: ([^.]*)\./.exec(twinNow)?.[1];
-  if (leading === undefined && !twinNow.includes('Nobody leads.')) {
+  const leading = /Leaders?: ([^.]*)\./.exec(twinNow)?.[1];
+  if (leading === undefined && !twinNow.includes('There is no leader.')) {
     return [{ by, on: 'unreadable', text: twinNow }];
   }
   return [
@@ -35,7 +35,7 @@ export function readTwinNow({ twinNow, twinMessages }: Painted): readonly Claim[
   ];
 }
 
-/** `Vote for me?: from n3 to n1 (2 times)`; what recurs may be a number only. */
+/** `RequestVote from n3 to n1 (2 times)`; what recurs may be a number only. */
 function sendings(lines: readonly string[]): readonly Claim[] {
   const by = 'text twin';
   // Held back and flying, equal messages stand in two lines.
@@ -43,7 +43,7 @@ function sendings(lines: readonly string[]): readonly Claim[] {
   let more = 0;
   for (const line of lines) {
     const [, word, from, to, times = '1'] =
-      /^(.*): from (\w+) to (\w+)(?:, held back)?(?: \((\d+) times\))?$/.exec(line) ?? [];
+      /^(.*) from (\w+) to (\w+)(?:, on hold)?(?: \((\d+) times\))?$/.exec(line) ?? [];
     const number = /^(?:and )?(\d+) (?:more|background message)/.exec(line)?.[1];
     if (word !== undefined && from !== undefined && to !== undefined) {
       const key = `${word} ${from} ${to}`;

@@ -17,8 +17,8 @@ export const PATTERNS = 4;
 /** Width that a name of so many letters needs in a band, at 13 px. */
 const labelPx = (name: string): number => 8 + name.length * 8;
 /** Room for what a band or a gap means, behind the name or without one, px. */
-const MEANING_PX = 48;
-const NOBODY_PX = 92;
+const MEANING_PX = 104;
+const NOBODY_PX = 76;
 const AT_ONCE_PX = 96;
 const OUTDATED_PX = 190;
 

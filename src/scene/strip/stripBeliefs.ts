@@ -91,8 +91,8 @@ export interface Believer {
 }
 
 /** Room for whose reign it is, and for what a believer believes, px. */
-const NAME_PX = 84;
-const BELIEVES_PX = 176;
+const NAME_PX = 140;
+const BELIEVES_PX = 192;
 
 /** Each line once, in the first band that has room for its words behind the name. */
 export function believersOf(

@@ -104,7 +104,7 @@ describe('reigns', () => {
       });
       return believersOf(lines, bands, knownX);
     };
-    expect(two(null, 800)).toEqual([{ node: 'n1', x: 284, endX: 800 }]);
+    expect(two(null, 800)).toEqual([{ node: 'n1', x: 340, endX: 800 }]);
     expect(two(1.5, 800)).toEqual([]);
     expect(two(null, 400)).toEqual([]);
   });
@@ -122,7 +122,7 @@ describe('reigns', () => {
       said: false,
     });
     // What the band means, once there is room for that too.
-    expect(picture({ reigns, frontierUs: 1.8 * S }).bands[0]?.said).toBe(true);
+    expect(picture({ reigns, frontierUs: 2.4 * S }).bands[0]?.said).toBe(true);
   });
 
   it('gives each of five nodes its own tint and pattern', () => {

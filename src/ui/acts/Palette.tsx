@@ -15,6 +15,7 @@ import { useShelf } from '../lesson/shelfWays';
 import { openExample, useExamples } from '../library/examples';
 import { take } from './doing';
 import { finder } from './find';
+import { SEARCH_KEYWORDS } from './searchKeywords';
 import { pageActs, shownKeys } from './pageActs';
 import { actLines, meantBy } from './paletteLines';
 import { useActWords } from './words';
@@ -24,6 +25,8 @@ import './acts.css';
 const MOST = 60;
 /** What can be done to this run stands before another run that fits as well. */
 const EXAMPLE_WEIGHT = 0.3;
+/** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
+const TRANSITIVE_ACTS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'drop', 'copy']);
 
 interface Line {
   readonly id: string;
@@ -33,6 +36,8 @@ interface Line {
   readonly keys: string;
   /** What else it is found by; only scenarios and lessons have it. */
   readonly more?: string;
+  /** Synonyms that find a command but are not shown. */
+  readonly keywords?: string | undefined;
   readonly go: () => void;
 }
 
@@ -84,26 +89,31 @@ function useLines(typed: string): readonly Line[] {
         title: t(`key.${act.id}`),
         choice: '',
         keys: shortcutOf(act).shown,
+        keywords: SEARCH_KEYWORDS[act.id],
         go: () => act.go(app, ''),
       }));
     const { positions } = app.stores.view.getState();
     const acts = actLines(app.session, positions, typed).map(({ act, subject, choice }): Line => {
       const only = choice.words === null ? '' : words.choice(choice.words);
       const values = { act: words.act(act), subject: words.subject(subject) };
-      const isDone = subject.of === 'node' || subject.of === 'message';
-      const title = isDone ? t('palette.do', values) : t('palette.of', values);
+      const title = TRANSITIVE_ACTS.has(act.id) ? t('palette.do', values) : t('palette.of', values);
       return {
         id: `${act.id} ${JSON.stringify(subject)} ${choice.id}`,
         title: only === '' ? title : t('palette.choice', { line: title }),
         choice: only,
         keys: shownKeys(act),
+        keywords: SEARCH_KEYWORDS[act.id],
         go: () => take(app, choice, true),
       };
     });
-    return finder([...acts, ...page, ...lessons, ...examples], ({ title, choice, more }) => ({
-      title: `${title} ${choice}`,
-      ...(more !== undefined && { more, weight: EXAMPLE_WEIGHT }),
-    }));
+    return finder(
+      [...acts, ...page, ...lessons, ...examples],
+      ({ title, choice, more, keywords }) => ({
+        title: `${title} ${choice}`,
+        ...(keywords !== undefined && { more: keywords }),
+        ...(more !== undefined && { more, weight: EXAMPLE_WEIGHT }),
+      }),
+    );
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the index is dear, and most letters change no line of it
   }, [app, t, meant, events, words, lessons, examples]);
   return useMemo(() => find(typed).slice(0, MOST), [find, typed]);

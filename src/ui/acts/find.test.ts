@@ -8,8 +8,8 @@ const LINES = [
   'Crash the leader (n2)',
   'Pause n3',
   'Pause and choose what goes first n3: timers first',
-  'Link n1 – n3: loss 20 %',
-  'All links: loss 20 %',
+  'Link n1 – n3: loss 20%',
+  'All links: loss 20%',
   'Crash n13',
   'A fence at the bank',
 ];
@@ -20,7 +20,7 @@ describe('what is typed finds', () => {
     expect(found('pause n3')[0]).toBe('Pause n3');
     expect(found('crash n3')[0]).toBe('Crash n3');
     expect(found('crash leader')).toEqual(['Crash the leader (n2)']);
-    expect(found('loss 20%')[0]).toBe('All links: loss 20 %');
+    expect(found('loss 20%')[0]).toBe('All links: loss 20%');
   });
 
   it('a word with another ending or a letter missing, but no other word', () => {

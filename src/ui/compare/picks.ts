@@ -92,6 +92,6 @@ export function scenarioOf(pick: Pick, run: Scenario, whole: Algorithm): Result<
 const NOT_THERE: Problem = { path: '', problem: 'There is no such parameter.', hint: '' };
 const SAME: Problem = {
   path: '',
-  problem: 'The run has this value already.',
-  hint: 'Choose another one.',
+  problem: 'The current run already uses this value.',
+  hint: 'Choose a different value.',
 };

@@ -14,7 +14,7 @@ export class Together implements Session {
   /** Their playheads are brought to one instant. */
   constructor(readonly runs: readonly Session[]) {
     const [first] = runs;
-    if (first === undefined) throw new Error('Nothing to put together');
+    if (first === undefined) throw new Error('There are no runs to combine');
     this.first = first;
     this.level(Math.max(...runs.map(({ playhead }) => playhead.us)));
   }
@@ -101,7 +101,7 @@ export class Together implements Session {
 
   act(deed: Deed): Acted {
     const acted = this.doTo(this.first, deed)?.[0];
-    if (acted === undefined) throw new Error(`Not every cluster knows ${deed.do}`);
+    if (acted === undefined) throw new Error(`Not every cluster supports ${deed.do}`);
     return acted;
   }
 
@@ -122,11 +122,11 @@ export class Together implements Session {
   }
 
   amend(): boolean {
-    throw new Error('What was done to several runs is changed by undoing it');
+    throw new Error('Actions in a comparison can only be changed with Undo');
   }
 
   open(): void {
-    throw new Error('Another run is opened by itself, not in the place of several');
+    throw new Error('Exit the comparison before opening another run');
   }
 
   // -------------------------------------------------------------------------------- looking

@@ -36,10 +36,13 @@ beforeAll(() => {
 
 it.each<readonly [Deed, string]>([
   [{ do: 'crash', node: 'leader' }, 'Crash the leader'],
-  [{ do: 'restart', node: 'crashed' }, 'Restart the node that crashed last'],
-  [{ do: 'partition', groups: [['n1', 'n2'], ['rest']] }, 'Cut the network: n1, n2 | the rest'],
+  [{ do: 'restart', node: 'crashed' }, 'Restart the most recently crashed node'],
+  [
+    { do: 'partition', groups: [['n1', 'n2'], ['rest']] },
+    'Partition the network: n1, n2 | the remaining nodes',
+  ],
   [{ do: 'cut', from: 'n1', to: ['n2', 'n3'] }, 'Cut n1 – n2, n3'],
-  [{ do: 'block', types: ['RequestVote'] }, 'Stop messages: RequestVote'],
+  [{ do: 'block', types: ['RequestVote'] }, 'Block messages: RequestVote'],
   [{ do: 'drop', message: 'n1>n2#14' }, 'Drop a message n1 → n2'],
   [{ do: 'act', node: 'n1', action: 'transfer' }, 'Ask n1 to transfer'],
   [{ do: 'heal' }, 'Heal the network'],

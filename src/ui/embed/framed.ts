@@ -43,7 +43,7 @@ export function endOf({ scenario }: Pick<Loaded, 'scenario'>, { toMs }: FrameLoo
 }
 
 const closed = (): never => {
-  throw new Error('A frame shows one run and opens no other.');
+  throw new Error('An embedded view cannot open a different run.');
 };
 
 const WAYS: Ways = {
@@ -114,7 +114,7 @@ export function createFramed(loaded: Loaded, fragment: string, look: FrameLook):
 }
 
 function linkedRun({ scenario, at, made }: Loaded): LinkedRun {
-  if (made === null) throw new Error('a run of a link says which versions made it');
+  if (made === null) throw new Error('the share link is missing its version information');
   return { scenario, made, ...(at && { at }) };
 }
 

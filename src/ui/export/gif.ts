@@ -22,7 +22,7 @@ function areasOf(pixels: Uint32Array): readonly (readonly number[])[] {
 export function gifEncoder(canvas: HTMLCanvasElement): Encoder {
   const { width, height } = canvas;
   const pen = canvas.getContext('2d', { willReadFrequently: true });
-  if (pen === null) throw new Error('this browser gives no canvas to draw on');
+  if (pen === null) throw new Error('this browser does not support canvas rendering');
   const gif = GIFEncoder();
   let before: Uint32Array | null = null;
   let areas: ReturnType<typeof areasOf> = [];

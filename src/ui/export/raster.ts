@@ -8,7 +8,7 @@ export async function drawSvg(svg: string, canvas: HTMLCanvasElement): Promise<v
     image.src = url;
     await image.decode();
     const pen = canvas.getContext('2d', { willReadFrequently: true });
-    if (pen === null) throw new Error('this browser gives no canvas to draw on');
+    if (pen === null) throw new Error('this browser does not support canvas rendering');
     pen.clearRect(0, 0, canvas.width, canvas.height);
     pen.drawImage(image, 0, 0, canvas.width, canvas.height);
   } finally {
@@ -29,7 +29,7 @@ export async function pngOf(svg: string): Promise<Blob> {
   await drawSvg(svg, canvas);
   return new Promise((done, fail) => {
     canvas.toBlob((blob) => {
-      if (blob === null) fail(new Error('the picture is too large for this browser'));
+      if (blob === null) fail(new Error('the image is too large for this browser'));
       else done(blob);
     }, 'image/png');
   });

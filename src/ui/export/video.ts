@@ -35,7 +35,7 @@ export async function videoKinds(size: {
 
 export async function videoEncoder(kind: VideoKind, canvas: HTMLCanvasElement): Promise<Encoder> {
   const codec = await codecFor(kind, canvas);
-  if (codec === null) throw new Error(`this browser cannot write ${kind}`);
+  if (codec === null) throw new Error(`this browser cannot encode ${kind} video`);
   const target = new BufferTarget();
   const format = kind === 'mp4' ? new Mp4OutputFormat() : new WebMOutputFormat();
   const output = new Output({ format, target });

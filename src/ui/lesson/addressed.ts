@@ -20,22 +20,22 @@ function besideUs(path: string): URL | null {
 async function readBeside(path: string): Promise<Result<LoadedLesson>> {
   const url = besideUs(path);
   if (url === null) {
-    const hint = 'Write the place of a file beside this page: ?lesson=folder/file.json';
-    return refuseAt(WHERE, 'Only a lesson that lies beside this page can be opened so.', hint);
+    const hint = 'Use a path relative to this page, such as ?lesson=folder/file.json.';
+    return refuseAt(WHERE, 'The lesson must be hosted on the same site as this page.', hint);
   }
   const answer = await fetchHostedFile(url).catch(() => null);
   if (answer === null) {
     const problem = `The lesson ${path} could not be loaded.`;
-    return refuseAt(WHERE, problem, 'Check the connection and try again.');
+    return refuseAt(WHERE, problem, 'Check your connection and try again.');
   }
   if (!answer.ok && !isMissing(answer)) {
     const problem = `The lesson ${path} could not be loaded: the server returned HTTP ${answer.status}.`;
-    return refuseAt(WHERE, problem, 'Try again later, or tell whoever hosts the lesson.');
+    return refuseAt(WHERE, problem, 'Try again later, or contact the person who hosts the lesson.');
   }
   const text = answer.ok ? await answer.text() : '';
   // Many servers answer with a page where there is no file.
   if (answer.ok && !/^\s*</.test(text)) return readLessonText(text);
-  return refuseAt(WHERE, `There is no lesson at ${path}.`, 'Look where the file lies.');
+  return refuseAt(WHERE, `No lesson was found at ${path}.`, 'Check the path to the file.');
 }
 
 /** Opens the lesson of this address where it was left. While it stands, the address stays as it is. */

@@ -14,7 +14,7 @@ const JOBS: { readonly [kind: string]: Perform | undefined } = LAB_JOBS;
 
 async function answerTo({ kind, job }: Asked): Promise<Answered> {
   const perform = JOBS[kind];
-  if (perform === undefined) return { failed: `There is no kind of job called ${kind}` };
+  if (perform === undefined) return { failed: `Unknown job type: ${kind}` };
   try {
     return { answer: await perform(job as never) };
   } catch (error) {

@@ -72,7 +72,7 @@ async function fetchPage(): Promise<Response> {
   const answer = await fetch(PAGE, { cache: 'no-cache' });
   const text = await answer.text();
   if (!answer.ok || !text.includes(VERSION.script))
-    throw new Error('the page is of another version');
+    throw new Error('the page belongs to a different version');
   // Made anew: an answer that came from another address may not stand for a page.
   return new Response(text, { headers: answer.headers });
 }

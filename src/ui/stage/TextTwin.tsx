@@ -55,7 +55,9 @@ export function TextTwin({ seen = false, of }: Props): ReactNode {
     >
       <p>
         {t('stage.twin.now', { time, event: playhead.event })} {t(`stage.twin.${state}`)}{' '}
-        {leaders === '' ? t('stage.twin.leaderless') : t('stage.twin.leaders', { nodes: leaders })}
+        {leaders === ''
+          ? t('stage.twin.leaderless')
+          : t('stage.twin.leaders', { nodes: leaders, count: world.seats.length })}
       </p>
       <ul aria-label={t('stage.twin')}>
         {nodesTold(session).map((node) => (

@@ -8,17 +8,21 @@ import type { Place } from './timelineStore';
 
 /** What the help sheet says of these keys. */
 export const TIMELINE_KEYS = [
-  { id: 'timelineAlong', shown: '← →', words: 'From event to event of a node' },
-  { id: 'timelineAcross', shown: '↑ ↓', words: 'From node to node' },
-  { id: 'timelineGo', shown: 'Enter', words: 'Go there; its causes and consequences light up' },
-  { id: 'timelineMessage', shown: 'M', words: 'Pick its message out' },
+  { id: 'timelineAlong', shown: '← →', words: 'Previous or next event on the same node' },
+  { id: 'timelineAcross', shown: '↑ ↓', words: 'Previous or next node' },
+  {
+    id: 'timelineGo',
+    shown: 'Enter',
+    words: 'Go to the event and highlight its causes and effects',
+  },
+  { id: 'timelineMessage', shown: 'M', words: 'Select the event’s message' },
   { id: 'timelineZoom', shown: '+ −', words: 'Zoom in and out' },
   {
     id: 'timelinePan',
     shown: 'Shift ← →',
-    words: 'Move the window; Page up and Page down by half of it',
+    words: 'Pan the timeline (Page Up and Page Down pan by half a screen)',
   },
-  { id: 'timelineLetGo', shown: 'Esc', words: 'Let go' },
+  { id: 'timelineLetGo', shown: 'Esc', words: 'Clear the selection' },
 ] as const;
 
 const ZOOM = 1.6;

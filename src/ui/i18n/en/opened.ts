@@ -2,17 +2,17 @@
 export const openedTexts = {
   'opened.reproduced': 'The run was reproduced exactly, up to event {{event}}.',
   'opened.reproducedElsewhere':
-    'Another version made this link. The run was reproduced exactly, up to event {{event}}.',
+    'This link was created by a different version of Conclave. The run was reproduced exactly, up to event {{event}}.',
   'opened.diverged':
-    'This run differs from the one that was linked (event {{event}}), though the version is the same: the link was changed by hand, or this browser computes wrongly.',
+    'This run differs from the shared run at event {{event}}, although the version is the same. Either the link was edited or this browser computes different results.',
   'opened.divergedElsewhere':
-    'This run differs from the one that was linked (event {{event}}): it was made by another version.',
+    'This run differs from the shared run at event {{event}} because the link was created by a different version of Conclave.',
   'opened.otherVersion': '{{problem}} {{hint}}',
-  'opened.more_one': 'And {{count}} more note.',
-  'opened.more_other': 'And {{count}} more notes.',
+  'opened.more_one': 'There is {{count}} more warning.',
+  'opened.more_other': 'There are {{count}} more warnings.',
   'opened.kept':
-    'This run no longer fits into a link. Its address works only on this device: save a file to hand it on.',
+    'This run is too large for a share link, so its URL works only on this device. To share the run, save it as a file.',
   'opened.notKept':
-    'This run no longer fits into a link, and this browser does not keep it. Save it as a file.',
+    'This run is too large for a share link and could not be stored in this browser. Save it as a file.',
   'opened.share': 'Share',
 } as const;
