@@ -140,7 +140,7 @@ test('every algorithm and every workload runs in it', SLOW, async ({ page }) => 
     const src = address + fragment;
     await page.locator('iframe').evaluate((element, to) => element.setAttribute('src', to), src);
     await expect(toldBy(frame)).toContainText(
-      new RegExp(`after event ${event}\\. It (is paused|has ended)\\. Leader:`),
+      new RegExp(`after event ${event}\\. The run (is paused|has ended)\\. Leader:`),
     );
   }
   await close();

@@ -62,7 +62,7 @@ const PARTS: readonly PartOfPage[] = [
   {
     called: 'the legend',
     broken: ofClass('legend'),
-    whole: ({ page }) => page.getByRole('list', { name: 'Marks in the picture' }),
+    whole: ({ page }) => page.getByRole('list', { name: 'Legend', exact: true }),
     says: /^The legend stopped working/,
   },
   {

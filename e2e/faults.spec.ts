@@ -44,12 +44,12 @@ const NODE_FAULTS: readonly Fault[] = [
   {
     path: ['Clock', '10% fast'],
     deed: { do: 'clock', node: NODE, ppm: 100_000 },
-    seen: { node: /, its clock runs fast$/ },
+    seen: { node: /, fast clock$/ },
   },
   {
     path: ['Clock', '50% slow'],
     deed: { do: 'clock', node: NODE, ppm: -500_000 },
-    seen: { node: /, its clock runs slow$/ },
+    seen: { node: /, slow clock$/ },
   },
   {
     path: ['Clock', 'jump forward 1000 ms (no effect here)'],
@@ -79,7 +79,7 @@ const NODE_FAULTS: readonly Fault[] = [
   {
     path: ['Crash and wipe disk'],
     deed: { do: 'wipe', node: NODE },
-    seen: { node: /^n2: crashed, its disk emptied$/ },
+    seen: { node: /^n2: crashed, disk wiped$/ },
   },
 ];
 
@@ -282,7 +282,7 @@ test('the set-up: disks, clocks and what a crashed node loses', SLOW, async ({ p
       clocks: { n2: { ppm: 100_000 } },
       initial: { timers: 'random' },
     });
-  await expect(conclave.node(NODE)).toHaveAccessibleName(/its clock runs fast/);
+  await expect(conclave.node(NODE)).toHaveAccessibleName(/fast clock/);
   await conclave.expectPlaying(false);
   await expectReplay(conclave, []);
 });

@@ -31,9 +31,7 @@ for (const [width, height] of [
       await page.setViewportSize({ width, height });
       const conclave = new Conclave(page);
       await conclave.open();
-      const stage = await page
-        .getByRole('group', { name: 'The cluster at this instant' })
-        .boundingBox();
+      const stage = await page.getByRole('group', { name: 'Cluster view' }).boundingBox();
       expect(stage?.height ?? 0).toBeGreaterThanOrEqual(0.6 * height);
       const scrolls = await page.evaluate(() => {
         const { scrollHeight, clientHeight, scrollWidth, clientWidth } = document.documentElement;
@@ -89,7 +87,7 @@ test('a message that is clicked shows its fields', async ({ page }) => {
   const { stateOf } = await import('./support/states');
   const { fragment } = await stateOf('election', 'raft', 5);
   await conclave.open(fragment);
-  const pill = conclave.stage.getByText('Vote for me?').first();
+  const pill = conclave.stage.getByText('RequestVote', { exact: true }).first();
   const box = await pill.boundingBox();
   if (box === null) throw new Error('no request is drawn');
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);

@@ -91,7 +91,7 @@ test(
 
 test('words are explained in the legend and in the panel too', SLOW, async ({ page }) => {
   const { conclave } = await openTorn(page);
-  const legend = page.getByRole('list', { name: 'Marks in the picture' });
+  const legend = page.getByRole('list', { name: 'Legend', exact: true });
   await legend.getByRole('button', { name: 'majority' }).first().click();
   const majority = page.getByRole('dialog', { name: 'majority', exact: true });
   await expect(majority).toContainText('More than half of all nodes');

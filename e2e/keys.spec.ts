@@ -288,13 +288,19 @@ const PAGE: Readonly<Record<string, Check>> = {
     await press(page, 'Escape');
     await expect(conclave.details).toHaveCount(0);
   },
-  realNames: async (conclave, page) => {
-    await conclave.openAfresh((await stateOf('election', 'raft', 5)).fragment);
-    await expect(conclave.stage).toContainText('Vote for me?');
-    await press(page, 'Shift+N');
+  plainLabels: async (conclave, page) => {
+    const { fragment } = await stateOf('election', 'raft', 5);
+    await conclave.openAfresh(fragment);
     await expect(conclave.stage).toContainText('RequestVote');
     await press(page, 'Shift+N');
-    await expect(conclave.stage).not.toContainText('RequestVote');
+    await expect(conclave.stage).toContainText('Vote for me?');
+    // The setting survives a reload, and can be turned off in Settings.
+    await conclave.openAfresh(fragment);
+    await expect(conclave.stage).toContainText('Vote for me?');
+    await conclave.button('Settings').click();
+    await conclave.dialog.getByLabel('Plain message labels').uncheck();
+    await page.keyboard.press('Escape');
+    await expect(conclave.stage).toContainText('RequestVote');
   },
 };
 

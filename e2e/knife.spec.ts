@@ -38,17 +38,17 @@ test('a stroke tells what it will cut, cuts the leader off, and two nodes come t
     'false',
   );
   await expect(conclave.leaders, 'its mandate is gone with its links').toHaveCount(0);
-  await expect(conclave.node(old)).toHaveAccessibleName(/believes it leads itself/);
+  await expect(conclave.node(old)).toHaveAccessibleName(/claims leadership/);
   await page.keyboard.press('n');
   expect(await conclave.leader()).not.toBe(old);
-  await expect(conclave.node(old)).toHaveAccessibleName(/believes it leads itself/);
+  await expect(conclave.node(old)).toHaveAccessibleName(/claims leadership/);
   await expect.poll(() => conclave.deeds()).toMatchObject([{ do: 'partition' }]);
 
   await conclave.button('Heal').click();
   await expect(conclave.button('Heal')).toHaveCount(0);
   await conclave.button('Play').click();
   await expect(conclave.node(old), 'it hears of the new term').toHaveAccessibleName(
-    /follower.*believes n\d leads/,
+    /follower.*follows n\d/,
     { timeout: 10_000 },
   );
 });
@@ -76,7 +76,7 @@ test('by keyboard: Shift and digits gather, K and Enter cut, H heals', async ({ 
   await page.keyboard.press(`Shift+Digit${other.slice(1)}`);
   await page.keyboard.press('k');
   await expect(
-    page.getByText(`${old}, ${other}: press Enter to cut this group off.`),
+    page.getByText(`Press Enter to separate ${old}, ${other} from the other nodes.`),
   ).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(conclave.leaders).toHaveCount(0);
@@ -128,7 +128,9 @@ test(
     await conclave.node(old).click();
     await expect(conclave.toolbar(old)).toBeVisible();
     await page.keyboard.press('k');
-    await expect(page.getByText(`${old}: press Enter to cut this group off.`)).toBeVisible();
+    await expect(
+      page.getByText(`Press Enter to separate ${old} from the other nodes.`),
+    ).toBeVisible();
     await page.keyboard.press('Enter');
     await expect(conclave.leaders).toHaveCount(0);
     await expect(conclave.toolbar(old)).toHaveCount(0);

@@ -303,10 +303,10 @@ test('scenarios show the same in the page as in Node at every state', SLOW, asyn
         leader === 'crashed'
           ? /: crashed$/
           : leader === null
-            ? /knows of no leader/
+            ? /no known leader/
             : leader === id
-              ? /is the leader|believes it leads itself/
-              : new RegExp(`believes ${leader} leads`);
+              ? /is the leader|claims leadership/
+              : new RegExp(`follows ${leader}`);
       await expect(conclave.node(id)).toHaveAccessibleName(words);
     }
   }

@@ -84,7 +84,7 @@ test('set-up, scenarios and share behind one button', async ({ page }) => {
 test('the legend cuts nothing off: what has no room is one tap away', SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
-  const legend = page.getByRole('list', { name: 'Marks in the picture' });
+  const legend = page.getByRole('list', { name: 'Legend', exact: true });
   const more = legend.getByRole('button', { name: 'more' });
   await expect(more).toBeVisible();
   const cutOff = (): Promise<readonly string[]> =>

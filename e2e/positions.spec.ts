@@ -97,7 +97,7 @@ test(
       await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
       await page.keyboard.press('m');
       await page.getByRole('menuitem', { name: /^Move with arrow keys/ }).press('Enter');
-      await expect(page.getByText(/^Arrow keys move n3/)).toBeVisible();
+      await expect(page.getByText(/^Use the arrow keys to move n3/)).toBeVisible();
       await expect(conclave.node('n3')).toBeFocused();
     };
     const there = { x: home.x + 48 + 8, y: home.y - 8 };
@@ -106,7 +106,7 @@ test(
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('Enter');
-    await expect(page.getByText(/^Arrow keys move n3/)).toHaveCount(0);
+    await expect(page.getByText(/^Use the arrow keys to move n3/)).toHaveCount(0);
     await expectAt(conclave, 'n3', there);
     await expect(conclave.node('n3'), 'arrows go from node to node again').toBeFocused();
     await page.keyboard.press('ArrowRight');

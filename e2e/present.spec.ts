@@ -97,7 +97,7 @@ test('stage, legend, caption and strip alone; Esc and F lead back to what was th
   await expect(conclave.button('Partition')).toBeHidden();
   await expect(conclave.nodes).toHaveCount(5);
   await expect(conclave.strip).toBeVisible();
-  await expect(page.getByRole('list', { name: 'Marks in the picture' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Legend', exact: true })).toBeVisible();
   await expect(page.locator('[data-caption]')).toBeVisible();
   await expect(conclave.details).toHaveCount(0);
   await conclave.button('Why').click();

@@ -82,7 +82,7 @@ test(
 test('the legend never speaks in the keys of the algorithm before', SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
-  const legend = page.getByRole('list', { name: 'Marks in the picture' });
+  const legend = page.getByRole('list', { name: 'Legend', exact: true });
   await expect(legend).toBeVisible();
   const seen = await page.evaluateHandle(() => {
     const keys = new Set<string>();

@@ -39,13 +39,13 @@ async function open(page: Page): Promise<void> {
 const sideOf = (page: Page, name: string): Locator => page.getByRole('region', { name });
 
 const nodesOf = (side: Locator): Locator =>
-  side.getByRole('group', { name: 'The cluster at this instant' }).getByRole('button');
+  side.getByRole('group', { name: 'Cluster view' }).getByRole('button');
 
 const nodeOf = (side: Locator, id: string): Locator =>
   side.getByRole('button', { name: new RegExp(`^${id}:`) });
 
 const toolbarOf = (side: Locator, id: string): Locator =>
-  side.getByRole('toolbar', { name: `What to do to ${id}` });
+  side.getByRole('toolbar', { name: `Actions for ${id}` });
 
 async function middleOf(node: Locator): Promise<{ readonly x: number; readonly y: number }> {
   const box = await node.boundingBox();

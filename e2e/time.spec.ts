@@ -123,9 +123,9 @@ test('All shows what Focus keeps quiet', SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   const rest = await stateOf('rest', 'raft', 5);
   await conclave.open(rest.fragment);
-  await expect(page.getByText(/^messages: .*(small|hidden)$/)).toBeVisible();
+  await expect(page.getByText(/^in flight: .*(small|hidden)$/)).toBeVisible();
   await conclave.button('All').click();
-  await expect(page.getByText(/^messages: \d+ large$/)).toBeVisible();
+  await expect(page.getByText(/^in flight: \d+ large$/)).toBeVisible();
 });
 
 test('both clocks are shown, and a number typed into either goes there', async ({ page }) => {

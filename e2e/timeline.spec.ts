@@ -32,7 +32,7 @@ test('opens behind its tab, changes its window, and closes', async ({ page }) =>
   await timeline.button('Run').click();
   await expect.poll(async () => (await timeline.window()).fromMs).toBe(0);
   await expect.poll(async () => (await timeline.window()).toMs).toBe(2000);
-  await timeline.button('Flight').click();
+  await timeline.button('Detail').click();
   await expect
     .poll(async () => {
       const { fromMs, toMs } = await timeline.window();
@@ -42,7 +42,7 @@ test('opens behind its tab, changes its window, and closes', async ({ page }) =>
   expect(election.toMs - election.fromMs).not.toBe(400);
   await timeline.button('Zoom in').click();
   await expect.poll(async () => (await timeline.window()).toMs).toBeLessThan(1600);
-  await expect(timeline.button('Flight')).toHaveAttribute('aria-pressed', 'false');
+  await expect(timeline.button('Detail')).toHaveAttribute('aria-pressed', 'false');
   await timeline.button('Close the timeline').click();
   await expect(timeline.region).toHaveCount(0);
   await expect(conclave.button('Timeline')).toBeFocused();
@@ -117,20 +117,20 @@ test('by keyboard: from event to event, from node to node, a message, its kinds'
   const chosen = await timeline.here();
   await page.keyboard.press('Enter');
   await conclave.expectMs(msIn(chosen) * 1000);
-  await expect(timeline.region.getByText('Dark: its causes and consequences.')).toBeVisible();
+  await expect(timeline.region.getByText('Causes and effects are highlighted.')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(timeline.region.getByText('Dark: its causes and consequences.')).toHaveCount(0);
+  await expect(timeline.region.getByText('Causes and effects are highlighted.')).toHaveCount(0);
   await page.keyboard.press('m');
   const message = timeline.region.getByRole('group', { name: /^n\d>n\d#\d+/ });
   await expect(message).toContainText('term');
-  await timeline.button('To its sending').click();
+  await timeline.button('Go to send').click();
   await expect.poll(() => conclave.ms()).toBeLessThan(msIn(chosen));
-  await timeline.button('Follow it').click();
+  await timeline.button('Follow').click();
   await conclave.expectPlaying(false);
   await conclave.expectMs(msIn(chosen) * 1000);
 
   const before = await timeline.lines();
-  await timeline.button('Messages and marks').focus();
+  await timeline.button('Filter and legend').focus();
   await page.keyboard.press('Enter');
   const heartbeat = timeline.region.getByRole('checkbox', { name: /heartbeat/ });
   await expect(heartbeat).toBeChecked();
@@ -206,12 +206,12 @@ test('another future lets go of what it no longer has', SLOW, async ({ page }) =
   await expect(timeline.grid).toBeFocused();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
-  await expect(timeline.region.getByText('Dark: its causes and consequences.')).toBeVisible();
+  await expect(timeline.region.getByText('Causes and effects are highlighted.')).toBeVisible();
   await conclave.button('Previous key event').click();
   await expect.poll(() => conclave.ms()).toBeLessThan(1200);
   await conclave.node('n1').click();
   await conclave.toolbar('n1').getByRole('button', { name: 'Crash' }).click();
-  await expect(timeline.region.getByText('Dark: its causes and consequences.')).toHaveCount(0);
+  await expect(timeline.region.getByText('Causes and effects are highlighted.')).toHaveCount(0);
   await expect.poll(() => timeline.here()).toBe('');
   await expect.poll(() => timeline.lines()).toBeGreaterThan(5);
 });
@@ -224,8 +224,8 @@ test(
     await conclave.open((await stateOf('rest', 'bully', 5)).fragment);
     const timeline = new Timeline(conclave);
     await timeline.open();
-    await timeline.button('Flight').click();
-    await timeline.button('List of events').click();
+    await timeline.button('Detail').click();
+    await timeline.button('Event list').click();
     const line = timeline.list.getByRole('button').first();
     await expect(async () => {
       const { fromMs, toMs } = await timeline.window();
@@ -236,7 +236,7 @@ test(
     await line.click();
     await conclave.expectMs(msIn(words) * 1000);
     await expect(line).toHaveAttribute('aria-current', 'true');
-    await timeline.button('Flight').click();
+    await timeline.button('Detail').click();
     await conclave.button('Play').click();
     const { fromMs } = await timeline.window();
     await expect.poll(async () => (await timeline.window()).fromMs).toBeGreaterThan(fromMs + 50);
@@ -260,8 +260,8 @@ for (const theme of ['light', 'dark'] as const) {
     await timeline.grid.focus();
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('Enter');
-    await timeline.button('List of events').click();
-    await timeline.button('Messages and marks').click();
+    await timeline.button('Event list').click();
+    await timeline.button('Filter and legend').click();
     const { violations } = await new AxeBuilder({ page }).include('#timeline').analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
     await page.emulateMedia({ forcedColors: 'active' });
@@ -282,7 +282,7 @@ test.describe('a phone', () => {
       await conclave.button('Timeline').tap();
       await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
       await expect(conclave.strip).toBeInViewport();
-      for (const name of ['Flight', 'Election', 'Run', 'Zoom in', 'List of events']) {
+      for (const name of ['Detail', 'Election', 'Run', 'Zoom in', 'Event list']) {
         const box = await timeline.button(name).boundingBox();
         expect(box?.x ?? -1, name).toBeGreaterThanOrEqual(0);
         expect((box?.x ?? 0) + (box?.width ?? 0), name).toBeLessThanOrEqual(320);

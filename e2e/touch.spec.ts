@@ -93,7 +93,7 @@ test('two fingers pinch and shift, and neither selects nor drags', SLOW, async (
   await fingers.move(pair(60), pair(60, 45));
   await fingers.lift();
   await expect.poll(async () => (await conclave.middleOf('n1')).x).toBeCloseTo(before.x + 45, -0.5);
-  await expect(page.getByRole('toolbar', { name: /^What to do to/ })).toHaveCount(0);
+  await expect(page.getByRole('toolbar', { name: /^Actions for/ })).toHaveCount(0);
   expect(conclave.address()?.document['view']).toBeUndefined();
   await conclave.button('Reset zoom').tap();
   await expect.poll(apart).toBeCloseTo(wide, 0);

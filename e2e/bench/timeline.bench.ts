@@ -54,7 +54,7 @@ test('the timeline over a hundred thousand events', async ({ page }) => {
   await expect.poll(() => timeline.lines()).toBe(0);
   await page.getByRole('button', { name: 'Play' }).click();
   const run = judge('timeline/run', await best(page));
-  await timeline.button('Flight').click();
+  await timeline.button('Detail').click();
   for (let step = 0; step < 4; step++) await timeline.button('Zoom out').click();
   await expect.poll(() => timeline.lines()).toBeGreaterThan(3000);
   tell('timeline/lines', await timeline.lines(), '', '', null);

@@ -30,7 +30,7 @@ export class Conclave {
   readonly dialog: Locator;
 
   constructor(readonly page: Page) {
-    this.stage = page.getByRole('group', { name: 'The cluster at this instant' });
+    this.stage = page.getByRole('group', { name: 'Cluster view' });
     this.nodes = this.stage.getByRole('button');
     this.leaders = this.stage.getByRole('button', { name: SEATED });
     this.twin = page.getByRole('list', { name: 'Node states' });
@@ -65,7 +65,7 @@ export class Conclave {
   }
 
   toolbar(id: string): Locator {
-    return this.page.getByRole('toolbar', { name: `What to do to ${id}` });
+    return this.page.getByRole('toolbar', { name: `Actions for ${id}` });
   }
 
   /** The one seated leader's id. */
@@ -91,7 +91,7 @@ export class Conclave {
       .toBe(id);
   }
 
-  /** What each node is, in words: `n1: follower, term 1, believes n3 leads`. */
+  /** What each node is, in words: `n1: follower, term 1, follows n3`. */
   async said(): Promise<readonly string[]> {
     return this.nodes.evaluateAll((all) =>
       all.map((node) => node.getAttribute('aria-label') ?? ''),

@@ -17,7 +17,7 @@ export class Timeline {
     this.region = page.getByRole('region', { name: /^Timeline/ });
     this.grid = this.region.getByRole('grid');
     this.divider = this.region.getByRole('separator');
-    this.list = this.region.getByRole('list', { name: 'Events in the window' });
+    this.list = this.region.getByRole('list', { name: 'Events in this time range' });
   }
 
   /** Opens it and waits until it is drawn. */

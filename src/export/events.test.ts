@@ -27,8 +27,8 @@ describe('a sequence diagram', () => {
     const diagram = lines(run, 'mermaid');
     expect(diagram[0]).toBe('sequenceDiagram');
     expect(diagram.filter((line) => /^ {4}participant p\d as n\d$/.test(line))).toHaveLength(5);
-    expect(diagram.some((line) => /^ {4}p\d->>p\d: Vote for me\?$/.test(line))).toBe(true);
-    expect(diagram.some((line) => /^ {4}p\d-->>p\d: Yes$/.test(line))).toBe(true);
+    expect(diagram.some((line) => /^ {4}p\d->>p\d: RequestVote$/.test(line))).toBe(true);
+    expect(diagram.some((line) => /^ {4}p\d-->>p\d: RequestVoteReply$/.test(line))).toBe(true);
     expect(diagram.some((line) => /^ {4}Note over p1,p5: 1,000 ms: .* crashes\.$/.test(line))).toBe(
       true,
     );

@@ -50,7 +50,7 @@ it('writes under the stage what the page says of this instant', async () => {
   for (const node of run.world.ids) expect(words).toContain(node);
   const [leader] = run.world.seats;
   expect(words.join(' ')).toContain(`${leader?.node} `);
-  expect(words).toContain('network is cut');
+  expect(words).toContain('network partition');
 });
 
 it('says on the strip who led, and what its marks mean', async () => {

@@ -5,6 +5,7 @@ import type { MessageShape } from '../engine/protocol';
 import { beatsOf } from '../narration/beats';
 import { story } from '../narration/story';
 import { looksOfSent } from '../scene/messageLooks';
+import { formatMessageLabel } from '../scene/messageName';
 import type { RunView } from '../session/types';
 import type { Speech } from './speech';
 
@@ -43,7 +44,7 @@ const ANSWERS: readonly MessageShape[] = ['grant', 'refusal', 'answer'];
 
 export function sequenceOf(
   run: RunView,
-  { say, words, instant }: Speech,
+  { say, instant }: Speech,
   { from, to }: Stretch,
   all: boolean,
 ): readonly string[] {
@@ -58,9 +59,9 @@ export function sequenceOf(
   const arrow = (sent: number): void => {
     const message = trace.sent(sent);
     if (!(all || story(run, message, to))) return;
-    const { face } = looksOfSent(run, sent);
-    const word = face.word === '' ? message.type : words(face.word);
-    const line = ANSWERS.includes(face.shape) ? '--' : '-';
+    const looks = looksOfSent(run, sent);
+    const word = formatMessageLabel(looks);
+    const line = ANSWERS.includes(looks.face.shape) ? '--' : '-';
     const isThere = message.fate === 'delivered';
     const head = isThere ? '>>' : message.endedBy < 0 || message.endedBy >= to ? ')' : 'x';
     lines.push(

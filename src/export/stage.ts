@@ -26,7 +26,10 @@ const LEGEND_LINES = 2;
 const GAP = 8;
 
 /** What a person has chosen of how the stage is looked at; the rest is of the page. */
-export type StageLook = Pick<SceneView, 'messages' | 'realNames' | 'positions' | 'zoom' | 'named'>;
+export type StageLook = Pick<
+  SceneView,
+  'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named'
+>;
 
 const UNTOUCHED = {
   ...{ reserveRight: 0, selected: null, gathered: [], pickedMessage: null, pickedLink: null },

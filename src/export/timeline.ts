@@ -68,7 +68,6 @@ export function timelineDrawing(
       selectedNode: null,
       hiddenKey: '',
     },
-    words,
     axis: speech.fineAxis,
     attempt: (attempt) => {
       const badge = spokenWord(run);

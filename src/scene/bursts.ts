@@ -273,7 +273,7 @@ export function burstOf(
   const waiting = held ? standing(queues, run.flights()) : [];
   const stand = waiting.map(({ member }) => member.sent).join(' ');
   if (isStorm(members)) return DOTS;
-  const key = `${run.revision} ${most} ${all} ${view.realNames} ${stand}`;
+  const key = `${run.revision} ${most} ${all} ${view.plainLabels} ${stand}`;
   const last = memory.burst;
   const same = last?.key === key && last.routes === routes && last.run === run;
   let plan = same ? last?.plan : undefined;

@@ -42,9 +42,7 @@ describe.each(part(['payments', 'register', 'orchestrator']))('with the %s workl
         pulses += scene.nodes.filter(({ pulse }) => pulse > 0).length;
         const types = new Set<string>();
         for (const { sent } of scene.messages.filter(({ form }) => form === 'tick')) {
-          const message = session.message(sent);
-          const face = session.algorithm.face.messages[message.type]?.(message);
-          types.add(translate(session, face?.word ?? ''));
+          types.add(session.message(sent).type);
         }
         if (types.size === 0) continue;
         ticks++;
@@ -69,7 +67,7 @@ describe('payments without a leader', () => {
 
   it('labels the order as an order', async () => {
     const session = await sessionOf(createScenario(1));
-    expect(formatTickEntry(session, buildSceneAt(session, 205_000))).toBe('order with invoice');
+    expect(formatTickEntry(session, buildSceneAt(session, 205_000))).toBe('Order');
   });
 
   it('shows three charges on the customer before any receipt arrives', async () => {

@@ -21,16 +21,17 @@ export function entryWords(
   page: SceneView['words'],
   words: SceneView['words'],
 ): string {
+  const label = (id: string): string => (Object.hasOwn(face.messages, id) ? id : words(id));
   const letters = [...(legendLetters[key] ?? [])].slice(0, LETTERS_MAX);
   if (letters.length > 0) {
     return letters
-      .map(([letter, id]) => page('legend.letter', { letter, word: words(id) }))
+      .map(([letter, id]) => page('legend.letter', { letter, word: label(id) }))
       .join(', ');
   }
   const isOwn = OWN.includes(key) && `mark.${key}` in face.texts.en;
   const said = legendWords[key] ?? (isOwn ? `mark.${key}` : '');
   // One look, several meanings.
-  const meanings = said === '' ? [] : [...new Set(said.split(' ').map((id) => words(id)))];
+  const meanings = said === '' ? [] : [...new Set(said.split(' ').map(label))];
   if (key === 'tick' && meanings.length > TICK_TYPES_MAX) return page('legend.tick');
   if (meanings.length > 0) return meanings.join(page('legend.or'));
   const [have = '', need = ''] = legendInitials[key]?.split('/') ?? [];

@@ -207,11 +207,15 @@ class Scribe {
       meets: path.end,
       aim: path.end,
       copy: flight.name.endsWith('b'),
-      word: look.face.word,
+      word: this.getLegendWord(look),
       held: false,
       heldBack: flight.held && arrivesUs <= this.us,
       picked: one.picked,
     };
+  }
+
+  private getLegendWord({ type, face }: Chosen['look']): string {
+    return this.view.plainLabels === true ? face.word : type;
   }
 
   /** True if its word stands on it. */
@@ -265,7 +269,7 @@ class Scribe {
       meets: path.end,
       aim: torn && progress.share <= path.tearAt ? pathAt(path, path.tearAt) : path.end,
       copy: flight.name.endsWith('b'),
-      word: this.isWritten(one, form) ? '' : look.face.word,
+      word: this.isWritten(one, form) ? '' : this.getLegendWord(look),
       held: progress.held,
       heldBack: flight.held && flight.arrivesUs <= this.us,
       picked: one.picked,

@@ -5,6 +5,7 @@
 import type { MessageShape } from '../engine/protocol';
 import { textWidth } from './fontMetrics';
 import type { Looks } from './messageLooks';
+import { formatMessageName } from './messageName';
 import type { Detail, SceneView } from './types';
 
 export const PILL_FONT_PX = 14;
@@ -35,15 +36,14 @@ export interface Size {
 }
 
 /** In which words messages are named. */
-export type Naming = Pick<SceneView, 'words' | 'realNames'>;
+export type Naming = Pick<SceneView, 'words' | 'plainLabels'>;
 
 /** What is written on a pill. */
 export function textOf({ face, type }: Looks, detail: Written, naming: Naming): string {
   const carries = face.carries === undefined ? '' : String(face.carries).slice(0, CARRIES_MAX);
   if (detail === 'initials') return carries === '' ? face.initial : carries;
-  const plain = face.word === '' ? '' : naming.words(face.word);
-  const word = naming.realNames === true ? type : plain;
-  return carries === '' ? word : `${word} ${carries}`;
+  if (naming.plainLabels !== true || face.word === '') return formatMessageName({ type, face });
+  return `${naming.words(face.word)} ${carries}`.trimEnd();
 }
 
 /** The size of a pill with this text. */

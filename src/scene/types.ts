@@ -41,8 +41,8 @@ export interface SceneView {
   /** Kept free at the right, so that opening the panel moves no node. */
   readonly reserveRight: number;
   readonly messages: 'focus' | 'all';
-  /** Messages bear their names of the paper or the source, not plain words. */
-  readonly realNames?: boolean;
+  /** Messages are labeled in plain words instead of their real names. */
+  readonly plainLabels?: boolean;
   /** Shown large, to a room: words on messages however small the ring is in its own units. */
   readonly present?: boolean;
   /** Positions given by hand: fractions (0..1) of the stage less the reserve. */
@@ -326,7 +326,7 @@ export interface MessageMark {
   readonly aim: Point;
   /** A duplicate that the network made. */
   readonly copy: boolean;
-  /** Key of its word in the face's texts, where that is not written on it; else empty. */
+  /** For the legend, unless its name is written on it: its type, or the text key of its plain label. */
   readonly word: string;
   /** Stopped at a tear, or waiting at the receiver. */
   readonly held: boolean;

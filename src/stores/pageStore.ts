@@ -37,6 +37,8 @@ export interface PageState {
   readonly dialog: DialogId | null;
   /** Single letters act as keys; can be switched off (WCAG 2.1.4). */
   readonly singleKeys: boolean;
+  /** The cluster view labels messages in plain words ("Vote for me?") instead of their real names. */
+  readonly plainLabels: boolean;
   readonly trouble: Trouble | null;
   /** For the back row: stage, legend, caption and strip alone, drawn large. */
   readonly present: boolean;
@@ -50,6 +52,7 @@ export const pageStore = createStore<PageState>(() => ({
   theme: 'system',
   dialog: null,
   singleKeys: true,
+  plainLabels: false,
   trouble: null,
   present: false,
   moved: false,

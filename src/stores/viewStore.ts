@@ -11,8 +11,6 @@ export type PanelId = 'why' | 'node' | 'events' | 'checks' | 'choosing' | 'done'
 export interface ViewState {
   /** Focus hides routine traffic; All shows everything. */
   readonly messages: 'focus' | 'all';
-  /** Messages bear their real names. */
-  readonly realNames: boolean;
   /** Places of nodes moved by hand, as fractions of the stage. */
   readonly positions: { readonly [node: NodeId]: readonly [number, number] };
   /** A closer look at the stage; null: the whole picture. Never in the run, the link or the undo history. */
@@ -34,7 +32,6 @@ export type ViewStore = StoreApi<ViewState>;
 export function createView(): ViewStore {
   return createStore<ViewState>(() => ({
     messages: 'focus',
-    realNames: false,
     positions: {},
     zoom: null,
     panel: null,

@@ -3,7 +3,7 @@
  * that touches storage, because merely touching it may throw (private windows, blocked sites, embedded frames).
  */
 
-export type Slot = 'theme' | 'singleKeys' | 'work' | 'kept' | 'lessons' | 'name';
+export type Slot = 'theme' | 'singleKeys' | 'plainLabels' | 'work' | 'kept' | 'lessons' | 'name';
 
 const nameOf = (slot: Slot): string => `conclave.${slot}`;
 

@@ -183,9 +183,9 @@ export function readLegend({ marks, playing }: Painted): readonly Claim[] {
   if (playing || marks.legend.length === 0) return [];
   const crowns = marks.legend.filter(({ look }) => /\bglyph-crown\b/.test(look));
   const are = crowns.map(({ look }) => crownOf(look.split(' ')));
-  const asks = marks.legend.some(({ words }) => /^asks? for the lead/.test(words));
+  const asks = marks.legend.some(({ words }) => /^(candidate|running an election)/.test(words));
   const cut = marks.legend.some(({ words }) =>
-    /^(network is cut|cut link|link open one way)/.test(words),
+    /^(network partition|link down|one-way link)/.test(words),
   );
   return [
     { by, on: 'crowns', are },

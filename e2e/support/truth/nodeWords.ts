@@ -1,4 +1,4 @@
-/** What a line of words about one node says: `n1: follower, term 1, believes n3 leads, paused`. */
+/** What a line of words about one node says: `n1: follower, term 1, follows n3, paused`. */
 import type { Claim, Surface } from './claims';
 
 type Phrases = readonly (readonly [
@@ -16,7 +16,7 @@ const BELIEFS: Phrases = [
     ],
   ],
   [
-    /^believes it leads itself$/,
+    /^claims leadership$/,
     (node) => [
       { on: 'seated', node, is: false },
       { on: 'believes', node, is: node },
@@ -24,8 +24,7 @@ const BELIEFS: Phrases = [
   ],
   [/^believes that it leads$/, (node) => [{ on: 'believes', node, is: node }]],
   [/^follows (\w+)$/, (node, [, is = '']) => [{ on: 'believes', node, is }]],
-  [/^believes (\w+) leads$/, (node, [, is = '']) => [{ on: 'believes', node, is }]],
-  [/^(knows of no leader|knows no leader)$/, (node) => [{ on: 'believes', node, is: null }]],
+  [/^(no known leader|knows no leader)$/, (node) => [{ on: 'believes', node, is: null }]],
 ];
 
 const VOTES = /^has (\d+ of \d+)\b/;

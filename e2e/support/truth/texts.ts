@@ -89,13 +89,13 @@ export function readClock({ clock, event }: Painted): readonly Claim[] {
   ];
 }
 
-/** `messages: 3 large, 5 small, 2 hidden`: together all that are under way; and so many dashes are drawn. */
+/** `in flight: 3 large, 5 small, 2 hidden`: together all that are under way; and so many dashes are drawn. */
 export function readCounts({ counts, small }: Painted): readonly Claim[] {
   const by = 'counts';
   const [large, little, hidden] = ['large', 'small', 'hidden'].map((kind) =>
     figure(new RegExp(`(\\d[\\d,]*) ${kind}`).exec(counts)?.[1] ?? '0'),
   ) as [number, number, number];
-  const isNone = counts === 'no messages now';
+  const isNone = counts === 'no messages in flight';
   if (isNone === large + little + hidden > 0) return [{ by, on: 'unreadable', text: counts }];
   const dashes = small
     .filter(({ look }) => look.startsWith('tick'))

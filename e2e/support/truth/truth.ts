@@ -282,11 +282,10 @@ export class TrueRun {
   private flight({ from, to, message, sentUs }: Flight): TrueFlight {
     const { face } = this.algorithm;
     const look = face.messages[message.type]?.(message);
-    const word = look === undefined ? '' : this.word(look.word);
     const carries = String(look?.carries ?? '').slice(0, CHARACTERS);
-    const written = carries === '' ? word : `${word} ${carries}`;
+    const written = look?.carries === undefined ? message.type : `${message.type}(${look.carries})`;
     const short = carries === '' ? (look?.initial ?? '') : carries;
-    const told = [word, look?.carries].join(' ').trim();
+    const told = look?.shape === 'refusal' ? `${written} (rejected)` : written;
     const routine = face.routine(message);
     const refuses = saysNo(message);
     const asks = look?.shape === 'request' && !routine;

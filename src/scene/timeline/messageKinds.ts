@@ -5,7 +5,8 @@
  */
 import type { AnyMessage, MessageFace } from '../../engine/protocol';
 import type { Flight, RunView } from '../../session/types';
-import { looksOf } from '../messageLooks';
+import { looksOf, looksOfSent } from '../messageLooks';
+import { formatMessageLabel } from '../messageName';
 
 /** One kind of message, as a person tells it from others. */
 export interface Kind {
@@ -50,6 +51,13 @@ export class TimelineKinds {
       this.arrives.set(sent, arrivesUs);
     }
     if (this.arrives.size > 4000) this.arrives.clear();
+  }
+
+  /** The message's label, or its bare type while its fields are unknown. Only a key field needs a replay. */
+  label(sent: number): string {
+    const kind = this.kind(sent);
+    if (kind === null) return this.run.trace.sent(sent).type;
+    return formatMessageLabel(kind.face.carries === undefined ? kind : looksOfSent(this.run, sent));
   }
 
   /** Looks a message up by replay. */

@@ -14,7 +14,15 @@ const PLOT: Plot = {
   ...{ width: 1200, height: 250, left: 72, top: 26, right: 1188, bottom: 226, rowPx: ROW },
   window: { fromUs: 0, spanUs: 1_000_000 },
 };
-const VIEW = { initials: false, words: (key: string) => key } as unknown as TimelineView;
+const VIEW = { initials: false } as unknown as TimelineView;
+
+const place = (lines: readonly Line[]) =>
+  placeMessages(
+    lines,
+    PLOT,
+    VIEW,
+    (sent) => lines.find((line) => line.sent === sent)?.kind?.type ?? '',
+  );
 
 function kindOf(word: string, routine = false): Kind {
   const face = { word, initial: word[0] ?? '', shape: 'request', colour: 'ask' } as const;
@@ -67,7 +75,7 @@ function expectClear(words: readonly Words[], lines: readonly Line[]): void {
 describe('the words of messages', () => {
   it('part where there is room: one for each', () => {
     const lines = election(420);
-    const { words } = placeMessages(lines, PLOT, VIEW);
+    const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual([
       ...Array.from({ length: 4 }, () => 'Vote for me?'),
       ...Array.from({ length: 4 }, () => 'Yes'),
@@ -77,7 +85,7 @@ describe('the words of messages', () => {
 
   it('are counted in a knot, tied to where they set out and where they arrive', () => {
     const lines = election(18);
-    const { words } = placeMessages(lines, PLOT, VIEW);
+    const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual(['4 × Vote for me?', '4 × Yes']);
     expectClear(words, lines);
     const [asked] = words.filter(({ text }) => text.includes('Vote'));
@@ -88,7 +96,7 @@ describe('the words of messages', () => {
   it('name each message once, counted or alone, at every zoom between', () => {
     for (let spread = 6; spread < 300; spread += 7) {
       const lines = election(spread);
-      const { words } = placeMessages(lines, PLOT, VIEW);
+      const { words } = place(lines);
       expectClear(words, lines);
       for (const kind of ['Vote for me?', 'Yes']) {
         const told = words
@@ -110,22 +118,22 @@ describe('the words of messages', () => {
       end: 'lost',
     };
     const lines = [lost, line(VOTE, 1, 500, 0, 800)];
-    const { words } = placeMessages(lines, PLOT, VIEW);
+    const { words } = place(lines);
     expect(words).toHaveLength(1);
     expectClear(words, lines);
   });
 
   it('are none for what only recurs, and the picked one is named whatever it is', () => {
     const lines = [line(BEAT, 0, 100, 1, 160), { ...line(BEAT, 0, 300, 1, 420), picked: true }];
-    const { words } = placeMessages(lines, PLOT, VIEW);
+    const { words } = place(lines);
     expect(words.map(({ text, strong }) => [text, strong])).toEqual([['heartbeat', true]]);
   });
 
   it('stay where they are when later messages come', () => {
     const early = election(260);
     const late = [line(VOTE, 0, 1150, 2, 1180), line(YES, 2, 1160, 0, 1186)];
-    const before = placeMessages(early, PLOT, VIEW).words;
-    const after = placeMessages([...early, ...late], PLOT, VIEW).words;
+    const before = place(early).words;
+    const after = place([...early, ...late]).words;
     for (const one of before) expect(after).toContainEqual(one);
   });
 });

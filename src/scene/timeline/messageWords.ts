@@ -1,7 +1,7 @@
 /**
  * The words of messages on the timeline. Each stands on its line, between two lanes, where it touches no
  * other word, no end of a message and as few lines as can be; else beside its line, tied to it. Where
- * messages of one kind that set out or arrive together find no room, one word counts them: "3 × Yes";
+ * messages of one kind that set out or arrive together find no room, one word counts them: "3 × OK";
  * zoomed in, they part again. What finds no room at all is left out, never shrunk.
  */
 import { textWidth } from '../fontMetrics';
@@ -57,6 +57,7 @@ export function placeMessages(
   lines: readonly Line[],
   plot: Plot,
   view: TimelineView,
+  labelOf: (sent: number) => string,
 ): { readonly words: readonly Words[]; readonly room: Room } {
   const worded = lines.filter(
     ({ kind, light, picked }) => kind !== null && light > 0 && (picked || !kind.routine),
@@ -64,13 +65,13 @@ export function placeMessages(
   const isWorded = plot.rowPx >= WORDS_FROM_PX && worded.length <= WORDED_MAX;
   const makeRoom = (): Room => roomOf(lines.length > KEPT_CLEAR_MAX ? worded : lines, plot);
   if (!isWorded) return { words: [], room: makeRoom() };
-  const singles = inOrder(worded).map((line) => wishOf([line], view));
+  const singles = inOrder(worded).map((line) => wishOf([line], view, labelOf));
   const first = place(singles, plot, makeRoom(), false);
   if (first.failed.length === 0) return first;
   const groups = together(worded, new Set(first.failed.flatMap((wish) => wish.lines)));
   const grouped = new Set(groups.flat());
   const wishes = [
-    ...groups.map((group) => wishOf(group, view)),
+    ...groups.map((group) => wishOf(group, view, labelOf)),
     ...singles.filter(({ lines: [line] }) => line !== undefined && !grouped.has(line)),
   ];
   return place(wishes, plot, makeRoom(), true);
@@ -82,11 +83,17 @@ function inOrder(lines: readonly Line[]): readonly Line[] {
   return [...lines].sort((a, b) => rank(b) - rank(a) || a.sent - b.sent);
 }
 
-function wishOf(lines: readonly Line[], view: TimelineView): Wish {
-  const { kind, picked } = lines[0] as Line;
-  const face = kind?.face;
-  const word =
-    face === undefined ? '' : view.initials && !picked ? face.initial : view.words(face.word);
+function wishOf(
+  lines: readonly Line[],
+  view: TimelineView,
+  labelOf: (sent: number) => string,
+): Wish {
+  const { kind, picked, sent } = lines[0] as Line;
+  // Messages that are counted together may differ in their key field.
+  const name = lines.every((line) => labelOf(line.sent) === labelOf(sent))
+    ? labelOf(sent)
+    : (kind?.type ?? '');
+  const word = view.initials && !picked ? (kind?.face.initial ?? '') : name;
   const text = lines.length === 1 ? word : `${lines.length} × ${word}`;
   return { text, lines, strong: picked };
 }

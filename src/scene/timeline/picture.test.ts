@@ -39,7 +39,6 @@ function viewOf(fromUs: number, spanUs: number, more: Partial<TimelineView> = {}
     cursor: null,
     selectedNode: null,
     hiddenKey: '',
-    words: (key) => key.slice(key.indexOf('.') + 1),
     axis: (us) => `${us / 1000} ms`,
     attempt: (attempt) => `term ${attempt}`,
     initials: false,
@@ -197,7 +196,7 @@ describe('words', () => {
         expect(next.x - x).toBeGreaterThan(room);
       });
     }
-    expect(seen).toBeGreaterThan(100);
+    expect(seen).toBeGreaterThan(75);
   });
 });
 

@@ -95,7 +95,7 @@ export function timelinePicture(from: TimelineSources, view: TimelineView): Time
   const lines = isDense ? [] : linesOf(from, plot, shown, view);
   const spans = spansOf(from, plot);
   const dots = isDense ? [] : dotsOf(from, plot);
-  const { words: said, room } = placeMessages(lines, plot, view);
+  const { words: said, room } = placeMessages(lines, plot, view, (sent) => kinds.label(sent));
   const words = [...said, ...placeTries(from.spans, run, plot, view, room)];
   const unknown: number[] = [];
   for (const sent of shown ?? []) if (kinds.of(sent) === 0) unknown.push(sent);

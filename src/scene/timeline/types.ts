@@ -144,8 +144,6 @@ export interface TimelineView {
   readonly selectedNode: string | null;
   /** Stands for what is hidden; counts are kept as long as it stays. */
   readonly hiddenKey: string;
-  /** A word of the algorithm's face. */
-  readonly words: (key: string) => string;
   /** An instant on the axis, where ticks lie so far apart. */
   readonly axis: (us: Micros, stepUs: Micros) => string;
   /** The word for a try with its number ("term 2"); empty where the algorithm does not count them. */

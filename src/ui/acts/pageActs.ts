@@ -472,15 +472,12 @@ export const PAGE_ACTS = {
     icon: ImageDown,
     go: opens('export'),
   },
-  realNames: {
+  plainLabels: {
     group: 'page',
-    words: 'Real names on messages (RequestVote, ELECTION), or plain words again',
-    button: 'Real names on messages',
+    words: 'Switch between real message names and plain labels',
+    button: 'Plain message labels',
     keys: ['Shift+n'],
-    go: ({ stores, frames }) => {
-      stores.view.setState(({ realNames }) => ({ realNames: !realNames }));
-      frames.invalidate();
-    },
+    go: () => pageStore.setState(({ plainLabels }) => ({ plainLabels: !plainLabels })),
   },
   many: {
     group: 'page',

@@ -9,6 +9,8 @@ import { useTranslation } from 'react-i18next';
 import type { Pending } from '../../engine/protocol';
 import type { HeldKind } from '../../scenario/types';
 import { shortcut } from '../acts/pageActs';
+import { looksOf } from '../../scene/messageLooks';
+import { formatMessageLabel } from '../../scene/messageName';
 import { useApp, useTick } from '../app';
 import { Press } from '../chrome/Press';
 import { instant, number } from '../format';
@@ -203,12 +205,9 @@ function What({ pending }: { readonly pending: Pending }): ReactNode {
   const ns = spaceOf(session.algorithm);
   if (pending.what === 'message') {
     const { from, to, message } = pending.flight;
-    const word = face.messages[message.type]?.(message).word;
     return (
       <span className="choosing__what">
-        <span className="choosing__name">
-          {word === undefined ? message.type : t(word, { ns })}
-        </span>
+        <span className="choosing__name">{formatMessageLabel(looksOf(session, message))}</span>
         <span className="choosing__who">{t('choosing.way', { from, to })}</span>
       </span>
     );

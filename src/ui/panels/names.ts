@@ -1,6 +1,8 @@
-/** Messages and timers by the words of the algorithm's face; by their own names where it has none. */
+/** The names that panels use for messages and timers. */
 import { useTranslation } from 'react-i18next';
 import type { AnyMessage } from '../../engine/protocol';
+import { looksOf } from '../../scene/messageLooks';
+import { formatMessageLabel } from '../../scene/messageName';
 import { useApp } from '../app';
 import { spaceOf } from '../i18n/setup';
 
@@ -15,11 +17,7 @@ export function useNames(): Names {
   const { face } = session.algorithm;
   const ns = spaceOf(session.algorithm);
   return {
-    message: (message) => {
-      if (message === null) return '';
-      const look = face.messages[message.type]?.(message);
-      return look === undefined ? message.type : t(look.word, { ns });
-    },
+    message: (message) => (message === null ? '' : formatMessageLabel(looksOf(session, message))),
     timer: (name) => {
       const wait = face.waits[name];
       return wait === undefined ? name : t(wait.word, { ns });

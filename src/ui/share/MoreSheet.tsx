@@ -7,6 +7,7 @@ import type { PageActId } from '../acts/pageActs';
 import { ActButton } from '../chrome/ActButton';
 import { NodesPicker, SeedField, ThemeToggle } from '../chrome/RunPickers';
 import { MessagesChoice, SeatButton } from '../chrome/Transport';
+import { PlainLabelsSwitch } from './PlainLabelsSwitch';
 
 const SHEETS: readonly PageActId[] = [
   'learn',
@@ -30,6 +31,7 @@ export function MoreSheet(): ReactNode {
         <SeedField />
       </div>
       <MessagesChoice />
+      <PlainLabelsSwitch />
       <SeatButton words />
       {SHEETS.map((id) => (
         <ActButton key={id} act={id} named keyless />

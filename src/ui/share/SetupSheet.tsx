@@ -14,6 +14,7 @@ import { notifyOfLeaving } from '../player/editNotices';
 import { askedOf } from '../unclear';
 import { draftsOf } from './paramForm';
 import type { Plan } from './paramPlan';
+import { PlainLabelsSwitch } from './PlainLabelsSwitch';
 import type { ParamsProps } from './SetupParts';
 import { Clocks, Disk, Inbox, Params, Timers } from './SetupParts';
 import type { SetupFields } from './setupForm';
@@ -55,6 +56,7 @@ function SetupForm({ offered }: { readonly offered: Offered }): ReactNode {
   const refused = 'refused' in setup ? (askedOf(t, ...figures) ?? t(setup.refused)) : null;
   return (
     <Applied plan={plan} refused={refused}>
+      <PlainLabelsSwitch />
       <WorkloadPart offered={offered.workloads} form={form} />
       <section className="setup__part" aria-label={t('setup.params', { algorithm: name })}>
         <h3>{t('setup.params', { algorithm: name })}</h3>

@@ -13,7 +13,7 @@ import { sidesOf } from '../../lib/groups';
 import { networkRulesNow } from '../../scene/networkRules';
 import { story } from '../../narration/story';
 import { looksOf } from '../../scene/messageLooks';
-import type { SceneView } from '../../scene/types';
+import { formatMessageLabel } from '../../scene/messageName';
 import type { Flight, RunView } from '../../session/types';
 import { useApp, useTick } from '../app';
 import { instant } from '../format';
@@ -26,8 +26,6 @@ addPageTexts(twinTexts);
 
 /** Lines of one kind; what is more is counted. */
 const MOST = 40;
-
-type Words = SceneView['words'];
 
 interface Props {
   readonly seen?: boolean;
@@ -65,7 +63,7 @@ export function TextTwin({ seen = false, of }: Props): ReactNode {
         ))}
       </ul>
       <ul aria-label={t('stage.twin.messages')}>
-        {messagesTold(session, t, words, messages === 'all').map((line) => (
+        {messagesTold(session, t, messages === 'all').map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ul>
@@ -79,21 +77,20 @@ export function TextTwin({ seen = false, of }: Props): ReactNode {
 }
 
 /** What is on its way: story by name, routine by number, unless all is to be shown. */
-function messagesTold(run: RunView, t: TFunction, words: Words, all: boolean): readonly string[] {
+function messagesTold(run: RunView, t: TFunction, all: boolean): readonly string[] {
   const held = run.world.holding.includes('messages');
   const flights = run.flights().filter(({ from, to }) => from !== to);
   const isListed = (flight: Flight): boolean => all || held || story(run, flight);
   const told = flights.filter(isListed);
   const lines = told.slice(0, MOST).map((flight) => {
     const { from, to, message } = flight;
-    const { face } = looksOf(run, message);
-    const word = [words(face.word), face.carries].join(' ').trim();
+    const word = formatMessageLabel(looksOf(run, message));
     const late = flight.held && flight.arrivesUs <= run.playhead.us;
     return t(late ? 'stage.twin.held' : 'stage.twin.message', { from, to, word });
   });
   const more = told.length - lines.length;
   const quiet = flights.filter((flight) => !isListed(flight));
-  const types = [...new Set(quiet.map(({ message }) => words(looksOf(run, message).face.word)))];
+  const types = [...new Set(quiet.map(({ message }) => message.type))];
   return [
     ...counted(lines, t),
     ...(more > 0 ? [t('stage.twin.more', { count: more })] : []),

@@ -79,8 +79,8 @@ export function reserveOf(width: number): number {
 }
 
 function viewNow(stores: Stores, loose: Loose, words: SceneView['words']): View {
-  const { messages, realNames, positions, zoom, named } = stores.view.getState();
-  const { present } = pageStore.getState();
+  const { messages, positions, zoom, named } = stores.view.getState();
+  const { present, plainLabels } = pageStore.getState();
   const { node, gathered, message, pointed } = stores.selection.getState();
   const { subject } = stores.acts.getState();
   return {
@@ -88,7 +88,7 @@ function viewNow(stores: Stores, loose: Loose, words: SceneView['words']): View 
     height: loose.height,
     reserveRight: reserveOf(loose.width),
     messages,
-    realNames,
+    plainLabels,
     positions,
     zoom,
     named: loose.hovered === null ? named : [...named, loose.hovered],

@@ -67,7 +67,7 @@ function KindLine({ kind: { key, type, face } }: { readonly kind: Kind }): React
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const shown = useStore(stores.timeline, (state) => !state.hidden.has(key));
-  const word = face.word === '' ? type : t(face.word, { ns: spaceOf(session.algorithm) });
+  const word = face.word === '' ? '' : t(face.word, { ns: spaceOf(session.algorithm) });
   return (
     <label className="timeline__kind">
       <input
@@ -78,8 +78,8 @@ function KindLine({ kind: { key, type, face } }: { readonly kind: Kind }): React
       <svg width={24} height={18} viewBox="-12 -9 24 18" aria-hidden="true">
         <path className={`dot dot--${face.shape} tone-${face.colour}`} d={shapePath(face.shape)} />
       </svg>
-      <span>{word}</span>
-      <span className="timeline__type">{type}</span>
+      <span>{face.initial === type ? type : `${type} (${face.initial})`}</span>
+      <span className="timeline__type">{word}</span>
     </label>
   );
 }

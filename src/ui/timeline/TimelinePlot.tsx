@@ -45,7 +45,6 @@ function useDriver(driver: TimelineDriver, bracket: HTMLElement | null) {
       bracket,
       colours: () => colours,
       words: {
-        words: face,
         axis: (us, stepUs) => fineAxis(us, stepUs, i18n.language),
         attempt: (attempt) => {
           const badge = spokenWord(session);

@@ -47,7 +47,7 @@ export interface DriverParts {
   readonly canvas: HTMLCanvasElement;
   readonly bracket: HTMLElement;
   readonly colours: () => TimelineColours;
-  readonly words: Pick<TimelineView, 'words' | 'axis' | 'attempt'>;
+  readonly words: Pick<TimelineView, 'axis' | 'attempt'>;
 }
 
 export class TimelineDriver {

@@ -23,10 +23,8 @@ export interface Speech {
   readonly say: (phrase: Phrase) => string;
 }
 
-/** The word on a message; its wire name while its content is not known. */
-export function messageWord({ t, run, kinds }: Speech, sent: number): string {
-  const word = kinds.kind(sent)?.face.word ?? '';
-  return word === '' ? run.trace.sent(sent).type : t(word, { ns: spaceOf(run.algorithm) });
+export function messageWord({ kinds }: Speech, sent: number): string {
+  return kinds.label(sent);
 }
 
 /** One event in a few words. */
