@@ -58,6 +58,23 @@ test('by mouse: its button, a line, and what the page itself does', SLOW, async 
   await expectReplay(conclave, [{ do: 'cut' }, { do: 'heal' }]);
 });
 
+test('commands are found by common synonyms', async ({ page }) => {
+  const conclave = new Conclave(page);
+  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  await page.keyboard.press('Control+k');
+  for (const [typed, first] of [
+    ['kill n2', /^Crash n2/],
+    ['cut off n2', /^Isolate n2/],
+    ['power n2', /^n2: Power loss/],
+    ['many runs', /^Run many times/],
+    ['slides', /^Export/],
+    ['shortcuts', /^Show keyboard shortcuts/],
+  ] as const) {
+    await fieldOf(conclave).fill(typed);
+    await expect(conclave.dialog.getByRole('option').first()).toHaveText(first);
+  }
+});
+
 test('arrow keys move the mark, Escape does nothing', async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);

@@ -15,18 +15,21 @@ async function openChecks(page: Page, fragment: string): Promise<Conclave> {
   return conclave;
 }
 
-function section(page: Page, title: string) {
+function section(page: Page, title: string | RegExp) {
   return page.getByRole('tabpanel').locator('section', {
-    has: page.getByRole('heading', { name: new RegExp(`^${title}: \\d+$`) }),
+    has: page.getByRole('heading', { name: title, exact: true }),
   });
 }
 
 test('at rest every promise holds so far, each with what it rests on', SLOW, async ({ page }) => {
   await openChecks(page, (await stateOf('rest', 'raft', 5)).fragment);
-  const holds = section(page, 'Promises kept so far');
+  const holds = section(page, 'Safety');
   await expect(holds).toContainText('Each term has at most one leader.');
-  await expect(holds).toContainText('Promised as long as this is so: No disk is emptied');
-  await expect(section(page, 'Promises broken')).toHaveCount(0);
+  await expect(holds).toContainText(/Assumptions: No disk is/);
+  await expect(section(page, 'Liveness')).toContainText('R11');
+  await expect(section(page, 'Message complexity')).toContainText('R13');
+  await expect(page.getByRole('tabpanel').getByText(/^E\d+$/), 'self-checks').toHaveCount(0);
+  await expect(section(page, /violation/)).toHaveCount(0);
   await expect(page.getByRole('tabpanel')).toContainText('Checked after every event up to');
 });
 
@@ -35,9 +38,7 @@ test('two leaders at once are spoken of before anything is called unbroken', asy
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText(/n\d still believes it leads/);
   await expect(body).toContainText('The checks below show whether the algorithm allows this.');
-  await expect(section(page, 'Promises kept so far')).toContainText(
-    'Each term has at most one leader.',
-  );
+  await expect(section(page, 'Safety')).toContainText('Each term has at most one leader.');
 });
 
 test('what broke stands first, with why, and leads to the event that broke it', async ({
@@ -48,12 +49,12 @@ test('what broke stands first, with why, and leads to the event that broke it', 
   const late = await stepAt(torn, ({ event }) => event.us > 4_500_000);
   const conclave = await openChecks(page, late.fragment);
   const body = page.getByRole('tabpanel');
-  const broken = section(page, 'What went wrong');
+  const broken = section(page, /^Safety: \d+ expected violation/);
   await expect(broken).toBeVisible();
   await expect(broken).toContainText('neither notices the other');
-  await expect(body.getByRole('heading').first()).toHaveText(/^What went wrong/);
+  await expect(body.getByRole('heading').first()).toHaveText(/^Safety: \d+ expected violation/);
   await expect(broken).toContainText('the network was cut');
-  const go = broken.getByRole('button', { name: /^Go to that moment, / }).first();
+  const go = broken.getByRole('button', { name: /^Go to the violation at / }).first();
   const ms = Number(/([\d,.]+) ms/.exec((await go.textContent()) ?? '')?.[1]?.replaceAll(',', ''));
   await go.focus();
   await page.keyboard.press('Enter');

@@ -221,5 +221,5 @@ test('the details tell of the event at hand', SLOW, async ({ page }) => {
   await page.getByRole('tab', { name: 'Node' }).click();
   await expect(body.getByRole('row', { name: /currentTerm/ })).toBeVisible();
   await page.getByRole('tab', { name: 'Checks' }).click();
-  await expect(body.getByRole('heading').first()).toContainText('Promises kept so far');
+  await expect(body.getByRole('heading').first()).toHaveText('Safety');
 });

@@ -32,7 +32,7 @@ test('both lead for a while, and the checks say which wait was too short', async
   await conclave.button('Why').click();
   await page.getByRole('tab', { name: 'Checks' }).click();
   const overlap = conclave.details.getByRole('listitem').filter({ hasText: /B3/ });
-  await expect(conclave.details).toContainText('What went wrong');
+  await expect(conclave.details).toContainText(/Safety: \d+ expected violation/);
   await expect(overlap).toContainText('n3 and n4 both led for 30 ms');
   await expect(overlap).toContainText(
     'a message took 30 ms; the wait of 40 ms for an answer is shorter than two such delays',

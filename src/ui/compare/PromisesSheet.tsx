@@ -3,15 +3,17 @@
  * claims of itself.
  */
 import type { ReactNode } from 'react';
+import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import measured from '../../../docs/faults.md?raw';
 import { faultRows } from '../../lab/faultTable/rows';
 import { cellsOf, keyOf } from '../../lab/faultTable/table';
+import { propertiesOf } from '../../properties/registry';
 import type { RunView } from '../../session/types';
 import type { Side } from '../beside';
 import { besideStore } from '../beside';
-import { standingOf } from '../panels/checkGroups';
+import { groupByCategory } from '../panels/checkGroups';
 
 const CELLS = cellsOf(measured);
 
@@ -73,21 +75,30 @@ export function PromisesSheet(): ReactNode {
 function Claims({ side }: { readonly side: Side }): ReactNode {
   const { t } = useTranslation();
   const { session } = side.app;
-  const claims = session.findings().filter((finding) => standingOf(finding) !== 'simulator');
+  const { id: algorithm, workload } = session.algorithm;
+  const groups = groupByCategory(session.findings(), propertiesOf(algorithm, workload?.id));
   return (
     <section>
       <h3>{t('promises.claims', { name: side.name })}</h3>
       <p>{session.algorithm.idea}</p>
-      <ul>
-        {claims.map(({ id, claim, assumes }) => (
-          <li key={id}>
-            {t(claim, { defaultValue: claim })}
-            {assumes !== '' && (
-              <span className="promises__assumes"> {t('promises.assumes', { what: assumes })}</span>
-            )}
-          </li>
-        ))}
-      </ul>
+      {groups.map(({ category, findings }) => (
+        <Fragment key={category}>
+          <h4>{t(`category.${category}`)}</h4>
+          <ul>
+            {findings.map(({ id, claim, assumes }) => (
+              <li key={id}>
+                {t(claim, { defaultValue: claim })}
+                {assumes !== '' && (
+                  <span className="promises__assumes">
+                    {' '}
+                    {t('promises.assumes', { what: assumes })}
+                  </span>
+                )}
+              </li>
+            ))}
+          </ul>
+        </Fragment>
+      ))}
     </section>
   );
 }

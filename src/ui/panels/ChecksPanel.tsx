@@ -1,11 +1,12 @@
 /**
- * Checks: what went wrong, in plain words, with the promise behind it and a jump to the event; then what the
- * algorithm promises and keeps; last the simulator's own checks. Two leaders at once are spoken of first: most
- * ask here whether that is allowed.
+ * The Checks panel: violations first, each with a jump to its event, then the safety, liveness and message
+ * complexity properties with their assumptions. A note on two simultaneous leaders comes before everything else,
+ * because that is what most users open the panel to ask about.
  */
 import { Check, CircleAlert, CircleDashed, GraduationCap, Hourglass, Info } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { propertiesOf } from '../../properties/registry';
 import type { Breach, Finding } from '../../properties/types';
 import { rivalsAfter } from '../../narration/rivals';
 import { Press } from '../chrome/Press';
@@ -13,32 +14,29 @@ import { useApp, useTick } from '../app';
 import { instant } from '../format';
 import { WithTerms } from '../glossary/WithTerms';
 import { useWords } from '../story';
-import type { CheckGroup, CheckSection, Standing } from './checkGroups';
-import { sectionsOf } from './checkGroups';
+import type { CheckGroup, CheckSection } from './checkGroups';
+import { buildSections } from './checkGroups';
 import './checks.css';
 
-const ICONS = {
-  holds: Check,
-  lesson: GraduationCap,
-  bug: CircleAlert,
-  stalled: Hourglass,
-  unjudged: CircleDashed,
-  simulator: Check,
-} as const;
+const VIOLATION_ICONS = { lesson: GraduationCap, bug: CircleAlert, stalled: Hourglass } as const;
 
-function hasViolations({ standing }: CheckSection): boolean {
-  return standing === 'bug' || standing === 'stalled' || standing === 'lesson';
+function hasViolations({ verdict }: CheckSection): boolean {
+  return verdict !== 'holds';
 }
 
 function renderSection(section: CheckSection): ReactNode {
-  return <Section key={section.standing} section={section} />;
+  return <Section key={`${section.category} ${section.verdict}`} section={section} />;
 }
 
 export function ChecksPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   useTick();
-  const sections = sectionsOf(session.findings());
+  const { algorithm } = session;
+  const sections = buildSections(
+    session.findings(),
+    propertiesOf(algorithm.id, algorithm.workload?.id),
+  );
   const time = instant(session.frontier.us, i18n.language);
   return (
     <div className="checks">
@@ -86,58 +84,68 @@ function Deviations(): ReactNode {
 
 function Section({ section }: { readonly section: CheckSection }): ReactNode {
   const { t } = useTranslation();
-  const { standing, count, groups } = section;
-  const Icon = ICONS[standing];
+  const { category, verdict, count, groups } = section;
+  const Icon = verdict === 'holds' ? null : VIOLATION_ICONS[verdict];
+  const status = verdict === 'lesson' ? 'expected' : 'violated';
+  const meaning = verdict === 'holds' || category === 'simulator' ? category : verdict;
   return (
-    <section className={`checks__section checks__section--${standing}`}>
+    <section className={`checks__section checks__section--${verdict}`}>
       <h3>
-        <Icon size={18} aria-hidden />
-        {t(`checks.title.${standing}`, { count })}
+        {Icon !== null && <Icon size={18} aria-hidden />}
+        {verdict === 'holds'
+          ? t(`category.${category}`)
+          : t(`checks.${status}`, { category: t(`category.${category}`), count })}
       </h3>
-      <p className="checks__aside">{t(`checks.means.${standing}`)}</p>
+      <p className="checks__aside">{t(`checks.means.${meaning}`)}</p>
       {groups.map((group) => (
-        <Group key={group.assumes} group={group} standing={standing} />
+        <Group key={`${group.assumed} ${group.assumes}`} group={group} />
       ))}
     </section>
   );
 }
 
-function Group(props: { readonly group: CheckGroup; readonly standing: Standing }): ReactNode {
-  const { group, standing } = props;
+function Group({ group }: { readonly group: CheckGroup }): ReactNode {
   const { t } = useTranslation();
-  const { assumes, findings } = group;
-  const unmet = standing === 'unjudged' || standing === 'lesson';
-  const condition = assumes !== '' && (
-    <p className="checks__aside">
-      {t(unmet ? 'checks.assumedNot' : 'checks.assumes', { what: assumes })}
-    </p>
-  );
-  const isBroken = findings.some(({ breach }) => breach !== null);
+  const { assumes, assumed, findings } = group;
   return (
     <div className="checks__group">
-      {!isBroken && condition}
       <ul>
         {findings.map((finding) => (
           <CheckLine key={finding.id} finding={finding} />
         ))}
       </ul>
-      {isBroken && condition}
+      {(assumed || assumes !== '') && (
+        <p className="checks__aside">
+          {assumes === '' ? t('checks.noAssumptions') : t('checks.assumes', { what: assumes })}
+        </p>
+      )}
     </div>
   );
 }
 
 function CheckLine({ finding }: { readonly finding: Finding }): ReactNode {
   const { t } = useTranslation();
-  const { id, breach, why } = finding;
+  const { id, breach, why, assumed } = finding;
   const claim = t(finding.claim, { defaultValue: finding.claim });
+  const Icon = assumed ? Check : CircleDashed;
   return (
     <li className="check">
       <p>
+        {breach === null && (
+          <Icon
+            className={assumed ? 'check__icon check__icon--holds' : 'check__icon'}
+            size={16}
+            role="img"
+            aria-label={t(assumed ? 'checks.holds' : 'checks.notViolated')}
+          />
+        )}
         <WithTerms text={breach === null ? claim : t('checks.happened', { what: breach.why })} />{' '}
         <span className="check__id">{id}</span>
       </p>
       {breach !== null && <Broken finding={finding} breach={breach} claim={claim} />}
-      {breach === null && why !== '' && <p className="check__why">{t('checks.remark', { why })}</p>}
+      {breach === null && why !== '' && (
+        <p className="check__why">{t(assumed ? 'checks.remark' : 'checks.unmet', { why })}</p>
+      )}
     </li>
   );
 }

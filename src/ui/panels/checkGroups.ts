@@ -1,55 +1,66 @@
 /**
- * The findings of a run in the order in which one reads them: what broke first, then what the algorithm keeps,
- * then what it does not promise here; last what the simulator checks of itself. Those with the same assumption
- * stand together. Pure.
+ * Sorts a run's findings for display: violations first, then the remaining properties by category.
+ * Properties with the same assumptions are listed together.
  */
-import type { Finding } from '../../properties/types';
+import type { Category } from '../../properties/category';
+import { CATEGORIES, getCategory } from '../../properties/category';
+import type { Finding, Property, Verdict } from '../../properties/types';
 
-/**
- * `unjudged`: nothing broke it, but what it assumes did not hold either, so nothing was promised.
- * `simulator`: nothing broke it, and it is about the engine, not about the algorithm.
- */
-export type Standing = 'bug' | 'stalled' | 'lesson' | 'unjudged' | 'holds' | 'simulator';
+/** In display order. */
+const VERDICTS: readonly Verdict[] = ['bug', 'stalled', 'lesson', 'holds'];
 
-export const STANDINGS: readonly Standing[] = [
-  'bug',
-  'stalled',
-  'lesson',
-  'holds',
-  'unjudged',
-  'simulator',
-];
-
-/** The ids of what is checked of the engine (`properties/engine.ts`). */
-const OF_ENGINE = /^E\d/;
-
-export function standingOf({ id, verdict, assumed }: Finding): Standing {
-  if (verdict === 'holds' && OF_ENGINE.test(id)) return 'simulator';
-  return verdict === 'holds' && !assumed ? 'unjudged' : verdict;
-}
-
-/** Findings of one standing that rest on the same assumption. */
 export interface CheckGroup {
   readonly assumes: string;
+  /** False if the run did not meet the assumptions, so nothing is guaranteed. */
+  readonly assumed: boolean;
   readonly findings: readonly Finding[];
 }
 
 export interface CheckSection {
-  readonly standing: Standing;
+  readonly category: Category;
+  readonly verdict: Verdict;
   readonly count: number;
   readonly groups: readonly CheckGroup[];
 }
 
-/** Sections that are not empty, gravest first. */
-export function sectionsOf(findings: readonly Finding[]): readonly CheckSection[] {
-  return STANDINGS.flatMap((standing) => {
-    const own = findings.filter((finding) => standingOf(finding) === standing);
-    if (own.length === 0) return [];
-    const assumptions = [...new Set(own.map(({ assumes }) => assumes))];
-    const groups = assumptions.map((assumes) => ({
+/** The non-empty categories. A self-check of the simulator is included only if it failed. */
+export function groupByCategory(
+  findings: readonly Finding[],
+  properties: readonly Property[],
+): readonly { readonly category: Category; readonly findings: readonly Finding[] }[] {
+  const categories = new Map(properties.map((property) => [property.id, getCategory(property)]));
+  return CATEGORIES.map((category) => ({
+    category,
+    findings: findings.filter(
+      ({ id, verdict }) =>
+        (categories.get(id) ?? 'safety') === category &&
+        (category !== 'simulator' || verdict !== 'holds'),
+    ),
+  })).filter((group) => group.findings.length > 0);
+}
+
+function groupByAssumptions(findings: readonly Finding[]): readonly CheckGroup[] {
+  return [true, false].flatMap((assumed) => {
+    const matching = findings.filter((finding) => finding.assumed === assumed);
+    return [...new Set(matching.map(({ assumes }) => assumes))].map((assumes) => ({
       assumes,
-      findings: own.filter((finding) => finding.assumes === assumes),
+      assumed,
+      findings: matching.filter((finding) => finding.assumes === assumes),
     }));
-    return [{ standing, count: own.length, groups }];
   });
+}
+
+/** The non-empty sections, most serious first. */
+export function buildSections(
+  findings: readonly Finding[],
+  properties: readonly Property[],
+): readonly CheckSection[] {
+  const byCategory = groupByCategory(findings, properties);
+  return VERDICTS.flatMap((verdict) =>
+    byCategory.flatMap(({ category, findings: all }) => {
+      const own = all.filter((finding) => finding.verdict === verdict);
+      if (own.length === 0) return [];
+      return [{ category, verdict, count: own.length, groups: groupByAssumptions(own) }];
+    }),
+  );
 }

@@ -2,13 +2,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
 import type { Step } from '../../engine/protocol';
+import { loadProperties } from '../../properties/registry';
 import type { Finding } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import { rulesAtRing } from '../../session/rehearsal';
 import type { Session } from '../../session/types';
 import { causeOf } from './causes';
-import { sectionsOf } from './checkGroups';
+import { buildSections } from './checkGroups';
 import { nextOf } from './nextOf';
 import { placeShown, rulesOf, tellingPlace } from './ruleSteps';
 import { beforeOf, changesOf, lastEventOf, variablesOf } from './variableDiff';
@@ -182,27 +183,52 @@ describe('how checks are sorted', () => {
     ...more,
   });
 
-  it('puts what broke first and the simulator last, and never counts what was not promised as kept', () => {
-    const sections = sectionsOf([
-      finding('a', { assumes: 'x' }),
-      finding('b', { verdict: 'lesson', assumed: false }),
-      finding('c', { assumed: false }),
-      finding('d', { verdict: 'bug' }),
-      finding('e', { assumes: 'x' }),
-      finding('f', { assumes: 'y' }),
-      finding('E2', { assumes: 'x' }),
+  async function summarize(findings: readonly Finding[]): Promise<readonly string[]> {
+    return buildSections(findings, await loadProperties('raft')).map(
+      ({ category, verdict, groups }) => {
+        const ids = groups.map((group) => group.findings.map(({ id }) => id).join(' '));
+        return `${category} ${verdict}: ${ids.join(' | ')}`;
+      },
+    );
+  }
+
+  it('groups by category, and lists a conditional safety property under safety', async () => {
+    const findings = ['R13', 'R11', 'R1', 'R14'].map((id) => finding(id, {}));
+    expect(await summarize(findings)).toEqual([
+      'safety holds: R1 R14',
+      'liveness holds: R11',
+      'complexity holds: R13',
     ]);
-    expect(sections.map(({ standing, count }) => `${standing} ${count}`)).toEqual([
-      'bug 1',
-      'lesson 1',
-      'holds 3',
-      'unjudged 1',
-      'simulator 1',
+  });
+
+  it('groups by assumptions, with properties that are not guaranteed last', async () => {
+    const findings = [
+      finding('R1', { assumes: 'x', assumed: false }),
+      finding('R2', { assumes: 'x' }),
+      finding('R3', { assumes: 'y' }),
+      finding('R4', { assumes: 'x' }),
+    ];
+    expect(await summarize(findings)).toEqual(['safety holds: R2 R4 | R3 | R1']);
+  });
+
+  it('lists violations of every category first, most serious first', async () => {
+    const findings = [
+      finding('R1', {}),
+      finding('R14', { verdict: 'lesson', assumed: false }),
+      finding('R11', { verdict: 'stalled' }),
+      finding('R13', { verdict: 'bug' }),
+    ];
+    expect(await summarize(findings)).toEqual([
+      'complexity bug: R13',
+      'liveness stalled: R11',
+      'safety lesson: R14',
+      'safety holds: R1',
     ]);
-    expect(sections[2]?.groups.map(({ findings }) => findings.map(({ id }) => id))).toEqual([
-      ['a', 'e'],
-      ['f'],
-    ]);
+  });
+
+  it('shows a self-check of the simulator only when it fails', async () => {
+    const findings = [finding('R1', {}), finding('E1', {}), finding('E2', { verdict: 'bug' })];
+    expect(await summarize(findings)).toEqual(['simulator bug: E2', 'safety holds: R1']);
   });
 });
 

@@ -125,6 +125,11 @@ export const page = {
   'do.request': 'Send a request',
   'do.heal': 'Heal',
 
+  'category.safety': 'Safety',
+  'category.liveness': 'Liveness',
+  'category.complexity': 'Message complexity',
+  'category.simulator': 'Simulator self-checks',
+
   'panel.why': 'Why',
   'panel.node': 'Node',
   'panel.events': 'Events',
