@@ -52,7 +52,7 @@ const SCENES: readonly Wanted[] = [
     notes: 'Point at the arcs before anybody answers.',
   },
   {
-    ...{ find: 'raft split vote', title: 'A split vote', of: 'Raft, intermediate' },
+    ...{ find: 'raft split vote', title: 'Split vote', of: 'Raft, intermediate' },
     say: 'Two servers ask for votes at the same instant.',
     notes: 'Ask why the waits are drawn by lot.',
     ask: 'Which node will be the next leader?',
@@ -78,7 +78,7 @@ const SCENES: readonly Wanted[] = [
     notes: 'Whose job is the check? The one who does the work.',
   },
   {
-    ...{ find: 'raft everybody restarts', title: 'Everybody restarts', of: 'Raft,' },
+    ...{ find: 'raft full cluster restart', title: 'Full cluster restart', of: 'Raft,' },
     notes: 'For at home, by the link.',
     ask: EXERCISE,
   },

@@ -26,11 +26,11 @@ test('a scenario is found by its question, by a word, and by the palette; its na
   await field.fill('fence');
   await expect(cards.first()).toContainText(/^A fence at the/);
   await field.fill('split vote');
-  await expect(cards.first()).toContainText('A split vote');
+  await expect(cards.first()).toContainText('Split vote');
   await cards.first().getByRole('button').click();
-  await expect(name).toHaveText('A split vote');
-  await expect(page).toHaveTitle('A split vote – Conclave');
-  await expect(conclave.notices).toContainText('n1 and n2 ask at the same instant');
+  await expect(name).toHaveText('Split vote');
+  await expect(page).toHaveTitle('Split vote – Conclave');
+  await expect(conclave.notices).toContainText('n1 and n2 become candidates at the same moment');
 
   await page.keyboard.press('Control+k');
   await dialog.getByRole('combobox').fill('fence');

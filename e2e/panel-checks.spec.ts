@@ -24,7 +24,7 @@ function section(page: Page, title: string | RegExp) {
 test('at rest every promise holds so far, each with what it rests on', SLOW, async ({ page }) => {
   await openChecks(page, (await stateOf('rest', 'raft', 5)).fragment);
   const holds = section(page, 'Safety');
-  await expect(holds).toContainText('Each term has at most one leader.');
+  await expect(holds).toContainText('Election Safety: at most one leader is elected in each term.');
   await expect(holds).toContainText(/Assumptions: No disk is/);
   await expect(section(page, 'Liveness')).toContainText('R11');
   await expect(section(page, 'Message complexity')).toContainText('R13');
@@ -38,7 +38,9 @@ test('two leaders at once are spoken of before anything is called unbroken', asy
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText(/n\d still believes it leads/);
   await expect(body).toContainText('The checks below show whether the algorithm allows this.');
-  await expect(section(page, 'Safety')).toContainText('Each term has at most one leader.');
+  await expect(section(page, 'Safety')).toContainText(
+    'Election Safety: at most one leader is elected in each term.',
+  );
 });
 
 test('what broke stands first, with why, and leads to the event that broke it', async ({

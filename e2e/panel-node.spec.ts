@@ -64,9 +64,9 @@ test('a variable explains itself, by keyboard', SLOW, async ({ page }) => {
   await name.focus();
   await page.keyboard.press('Enter');
   await expect(name).toHaveAttribute('aria-expanded', 'true');
-  await expect(page.getByText('Who has its vote in this term.')).toBeVisible();
+  await expect(page.getByText('The candidate this node voted for')).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(page.getByText('Who has its vote in this term.')).toHaveCount(0);
+  await expect(page.getByText('The candidate this node voted for')).toHaveCount(0);
 });
 
 test('what it will do next comes true', async ({ page }) => {

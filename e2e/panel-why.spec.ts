@@ -48,8 +48,8 @@ test('a granted vote: the rule lights up with what made it true, the others say 
   // It is the "else": what stood before it did not hold.
   await expect(conditions(page, 'RV4')).toHaveCount(0);
   await expect(conditions(page, 'RV2')).toHaveText(/^false: .* < .*: \(0, 0\) = \(0, 0\)$/);
-  await expect(conditions(page, 'T1')).toHaveText('true: its term > currentTerm: 2 > 1');
-  await expect(conditions(page, 'RV1')).toHaveText('false: its term < currentTerm: 2 = 2');
+  await expect(conditions(page, 'T1')).toHaveText('true: message.term > currentTerm: 2 > 1');
+  await expect(conditions(page, 'RV1')).toHaveText('false: message.term < currentTerm: 2 = 2');
   await expect(conditions(page, 'RV3')).toHaveText('false: votedFor is another server: none');
   // Rules that the event never came to say nothing.
   await expect(conditions(page, 'AE1')).toHaveCount(0);

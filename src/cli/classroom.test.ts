@@ -56,7 +56,7 @@ describe('what a class opens with', () => {
   it('is a scenario of the library, of a file or of a link', async () => {
     const ready = await openingOf('raft/split-vote', io);
     const read = await loadLink(ready.address);
-    expect(read.ok && read.value.scenario.name).toBe('A split vote');
+    expect(read.ok && read.value.scenario.name).toBe('Split vote');
     expect(await openingOf(ready.address, io)).toEqual(ready);
     const own = file('own.json', { v: 2, algorithm: 'bully', nodes: 4 });
     const opened = await loadLink((await openingOf(own, io)).address);

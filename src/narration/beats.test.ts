@@ -102,7 +102,7 @@ describe('beats', () => {
     const run = runOf([{ atMs: 1000, do: 'timeout', node: 'follower' }]).goOn(1.1e6);
     const beat = beatsOf(run).all.find(({ kind }) => kind === 'unseated') ?? null;
     expect(spoken(beat)).toBe(
-      `${run.reigns[0]?.leader} no longer leads term 1: it heard of a newer term.`,
+      `${run.reigns[0]?.leader} no longer leads term 1: it saw a higher term.`,
     );
   });
 

@@ -67,10 +67,16 @@ describe('what is out of the ordinary under a leader', () => {
   }
 
   it.each([
-    ['raft/learner-joins', /n1 leads\. n4 is no member[^]*n1 leads\. n4 is a learner/],
-    ['raft/both-majorities', /The members are changing/],
-    ['raft/snapshot-sent', /n5 is 40 entries behind: only a snapshot/],
-    ['raft/forgotten-terms', /n2 leads\. Its log lacks an entry that n\d has committed/],
+    [
+      'raft/learner-joins',
+      /n1 is the leader\. n4 is not a member[^]*n1 is the leader\. n4 is a learner/,
+    ],
+    ['raft/both-majorities', /The membership is changing/],
+    ['raft/snapshot-sent', /n5's log is 40 entries behind and needs a snapshot/],
+    [
+      'raft/forgotten-terms',
+      /n2 is the leader\. Its log is missing an entry that n\d has committed/,
+    ],
     ['raft/removed-returns', /Nobody leads\. n5 is no voter any more/],
     ['orchestrator/bad-leader', /n1 leads and has a fault[^]*n2 leads\. Not all API servers serve/],
     [
@@ -175,6 +181,6 @@ it('tells in play why somebody asks, and why it leads', async () => {
     const { phrase } = captionAt(run, run.playhead.us, 'auto');
     return say(phrase, plainly(run.algorithm.face.texts.en));
   }).join('\n');
-  expect(texts).toMatch(/n4 waited \d+ ms without hearing from a leader, so it asks for votes/);
-  expect(texts).toMatch(/n4 is elected in term 2 with 3 of 5 votes/);
+  expect(texts).toMatch(/n4 has not heard from a leader for \d+ ms, so it starts an election/);
+  expect(texts).toMatch(/n4 is elected leader for term 2 with 3 of 5 votes/);
 });

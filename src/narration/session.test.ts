@@ -88,7 +88,7 @@ describe('narration of a session', () => {
     const first = nextStory(run, run.trace.countAt(1e6 - 1)) ?? 0;
     expect(run.trace.kind(first - 1)).toBe('command');
     const vote = nextStory(run, first) ?? 0;
-    expect(words(run, stepSentence(run, vote - 1))).toMatch(/asks for votes in term 2\.$/);
+    expect(words(run, stepSentence(run, vote - 1))).toMatch(/starts an election for term 2\.$/);
     expect(previousStory(run, vote)).toBe(first);
   });
 });

@@ -118,7 +118,7 @@ describe('sentences', () => {
     const { run } = listen(raft, { untilMs: 400 });
     const timer = run.steps.find(({ event }) => event.kind === 'timer') as Step;
     expect(say(sentenceOf(timer, run), inWords)).toMatch(
-      /^n\d waited \d+ ms without hearing from a leader, so it asks for votes in term 1\.$/,
+      /^n\d has not heard from a leader for \d+ ms, so it starts an election for term 1\.$/,
     );
   });
 

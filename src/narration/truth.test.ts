@@ -26,35 +26,10 @@ function amongServers(algorithm: Algorithm): Algorithm {
   return { ...algorithm, face: { ...face, texts: { en } } };
 }
 
-/** Rules to which no store comes: requests, reads and transfers end at Raft itself. */
-const ALONE = /^(?:say\.(?:CR|RD|LL|TL|MC|SN|ST2|PV4)|under\.)/;
-
-/** The same sentences read as if they were about leaders, which is what Raft's claims are about. */
+/** Checks that a service always says "Raft leader", then restores the wording that Raft's claims match. */
 const asOfLeaders: Spoil = ({ key }, text) => {
-  if (key.startsWith('narration:')) return text;
-  // No word for a leader is left that a reader could take for the other kind.
-  if (!ALONE.test(key)) expect(text).not.toMatch(/\bleads?\b|\bleader\b/);
-  return text
-    .replaceAll('is the only server: there is no', 'leads alone: there is no')
-    .replaceAll(
-      'the other servers that it is still their head in',
-      'the others that it still leads',
-    )
-    .replaceAll(
-      /from ([a-z]\d+), the head of the servers, so it goes on f/g,
-      'from its leader $1, f',
-    )
-    .replaceAll('it still is the head of the servers', 'it still leads')
-    .replaceAll('as the head of the servers in term', 'as the leader of term')
-    .replaceAll('the head of the servers in the newer', 'the leader of the newer')
-    .replaceAll('stops being the head of the servers', 'stops leading')
-    .replaceAll('goes on as the head of the servers', 'goes on leading')
-    .replaceAll('elected head of the servers', 'elected')
-    .replaceAll('is the head of the servers now', 'leads it now')
-    .replaceAll('is the head of the servers in', 'leads')
-    .replaceAll('a head of the servers', 'a leader')
-    .replaceAll('no head of the servers', 'no leader')
-    .replaceAll(' servers ', ' nodes ');
+  if (key.startsWith('say.')) expect(text).not.toMatch(/\bleads\b|(?<!Raft )\bleader/);
+  return text.replaceAll('Raft leader', 'leader');
 };
 
 describe('no sentence claims what did not happen', async () => {
@@ -79,7 +54,7 @@ describe('the check', () => {
 
   it('finds a wait that was longer, and a wrong term', () => {
     const longer = spoiled((_said, text) =>
-      text.replace(/waited (\d+) ms/, (_, ms: string) => `waited ${Number(ms) + 2} ms`),
+      text.replace(/a leader for (\d+) ms/, (_, ms: string) => `a leader for ${Number(ms) + 2} ms`),
     );
     expect(longer.length).toBeGreaterThan(5);
     const later = spoiled((_said, text) =>

@@ -85,7 +85,7 @@ export function falsifiedVotes(painted: Painted): readonly Falsified[] {
   const [refusing = '', refused = '', favoured = ''] = caption.text.match(/\bn\d+/g) ?? [];
   const other = nodes.find(({ id }) => ![refusing, refused, favoured].includes(id));
   const isThere = asking !== undefined && ring !== undefined && refusal >= 0;
-  if (!isThere || other === undefined || !caption.text.includes('refuses')) {
+  if (!isThere || other === undefined || !caption.text.includes('rejects')) {
     throw new Error(`nothing to lie about: ${caption.text}`);
   }
   const one = liarOf(painted);
@@ -110,10 +110,10 @@ export function falsifiedVotes(painted: Painted): readonly Falsified[] {
     saying(
       painted,
       'a win that is none',
-      `${refused} is elected in term 2 with 3 of 5 votes, so it leads.`,
+      `${refused} is elected leader for term 2 with 3 of 5 votes and announces itself with AppendEntries.`,
     ),
     one('why', 'another reason than the caption', {
-      why: `${refusing} refuses ${refused}: in term 2 it has voted for ${other.id}.`,
+      why: `${refusing} rejects ${refused}'s vote request because it has already voted for ${other.id} in term 2.`,
     }),
   ];
 }

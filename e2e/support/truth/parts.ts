@@ -21,7 +21,7 @@ const STANDS = new RegExp(
     String.raw`^${NODE} has won, and leads once|^${NODE} still believes it leads\.|^A node has to ask them|^Nothing new is happening`,
     // What it takes to win, and what is out of the ordinary under a leader.
     String.raw`^A (?:node|replica) wins |^The winner is known|^A majority must agree on one|^Among those in reach, the newest|^Nothing is decided yet|^Only the servers can|^They disagree on who`,
-    String.raw`^The members are changing|^The log of ${NODE} is \d+ entries behind|^Its log lacks an entry|^${NODE} is (?:a learner:|no member of its)`,
+    String.raw`^The membership is changing|^${NODE}'s log is \d+ entries behind|^Its log is missing an entry|^${NODE} is (?:a learner,|not a member of the)`,
     String.raw`^The disk of ${NODE} is stuck: that node|^${NODE} has lost its place in the queue, and has not noticed`,
     String.raw`^Users wait in line|^Not all API servers|^${NODE} leads and has a fault: .* nobody questions|^When it wakes up, `,
     // Beside a cut: who leads, and what the others can do without it.

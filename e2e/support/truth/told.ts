@@ -22,7 +22,7 @@ const CROWNS: readonly Told[] = [
   told('NODE leads(?: in \\w+ \\d+)?\\. (?:Links are cut|[^.]* cannot talk with)', ...SEATED),
   told('^NODE is elected(?: in \\w+ \\d+)? and tells', 'elected'),
   told('^NODE has won, and leads once', 'elected'),
-  told('^NODE is elected in term \\d+ with', 'elected', 'leads'),
+  told('^NODE is elected leader for term \\d+ with', 'elected', 'leads'),
   told('^NODE believes it leads(?: in \\w+ \\d+)?(?:, but no|; \\d)', 'claims'),
   told('NODE still believes it leads(?: \\w+ \\d+)?, but (?:reaches|it has lost)', 'claims'),
   told('^Split brain: NODE and [a-z]+\\d+ both lead', 'split'),

@@ -3,7 +3,7 @@ import type { Values } from '../../engine/protocol';
 import type { Rules, Told } from '../shared/ruleTable';
 import type { RaftParams, RaftState } from './types';
 
-const onChange = { group: 'When asked to change the members' };
+const onChange = { group: 'On a membership change request' };
 const onCommit = { group: 'When a configuration is committed' };
 
 type Step = Told<RaftState, RaftParams>;
@@ -45,72 +45,81 @@ export const changingRules = {
   MC1: {
     ...onChange,
     source: 'Raft thesis §4.1',
-    if: 'unknown server, not leader, nothing would change, or nobody would be left',
-    do: 'nothing',
+    if: 'unknown server, not leader, no change, or no voters would remain',
+    do: 'do nothing',
     say: {
       by: 'why',
-      unknownNode: '{{node}} refuses the change, because it names a server that does not exist.',
-      notLeader: '{{node}} does not lead, so it cannot change who belongs to the cluster.',
-      noVotersLeft: '{{node}} leaves the cluster as it is: nobody would be left to decide.',
-      noChange: '{{node}} leaves the cluster as it is: there is nothing to change.',
+      unknownNode:
+        '{{node}} rejects the membership change because it names a server that does not exist.',
+      notLeader: '{{node}} is not the leader, so it cannot change the cluster membership.',
+      noVotersLeft:
+        '{{node}} rejects the membership change because it would leave the cluster with no voters.',
+      noChange:
+        '{{node}} ignores the membership change because the configuration would stay the same.',
     },
     tell: ({ values: { invalid } }) => ({ why: String(invalid) }),
   },
   MC2: {
     ...onChange,
     source: 'Raft thesis §3.10, §4.1; etcd-io/raft',
-    if: 'leadership is being transferred, or the last change is not over',
-    do: 'refuse',
+    if: 'a leadership transfer or another membership change is in progress',
+    do: 'reject',
     say: {
       by: 'transferee',
-      null: '{{node}} refuses: the last change of the members is not committed yet, and there may only be one at a time.',
+      null: '{{node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
       other:
-        '{{node}} refuses the membership change: it is transferring leadership to {{transferee}}.',
+        '{{node}} rejects the membership change because it is transferring leadership to {{transferee}}.',
     },
   },
   MC3: {
     ...onChange,
     source: 'Raft thesis §4.2.1; etcd',
-    if: 'a learner that would vote lacks a committed entry older than an election timeout',
-    do: 'refuse',
-    say: '{{node}} refuses: {{behind}} has not caught up yet, so the others could not count on it.',
+    if: 'a learner to be promoted is missing a committed entry older than one election timeout',
+    do: 'reject',
+    say: '{{node}} refuses to promote {{behind}}, which has not caught up with the log yet.',
   },
   MC4: {
     ...onChange,
     source: 'hashicorp/raft',
-    if: 'no entry of currentTerm is committed',
-    do: ['append an empty one, if there is none', 'change the members when it is committed'],
+    if: 'no entry from currentTerm is committed',
+    do: [
+      'append a no-op entry, unless the log has an entry from currentTerm',
+      'make the change once that entry is committed',
+    ],
     news: 2,
-    say: '{{node}} must first commit an entry of its own term {{term}}. Then it changes the members.',
+    say: '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
   },
   MC5: {
     ...onChange,
     source: 'Raft §6; thesis §4.1, §4.3',
     do: [
-      'else: append the new configuration; it counts at once',
-      '  if it differs by more than one voter: a joint one, in which a majority of the old voters',
-      '  and a majority of the new ones must agree',
-      '  for a server that joins: matchIndex := 0, and CheckQuorum counts it as active',
-      '  send it to all whom it names',
+      'else: append the new configuration, which takes effect immediately',
+      '  if more than one voter changes: append a joint configuration, which requires',
+      '  a majority of the old voters and a majority of the new voters',
+      '  for each new server: matchIndex := 0; CheckQuorum counts it as active',
+      '  replicate the configuration to all of its members',
     ],
     news: 3,
     say: {
       by: 'what',
-      added: '{{node}} adds {{who}}: {{count}} now decide, and {{majority}} are a majority.',
+      added:
+        '{{node}} adds {{who}} as a voter. A majority is now {{majority}} of {{count}} voters.',
       promoted:
-        '{{node}} gives {{who}} a vote: {{count}} now decide, and {{majority}} are a majority.',
-      removed_one: '{{node}} removes {{who}}: {{members}} now decides alone.',
+        '{{node}} promotes {{who}} to voter. A majority is now {{majority}} of {{count}} voters.',
+      removed_one:
+        '{{node}} removes {{who}} from the cluster, leaving {{members}} as the only voter.',
       removed_other:
-        '{{node}} removes {{who}}: {{count}} now decide, and {{majority}} are a majority.',
-      demoted_one: '{{node}} takes the vote of {{who}} away: {{members}} now decides alone.',
+        '{{node}} removes {{who}} from the cluster. A majority is now {{majority}} of {{count}} voters.',
+      demoted_one: '{{node}} demotes {{who}} to learner, leaving {{members}} as the only voter.',
       demoted_other:
-        '{{node}} takes the vote of {{who}} away: {{count}} now decide, and {{majority}} are a majority.',
-      learner: '{{node}} adds {{who}} as a learner: it is sent the log and has no vote.',
-      dropped: '{{node}} removes the learner {{who}}: it is sent nothing any more.',
+        '{{node}} demotes {{who}} to learner. A majority is now {{majority}} of {{count}} voters.',
+      learner: '{{node}} adds {{who}} as a learner, which receives log entries but does not vote.',
+      dropped:
+        '{{node}} removes the learner {{who}} from the cluster and stops sending it log entries.',
       joint:
-        '{{node}} changes several at once, so for a while both must agree: {{oldMajority}} of the {{oldCount}} old voters and {{majority}} of the {{count}} new ones ({{members}}).',
+        '{{node}} enters joint consensus. Decisions now need {{oldMajority}} of the {{oldCount}} old voters and {{majority}} of the {{count}} new voters ({{members}}).',
       other:
-        '{{node}} changes several at once: now {{members}} decide, and {{majority}} are a majority.',
+        '{{node}} changes several members at once. The voters are now {{members}}, and a majority is {{majority}}.',
     },
     tell: (told) => ({ ...voters(told), ...whatChanged(told) }),
   },
@@ -118,32 +127,31 @@ export const changingRules = {
     ...onCommit,
     source: 'Raft §6; thesis §4.3',
     do: [
-      'if it is a joint one, an entry of currentTerm is committed and no transfer is in progress:',
-      '  append the new configuration alone',
+      'if it is joint, an entry from currentTerm is committed and no transfer is in progress:',
+      '  append the new configuration on its own',
     ],
     news: 3,
-    say: 'Both majorities have agreed, so {{node}} ends the change: from now on the new voters decide alone ({{members}}).',
+    say: 'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
     tell: voters,
   },
   MC7: {
     ...onCommit,
     source: 'Raft thesis §4.2.2',
-    do: 'if the leader has no vote in it: step down',
+    do: 'if the leader is not a voter in that configuration: step down',
     news: 4,
-    say: 'The others can do without {{node}} now: it has no vote any more, and stops leading.',
+    say: 'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
   },
   MC8: {
     group: 'When the log changes',
     source: 'Raft thesis §4.1',
-    do: 'the last configuration in the log counts, committed or not',
+    do: 'use the latest configuration in the log, whether or not it is committed',
     news: 2,
     say: {
       by: 'how',
-      cut: '{{node}} drops entries that contradict those of {{from}}, and a change of the members with them. For {{node}} the voters are now {{members}}.',
+      cut: "{{node}} deletes entries that conflict with {{from}}'s log, including a configuration. Its list of voters is now {{members}}.",
       joint:
-        '{{node}} stores a change of several members: for {{node}}, the old voters and the new ones must now both agree.',
-      other:
-        '{{node}} stores a change of the members. For {{node}} the voters are now {{members}}.',
+        '{{node}} stores a joint configuration, which requires majorities of both the old and the new voters.',
+      other: '{{node}} stores a new configuration. Its list of voters is now {{members}}.',
     },
     tell: (told) => ({
       ...voters(told),
@@ -151,36 +159,36 @@ export const changingRules = {
     }),
   },
   MC9: {
-    group: 'When the election timer ends',
+    group: 'On election timeout',
     source: 'etcd-io/raft; Raft thesis §4.2.2',
-    if: 'no vote in the configuration, nor needed for it to be committed',
-    do: 'do nothing until a leader is heard from',
-    say: '{{node}} has no vote, so it does not ask for any: it waits for a leader to write to it.',
+    if: 'not a voter in the latest configuration, and not needed to commit it',
+    do: 'wait for a message from a leader',
+    say: '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
   },
   MC10: {
     group: 'On becoming leader during a membership change',
     source: 'Raft §8; thesis §4.2.2',
     if: 'the last configuration is joint, or not known to be committed',
-    do: 'append an empty entry, even without noop: committing it completes the change',
+    do: 'append a no-op entry even if noop is off; committing it completes the change',
   },
 } satisfies Rules<RaftState, RaftParams>;
 
 export const changingTexts = {
-  'action.add': 'add with a vote',
+  'action.add': 'add as a voter',
   'action.addLearner': 'add as a learner',
-  'action.promote': 'give the learner a vote',
-  'action.demote': 'take its vote away',
+  'action.promote': 'promote to voter',
+  'action.demote': 'demote to learner',
   'action.remove': 'remove from the cluster',
   'action.change': 'change several members at once',
   'role.learner': 'learner',
-  'role.outside': 'outside',
-  'why.members': 'the members have changed',
-  'why.removed': 'it has no vote in the cluster any more',
+  'role.outside': 'non-member',
+  'why.members': 'the membership changed',
+  'why.removed': 'it is no longer a voter',
   'param.members':
-    'So many nodes are the cluster at the start, the first of the list. The others stand outside until they are added. Off: all belong to it.',
-  'mark.learner': 'learner: is sent the log, has no vote',
-  'mark.outside': 'does not belong to the cluster',
+    'How many nodes are cluster members at the start, counted from the first node. The rest can be added later. When off, all nodes are members.',
+  'mark.learner': 'learner: receives the log, does not vote',
+  'mark.outside': 'not a cluster member',
   'count.old': 'old votes',
   'count.new': 'new votes',
-  'var.members': 'Who has a vote, as far as this node knows: the last configuration in its log.',
+  'var.members': "The cluster membership according to the latest configuration in this node's log.",
 };

@@ -8,18 +8,18 @@ const onLease = { group: 'Leader lease' };
 export const contactRules = {
   CQ1: {
     ...onQuorum,
-    if: 'answered, itself included >= majority',
+    if: 'servers that responded, including self >= majority',
     lines: [
-      'if checkQuorum: each time the shortest election timeout (min) has gone by as leader:',
-      '  if a majority answered since the last time: go on, and forget who did',
+      'if checkQuorum and leader, once every minimum election timeout:',
+      '  if a majority has responded since the last check: remain leader; clear active',
     ],
     say: {
       by: 'how',
-      alone: '{{node}} leads alone: there is nobody whose answer it needs.',
+      alone: '{{node}} is the only voter, so it passes the quorum check and remains the leader.',
       joint:
-        'Both majorities, of the old voters and of the new ones, have answered since {{node}} last looked, so it goes on leading.',
+        'Majorities of both the old and the new voters have responded since the last quorum check, so {{node}} remains the leader.',
       other:
-        '{{active}} of {{voters}} nodes have answered since {{node}} last looked, itself included, so it goes on leading.',
+        '{{node}} has heard from {{active}} of {{voters}} voters, including itself, since the last quorum check. It remains the leader.',
     },
     tell: ({ step, after: { members } }) => {
       const isAlone = members.voters.length === 1 && members.voters[0] === step.node;
@@ -28,39 +28,39 @@ export const contactRules = {
   },
   CQ2: {
     ...onQuorum,
-    do: ['  else: become follower, in the same term'],
+    do: ['  else: become follower in the same term'],
     say: {
       by: 'isJoint',
-      true: 'Not both majorities, of the old voters and of the new ones, have answered since {{node}} last looked, so it stops leading.',
+      true: '{{node}} has not heard from majorities of both the old and the new voters since the last quorum check. It steps down.',
       other:
-        'Only {{active}} of {{voters}} nodes have answered since {{node}} last looked, itself included, so it stops leading.',
+        '{{node}} has heard from only {{active}} of {{voters}} voters, including itself, since the last quorum check. It steps down.',
     },
   },
   CQ3: {
     ...onQuorum,
     source: 'Raft thesis §4.2.3; etcd-io/raft',
-    if: 'leader, or heard from one within min',
+    if: 'leader, or heard from a leader within the minimum election timeout',
     lines: [
-      'on RequestVote or PreVote of a newer term, if checkQuorum or leaderLease:',
-      '  if leader, or heard from one within min, and it is no transfer: ignore it',
+      'on RequestVote or PreVote with a higher term (not a transfer), if checkQuorum or leaderLease:',
+      '  if leader, or heard from a leader within the minimum election timeout: ignore it',
     ],
     say: {
       by: 'role',
       leader:
-        '{{node}} does not answer {{from}}, which wants to lead: it leads term {{term}} itself.',
+        "{{node}} ignores {{from}}'s vote request because it is still the leader of term {{term}}.",
       other:
-        '{{node}} does not answer {{from}}, which wants to lead: it has just heard from {{leader}}.',
+        "{{node}} ignores {{from}}'s vote request because it has recently heard from the leader, {{leader}}.",
     },
   },
   LL1: {
     ...onLease,
     source: 'Raft thesis §6.4.1',
-    if: 'a majority has answered a round that was open',
+    if: 'a majority has acknowledged a pending round of heartbeats',
     lines: [
-      'if leaderLease, when a majority has answered a round of heartbeats:',
-      '  lease := from when the round was sent, min / 1.1 long',
+      'if leaderLease, when a majority has acknowledged a round of heartbeats:',
+      '  lease expiry := time the round was sent + minimum election timeout / 1.1',
     ],
-    say: 'A majority has answered {{node}}, so its lease runs for another {{leftMs}} ms.',
+    say: "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs}} ms.",
     tell: ({ step, after }) => {
       const leftUs = after.leaseUntilUs - step.world.node(step.node ?? '').clock.localUs;
       return { leftMs: Math.max(0, Math.round(leftUs / 1000)) };
@@ -69,12 +69,11 @@ export const contactRules = {
   LL2: {
     ...onLease,
     source: 'hashicorp/raft',
-    do: 'when it runs out: become follower, in the same term',
+    do: 'when the lease expires: become follower in the same term',
     say: {
       by: 'byHand',
-      true: 'The lease of {{node}} is ended by hand, so it stops leading.',
-      false:
-        'The lease of {{node}} has run out without an answer from a majority, so it stops leading.',
+      true: "{{node}}'s lease timer is fired manually, so it steps down.",
+      false: "{{node}}'s lease expires before a majority renews it, so {{node}} steps down.",
     },
     tell: ({ step }) => ({ byHand: step.byHand }),
   },
@@ -83,15 +82,16 @@ export const contactRules = {
 export const contactTexts = {
   'wait.quorum': 'CheckQuorum timer',
   'wait.lease': 'lease',
-  'mark.lease': 'round the leader: time left of its lease',
-  'why.noQuorum': 'no majority answers it',
-  'why.leaseOver': 'its lease has run out',
+  'mark.lease': "time left on the leader's lease",
+  'why.noQuorum': 'it lost contact with a majority',
+  'why.leaseOver': 'its lease expired',
   'param.checkQuorum':
-    'A leader that no majority answers steps down, and voters ignore candidates while they hear from a leader.',
+    'A leader steps down if it loses contact with a majority, and voters ignore candidates while they are in contact with a leader.',
   'param.leaderLease':
-    'A leader keeps a lease while a majority answers its heartbeats, and stops leading when it runs out.',
-  'var.active': 'Who has answered since the last check of the quorum.',
-  'var.round': 'The number of its last round of heartbeats.',
-  'var.answeredRound': 'For each other node, the last round that it answered.',
-  'var.leaseUntil': 'Until when its lease runs, in ms of its own clock.',
+    'The leader holds a lease that is renewed whenever a majority acknowledges its heartbeats. It steps down when the lease expires.',
+  'var.active': 'The nodes that have responded since the last quorum check.',
+  'var.round': 'The sequence number of the latest round of heartbeats.',
+  'var.answeredRound':
+    'For each follower, the latest round of heartbeats that it has acknowledged.',
+  'var.leaseUntil': "When the lease expires, in milliseconds on this node's clock.",
 };

@@ -37,22 +37,25 @@ const starting = {
   ST1: {
     ...onStart,
     source: 'Raft §5.2',
-    do: ['become follower in term 0', 'start the election timer, random in [min, max]'],
+    do: [
+      'become follower in term 0',
+      'start the election timer with a random timeout in [min, max]',
+    ],
     say: '{{node}} starts as a follower and waits to hear from a leader.',
   },
   ST2: {
     ...onStart,
     source: 'scenario',
     lines: [
-      'if the scenario lays down logs or a leader:',
-      '  log := as given; currentTerm := the highest term in any log',
-      '  the leader sends AppendEntries to all; the others follow it',
+      'if the scenario specifies initial logs or a leader:',
+      '  log := the specified log; currentTerm := the highest term in any log',
+      '  the leader sends AppendEntries to all other servers, which follow it',
     ],
     say: {
       by: 'leader',
-      self: '{{node}} already leads term {{term}} when this run begins.',
-      null: '{{node}} begins as a follower in term {{term}}, with the log it was given.',
-      other: '{{node}} already follows {{leader}} in term {{term}} when this run begins.',
+      self: '{{node}} starts as the leader of term {{term}}.',
+      null: '{{node}} starts as a follower in term {{term}}, with the log specified in the scenario.',
+      other: '{{node}} starts as a follower of {{leader}} in term {{term}}.',
     },
     tell: ({ after }) => ({ leader: after.role === 'leader' ? 'self' : after.leaderHint }),
   },
@@ -60,25 +63,25 @@ const starting = {
     group: 'On restart',
     source: FIGURE_2,
     do: [
-      'currentTerm, votedFor, log := as on disk',
+      'load currentTerm, votedFor and log from disk',
       'become follower; commitIndex := 0',
-      'start the election timer, random in [min, max]',
+      'start the election timer with a random timeout in [min, max]',
     ],
     say: {
       by: 'kept',
       // What was never written, or was on a disk that has been emptied, does not come back.
       nothing:
-        '{{node}} restarts with an empty disk: it begins in term {{term}}, with no vote and no entries.',
+        '{{node}} restarts with an empty disk. It starts in term {{term}}, with no vote and an empty log.',
       term_one:
-        '{{node}} restarts: its disk kept term {{term}} and {{count}} entry. Who leads now, it does not know.',
+        '{{node}} restarts and recovers term {{term}} and {{count}} log entry from disk. It does not know the leader yet.',
       term_other:
-        '{{node}} restarts: its disk kept term {{term}} and {{count}} entries. Who leads now, it does not know.',
+        '{{node}} restarts and recovers term {{term}} and {{count}} log entries from disk. It does not know the leader yet.',
       snapshot:
-        '{{node}} restarts: its disk kept term {{term}}, a snapshot of the first {{first}} entries, and the log after it. Who leads now, it does not know.',
+        '{{node}} restarts and recovers term {{term}}, a snapshot up to index {{first}} and the rest of its log. It does not know the leader yet.',
       vote_one:
-        '{{node}} restarts: its disk kept term {{term}}, its vote for {{votedFor}} and {{count}} entry. Who leads now, it does not know.',
+        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entry from disk. It does not know the leader yet.',
       vote_other:
-        '{{node}} restarts: its disk kept term {{term}}, its vote for {{votedFor}} and {{count}} entries. Who leads now, it does not know.',
+        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entries from disk. It does not know the leader yet.',
     },
     tell: ({ after }) => {
       const { log, currentTerm, votedFor, snapshot } = after.stable;
@@ -91,23 +94,21 @@ const starting = {
   T1: {
     group: 'On any message',
     source: 'Raft §5.1',
-    if: 'its term > currentTerm',
-    do: ['currentTerm := its term; votedFor := none', 'become follower'],
+    if: 'message.term > currentTerm',
+    do: ['currentTerm := message.term; votedFor := none', 'become follower'],
     news: 4,
     say: {
       by: 'news',
-      follower: '{{node}} learns from {{from}} that term {{term}} has begun.',
-      leader: '{{node}} learns from {{from}} that term {{term}} has begun, so it stops leading.',
-      candidate:
-        '{{node}} learns from {{from}} that term {{term}} has begun, so it stops asking for votes.',
-      precandidate:
-        '{{node}} learns from {{from}} that term {{term}} has begun, so it asks no further.',
+      follower: '{{node}} learns of term {{term}} from {{from}} and updates its own term.',
+      leader: '{{node}} learns of term {{term}} from {{from}}, so it steps down as leader.',
+      candidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its election.',
+      precandidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its pre-vote.',
       'leader follows':
-        '{{node}} hears from {{from}}, the leader of the newer term {{term}}, so it stops leading.',
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it steps down as leader.',
       'candidate follows':
-        '{{node}} hears from {{from}}, the leader of the newer term {{term}}, so it stops asking for votes.',
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its election.',
       'precandidate follows':
-        '{{node}} hears from {{from}}, the leader of the newer term {{term}}, so it asks no further.',
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its pre-vote.',
     },
     tell: newsOfTerm,
   },
@@ -115,7 +116,7 @@ const starting = {
 
 // ------------------------------------------------------------------------------ standing
 
-const onTimer = { group: 'When the election timer ends', source: 'Raft §5.2' };
+const onTimer = { group: 'On election timeout', source: 'Raft §5.2' };
 
 /** A timer that is up rings within this of its due, unless something keeps it; us of the local clock. */
 const LATE_US = 10;
@@ -136,39 +137,40 @@ const standing = {
   E1: {
     ...onTimer,
     do: [
-      'if not leader (with preVote: once a majority said yes):',
+      'if not leader (with preVote, only after winning the pre-vote):',
       '  currentTerm := currentTerm + 1; become candidate',
       '  votedFor := self',
-      '  restart the election timer, random in [min, max]',
+      '  reset the election timer to a random timeout in [min, max]',
     ],
     say: {
       by: 'how',
       first:
-        '{{node}} waited {{waitedMs}} ms without hearing from a leader, so it asks for votes in term {{term}}.',
+        '{{node}} has not heard from a leader for {{waitedMs}} ms, so it starts an election for term {{term}}.',
       again:
-        '{{node}} waited {{waitedMs}} ms for a majority and did not get it, so it asks again, in term {{term}}.',
+        '{{node}} has not won a majority after {{waitedMs}} ms, so it starts a new election for term {{term}}.',
       'first, late':
-        '{{node}} waited {{waitedMs}} ms by its clock without hearing from a leader, so it asks for votes in term {{term}}.',
+        '{{node}} has not heard from a leader for {{waitedMs}} ms on its own clock, so it starts an election for term {{term}}.',
       'again, late':
-        '{{node}} waited {{waitedMs}} ms by its clock for a majority and did not get it, so it asks again, in term {{term}}.',
-      early: '{{node}} stops waiting after {{waitedMs}} ms and asks for votes in term {{term}}.',
+        '{{node}} has not won a majority after {{waitedMs}} ms on its own clock, so it starts a new election for term {{term}}.',
+      early:
+        "{{node}}'s election timer is fired manually after {{waitedMs}} ms, so it starts an election for term {{term}}.",
       'by its clock':
-        'By the clock of {{node}} its time is up: it has heard from no leader and asks for votes in term {{term}}.',
+        '{{node}} times out without hearing from a leader and starts an election for term {{term}}.',
     },
     tell: waited,
   },
   E2: {
     ...onTimer,
     do: [
-      '  send RequestVote with the index and term of the last entry to all others',
-      '  write currentTerm, votedFor to disk before counting an answer',
+      '  send RequestVote(lastLogIndex, lastLogTerm) to all other servers',
+      '  persist currentTerm and votedFor before counting any reply',
     ],
   },
   E3: {
     ...onTimer,
     if: 'leader',
     do: 'do nothing',
-    say: '{{node}} leads term {{term}} itself, so it has nobody to wait for.',
+    say: '{{node}} ignores the election timeout because it is the leader of term {{term}}.',
   },
 } satisfies Rules<RaftState, RaftParams>;
 
@@ -190,23 +192,23 @@ const voting = {
   RV1: {
     ...onVote,
     source: FIGURE_2,
-    if: 'its term < currentTerm',
-    do: 'refuse, with currentTerm',
-    say: '{{node}} refuses {{from}}, which asks for term {{asked}}: {{node}} is in term {{term}} already.',
+    if: 'message.term < currentTerm',
+    do: 'reject; reply with currentTerm',
+    say: "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
   },
   RV2: {
     ...onVote,
     source: 'Raft §5.4.1',
-    if: "(term, index) of the candidate's last entry < (term, index) of the own last entry",
-    do: ['refuse'],
+    if: "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)",
+    do: ['reject'],
     say: {
       by: 'role',
       leader:
-        '{{node}} hears of term {{term}} and stops leading, but refuses {{from}}: its own log goes further (term {{ownTerm}}, index {{ownIndex}}).',
+        "{{node}} sees term {{term}} and steps down as leader. It rejects {{from}}'s vote request because its own log is more up-to-date.",
       candidate:
-        '{{node}} hears of term {{term}} and stops asking for votes, but refuses {{from}}: its own log goes further (term {{ownTerm}}, index {{ownIndex}}).',
+        "{{node}} sees term {{term}} and abandons its election. It rejects {{from}}'s vote request because its own log is more up-to-date.",
       other:
-        '{{node}} refuses {{from}}: its own log goes further (term {{ownTerm}}, index {{ownIndex}}) than that of {{from}} (term {{askedTerm}}, index {{askedIndex}}).',
+        "{{node}} rejects {{from}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
     },
     tell: (told) => ({ role: givenUp(told) }),
   },
@@ -214,11 +216,12 @@ const voting = {
     ...onVote,
     source: 'Raft §5.2',
     if: 'votedFor is another server',
-    do: 'refuse',
+    do: 'reject',
     say: {
       by: 'whom',
-      self: '{{node}} refuses {{from}}: in term {{term}} it has voted for itself.',
-      other: '{{node}} refuses {{from}}: in term {{term}} it has voted for {{votedFor}}.',
+      self: "{{node}} rejects {{from}}'s vote request because it has already voted for itself in term {{term}}.",
+      other:
+        "{{node}} rejects {{from}}'s vote request because it has already voted for {{votedFor}} in term {{term}}.",
     },
     tell: ({ step, values }) => ({ whom: values['votedFor'] === step.node ? 'self' : 'other' }),
   },
@@ -226,18 +229,18 @@ const voting = {
     ...onVote,
     source: 'Raft §5.2, §5.4.1',
     do: [
-      'else: votedFor := the candidate; restart the election timer',
-      '  write currentTerm, votedFor to disk, then grant',
+      'else: votedFor := the candidate; reset the election timer',
+      '  persist currentTerm and votedFor, then grant the vote',
     ],
     say: {
       by: 'how',
-      first: '{{node}} votes for {{from}} in term {{term}}: its first vote in that term.',
+      first: '{{node}} has not voted in term {{term}} yet, so it votes for {{from}}.',
       written:
-        '{{node}} votes for {{from}} in term {{term}} and writes that down before it answers.',
-      leader: '{{node}} hears of term {{term}}, stops leading and votes for {{from}}.',
-      candidate:
-        '{{node}} hears of term {{term}}, stops asking for votes itself and votes for {{from}}.',
-      again: '{{node}} has voted for {{from}} in term {{term}} already and says so again.',
+        '{{node}} votes for {{from}} in term {{term}} and writes the vote to disk before replying.',
+      leader: '{{node}} sees term {{term}}, steps down as leader and votes for {{from}}.',
+      candidate: '{{node}} sees term {{term}}, abandons its election and votes for {{from}}.',
+      again:
+        '{{node}} has already voted for {{from}} in term {{term}}, so it grants the same vote again.',
     },
     tell: granting,
   },
@@ -267,52 +270,51 @@ const counting = {
   RVR1: {
     ...onReply,
     source: FIGURE_2,
-    if: 'not candidate or its term < currentTerm',
+    if: 'not candidate, or message.term < currentTerm',
     do: 'ignore',
     say: {
       by: 'role',
-      leader: '{{node}} leads term {{term}} already: the answer of {{from}} changes nothing.',
-      other: '{{node}} no longer asks for votes in term {{asked}}: the answer of {{from}} is late.',
+      leader:
+        '{{node}} is already the leader of term {{term}}, so it ignores the reply from {{from}}.',
+      other:
+        '{{node}} is no longer a candidate in term {{asked}}, so it ignores the reply from {{from}}.',
     },
   },
   RVR2: {
     ...onReply,
-    do: 'count the first answer of each voter in this term',
+    do: 'count the first reply from each voter in this term',
     say: {
       by: 'how',
-      true: '{{from}} votes for {{node}}, which now has {{yes}} of the {{majority}} votes it needs.',
+      true: "{{node}} receives {{from}}'s vote and now has {{yes}} of the {{majority}} votes it needs.",
       false:
-        '{{from}} refuses {{node}}, which stays at {{yes}} of the {{majority}} votes it needs.',
+        '{{from}} has denied its vote, so {{node}} still has {{yes}} of the {{majority}} votes it needs.',
       joint:
-        '{{from}} answers {{node}}, which has {{oldYes}} of {{oldVoters}} old votes and {{newYes}} of {{newVoters}} new ones, and needs a majority of both.',
+        "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
     tell: tellCount,
   },
   RVR3: {
     ...onReply,
-    if: 'granted >= majority',
-    lines: ['if a majority of all granted: become leader'],
+    if: 'votes granted >= majority',
+    lines: ['if a majority of voters have granted their vote: become leader'],
     news: 1,
     say: {
       by: 'isJoint',
-      true: '{{node}} is elected in term {{term}}: a majority of the old voters and one of the new voters are for it.',
+      true: '{{node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
       other:
-        '{{node}} is elected in term {{term}} with {{yes}} of {{voters}} votes. Now it tells the others.',
+        '{{node}} is elected leader for term {{term}} with {{yes}} of {{voters}} votes and announces itself with AppendEntries.',
     },
   },
   RVR4: {
     ...onReply,
     source: 'not in the paper; etcd does the same',
-    if: 'voters not refusing < majority',
-    lines: [
-      'if so many refused that no majority can grant any more:',
-      '  become follower, in the same term',
-    ],
+    if: 'voters that have not rejected < majority',
+    lines: ['if rejections have made a majority impossible:', '  become follower in the same term'],
     say: {
       by: 'isJoint',
-      true: 'So many refused {{node}} that it cannot have both majorities: it cannot win term {{term}} and is a follower again.',
+      true: '{{node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',
       other:
-        '{{no}} of {{voters}} nodes refused {{node}}, so it cannot win term {{term}} and is a follower again.',
+        '{{no}} of {{voters}} voters have rejected {{node}}, so it cannot win term {{term}} and reverts to follower.',
     },
   },
 } satisfies Rules<RaftState, RaftParams>;
@@ -320,11 +322,11 @@ const counting = {
 export const electionRules = { ...starting, ...standing, ...voting, ...counting };
 
 export const electionMessages: Face['messages'] = {
-  RequestVote: () => ({ word: 'word.requestVote', initial: 'V', shape: 'request', colour: 'ask' }),
+  RequestVote: () => ({ word: 'word.requestVote', initial: 'RV', shape: 'request', colour: 'ask' }),
   RequestVoteReply: (m) =>
     (m as unknown as RequestVoteReply).granted
-      ? { word: 'word.yes', initial: 'Y', shape: 'grant', colour: 'yes' }
-      : { word: 'word.no', initial: 'N', shape: 'refusal', colour: 'no' },
+      ? { word: 'word.yes', initial: 'RVR', shape: 'grant', colour: 'yes' }
+      : { word: 'word.no', initial: 'RVR', shape: 'refusal', colour: 'no' },
 };
 
 export const electionTexts = {

@@ -213,7 +213,7 @@ describe('sentences', () => {
     const waited = Math.round(first.event.us / 1000);
 
     expect(spoken(said(first)[0] as Phrase)).toBe(
-      `${first.node} waited ${waited} ms without hearing from a leader, so it asks for votes in term 1.`,
+      `${first.node} has not heard from a leader for ${waited} ms, so it starts an election for term 1.`,
     );
   });
 

@@ -160,7 +160,7 @@ function membersText({ voters, old, learners }: Configuration): string {
 
 /** A request as a person would write it: `x = 1`, `read x`; of a service built on the log: `n2: create`. */
 function requestText(entry: Entry): string {
-  if (entry.command === null) return '(empty)';
+  if (entry.command === null) return '(no-op)';
   const op = JSON.parse(entry.command) as {
     put?: readonly [string, string];
     get?: string;
@@ -189,7 +189,7 @@ function inMs(us: Micros): number {
 }
 
 function answerText({ key, value, index }: Answer): string {
-  return `${key} = ${value ?? 'nothing'} (after entry ${index})`;
+  return `${key} = ${value ?? 'no value'} (as of index ${index})`;
 }
 
 function variables(state: PartState): ReturnType<Face['variables']> {

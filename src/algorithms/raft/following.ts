@@ -17,7 +17,7 @@ export function onAppendEntries(s: RaftState, given: AppendEntries, ctx: RaftMes
     return;
   }
   if (s.role === 'leader') {
-    ctx.note('a second leader of this term: impossible unless a vote was forgotten');
+    ctx.note('second leader in this term, which is only possible if a vote was lost from disk');
     return;
   }
   if (ctx.when('AE2', s.role !== 'follower', { role: s.role })) {

@@ -7,7 +7,7 @@ import { algorithm } from './index';
 import { table } from './rules';
 
 const guards = guardsOf(table);
-const OLDER = "(term, index) of the candidate's last entry < (term, index) of the own last entry";
+const OLDER = "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)";
 
 function asked(driver: Driver, type: string, from: string, to: string): Step {
   const step = driver.steps.find(
@@ -35,8 +35,8 @@ describe('what decided a vote', () => {
 
   it('says of a first vote that the term is newer and the vote is free', () => {
     const step = asked(driver, 'RequestVote', 'n1', 'n3');
-    expect(said(step, 'T1')).toEqual(['+ its term > currentTerm | 1 > 0']);
-    expect(said(step, 'RV1')).toEqual(['- its term < currentTerm | 1 = 1']);
+    expect(said(step, 'T1')).toEqual(['+ message.term > currentTerm | 1 > 0']);
+    expect(said(step, 'RV1')).toEqual(['- message.term < currentTerm | 1 = 1']);
     expect(said(step, 'RV3')).toEqual(['- votedFor is another server | none']);
     expect(said(step, 'RV2')).toEqual([`- ${OLDER} | (0, 0) = (0, 0)`]);
     expect(said(step, 'RV4')).toEqual([]);
@@ -44,7 +44,7 @@ describe('what decided a vote', () => {
 
   it('says of a refused one who has the vote', () => {
     const step = asked(driver, 'RequestVote', 'n2', 'n3');
-    expect(said(step, 'T1')).toEqual(['- its term > currentTerm | 1 = 1']);
+    expect(said(step, 'T1')).toEqual(['- message.term > currentTerm | 1 = 1']);
     expect(said(step, 'RV3')).toEqual(['+ votedFor is another server | n1']);
     // It never came to these.
     expect([said(step, 'RV2'), said(step, 'RV4')]).toEqual([null, null]);
@@ -52,7 +52,7 @@ describe('what decided a vote', () => {
 
   it('counts the answers with the one that has just come', () => {
     const step = asked(driver, 'RequestVoteReply', 'n3', 'n1');
-    expect(said(step, 'RVR3')).toContain('+ granted >= majority | 2 = 2');
+    expect(said(step, 'RVR3')).toContain('+ votes granted >= majority | 2 = 2');
     expect(said(step, 'L1')).toEqual([]);
     expect(said(step, 'L2')).toEqual(['- noop | ']);
   });

@@ -15,7 +15,7 @@ import { rules, table } from './rules';
 export const algorithm: Algorithm = {
   id: 'raft',
   version: 3,
-  idea: 'A majority votes for one leader a term; the log decides who may win.',
+  idea: 'A majority elects at most one leader per term, and only a candidate with an up-to-date log can win.',
   mandate: 'majority',
   variantNames: [],
   params,

@@ -29,7 +29,8 @@ export const params: readonly ParamSpec[] = [
     min: 0.001,
     max: LONGEST_MS,
     live: true,
-    source: 'Raft section 5.2 asks for less than the election timeout: a third of the shortest',
+    source:
+      'Raft section 5.2 requires less than the election timeout; the default is a third of the minimum',
     help: 'param.heartbeatMs',
   },
   {
@@ -37,7 +38,7 @@ export const params: readonly ParamSpec[] = [
     unit: 'flag',
     shape: 'flag',
     default: false,
-    source: 'Raft section 8: a new leader commits an empty entry; not part of Figure 2',
+    source: 'Raft section 8: a new leader commits a no-op entry; not part of Figure 2',
     help: 'param.noop',
   },
   {
@@ -55,7 +56,7 @@ export const params: readonly ParamSpec[] = [
     choices: ['thesis', 'etcd'],
     default: 'thesis',
     source:
-      'Raft thesis, section 9.6 asks for both checks; etcd-io/raft has the second in CheckQuorum',
+      'Raft thesis, section 9.6 requires both checks; etcd-io/raft makes the second part of CheckQuorum',
     help: 'param.preVoteReading',
   },
   {
@@ -72,7 +73,8 @@ export const params: readonly ParamSpec[] = [
     unit: 'flag',
     shape: 'flag',
     default: false,
-    source: 'Raft thesis, section 6.4.1; the leader ends with its lease as in hashicorp/raft',
+    source:
+      'Raft thesis, section 6.4.1; the leader steps down when its lease expires, as in hashicorp/raft',
     help: 'param.leaderLease',
   },
   {
@@ -92,7 +94,7 @@ export const params: readonly ParamSpec[] = [
     min: 1,
     max: LONGEST_MS,
     typical: 25,
-    source: 'etcd-io/raft counts ticks, which etcd gives every 100 ms; null: continuous timers',
+    source: 'etcd-io/raft counts ticks, and etcd ticks every 100 ms; null means continuous timers',
     help: 'param.tickMs',
   },
   {
@@ -102,7 +104,8 @@ export const params: readonly ParamSpec[] = [
     default: null,
     min: 1,
     max: 50,
-    source: 'Raft thesis, chapter 4: the others can be added later; null: all are members',
+    source:
+      'Raft thesis, chapter 4: the other nodes can be added later; null means that all nodes are members',
     help: 'param.members',
   },
   {
@@ -113,7 +116,7 @@ export const params: readonly ParamSpec[] = [
     min: 1,
     max: 1_000_000,
     typical: 3,
-    source: 'Raft thesis, section 5.1; null: the log is never shortened',
+    source: 'Raft thesis, section 5.1; null means that the log is never compacted',
     help: 'param.snapshotAfter',
   },
 ];

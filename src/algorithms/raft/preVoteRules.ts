@@ -12,127 +12,133 @@ const onReply = { group: 'On PreVoteReply', source: THESIS };
 
 export const preVoteRules = {
   PV1: {
-    group: 'PreVote: when the election timer ends',
+    group: 'On election timeout, with PreVote',
     source: THESIS,
     if: 'preVote',
     lines: [
-      'if preVote and not leader: become pre-candidate; currentTerm and votedFor stay',
-      '  restart the election timer, random in [min, max]',
-      '  send PreVote for currentTerm + 1, with the last entry, to all others',
+      'if preVote and not leader: become pre-candidate; keep currentTerm and votedFor',
+      '  reset the election timer to a random timeout in [min, max]',
+      '  send PreVote(currentTerm + 1, lastLogIndex, lastLogTerm) to all other servers',
     ],
-    say: 'The election timer of {{node}} ends. Before it begins term {{next}}, it asks who would vote for it.',
+    say: '{{node}} times out. Before starting term {{next}}, it sends PreVote to find out whether it could win.',
     tell: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
   },
   PV2: {
     ...onAsked,
     source: ETCD,
-    if: 'its term < currentTerm',
-    do: 'refuse, with currentTerm',
-    say: '{{node}} would not vote for {{from}} in term {{asked}}: it is in term {{term}} already.',
+    if: 'message.term < currentTerm',
+    do: 'reject; reply with currentTerm',
+    say: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
   PV6: {
     ...onAsked,
     source: ETCD,
-    if: ['its term = currentTerm', 'voted for another, or for nobody and knows a leader'],
+    if: [
+      'message.term = currentTerm',
+      'voted for another server, or has not voted but knows the leader',
+    ],
     lines: [
-      'if its term = currentTerm, and it has voted for another, or for nobody and knows a leader:',
-      '  refuse',
+      'if message.term = currentTerm and (voted for another server, or has not voted but knows the leader):',
+      '  reject',
     ],
     say: {
       by: 'votedFor',
-      null: '{{node}} would not vote for {{from}} in term {{asked}}: {{leader}} leads that term already.',
+      null: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because {{leader}} is already the leader of that term.",
       other:
-        '{{node}} would not vote for {{from}} in term {{asked}}: in that term it has voted for {{votedFor}}.',
+        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it has already voted for {{votedFor}} in that term.",
     },
   },
   PV3: {
     ...onAsked,
-    if: "the candidate's last entry is older than the own last entry",
-    do: 'refuse',
-    say: '{{node}} would not vote for {{from}} in term {{asked}}: its own log goes further (term {{ownTerm}}, index {{ownIndex}}) than that of {{from}} (term {{askedTerm}}, index {{askedIndex}}).',
+    if: "the candidate's log is less up-to-date than the voter's",
+    do: 'reject',
+    say: "{{node}} rejects {{from}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
   },
   PV4: {
     ...onAsked,
     source: 'Raft thesis §9.6; not in etcd-io/raft',
-    if: ['preVoteReading = thesis', 'leader, or heard from one within min'],
-    do: 'refuse',
+    if: [
+      'preVoteReading = thesis',
+      'leader, or heard from a leader within the minimum election timeout',
+    ],
+    do: 'reject',
     say: {
       by: 'role',
       leader:
-        '{{node}} would not vote for {{from}} in term {{asked}}: it leads term {{term}} itself.',
+        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is still the leader of term {{term}}.",
       other:
-        '{{node}} would not vote for {{from}} in term {{asked}}: it has just heard from {{leader}}.',
+        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it has recently heard from the leader, {{leader}}.",
     },
   },
   PV5: {
     ...onAsked,
-    do: 'else: say yes; nothing is written, no timer is set',
-    say: '{{node}} would vote for {{from}} in term {{asked}} and says so. It writes nothing and stays in term {{term}}.',
+    do: 'else: grant the pre-vote, without persisting anything or resetting the timer',
+    say: "{{node}} grants {{from}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
   },
   PVR1: {
     ...onReply,
     source: ETCD,
-    if: 'not pre-candidate, or it grants another term',
+    if: 'not pre-candidate, or the pre-vote was granted for a different term',
     do: 'ignore',
-    say: '{{node}} does not ask who would vote for it any more: the answer of {{from}} is late.',
+    say: '{{node}} ignores the reply from {{from}} because it belongs to an earlier pre-vote round.',
   },
   PVR2: {
     ...onReply,
-    do: 'count the first answer of each voter',
+    do: 'count the first reply from each voter',
     say: {
       by: 'how',
-      true: '{{from}} would vote for {{node}}: that makes {{yes}} of the {{majority}} that it needs.',
+      true: "{{node}} receives {{from}}'s pre-vote and now has {{yes}} of the {{majority}} pre-votes it needs.",
       false:
-        '{{from}} would not vote for {{node}}: still {{yes}} of the {{majority}} that it needs.',
+        '{{from}} has denied its pre-vote, so {{node}} still has {{yes}} of the {{majority}} pre-votes it needs.',
       joint:
-        '{{from}} answers {{node}}: {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new ones would vote for it, and it needs a majority of both.',
+        "After {{from}}'s reply, {{node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
     tell: tellCount,
   },
   PVR3: {
     ...onReply,
-    if: 'said yes >= majority',
-    lines: ['if a majority of all said yes: begin the election (E1)'],
+    if: 'pre-votes granted >= majority',
+    lines: ['if a majority of voters have granted their pre-vote: start an election (E1)'],
     news: 1,
     say: {
       by: 'isJoint',
-      true: 'A majority of the old voters and one of the new voters would vote for {{node}}, so it asks for votes in term {{term}}.',
+      true: '{{node}} has pre-votes from majorities of both the old and the new voters, so it starts an election for term {{term}}.',
       other:
-        '{{yes}} of {{voters}} nodes would vote for {{node}}, a majority, so it asks for votes in term {{term}}.',
+        '{{node}} has pre-votes from {{yes}} of {{voters}} voters, a majority, so it starts an election for term {{term}}.',
     },
   },
   PVR4: {
     ...onReply,
     source: ETCD,
-    if: 'voters not refusing < majority',
-    lines: ['if so many refused that no majority is left: become follower, in the same term'],
+    if: 'voters that have not rejected < majority',
+    lines: ['if rejections have made a majority impossible: become follower in the same term'],
     say: {
       by: 'isJoint',
-      true: 'So many would not vote for {{node}} that it cannot have both majorities: it stays in term {{term}} as a follower.',
+      true: '{{node}} can no longer get pre-votes from majorities of both the old and the new voters. It reverts to follower in term {{term}}.',
       other:
-        '{{no}} of {{voters}} nodes would not vote for {{node}}, so it stays in term {{term}} as a follower.',
+        "{{no}} of {{voters}} voters have rejected {{node}}'s PreVote, so it reverts to follower in term {{term}}.",
     },
   },
 } satisfies Rules<RaftState, RaftParams>;
 
 export const preVoteMessages: Face['messages'] = {
-  PreVote: () => ({ word: 'word.preVote', initial: 'P', shape: 'request', colour: 'ask' }),
+  PreVote: () => ({ word: 'word.preVote', initial: 'PV', shape: 'request', colour: 'ask' }),
   PreVoteReply: (m) =>
     (m as unknown as PreVoteReply).granted
-      ? { word: 'word.would', initial: 'y', shape: 'grant', colour: 'yes' }
-      : { word: 'word.wouldNot', initial: 'n', shape: 'refusal', colour: 'no' },
+      ? { word: 'word.would', initial: 'PVR', shape: 'grant', colour: 'yes' }
+      : { word: 'word.wouldNot', initial: 'PVR', shape: 'refusal', colour: 'no' },
 };
 
 export const preVoteTexts = {
   'role.precandidate': 'pre-candidate',
-  'word.preVote': 'Would you?',
-  'word.would': 'I would',
-  'word.wouldNot': 'I would not',
-  'mark.precandidate': 'asks if they would vote for it',
-  'mark.preVotes': 'who would vote for it',
-  'why.preVoted': 'a majority would vote for it',
+  'word.preVote': 'Could I win?',
+  'word.would': 'Would vote',
+  'word.wouldNot': 'Would not vote',
+  'mark.precandidate': 'pre-candidate: requests pre-votes',
+  'mark.preVotes': 'pre-votes received',
+  'why.preVoted': 'it won the pre-vote',
   'param.preVote':
-    'Before a node begins a term, it asks who would vote for it, so that one that was away disturbs nobody.',
+    'Before starting a new term, a node checks that a majority would vote for it. This keeps a rejoining node from disrupting the cluster.',
   'param.preVoteReading':
-    'What a voter looks at in a pre-vote. thesis: the log, and whether it has just heard from a leader. etcd: the log only.',
+    "What a voter checks before granting a pre-vote. With “thesis”, it checks the candidate's log and whether it has recently heard from a leader. With “etcd”, it checks only the log.",
 };

@@ -34,9 +34,9 @@ const STAIRS = {
 
 const examples: Examples = {
   'leader-crashes': {
-    title: 'The leader crashes',
+    title: 'Leader crash',
     watch:
-      'The leader falls silent. The first follower whose timer ends asks for votes in the next term, three of five are enough, and the old leader comes back as a follower.',
+      'The leader crashes and its heartbeats stop. The first follower to time out starts an election for the next term and needs three of the five votes to win. The old leader later rejoins as a follower.',
     scenario: {
       algorithm: 'raft',
       nodes: 5,
@@ -48,9 +48,9 @@ const examples: Examples = {
     },
   },
   'old-leader': {
-    title: 'The old leader on the minority side',
+    title: 'Stale leader after a partition',
     watch:
-      'n1 still believes that it leads term 1, but with n2 alone it can commit nothing: its entry stays hollow. The other side elects a leader of a newer term. When the network heals, n1 steps down and its entry is overwritten.',
+      'n1 still believes it is the leader of term 1, but it can reach only n2, so its new entry stays uncommitted. The majority side elects a leader in a higher term. When the partition heals, n1 steps down and its entry is overwritten.',
     scenario: {
       algorithm: 'raft',
       nodes: 5,
@@ -72,9 +72,9 @@ const examples: Examples = {
     },
   },
   'split-vote': {
-    title: 'A split vote',
+    title: 'Split vote',
     watch:
-      'n1 and n2 ask at the same instant and each gets two of the three votes it needs. Nobody leads term 2. Random timers break the tie: the next to wake asks again, and wins.',
+      'n1 and n2 become candidates at the same moment, and each gets two of the three votes it needs. Term 2 ends without a leader. Randomized timeouts break the tie: the next node to time out starts a new election and wins.',
     scenario: {
       algorithm: 'raft',
       nodes: 5,
@@ -89,9 +89,9 @@ const examples: Examples = {
     },
   },
   'majority-lost': {
-    title: 'The majority is lost',
+    title: 'Loss of quorum',
     watch:
-      'Two of five are left. They ask again and again, the term climbs, and nobody can lead. As soon as a third is back, there is a leader.',
+      'Only two of the five nodes are still up. They start one election after another and the term keeps rising, but neither can win. Once a third node restarts, a leader is elected.',
     scenario: {
       algorithm: 'raft',
       nodes: 5,
@@ -104,9 +104,9 @@ const examples: Examples = {
     },
   },
   'restart-all': {
-    title: 'Everybody restarts',
+    title: 'Full cluster restart',
     watch:
-      'All five go down and come back. Term, vote and log come back from disk; who led and what was committed does not. The new leader commits the old entries together with the first of its own term.',
+      'All five nodes crash and restart. Each recovers its term, vote and log from disk, but not the identity of the leader or the commit index. The new leader commits the old entries together with the first entry of its own term.',
     scenario: {
       algorithm: 'raft',
       nodes: 5,
@@ -122,9 +122,9 @@ const examples: Examples = {
     },
   },
   'log-repair': {
-    title: 'Logs that disagree',
+    title: 'Log repair',
     watch:
-      'The seven logs of Figure 7 in the paper. n1 is elected for term 8 although n4 and n5 refuse it. It walks back, follower by follower, to where the logs agree, and from there all become like its own.',
+      'The nodes start with the seven logs from Figure 7 of the Raft paper. n1 is elected for term 8 even though n4 and n5 vote against it. For each follower, n1 backs up to the last matching entry and replaces everything after it with its own entries.',
     scenario: {
       algorithm: 'raft',
       nodes: 7,
@@ -145,17 +145,17 @@ const examples: Examples = {
     },
   },
   'published-downtime': {
-    title: 'How long without a leader',
+    title: 'Downtime after a leader crash',
     watch:
-      'The Raft paper (extended version, section 9.3, Figure 16) crashed the leader of five nodes a thousand times. With timeouts of 150 to 155 ms several nodes ask at once, votes split, and half of its crashes left no leader for more than 287 ms. This is one such crash: a first round that nobody wins, then a second. The median of 1,000 seeds here is also 287 ms, but only because we fitted the split between network and disk delay, which the paper does not give.',
+      'The Raft paper (extended version, section 9.3, Figure 16) crashed the leader of a five-node cluster 1,000 times. With timeouts of 150 to 155 ms, several nodes often time out together and split the vote, and the median downtime was 287 ms. This run shows one such crash, in which the first election fails and the second succeeds. The median over 1,000 seeds here is also 287 ms, but only because we fitted the split between network and disk delay, which the paper does not give.',
     scenario: {
-      name: 'How long without a leader: the paper\u2019s experiment',
+      name: 'Downtime after a leader crash: the experiment from the Raft paper',
       about:
-        'After the Raft paper, extended version, section 9.3 and Figure 16, the line 150-155 ms: five ' +
-        'servers, logs of different lengths, the leader crashes at a random instant of its heartbeat ' +
-        'period, just after a heartbeat that reached all at once. The paper names the broadcast time, ' +
-        '15 ms; here 2.5 ms of it are spent each way and 10 ms on the disk. The answers to the old ' +
-        'leader are blocked, so that it does not repair the logs first.',
+        'Based on the 150-155 ms line in Figure 16 of the Raft paper (extended version, section 9.3). Five ' +
+        'servers have logs of different lengths. The leader sends a heartbeat that reaches all followers at ' +
+        'once, then crashes at a random point in the heartbeat interval. The paper gives a broadcast time of ' +
+        '15 ms, modeled here as 2.5 ms of network delay each way and a 10 ms disk write. Replies to the old ' +
+        'leader are blocked so that it cannot repair the logs first.',
       algorithm: 'raft',
       nodes: 5,
       seed: '8',
@@ -172,13 +172,13 @@ const examples: Examples = {
     },
   },
   'first-timeout': {
-    title: 'The first of four timers',
+    title: 'Earliest of four timeouts',
     watch:
-      'Four timers start together, each random between 150 and 300 ms. The Raft thesis (section 9.1) works out when the first rings: on average after a fifth of that range, so at 180 ms. A thousand seeds here: 180.7 ms without a leader.',
+      'Four election timers start together, each with a random timeout between 150 and 300 ms. The Raft thesis (section 9.1) shows that the earliest fires, on average, a fifth of the way through that range, at 180 ms. Over 1,000 seeds here, the mean time without a leader is 180.7 ms.',
     scenario: {
       about:
-        'After the Raft thesis, section 9.1: all timers start together, and what is measured is how ' +
-        'long the first takes to ring. Messages take next to no time, so nothing else counts.',
+        'Based on section 9.1 of the Raft thesis. All election timers start together, and the experiment measures how ' +
+        'long it takes for the first to fire. Network delay is negligible, so it does not affect the result.',
       algorithm: 'raft',
       nodes: 5,
       seed: '1',

@@ -89,28 +89,28 @@ describe('presets of the switches', () => {
     expect(run.in('leader')).not.toContain('n1');
     expect(run.in('leader')).toHaveLength(1);
     // The entry reached the others, and n2 to n5 commit it with one of their own: not before.
-    expect(notes(run, 'n1')).toContain('leadership lost: 1 requests without an outcome');
+    expect(notes(run, 'n1')).toContain('leadership lost: outcome unknown for 1 pending request');
   });
 
   it('stale-read: n1 answers old when new has been committed', () => {
     const run = opened('stale-read').to(1999);
-    expect(notes(run, 'n1')).toContain('answered: x = old');
+    expect(notes(run, 'n1')).toContain('read served: x = old');
     const next = run.in('leader').find((node) => node !== 'n1') as string;
     expect(run.state(next).machine).toEqual({ x: 'new' });
   });
 
   it('read-index: the old leader never answers, the new one says new', () => {
     const run = opened('read-index').to(4000);
-    expect(notes(run, 'n1')).toContain('leadership lost: 1 requests without an outcome');
+    expect(notes(run, 'n1')).toContain('leadership lost: outcome unknown for 1 pending request');
     expect(notes(run, 'n1').some((note) => note.startsWith('answered'))).toBe(false);
     const answers = ['n3', 'n4', 'n5'].flatMap((node) => notes(run, node));
-    expect(answers).toContain('answered: x = new');
+    expect(answers).toContain('read served: x = new');
   });
 
   it('lease-read: answered at once under the lease; n1 stops leading before another can win', () => {
     const run = opened('lease-read').to(1999);
     expect(applied(run, 'RD2')[0]).toEqual(['n1', 300]);
-    expect(notes(run, 'n1')).toContain('answered: x = old');
+    expect(notes(run, 'n1')).toContain('read served: x = old');
     const [over] = applied(run, 'LL2');
     expect(over?.[0]).toBe('n1');
     const won = applied(run, 'RVR3')[0];
@@ -118,12 +118,12 @@ describe('presets of the switches', () => {
     expect(notes(run, 'n1').at(-1)).toMatch(/^refused/);
     run.to(4000);
     const answers = ['n1', 'n2', 'n3', 'n4', 'n5'].flatMap((node) => notes(run, node));
-    expect(answers).toContain('answered: x = new');
+    expect(answers).toContain('read served: x = new');
   });
 
   it('hand-over: n3 catches up, stands at once and wins; later leadership goes back', () => {
     const run = opened('hand-over').to(900);
-    expect(notes(run, 'n1')).toContain('refused: leadership goes to n3');
+    expect(notes(run, 'n1')).toContain('rejected: transferring leadership to n3');
     expect(applied(run, 'TL1')).toEqual([['n2', 305]]);
     const [told] = applied(run, 'TN2');
     expect(told?.[0]).toBe('n3');
@@ -136,7 +136,7 @@ describe('presets of the switches', () => {
   it('hand-over-fails: requests are refused for one shortest timeout, then taken again', () => {
     const run = opened('hand-over-fails').to(2000);
     expect(applied(run, 'TL4')).toEqual([['n1', 550]]);
-    expect(notes(run, 'n1')).toContain('refused: leadership goes to n3');
+    expect(notes(run, 'n1')).toContain('rejected: transferring leadership to n3');
     expect(run.state('n1').machine).toEqual({ x: 'kept' });
   });
 

@@ -75,7 +75,9 @@ function answer(s: RaftState, ready: readonly PendingRead[], ctx: RaftContext): 
   s.reading = s.reading.filter((read) => !ready.includes(read));
   s.answered = ready.map(({ id, key }) => {
     const value = lookUp(s.machine, key);
-    ctx.note(value === null ? `answered: nothing at ${key}` : `answered: ${key} = ${value}`);
+    ctx.note(
+      value === null ? `read served: ${key} has no value` : `read served: ${key} = ${value}`,
+    );
     return { id, key, value, index: s.lastApplied };
   });
 }

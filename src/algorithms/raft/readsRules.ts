@@ -3,7 +3,7 @@ import type { Values } from '../../engine/protocol';
 import type { Rules, Told } from '../shared/ruleTable';
 import type { RaftParams, RaftState } from './types';
 
-const onRead = { group: 'On a request to read', source: 'Raft thesis §6.4' };
+const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
 
 /** The answer that was given last, if it found something. */
 function answer({ after }: Told<RaftState, RaftParams>): Values {
@@ -14,51 +14,55 @@ function answer({ after }: Told<RaftState, RaftParams>): Values {
 export const readsRules = {
   RD1: {
     ...onRead,
-    source: 'what Raft §8 warns of',
-    if: 'reads = local, or reads = leader and leader',
-    do: 'answer from the own state machine',
+    source: 'the stale reads that Raft §8 warns about',
+    if: 'reads = local, or (reads = leader and this server is the leader)',
+    do: 'reply from the local state machine',
     say: {
       by: 'value',
-      null: '{{node}} answers the read of {{key}} from its own table, without asking anybody: there is nothing.',
+      null: '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The key has no value.',
       other:
-        '{{node}} answers the read of {{key}} from its own table, without asking anybody: {{value}}.',
+        '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The value is “{{value}}”.',
     },
     tell: answer,
   },
   RD2: {
     ...onRead,
     source: 'Raft thesis §6.4.1',
-    if: ['reads = lease', 'the lease runs, no transfer was begun, the commit index is known'],
+    if: [
+      'reads = lease',
+      'the lease is valid, no transfer has started and the commit index is known',
+    ],
     lines: [
-      'if reads = lease, the lease runs, no transfer was begun',
-      '  and the commit index of earlier terms is known: answer at once',
+      'if reads = lease, the lease is valid, no transfer has started',
+      '  and the commit index from earlier terms is known: reply immediately',
     ],
     say: {
       by: 'value',
-      null: '{{node}} holds a lease, so it answers the read of {{key}} at once: there is nothing.',
-      other: '{{node}} holds a lease, so it answers the read of {{key}} at once: {{value}}.',
+      null: '{{node}} holds a lease, so it serves the read of {{key}} immediately. The key has no value.',
+      other:
+        '{{node}} holds a lease, so it serves the read of {{key}} immediately. The value is “{{value}}”.',
     },
     tell: answer,
   },
   RD3: {
     ...onRead,
-    do: 'else if reads = lease or readIndex: send a round of heartbeats, and wait for it',
+    do: 'else if reads = lease or readIndex: send a round of heartbeats and wait for the replies',
     news: 1,
-    say: 'Before {{node}} answers the read of {{key}}, it asks whether it still leads.',
+    say: 'Before serving the read of {{key}}, {{node}} sends heartbeats to confirm that it is still the leader.',
   },
   RD4: {
     ...onRead,
-    if: 'reads have what they waited for',
+    if: 'a pending read is ready to be served',
     lines: [
-      'answer, when a majority has answered the round and an entry of currentTerm is',
-      '  committed (or all entries are); through the log: when its own entry is applied',
+      'reply once a majority has acknowledged the round and an entry from currentTerm is committed',
+      "  (or all entries are); if reads = log, reply once the read's entry is applied",
     ],
     news: 2,
     say: {
       by: 'what',
-      many: '{{node}} answers the {{count}} reads that waited.',
-      nothing: '{{node}} answers the read of {{key}}: there is nothing.',
-      value: '{{node}} answers the read of {{key}}: {{value}}.',
+      many: '{{node}} serves {{count}} pending reads.',
+      nothing: '{{node}} serves the read of {{key}}. The key has no value.',
+      value: '{{node}} serves the read of {{key}}. The value is “{{value}}”.',
     },
     tell: (told) => {
       const { key = '', value = null } = answer(told);
@@ -70,8 +74,9 @@ export const readsRules = {
 
 export const readsTexts = {
   'param.reads':
-    'How a read is answered. log: as an entry. local: by any node. leader: by who thinks it leads. lease, readIndex: by a leader that is sure of it.',
-  'var.machine': 'What was last put under each key: the log, applied in order up to lastApplied.',
-  'var.reading': 'Reads that it has taken and not yet answered.',
-  'var.answered': 'The reads that it answered last.',
+    'How reads are served: through the log (log), by any node (local), by any node that believes it is the leader (leader), or by a leader that has confirmed its leadership (lease, readIndex).',
+  'var.machine':
+    'The state machine: the key-value pairs that result from applying the log up to lastApplied.',
+  'var.reading': 'Reads that this node has accepted but not yet served.',
+  'var.answered': 'The reads that this node served most recently.',
 };

@@ -42,7 +42,7 @@ describe('C-E19 a write on the old leader', () => {
     expect(c.raft(next).machine).toEqual({ x: 'kept' });
 
     c.heal().advance(SECOND);
-    expect(c.notes(old)).toContain('leadership lost: 1 requests without an outcome');
+    expect(c.notes(old)).toContain('leadership lost: outcome unknown for 1 pending request');
     for (const node of c.nodes) {
       expect(c.log(node)).toEqual(c.log(next));
       expect(c.raft(node).machine).toEqual({ x: 'kept' });

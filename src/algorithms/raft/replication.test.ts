@@ -256,7 +256,7 @@ describe('CR: requests', () => {
   it('CR2 a follower refuses and names the leader it knows', () => {
     const one = server({ term: 2, state: { leaderHint: 'n3' } }).request('x', '1');
 
-    expect(one.did).toEqual(['CR2', 'note refused: ask n3']);
+    expect(one.did).toEqual(['CR2', 'note rejected: redirected to n3']);
     expect(one.s.stable.log).toEqual(logOf());
   });
 });

@@ -148,7 +148,7 @@ export function onRequest(s: RaftState, op: Op, ctx: RaftContext): void {
   const { leaderHint: leader } = s;
   const isAnybodys = 'get' in op && ctx.params.reads === 'local';
   if (!isAnybodys && ctx.when('CR2', s.role !== 'leader', { leader })) {
-    ctx.note(leader === null ? 'refused: no leader known' : `refused: ask ${leader}`);
+    ctx.note(leader === null ? 'rejected: leader unknown' : `rejected: redirected to ${leader}`);
     ctx.refuse('notLeader');
     return;
   }
@@ -157,7 +157,7 @@ export function onRequest(s: RaftState, op: Op, ctx: RaftContext): void {
     return;
   }
   if (ctx.when('CR3', s.transferee !== null, { target: s.transferee })) {
-    ctx.note(`refused: leadership goes to ${s.transferee}`);
+    ctx.note(`rejected: transferring leadership to ${s.transferee}`);
     ctx.refuse('transferPending');
     return;
   }

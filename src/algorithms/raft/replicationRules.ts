@@ -14,25 +14,25 @@ const leading = {
     ...onBecoming,
     source: 'Raft §5.3',
     do: [
-      'nextIndex := last index + 1 and matchIndex := 0 for each other server',
-      'send AppendEntries to all others at once',
+      'for each follower: nextIndex := last log index + 1; matchIndex := 0',
+      'send AppendEntries to all other servers immediately',
     ],
   },
   L2: {
     ...onBecoming,
     source: 'Raft §8',
     if: 'noop',
-    do: 'append an empty entry of currentTerm',
+    do: 'append a no-op entry in currentTerm',
   },
   L3: {
-    group: 'When the heartbeat timer ends',
+    group: 'When the heartbeat timer fires',
     source: 'Raft §5.2',
-    do: ['send an empty AppendEntries to all others', 'restart the heartbeat timer'],
+    do: ['send an empty AppendEntries to all other servers', 'reset the heartbeat timer'],
     say: {
       by: 'isAlone',
-      true: '{{node}} leads alone: there is no other node to send a heartbeat to.',
+      true: '{{node}} is the leader of a single-node cluster, so it has no heartbeats to send.',
       other:
-        '{{node}} tells the others that it still leads term {{term}}: whoever hears it does not ask for votes.',
+        '{{node}}, the leader of term {{term}}, sends heartbeats to keep its followers from starting an election.',
     },
     tell: ({ step, after: { members } }) => ({
       isAlone: [...members.voters, ...members.learners, ...(members.old ?? [])].every(
@@ -50,67 +50,67 @@ const following = {
   AE1: {
     ...onEntries,
     source: FIGURE_2,
-    if: 'its term < currentTerm',
+    if: 'message.term < currentTerm',
     lines: [
-      'if its term < currentTerm: refuse, with currentTerm',
-      '  (which frees a server stuck in a newer term: the old leader adopts that term)',
+      'if message.term < currentTerm: reject; reply with currentTerm',
+      '  (the stale leader adopts that term, which lets a server stuck in a higher term rejoin)',
     ],
-    say: '{{node}} refuses {{from}}, the leader of the older term {{asked}}: {{node}} is in term {{term}} already.',
+    say: '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
   },
   AE2: {
     ...onEntries,
     source: 'Raft §5.2',
     if: 'candidate or pre-candidate',
-    do: 'become follower: this term has a leader',
+    do: 'become follower, since this term already has a leader',
     news: 3,
     say: {
       by: 'role',
       precandidate:
-        '{{node}} asked who would vote for it, but {{from}} leads term {{term}}, so it follows.',
+        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its pre-vote and becomes a follower.',
       other:
-        '{{node}} asked for votes in term {{term}} too, but {{from}} leads it now, so it follows.',
+        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its election and becomes a follower.',
     },
   },
   AE3: {
     ...onEntries,
     source: 'Raft §5.2',
-    do: ['leader := the sender', 'restart the election timer, random in [min, max]'],
+    do: ['leader := the sender', 'reset the election timer to a random timeout in [min, max]'],
     say: {
       by: 'isNews',
-      true: '{{node}} accepts {{from}} as the leader of term {{term}}.',
-      false: '{{node}} hears from its leader {{from}}, so it goes on following.',
+      true: '{{node}} recognizes {{from}} as the leader of term {{term}}.',
+      false: '{{node}} hears from the leader, {{from}}, and resets its election timer.',
     },
   },
   AE4: {
     ...onEntries,
-    if: 'the log has no entry of term prevTerm at prevIndex',
-    do: ['refuse, with hint min(last index, prevIndex - 1)'],
+    if: 'the log has no entry at prevIndex with term prevTerm',
+    do: ['reject with hint min(last log index, prevIndex - 1)'],
     say: {
       by: 'found',
-      '-1': '{{node}} refuses the entries of {{from}}: they follow an entry {{prevIndex}} that it lacks, so {{from}} must send earlier ones first.',
+      '-1': '{{node}} rejects AppendEntries because it has no entry at index {{prevIndex}}, so {{from}} must send earlier entries first.',
       other:
-        '{{node}} refuses the entries of {{from}}: they follow an entry {{prevIndex}} of term {{prevTerm}}, but its own is of term {{found}}, so {{from}} must send earlier ones first.',
+        '{{node}} rejects AppendEntries because its entry {{prevIndex}} is from term {{found}}, not term {{prevTerm}}. The leader must send earlier entries first.',
     },
   },
   AE5: {
     ...onEntries,
-    if: 'an entry contradicts a new one',
-    do: 'delete it and all that follow it',
+    if: 'an existing entry conflicts with a new one',
+    do: 'delete the existing entry and all that follow it',
     news: 2,
-    say: "{{node}} drops its entries from {{first}} on, which contradict those of {{from}}, and stores {{from}}'s up to {{last}}.",
+    say: "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
   },
   AE6: {
     ...onEntries,
-    do: 'append the entries that are missing; write the log to disk, then answer',
+    do: 'append any entries not already in the log; persist the log, then reply',
     news: 1,
-    say: '{{node}} stores what its leader {{from}} sent, up to entry {{last}}.',
+    say: '{{node}} stores the entries from the leader, {{from}}, up to index {{last}}.',
   },
   AE7: {
     ...onEntries,
     source: FIGURE_2,
     if: 'min(leaderCommit, index of the last new entry) > commitIndex',
-    lines: ['commitIndex := min(leaderCommit, index of the last new entry), if larger'],
-    say: '{{node}} learns that the entries up to {{index}} are committed.',
+    lines: ['commitIndex := min(leaderCommit, index of the last new entry), if that is higher'],
+    say: '{{node}} learns that the entries up to index {{index}} are committed.',
   },
 } satisfies Rules<RaftState, RaftParams>;
 
@@ -141,13 +141,13 @@ const answers = {
   AER1: {
     ...onReply,
     source: FIGURE_2,
-    if: 'not leader, or its term is older, or the sender is not a member',
+    if: 'not leader, or message.term is stale, or the sender is not a member',
     do: 'ignore',
     say: {
       by: 'why',
-      leader: '{{node}} ignores the answer of {{from}}, which is of an older term.',
+      leader: '{{node}} ignores the reply from {{from}} because it belongs to an earlier term.',
       removed: '{{node}} ignores the reply from {{from}}, which is no longer a member.',
-      other: '{{node}} does not lead any more, so the answer of {{from}} changes nothing.',
+      other: '{{node}} is no longer the leader, so it ignores the reply from {{from}}.',
     },
     tell: ({ values: { role = null, asked, currentTerm } }) => ({
       why: role === 'leader' && asked === currentTerm ? 'removed' : role,
@@ -155,29 +155,30 @@ const answers = {
   },
   AER2: {
     ...onReply,
-    if: 'stored',
+    if: 'success',
     lines: [
-      'if stored: raise matchIndex and nextIndex of the sender',
-      '  if a full message left entries behind: send the next ones',
-      '  if it lacked entries at the last heartbeat already: send them again',
+      'if success: advance matchIndex and nextIndex for the follower',
+      '  if the last message hit the size limit: send the next batch of entries',
+      '  if the follower was already behind at the last heartbeat: resend the missing entries',
     ],
     news: -1,
     say: {
       by: 'what',
-      rest: '{{from}} has stored up to entry {{index}} and lacks the rest, so {{node}} sends that.',
-      news: '{{from}} has stored the log of {{node}} up to entry {{index}}.',
-      nothing: '{{node}} hears that {{from}} still follows it.',
+      rest: '{{from}} has acknowledged the entries up to index {{index}}, so {{node}} sends the ones that follow.',
+      news: "{{from}} has acknowledged {{node}}'s entries up to index {{index}}.",
+      nothing: '{{node}} receives an acknowledgment from its follower {{from}}.',
     },
     tell: stored,
   },
   AER3: {
     ...onReply,
-    do: 'if refused: lower nextIndex of the sender to hint + 1 and send again',
+    do: 'if rejected: lower nextIndex for the follower to hint + 1 and retry',
     news: -1,
     say: {
       by: 'isLate',
-      true: 'The refusal of {{from}} is old news to {{node}}.',
-      false: '{{from}} lacks what comes before, so {{node}} tries again from entry {{next}}.',
+      true: 'The rejection from {{from}} is out of date, so {{node}} leaves nextIndex unchanged.',
+      false:
+        "{{from}}'s log fails the consistency check, so {{node}} backs up and retries from index {{next}}.",
     },
     tell: refused,
   },
@@ -186,17 +187,18 @@ const answers = {
     source: 'Raft §5.3, §5.4.2',
     if: ['N > commitIndex', 'log[N].term = currentTerm'],
     lines: [
-      'N := the largest index that a majority holds',
+      'N := the highest index stored on a majority',
       'if N > commitIndex and log[N].term = currentTerm:',
-      '  commitIndex := N; apply; tell all others at once',
+      '  commitIndex := N; apply the entries; notify all followers immediately',
     ],
     say: {
       by: 'how',
-      alone: 'Entry {{index}} is on the disk of {{node}}, which decides alone, and so committed.',
+      alone:
+        '{{node}} is the only voter, so entry {{index}} is committed as soon as it is on disk.',
       joint:
-        'Entry {{index}} is on a majority of the old voters and on one of the new voters, so {{node}} commits up to it.',
+        'Entry {{index}} is stored on majorities of both the old and the new voters, so {{node}} commits it.',
       other:
-        'Entry {{index}} is on at least {{majority}} of {{voters}} nodes, so {{node}} commits up to it.',
+        'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node}} commits the log up to that entry.',
     },
     tell: ({ before, after, step }) => {
       // What is committed may let the leader write the next configuration in the same step.
@@ -212,17 +214,17 @@ const answers = {
   C2: {
     ...onCommit,
     source: 'Raft §5.4.2, Figure 8',
-    do: 'if log[N].term < currentTerm: not yet; it could still be overwritten',
+    do: 'if log[N].term < currentTerm: do not commit yet; the entry could still be overwritten',
     say: {
       by: 'isJoint',
-      true: '{{node}} sees older entries on both majorities, but may not commit them before one of its own term {{term}}.',
+      true: 'Entries from earlier terms have reached both majorities, but {{node}} cannot commit them until it commits one from term {{term}}.',
       other:
-        '{{node}} sees older entries on {{majority}} nodes, but may not commit them before one of its own term {{term}}.',
+        'Entries from earlier terms have reached {{majority}} nodes, but {{node}} cannot commit them until it commits one from term {{term}}.',
     },
   },
 } satisfies Rules<RaftState, RaftParams>;
 
-const onRequest = { group: 'On a request', source: 'Raft §8' };
+const onRequest = { group: 'On a client request', source: 'Raft §8' };
 
 const requests = {
   CR1: {
@@ -230,32 +232,33 @@ const requests = {
     source: 'Raft §5.3',
     do: [
       'if leader: append (currentTerm, request) to the log',
-      '  send AppendEntries to all others at once',
+      '  send AppendEntries to all other servers immediately',
     ],
     news: 1,
-    say: '{{node}} appends the request as entry {{index}} of term {{term}} and sends it on.',
+    say: '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
   },
   CR2: {
     ...onRequest,
     if: 'not leader',
-    do: 'refuse and name the leader, if known',
+    do: 'reject and redirect to the leader, if known',
     say: {
       by: 'leader',
-      null: '{{node}} does not lead and knows no leader, so it refuses the request.',
-      other: '{{node}} does not lead, so it refuses the request and names {{leader}}.',
+      null: '{{node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
+      other:
+        '{{node}} rejects the request because it is not the leader. It redirects the client to {{leader}}.',
     },
   },
   CR3: {
     ...onRequest,
     source: 'Raft thesis §3.10',
-    if: 'leadership is being transferred',
-    do: 'refuse',
-    say: '{{node}} is handing over to {{target}}, so it takes no request.',
+    if: 'a leadership transfer is in progress',
+    do: 'reject',
+    say: '{{node}} rejects the request because it is transferring leadership to {{target}}.',
   },
   CR4: {
     ...onRequest,
-    if: 'unanswered > none',
-    lines: ['on ceasing to lead: say of all that is unanswered that leadership was lost'],
+    if: 'pending requests > 0',
+    lines: ['on stepping down: fail all pending requests with “leadership lost”'],
   },
 } satisfies Rules<RaftState, RaftParams>;
 
@@ -271,14 +274,14 @@ export function isHeartbeat(message: AnyMessage): boolean {
 export const replicationMessages: Face['messages'] = {
   AppendEntries: (message) =>
     isHeartbeat(message)
-      ? { word: 'word.heartbeat', initial: 'H', shape: 'routine', colour: 'lead' }
-      : { word: 'word.entries', initial: 'E', shape: 'announce', colour: 'lead' },
+      ? { word: 'word.heartbeat', initial: 'AE', shape: 'routine', colour: 'lead' }
+      : { word: 'word.entries', initial: 'AE', shape: 'announce', colour: 'lead' },
   AppendEntriesReply: (message) => {
     const { success, hint } = message as AnyMessage & AppendEntriesReply;
-    if (success) return { word: 'word.ok', initial: 'O', shape: 'answer', colour: 'quiet' };
+    if (success) return { word: 'word.ok', initial: 'AER', shape: 'answer', colour: 'quiet' };
     return hint === null
-      ? { word: 'word.oldTerm', initial: 'T', shape: 'refusal', colour: 'no' }
-      : { word: 'word.goBack', initial: 'G', shape: 'refusal', colour: 'no' };
+      ? { word: 'word.oldTerm', initial: 'AER', shape: 'refusal', colour: 'no' }
+      : { word: 'word.goBack', initial: 'AER', shape: 'refusal', colour: 'no' };
   },
 };
 
@@ -286,6 +289,6 @@ export const replicationTexts = {
   'word.heartbeat': 'heartbeat',
   'word.entries': 'entries',
   'word.ok': 'OK',
-  'word.goBack': 'Earlier ones first',
-  'word.oldTerm': 'Old term',
+  'word.goBack': 'Log mismatch',
+  'word.oldTerm': 'Stale term',
 };

@@ -4,44 +4,48 @@ import type { Rules } from '../shared/ruleTable';
 import type { RaftParams, RaftState } from './types';
 
 const THESIS = 'Raft thesis §5.1';
-const onApplied = { group: 'When entries have been applied', source: THESIS };
+const onApplied = { group: 'After applying entries', source: THESIS };
 const onInstall = { group: 'On InstallSnapshot', source: THESIS };
 
 export const snapshotRules = {
   SN1: {
     ...onApplied,
-    if: 'applied since the last snapshot >= snapshotAfter',
-    do: ['write down the table and the members', 'drop the entries that led to them'],
+    if: 'entries applied since the last snapshot >= snapshotAfter',
+    do: [
+      'take a snapshot of the state machine and the configuration',
+      'discard the log entries that the snapshot covers',
+    ],
   },
   SN2: {
     group: 'On AppendEntriesReply',
     source: THESIS,
-    do: 'if the sender lacks entries that are dropped here: send InstallSnapshot instead',
+    do: 'if the follower needs entries that have been compacted: send InstallSnapshot instead',
     news: 2,
-    say: '{{from}} lacks entries that {{node}} has dropped, so {{node}} sends it a snapshot of the first {{index}} instead.',
+    say: '{{from}} needs entries that {{node}} has already compacted, so {{node}} sends a snapshot up to index {{index}} instead.',
   },
   SN3: {
     ...onInstall,
-    if: 'its last index > commitIndex',
+    if: "the snapshot's last index > commitIndex",
     do: [
-      'take over the table and the members; drop the entries that they stand for',
-      '  keep what follows them, if the last of them is in the log',
+      'load the state machine and configuration from the snapshot; discard the entries it covers',
+      "  if the log contains the snapshot's last entry: keep the entries after it",
     ],
     news: 3,
-    say: '{{node}} takes over the snapshot of {{from}}: it stands for the first {{index}} entries.',
+    say: "{{node}} installs {{from}}'s snapshot, which covers the log up to index {{index}}.",
   },
 } satisfies Rules<RaftState, RaftParams>;
 
 export const snapshotMessages: Face['messages'] = {
   InstallSnapshot: () => ({
-    ...{ word: 'word.snapshot', initial: 'Sn', shape: 'announce', colour: 'lead' },
+    ...{ word: 'word.snapshot', initial: 'IS', shape: 'announce', colour: 'lead' },
   }),
 };
 
 export const snapshotTexts = {
   'word.snapshot': 'snapshot',
   'param.snapshotAfter':
-    'After so many entries a node writes down what they come to, and drops them. Who lacks them is sent that instead. Off: logs are kept whole.',
-  'mark.snapshot': 'snapshot in place of that many entries',
-  'var.snapshot': 'How many entries its snapshot stands for. They are no longer in the log.',
+    'After applying this many entries, a node takes a snapshot and discards them. A follower that needs them receives the snapshot instead. When off, logs are never compacted.',
+  'mark.snapshot': 'snapshot up to this log index',
+  'var.snapshot':
+    'The last log index that the snapshot covers. Entries up to this index have been discarded.',
 };

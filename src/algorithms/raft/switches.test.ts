@@ -165,7 +165,7 @@ describe('C-E17 leadership transfer', () => {
       .advance(10 * MS);
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: 'n3' });
     expect(c.log('n1')).toEqual([]);
-    expect(c.notes('n1')).toContain('refused: leadership goes to n3');
+    expect(c.notes('n1')).toContain('rejected: transferring leadership to n3');
 
     // The same again does not extend the time.
     c.advance(90 * MS)

@@ -32,7 +32,9 @@ export function becomeFollower(s: RaftState, term: number, why: string, ctx: Raf
   if (!wasLeader) return; // A candidate's election timer is running and stays as it is.
   const left = unanswered(s, term);
   if (ctx.when('CR4', left > 0, { unanswered: left, none: 0 })) {
-    ctx.note(`leadership lost: ${left} requests without an outcome`);
+    ctx.note(
+      `leadership lost: outcome unknown for ${left} pending ${left === 1 ? 'request' : 'requests'}`,
+    );
   }
   leaveOffice(s, ctx);
   resetElectionTimer(s, ctx);

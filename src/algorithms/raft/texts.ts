@@ -17,59 +17,65 @@ const run = {
   'badge.term': 'term',
   'wait.election': 'election timer',
   'wait.heartbeat': 'heartbeat timer',
-  'mark.candidate': 'candidate: asks for votes',
-  'until.election': 'time until it asks for votes',
+  'mark.candidate': 'candidate: requests votes',
+  'until.election': 'election timeout',
 };
 
 /** Why a role changed. */
 const why = {
   'why.start': 'it started',
   'why.restart': 'it restarted',
-  'why.seated': 'the scenario begins so',
-  'why.timeout': 'its election timer ended',
-  'why.newerTerm': 'it heard of a newer term',
-  'why.concedes': 'another node leads this term',
+  'why.seated': 'the scenario specifies it',
+  'why.timeout': 'its election timeout expired',
+  'why.newerTerm': 'it saw a higher term',
+  'why.concedes': 'another node is the leader of this term',
   'why.majority': 'a majority voted for it',
-  'why.elected': 'a majority elected it',
-  'why.refused': 'too many refused',
+  'why.elected': 'it won a majority of the votes',
+  'why.refused': 'too many voters rejected it',
 };
 
 const panel = {
   'param.electionTimeoutMs':
-    'How long a follower waits for a leader before it asks for votes, drawn anew each time.',
-  'param.heartbeatMs': 'How often a leader says that it is there. Well below the election timeout.',
+    'How long a follower waits to hear from a leader before starting an election. Each timeout is chosen at random from this range.',
+  'param.heartbeatMs':
+    'How often the leader sends heartbeats. This should be well below the election timeout.',
   'param.noop':
-    'A new leader appends an empty entry at once, so that older entries can be committed.',
+    'A new leader immediately appends a no-op entry, so that entries from earlier terms can be committed.',
   'param.tickMs':
-    'Timers count ticks of this length, as in etcd; each node ticks in its own phase. Off: timers run continuously.',
-  'var.currentTerm': 'The latest term this node has heard of. It never goes back.',
-  'var.votedFor': 'Who has its vote in this term. One vote a term, also across a crash.',
-  'var.log': 'Its entries: index, request, term. Those up to commitIndex can never change.',
+    "Timers count ticks of this length, as in etcd, and the nodes' ticks are not synchronized. When off, timers run continuously.",
+  'var.currentTerm': 'The latest term this node has seen. It never decreases.',
+  'var.votedFor':
+    'The candidate this node voted for in the current term. A node votes at most once per term, even across a crash.',
+  'var.log':
+    'The log entries, each with its index, command and term. Entries up to commitIndex never change.',
   'var.role': 'Follower, candidate or leader.',
-  'var.leaderHint': 'Whom it takes for the leader of this term. It may be wrong.',
-  'var.commitIndex': 'The highest entry it knows to be committed.',
-  'var.lastApplied': 'The highest entry it has applied.',
-  'var.votes': 'The answers it has in this term, its own vote included.',
-  'var.nextIndex': 'For each other node, the next entry to send.',
-  'var.matchIndex': 'For each other node, how far its log is known to agree.',
+  'var.leaderHint':
+    'The node that this node believes is the leader of the current term. It may be out of date.',
+  'var.commitIndex': 'The index of the highest log entry known to be committed.',
+  'var.lastApplied': 'The index of the highest log entry applied to the state machine.',
+  'var.votes':
+    "The votes granted or denied so far in this election, including the node's own vote.",
+  'var.nextIndex': 'For each follower, the index of the next log entry to send.',
+  'var.matchIndex':
+    'For each follower, the index of the highest log entry known to be replicated there.',
 };
 
 /** What it assumes, and where it differs from its source; the README says more. */
 const about = {
   'about.assumes.1':
-    'For safety, nothing about time: messages may be lost, doubled, late or out of order, nodes may crash, and what is on disk survives.',
+    'Safety does not depend on timing. Messages may be lost, duplicated, delayed or reordered, and nodes may crash, as long as data on disk survives.',
   'about.assumes.2':
-    'For progress, that a majority is up and linked both ways, and that messages are much faster than the election timeout.',
+    'Liveness requires a majority of nodes that are up and can communicate in both directions, and message delays well below the election timeout.',
   'about.differs.wipe':
-    'Here a wiped server restarts with the initial membership, so it can vote and campaign at once. A real server starts with no membership and waits to be added.',
+    'In this simulation, a wiped server restarts with the initial membership, so it can vote and campaign immediately. A real server starts with no membership and waits to be added.',
   'about.differs.1':
-    'Heartbeats carry no entries: entries go out when they are made, when a follower refuses, and again when one lags; one message carries at most 64.',
+    'Heartbeats carry no entries. The leader sends entries when it appends them, and resends them when a follower rejects them or falls behind. A message carries at most 64 entries.',
   'about.differs.2':
-    'A refusal tells the leader how far to go back, and a commit is told to all at once instead of with the next heartbeat.',
+    'A rejected AppendEntries tells the leader how far to back up. The leader announces each commit immediately instead of waiting for the next heartbeat.',
   'about.differs.3':
-    'A candidate that can no longer win, because too many refused, becomes a follower again in the same term.',
+    'A candidate that has been rejected by too many voters to win reverts to follower in the same term.',
   'about.differs.4':
-    'A request to a node that does not lead is refused with the name of the leader it knows. Left out: client sessions.',
+    'A node that is not the leader rejects client requests and names the leader, if it knows one. Client sessions are not modeled.',
 };
 
 /** All English texts of Raft by key. */

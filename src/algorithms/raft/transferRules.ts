@@ -10,14 +10,14 @@ export const transferRules = {
   TL1: {
     ...onTransfer,
     source: 'etcd-io/raft',
-    if: 'not leader, or the target is not another voter that stays one, or is the target already',
-    do: 'nothing',
+    if: 'not leader, or the target is not an eligible voter, or the same transfer is in progress',
+    do: 'do nothing',
     say: {
       by: 'why',
-      follows: '{{node}} does not lead, so it has nothing to hand over.',
+      follows: '{{node}} is not the leader, so it cannot transfer leadership.',
       nobody:
-        '{{node}} keeps leading: it can only transfer leadership to another voter that is not being removed or demoted.',
-      same: '{{node}} goes on handing over to {{transferee}}.',
+        '{{node}} remains the leader. It can only transfer leadership to another voter that is not being removed or demoted.',
+      same: '{{node}} is already transferring leadership to {{transferee}}.',
     },
     tell: ({ before: { role, transferee } }) => ({
       why: role !== 'leader' ? 'follows' : transferee === null ? 'nobody' : 'same',
@@ -27,38 +27,40 @@ export const transferRules = {
   TL2: {
     ...onTransfer,
     do: [
-      'else: accept no requests or membership changes; wait for min at most',
-      '  send the target the entries that it lacks',
+      'else: reject requests and membership changes for up to the minimum election timeout',
+      '  send the target any entries it is missing',
     ],
     news: 4,
     say: {
       by: 'hasAll',
-      true: '{{node}} hands over: {{target}} has the whole log, so {{node}} tells it to stand for election.',
+      true: '{{node}} transfers leadership to {{target}}, whose log is up-to-date, by sending it TimeoutNow.',
       false:
-        '{{node}} will hand over to {{target}}, and first sends it the entries that it may lack.',
+        '{{node}} starts transferring leadership to {{target}}. First it sends any entries that {{target}} may be missing.',
     },
   },
   TL3: {
     ...onTransfer,
-    do: 'when the target has the whole log, with any accepted change: send it TimeoutNow',
+    do: "when the target's log is up-to-date, including any accepted change: send it TimeoutNow",
     news: 3,
-    say: '{{from}} has the whole log of {{node}} now, which tells it to stand for election.',
+    say: "{{from}}'s log is now up-to-date, so {{node}} sends it TimeoutNow to make it start an election.",
   },
   TL4: {
     ...onTransfer,
-    do: 'when that time is over: give it up, and take requests again',
-    say: '{{target}} has not taken over, so {{node}} gives it up and takes requests again.',
+    do: 'when the transfer times out: abort it and accept requests again',
+    say: '{{target}} has not taken over in time, so {{node}} aborts the transfer and accepts requests again.',
   },
   TN1: {
     ...onTold,
     source: 'etcd-io/raft',
-    if: 'its term is older, or leader, or not a voter',
+    if: 'message.term is stale, or already leader, or not a voter',
     do: 'ignore',
     say: {
       by: 'why',
       nonVoter: '{{node}} is not a voter, so it ignores TimeoutNow from {{from}}.',
-      leader: '{{node}} leads term {{term}} itself, so it need not stand again for {{from}}.',
-      other: '{{node}} is in term {{term}} already, so the word of {{from}} comes too late.',
+      leader:
+        '{{node}} is already the leader of term {{term}}, so it ignores TimeoutNow from {{from}}.',
+      other:
+        '{{node}} is already in term {{term}}, so it ignores the outdated TimeoutNow from {{from}}.',
     },
     tell: ({ values: { role = null, asked, currentTerm } }) => ({
       why: role !== 'leader' && asked === currentTerm ? 'nonVoter' : role,
@@ -67,23 +69,23 @@ export const transferRules = {
   TN2: {
     ...onTold,
     source: 'Raft thesis §3.10',
-    do: 'else: begin the election (E1) at once, without PreVote, marked as a transfer',
+    do: 'else: start an election (E1) immediately, skipping PreVote, and mark it as a transfer',
     news: 1,
-    say: '{{from}} hands over to {{node}}, which asks for votes in term {{term}} at once.',
+    say: '{{node}} receives TimeoutNow from {{from}} and immediately starts an election for term {{term}}.',
   },
 } satisfies Rules<RaftState, RaftParams>;
 
 export const transferMessages: Face['messages'] = {
   TimeoutNow: () => ({
-    ...{ word: 'word.timeoutNow', initial: 'S', shape: 'announce', colour: 'lead' },
+    ...{ word: 'word.timeoutNow', initial: 'TN', shape: 'announce', colour: 'lead' },
   }),
 };
 
 export const transferTexts = {
   'wait.transfer': 'transfer timer',
-  'until.transfer': 'time until it gives the hand-over up',
-  'word.timeoutNow': 'Stand now',
-  'action.transfer': 'hand over leadership',
-  'why.told': 'the leader hands over to it',
-  'var.transferee': 'To whom it is handing over.',
+  'until.transfer': 'leadership transfer timeout',
+  'word.timeoutNow': 'Take over',
+  'action.transfer': 'transfer leadership',
+  'why.told': 'the leader is transferring leadership to it',
+  'var.transferee': 'The target of the leadership transfer in progress.',
 };

@@ -11,20 +11,22 @@ const BEHIND = 5;
 
 export const underLeaderTexts = {
   'under.lost':
-    '{{leader}} leads. Its log lacks an entry that {{node}} has committed: what was promised is lost.',
+    '{{leader}} is the leader. Its log is missing an entry that {{node}} has committed, so committed data has been lost.',
   'under.joint':
-    '{{leader}} leads. The members are changing: it needs a majority of the old ones and of the new ones.',
+    '{{leader}} is the leader. The membership is changing, so it needs majorities of both the old and the new voters.',
   'under.leaving':
-    '{{leader}} leads, but is no longer a voter. It steps down once the remaining voters have committed that change.',
+    '{{leader}} is the leader but no longer a voter. It will step down once the remaining voters have committed that change.',
   'under.wiped':
-    '{{leader}} leads. {{node}} has lost entries that it had acknowledged, so {{leader}} does not resend them. Remove {{node}} and add it again.',
+    '{{leader}} is the leader and will not resend the acknowledged entries that {{node}} has lost. Remove {{node}} and add it again.',
   'under.reading':
-    '{{leader}} leads, but cannot answer reads until it commits an entry of its own term. It is waiting for a write.',
-  'under.behind': '{{leader}} leads. The log of {{node}} is {{count}} entries behind.',
+    '{{leader}} is the leader but cannot serve reads until it commits an entry from its own term. It is waiting for a write.',
+  'under.behind': "{{leader}} is the leader. {{node}}'s log is {{count}} entries behind.",
   'under.snapshot':
-    '{{leader}} leads. The log of {{node}} is {{count}} entries behind: only a snapshot can bring it up to date.',
-  'under.learner': '{{leader}} leads. {{node}} is a learner: it is sent the log, but has no vote.',
-  'under.outside': '{{leader}} leads. {{node}} is no member of its cluster, so it has no vote.',
+    "{{leader}} is the leader. {{node}}'s log is {{count}} entries behind and needs a snapshot to catch up.",
+  'under.learner':
+    '{{leader}} is the leader. {{node}} is a learner, so it receives log entries but does not vote.',
+  'under.outside':
+    '{{leader}} is the leader. {{node}} is not a member of the cluster, so it does not vote.',
 };
 
 export function underLeader(world: WorldView, leader: NodeId): Phrase | null {

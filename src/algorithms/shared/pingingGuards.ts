@@ -5,7 +5,7 @@ import type { Ask } from './guards';
 import type { Pinging } from './pinging';
 
 function followsAnother(s: Pinging, self: NodeId | null, follows: boolean): Guard {
-  const text = follows ? 'i follows another node' : 'i follows no other node';
+  const text = follows ? 'i follows another node' : 'i does not follow another node';
   const found = s.leader !== null && s.leader !== self;
   return guard(text, `leader ${shown(s.leader)}`, found === follows);
 }
@@ -18,8 +18,10 @@ const onPing = (follows: boolean): Ask =>
 const onPong = (isAwaited: boolean): Ask =>
   onMessage<Pinging, object>('PONG', (s, _m, from) => {
     const found = s.awaitingPong && from === s.leader;
-    const text = isAwaited ? 'i waits for the PONG of leader' : 'i waits for no PONG of that node';
-    const value = `${s.awaitingPong ? 'waits' : 'does not wait'}; leader ${shown(s.leader)}`;
+    const text = isAwaited
+      ? 'i is waiting for a PONG from the leader'
+      : 'i is not waiting for a PONG from this node';
+    const value = `${s.awaitingPong ? 'waiting' : 'not waiting'}; leader ${shown(s.leader)}`;
     return [guard(text, value, found === isAwaited)];
   });
 

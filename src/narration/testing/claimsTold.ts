@@ -103,7 +103,7 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
-    words: rx(`${N} leads\\. Its log lacks an entry that ${N} has committed`),
+    words: rx(`${N} is the leader\\. Its log is missing an entry that ${N} has committed`),
     holds: ({ now }, leader = '', node = '') =>
       nodeIn(now, node).log.length > nodeIn(now, leader).log.length,
   },
@@ -123,7 +123,7 @@ const rivals: readonly Claim[] = [
       wants(court, node) && court.now.voters?.flat().includes(node) === false,
   },
   {
-    words: rx(`${N} leads\\. ${N} is (?:a learner|no member of its cluster)`),
+    words: rx(`${N} is the leader\\. ${N} is (?:a learner|not a member of the cluster)`),
     holds: ({ now }, leader = '', node = '') =>
       nodeIn(now, leader).voters?.flat().includes(node) === false,
   },
@@ -132,11 +132,16 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '') => nodeIn(now, node).up && nodeIn(now, node).role === 'waiting',
   },
   {
-    words: rx(`${N} leads\\. The members are changing`),
+    words: rx(`${N} is the leader but no longer a voter`),
+    holds: ({ now }, leader = '') =>
+      believes(now, leader) && nodeIn(now, leader).voters?.flat().includes(leader) === false,
+  },
+  {
+    words: rx(`${N} is the leader\\. The membership is changing`),
     holds: ({ now }, leader = '') => nodeIn(now, leader).voters?.length === 2,
   },
   {
-    words: rx(`${N} leads\\. The log of ${N} is (\\d+) entries behind(: only a snap)?`),
+    words: rx(`${N} is the leader\\. ${N}'s log is (\\d+) entries behind( and needs a snap)?`),
     holds: ({ now }, leader = '', node = '', count, needsSnapshot) => {
       const [own, short] = [nodeIn(now, leader).log, nodeIn(now, node).log.length];
       return (

@@ -51,7 +51,7 @@ interface Led extends Leadership {
 export const leaderCompleteness: Property = {
   id: 'R4',
   kind: 'MUST',
-  claim: 'No committed entry is ever lost: every later leader has it.',
+  claim: 'Leader Completeness: a committed entry is present in the log of every later leader.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: Leader Completeness',
@@ -66,8 +66,8 @@ export const leaderCompleteness: Property = {
 
     const lacks = (step: Step, led: Led, committed: Committed): Breach | null => {
       if (hasEntry(led.log, committed.index, committed.entry)) return null;
-      const what = `entry ${committed.index} of term ${committed.entry.term}`;
-      const why = `${led.node} became the leader of term ${led.term} without ${what}, committed in term ${committed.by.term}`;
+      const what = `entry ${committed.index} from term ${committed.entry.term}`;
+      const why = `${led.node} became the leader of term ${led.term} without ${what}, which was committed in term ${committed.by.term}`;
       return breach(step, why, [led.node]);
     };
 
@@ -143,7 +143,7 @@ function misapplied({ before, after }: Stepped): string | null {
 export const stateMachineSafety: Property = {
   id: 'R5',
   kind: 'MUST',
-  claim: 'All servers carry out the same requests in the same order.',
+  claim: 'State Machine Safety: all servers apply the same commands in the same order.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: State Machine Safety',
@@ -156,7 +156,7 @@ export const stateMachineSafety: Property = {
         const { node, before, after } = seen;
         const key = misapplied(seen);
         if (key !== null) {
-          const why = `${node} holds another value at ${key} than its log puts there`;
+          const why = `${node}'s value for ${key} does not match its log`;
           return breach(step, why, [node]);
         }
         for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
@@ -168,7 +168,7 @@ export const stateMachineSafety: Property = {
           const first = applied.get(index);
           if (first === undefined) applied.set(index, { entry, node });
           else if (!sameEntry(first.entry, entry)) {
-            const why = `${node} applies another request at index ${index} than ${first.node} did`;
+            const why = `${node} and ${first.node} applied different commands at index ${index}`;
             return breach(step, why, [first.node, node]);
           }
         }
@@ -181,7 +181,7 @@ export const stateMachineSafety: Property = {
 export const orderedIndices: Property = {
   id: 'R7',
   kind: 'MUST',
-  claim: 'A server carries out only what is committed.',
+  claim: 'A server applies only committed entries.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 2: volatile state',
@@ -192,11 +192,11 @@ export const orderedIndices: Property = {
       const { node, before, after } = seen;
       const { commitIndex, lastApplied, stable } = after;
       if (commitIndex < before.commitIndex) {
-        const why = `${node} moves its commitIndex back from ${before.commitIndex} to ${commitIndex}`;
+        const why = `${node} decreased its commitIndex from ${before.commitIndex} to ${commitIndex}`;
         return breach(step, why, [node]);
       }
       if (lastApplied <= commitIndex && commitIndex <= stable.log.length) return null;
-      const why = `${node} has lastApplied ${lastApplied}, commitIndex ${commitIndex} and ${stable.log.length} entries`;
+      const why = `${node} has inconsistent indexes: lastApplied ${lastApplied}, commitIndex ${commitIndex}, log length ${stable.log.length}`;
       return breach(step, why, [node]);
     }),
 };
@@ -204,7 +204,7 @@ export const orderedIndices: Property = {
 export const commitsOwnTerm: Property = {
   id: 'R8',
   kind: 'MUST',
-  claim: 'A leader commits by counting copies only for entries of its own term.',
+  claim: 'A leader never commits an entry from an earlier term by counting replicas.',
   assumes: '',
   source: 'Raft §5.4.2, Figure 8',
   start: () =>
@@ -214,7 +214,7 @@ export const commitsOwnTerm: Property = {
       const { commitIndex, stable } = seen.after;
       const term = entryAt(stable.log, commitIndex)?.term;
       if (term === undefined || term === stable.currentTerm) return null;
-      const why = `${seen.node} leads term ${stable.currentTerm} and commits entry ${commitIndex} of term ${term} by counting`;
+      const why = `${seen.node}, the leader of term ${stable.currentTerm}, committed entry ${commitIndex} from term ${term} by counting replicas`;
       return breach(step, why, [seen.node]);
     }),
 };
@@ -236,13 +236,13 @@ export const durableCommits: Property = {
         hasEntry(onDisk(step, node).log, index, entry),
       );
       if (!holders.includes(seen.node)) {
-        const why = `${seen.node} commits entry ${index} before it is on its own disk`;
+        const why = `${seen.node} committed entry ${index} before writing it to its own disk`;
         return breach(step, why, [seen.node]);
       }
       const share = shareOf(seen.after.members, holders);
       // What it committed may have let it write the next configuration in the same step.
       if (isMajority(share) || isMajority(shareOf(seen.before.members, holders))) return null;
-      const why = `${seen.node} commits entry ${index}, which is on ${share.have} of ${share.voters} disks`;
+      const why = `${seen.node} committed entry ${index}, which is on only ${share.have} of ${share.voters} disks`;
       return breach(step, why, [seen.node]);
     }),
 };

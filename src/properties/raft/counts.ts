@@ -41,7 +41,7 @@ function count(
   ballots.set(term, now);
   if (now.disputed) return null;
   if (now.requests > more.others || now.replies > more.others) {
-    const why = `term ${term}: ${now.requests} requests and ${now.replies} replies among ${more.others + 1} servers`;
+    const why = `the election for term ${term} took ${now.requests} requests and ${now.replies} replies among ${more.others + 1} servers`;
     return breach(step, why, [now.candidate]);
   }
   if (now.replies === more.others) counted.set('elections', true);
@@ -60,7 +60,11 @@ function countElection(memory: Memory, step: Step, others: number): Breach | nul
   const first = asked[0];
   if (first !== undefined) {
     if (asked.length !== others) {
-      return breach(step, `${step.node} asks ${asked.length} of ${others} others`, []);
+      return breach(
+        step,
+        `${step.node} sent RequestVote to ${asked.length} of the ${others} other servers`,
+        [],
+      );
     }
     return count(memory, step, first.message.term, { requests: others, replies: 0, others });
   }
@@ -70,7 +74,7 @@ function countElection(memory: Memory, step: Step, others: number): Breach | nul
   const replies = sends(step, 'RequestVoteReply').length;
   if (replies === 0 && isProtected(step)) return null;
   if (replies !== 1 && !isWriting) {
-    return breach(step, `${step.node} answers a request ${replies} times`, []);
+    return breach(step, `${step.node} replied ${replies} times to one RequestVote`, []);
   }
   return count(memory, step, request.term, { requests: 0, replies: 1, others });
 }
@@ -81,7 +85,7 @@ function countRound({ counted }: Memory, step: Step, others: number): Breach | n
   if (round === 0) return null; // Fired by hand where nobody leads.
   counted.set('rounds', true);
   if (round === others) return null;
-  return breach(step, `${step.node} sends ${round} heartbeats to ${others} others`, []);
+  return breach(step, `${step.node} sent ${round} heartbeats to ${others} followers`, []);
 }
 
 function countAnswers(step: Step): Breach | null {
@@ -89,7 +93,7 @@ function countAnswers(step: Step): Breach | null {
   if (step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0)) return null;
   const replies = sends(step, 'AppendEntriesReply').length;
   if (replies === 1) return null;
-  return breach(step, `${step.node} answers AppendEntries ${replies} times`, []);
+  return breach(step, `${step.node} replied ${replies} times to one AppendEntries`, []);
 }
 
 function isFault(step: Step, facts: readonly Fact[]): boolean {
@@ -102,8 +106,9 @@ export const messageCounts: Property = {
   id: 'R13',
   kind: 'COUNT',
   claim:
-    'Without faults, an undisputed election takes n - 1 requests and n - 1 replies, and a round of heartbeats 2(n - 1) messages.',
-  assumes: 'Nothing is lost, duplicated, cut, blocked, crashed or paused.',
+    'Without faults, an uncontested election takes n - 1 requests and n - 1 replies, and a round of heartbeats takes 2(n - 1) messages.',
+  assumes:
+    'No message is lost, duplicated or blocked, no link is cut, and no node crashes or pauses.',
   source: 'Raft §5.2, §5.3',
   start: (run) => {
     const { members } = run.params as RaftParams;
@@ -123,7 +128,7 @@ export const messageCounts: Property = {
       assumed: (ledger) => {
         const { lost, duplicated, cut, blocked, crashes, pauseUsMax } = ledger;
         const held = lost + duplicated + cut + blocked + crashes + pauseUsMax === 0;
-        return { held, why: held ? '' : 'the run was not free of faults' };
+        return { held, why: held ? '' : 'faults occurred during the run' };
       },
       occurred: () =>
         memory.counted.get('elections') === true && memory.counted.get('rounds') === true,

@@ -68,7 +68,7 @@ describe('an emptied disk', () => {
     for (const { verdict, assumed, why } of found) {
       expect(verdict).toBe('lesson');
       expect(assumed).toBe(false);
-      expect(why).toMatch(/a disk was emptied, so a server forgot what it had promised$/);
+      expect(why).toMatch(/a disk was wiped, so a server lost its persistent state$/);
     }
   });
 
@@ -82,7 +82,7 @@ describe('an emptied disk', () => {
     const { scenario } = disksExamples['forgotten-terms'] ?? {};
     const r4 = findings({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
     expect(r4?.breach?.why).toBe(
-      'n2 became the leader of term 2 without entry 4 of term 1, committed in term 1',
+      'n2 became the leader of term 2 without entry 4 from term 1, which was committed in term 1',
     );
   });
 
@@ -99,7 +99,7 @@ describe('an emptied disk', () => {
       { initial: { leader: 'n1', logs: { n1: [3], n2: [3], n3: [3] } } },
     );
     expect(findings(scenario).find(({ id }) => id === 'R4')?.breach?.why).toBe(
-      'n2 became the leader of term 1 without entry 2 of term 3, committed in term 3',
+      'n2 became the leader of term 1 without entry 2 from term 3, which was committed in term 3',
     );
   });
 

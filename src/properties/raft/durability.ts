@@ -6,12 +6,12 @@
 import type { Ledger } from '../types';
 
 export const DURABLE =
-  'No disk is emptied: currentTerm, votedFor and the log survive every crash. The members are changed with care.';
+  'No disk is wiped, so currentTerm, votedFor and the log survive every crash. Membership changes follow the safety rules.';
 
 /** Why a promise made to a disk, or by a majority, is worth nothing in this run; empty if it is. */
 export function forgotten({ wiped, careless }: Ledger): string {
-  if (wiped > 0) return 'a disk was emptied, so a server forgot what it had promised';
+  if (wiped > 0) return 'a disk was wiped, so a server lost its persistent state';
   return careless > 0
-    ? 'the members were changed without care, so two majorities need not share a server'
+    ? 'an unsafe membership change was made, so two majorities may not overlap'
     : '';
 }

@@ -11,7 +11,7 @@ import type { Stepped } from './view';
 export const electionSafety: Property = {
   id: 'R1',
   kind: 'MUST',
-  claim: 'Each term has at most one leader.',
+  claim: 'Election Safety: at most one leader is elected in each term.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: Election Safety',
@@ -25,7 +25,7 @@ export const electionSafety: Property = {
         const first = leaderOf.get(term);
         if (first === undefined) leaderOf.set(term, leader.node);
         if (first === undefined || first === leader.node) return null;
-        const why = `${leader.node} leads term ${term}, which ${first} has led`;
+        const why = `${first} and ${leader.node} were both elected leader in term ${term}`;
         return breach(step, why, [first, leader.node]);
       },
     });
@@ -35,7 +35,7 @@ export const electionSafety: Property = {
 export const stableVotes: Property = {
   id: 'R6',
   kind: 'MUST',
-  claim: 'A node votes at most once in a term, even if it crashes.',
+  claim: 'A node votes for at most one candidate per term, even if it crashes.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft §5.1, §5.2, Figure 2: persistent state',
@@ -51,7 +51,8 @@ export const stableVotes: Property = {
       const term = after.stable.currentTerm;
       const proven = reached.get(node) ?? 0;
       const least = Math.max(proven, before.stable.currentTerm);
-      if (term < least) return breach(step, `${node} is in term ${term} after ${least}`, [node]);
+      if (term < least)
+        return breach(step, `${node}'s term decreased from ${least} to ${term}`, [node]);
       // A term that is neither on disk nor answered in may be taken back by a crash.
       let now = Math.max(proven, onDisk(step, node).currentTerm);
       for (const reply of sends(step, 'RequestVoteReply')) now = Math.max(now, reply.message.term);
@@ -64,7 +65,7 @@ export const stableVotes: Property = {
       const first = votes.get(key);
       if (first === undefined) votes.set(key, candidate);
       if (first === undefined || first === candidate) return null;
-      const why = `${voter} votes for ${candidate} in term ${term} after voting for ${first}`;
+      const why = `${voter} voted for both ${first} and ${candidate} in term ${term}`;
       return breach(step, why, [voter, first, candidate]);
     };
 
@@ -102,7 +103,7 @@ export const earnedLeadership: Property = {
   id: 'R10',
   kind: 'MUST',
   claim:
-    'Every leader has the votes of a majority, none from a node whose log is newer than its own.',
+    'Election restriction: every leader is elected by a majority of voters whose logs are no more up-to-date than its own.',
   assumes: '',
   source: 'Raft §5.2, §5.4.1',
   start: (run) => {
@@ -120,7 +121,7 @@ export const earnedLeadership: Property = {
       const ownTerm = last?.[last.length - 1]?.term ?? 0;
       if (goesAsFar(asked, ownTerm, log.length)) return null;
       const theirs = `term ${asked.lastLogTerm}, index ${asked.lastLogIndex}`;
-      const why = `${node} votes for ${asked.candidate} (${theirs}) though its own log ends in term ${ownTerm}, index ${log.length}`;
+      const why = `${node} voted for ${asked.candidate} (${theirs}) although its own log is more up-to-date (term ${ownTerm}, index ${log.length})`;
       return breach(step, why, [node, asked.candidate]);
     };
 
@@ -135,7 +136,7 @@ export const earnedLeadership: Property = {
       );
       const share = shareOf(leader.after.members, yes);
       if (isMajority(share)) return null;
-      const why = `${leader.node} leads term ${term} with ${share.have} of ${share.voters} votes`;
+      const why = `${leader.node} became the leader of term ${term} with only ${share.have} of ${share.voters} votes`;
       return breach(step, why, [leader.node]);
     };
 

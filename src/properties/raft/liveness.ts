@@ -38,15 +38,17 @@ function largestCore(world: WorldView): readonly NodeId[] {
 
 /** Why this group cannot be expected to keep a leader; empty if it can. */
 function unfit(world: WorldView, core: readonly NodeId[], voters: readonly NodeId[]): string {
-  if (core.length < majorityOf(voters)) return 'no majority is up and linked both ways';
+  if (core.length < majorityOf(voters))
+    return 'no majority of nodes is up and connected in both directions';
   for (const id of voters) {
     if (!world.node(id).up || world.node(id).paused) continue;
     const isInside = core.includes(id);
     for (const other of core) {
       const there = world.linked(id, other);
       const back = world.linked(other, id);
-      if (isInside && id !== other && !(there && back)) return 'the majority is not fully linked';
-      if (!isInside && (there || back)) return 'a server outside the majority can still disturb it';
+      if (isInside && id !== other && !(there && back))
+        return 'the nodes in the majority are not fully connected';
+      if (!isInside && (there || back)) return 'a server outside the majority can still disrupt it';
     }
   }
   return '';
@@ -80,14 +82,14 @@ function unfitMembers(world: WorldView, ids: readonly NodeId[]): string | null {
   if (best === undefined) return 'no node is up';
   const { members, commitIndex } = best;
   const { voters, old } = members;
-  if (old !== null || members.index > commitIndex) return 'a change of the members is under way';
+  if (old !== null || members.index > commitIndex) return 'a membership change is in progress';
   /** True if it has no vote and may still ask for some. */
   const isRival = (id: NodeId): boolean => {
     if (voters.includes(id) || !world.node(id).up) return false;
     const { members: own, commitIndex: known } = stateOf(id);
     return own.index > known || [...own.voters, ...(own.old ?? [])].includes(id);
   };
-  if (ids.some(isRival)) return 'a node that has no vote any more does not know it';
+  if (ids.some(isRival)) return 'a node does not know that it is no longer a voter';
   const core = largestCore(world).filter((id) => voters.includes(id));
   return unfit(world, core, voters);
 }
@@ -112,8 +114,8 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Le
 
 /** Why time itself was not what it would have been; empty if it was. */
 function tampered(world: WorldView, ledger: Ledger): string {
-  if (world.holding.length > 0) return 'a person holds back what falls due';
-  return ledger.byHand > 0 ? 'a person decided when messages or timers happened' : '';
+  if (world.holding.length > 0) return 'events are being held for manual control';
+  return ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
 }
 
 /**
@@ -124,24 +126,24 @@ function tooSlow(params: RaftParams, ledger: Ledger): string {
   const { leastUs, mostUs, beatUs } = pace(params);
   const delay = ledger.delayUsMax;
   if (delay * MARGIN > leastUs) {
-    return 'a message took longer than a tenth of the shortest election timeout';
+    return 'a message took longer than a tenth of the minimum election timeout';
   }
   if (ledger.writeUsMax * MARGIN > leastUs) {
-    return 'a disk write took longer than a tenth of the shortest election timeout';
+    return 'a disk write took longer than a tenth of the minimum election timeout';
   }
   if (beatUs * 11 + delay * 20 > leastUs * 10) {
-    return 'heartbeats are too rare for the shortest election timeout';
+    return 'the heartbeat interval is too long for the minimum election timeout';
   }
   // A lease is a tenth shorter than the timeout; an answer to prolong it may wait for a disk.
   const isWatched = params.leaderLease || params.checkQuorum;
   if (isWatched && beatUs * 12 + (delay * 2 + ledger.writeUsMax) * 12 > leastUs * 10) {
-    return 'heartbeats are too rare for the lease or the check of the quorum';
+    return 'the heartbeat interval is too long for the lease or the quorum check';
   }
   if (mostUs - leastUs < 5 * delay) {
-    return 'the election timeouts lie so close together that votes keep splitting';
+    return 'the election timeout range is too narrow to prevent repeated split votes';
   }
   if (params.tickUs !== null && mostUs - leastUs < 3 * params.tickUs) {
-    return 'the election timeouts are so few ticks apart that votes keep splitting';
+    return 'the election timeout range spans too few ticks to prevent repeated split votes';
   }
   if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
   return '';
@@ -209,7 +211,7 @@ function overdue({ pending }: Memory, world: WorldView, since: Micros): Breach |
   const waitedUs = world.us - Math.max(us, since);
   const { electionTimeoutUsMax } = world.params as RaftParams;
   if (!isSeated || isDone || waitedUs <= electionTimeoutUsMax) return null;
-  const why = `${node} has not committed entry ${index} for ${waitedUs / 1000} ms`;
+  const why = `${node} has still not committed entry ${index} after ${waitedUs / 1000} ms`;
   return { event: world.events - 1, us: world.us, why, nodes: [node] };
 }
 
@@ -232,7 +234,7 @@ function watchReigns(
     if (!isSettled || (quietSince.get('us') ?? 0) >= from) continue;
     if (deposed.get('first') !== undefined || !isFit(step.world)) continue;
     const ms = (us - from) / 1000;
-    const why = `${fact.node} was deposed after leading term ${fact.attempt} for ${ms} undisturbed ms`;
+    const why = `${fact.node} was deposed after ${ms} ms as the leader of term ${fact.attempt}, although no fault occurred in that time`;
     deposed.set('first', breach(step, why, [fact.node]));
   }
 }
@@ -250,9 +252,9 @@ export const liveness: Property = {
   id: 'R11',
   kind: 'IF',
   liveness: true,
-  claim: 'A leader is elected, stays, and commits what it is asked to.',
+  claim: 'A leader is eventually elected, remains the leader and commits client requests.',
   assumes:
-    'A majority is up and fully linked, nothing is lost or held back, and messages are quick.',
+    'A majority of nodes is up and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Raft §5.6: broadcastTime << electionTimeout << MTBF',
   start: (run) => {
     /** All parameters that were in force: a run may change them. */
@@ -288,7 +290,7 @@ export const liveness: Property = {
         );
         const patienceUs = TIMEOUTS_TO_ELECT * longest;
         if (world.seats.length === 0 && waitedUs > patienceUs) {
-          const why = `no leader for ${waitedUs / 1000} ms though a majority is up and linked`;
+          const why = `there has been no leader for ${waitedUs / 1000} ms, although a majority is up and connected`;
           return { event: world.events - 1, us: world.us, why, nodes: [] };
         }
         return overdue(memory, world, since);

@@ -10,7 +10,7 @@ import { entryAt, isDropped, sharedLength, stepped } from './view';
 export const leaderAppendOnly: Property = {
   id: 'R2',
   kind: 'MUST',
-  claim: 'A leader never changes or deletes entries of its own log.',
+  claim: 'Leader Append-Only: a leader never overwrites or deletes entries in its own log.',
   assumes: '',
   source: 'Raft, Figure 3: Leader Append-Only',
   start: () =>
@@ -23,7 +23,11 @@ export const leaderAppendOnly: Property = {
       const kept = sharedLength(before.stable.log, after.stable.log);
       if (kept === before.stable.log.length) return null;
       const term = after.stable.currentTerm;
-      return breach(step, `${node} leads term ${term} and changes its entry ${kept + 1}`, [node]);
+      return breach(
+        step,
+        `${node} overwrote or deleted its entry ${kept + 1} while it was the leader of term ${term}`,
+        [node],
+      );
     }),
 };
 
@@ -41,7 +45,8 @@ interface Known {
 export const logMatching: Property = {
   id: 'R3',
   kind: 'MUST',
-  claim: 'If two logs hold an entry of the same index and term, they are equal up to that entry.',
+  claim:
+    'Log Matching: if two logs contain an entry with the same index and term, they are identical up to that entry.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: Log Matching',
@@ -62,7 +67,7 @@ export const logMatching: Property = {
           const entry = entryAt(log, index);
           if (entry === undefined) {
             if (!isDropped(log, index))
-              return breach(step, `${node} has no entry ${index}`, [node]);
+              return breach(step, `${node} has no entry at index ${index}`, [node]);
             prevTerm = null;
             continue;
           }
@@ -74,7 +79,7 @@ export const logMatching: Property = {
               (prevTerm !== null && first.prevTerm !== null && first.prevTerm !== prevTerm));
           if (first === undefined) known.set(key, { command: entry.command, prevTerm, node });
           if (first !== undefined && isOther) {
-            const why = `${node} and ${first.node} hold different logs up to entry ${index} of term ${entry.term}`;
+            const why = `${node} and ${first.node} both have entry ${index} from term ${entry.term}, but their logs are not identical up to that entry`;
             return breach(step, why, [node, first.node]);
           }
           prevTerm = entry.term;

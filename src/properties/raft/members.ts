@@ -32,7 +32,7 @@ function membersAt(log: Log, index: number, all: readonly NodeId[], first: numbe
 export const knownMembers: Property = {
   id: 'R17',
   kind: 'MUST',
-  claim: 'Each node goes by the last list of members in its own log.',
+  claim: 'Each node uses the latest configuration in its own log.',
   assumes: '',
   source: 'Raft §6; Raft thesis §4.1',
   start: () => {
@@ -66,7 +66,7 @@ export const knownMembers: Property = {
         const { members } = step.params as RaftParams;
         const expected = membersAt(log, index, all, members ?? null);
         if (after.members.index === index && named(after.members) === expected) return null;
-        const why = `${node} goes by other members than the last list in its log (entry ${index}) names`;
+        const why = `${node} is not using the latest configuration in its log (entry ${index})`;
         return breach(step, why, [node]);
       },
     });
@@ -84,19 +84,21 @@ function overlap(a: readonly string[], b: readonly string[]): boolean {
 function unsafe(from: Members, to: Members): string {
   if (to.old !== null) {
     const isOurs = from.old === null && to.old.join() === from.voters.join();
-    return isOurs ? '' : 'by way of two majorities of which neither decided before';
+    return isOurs ? '' : 'to a joint configuration that does not extend the previous configuration';
   }
   if (from.old !== null) {
-    return to.voters.join() === from.voters.join() ? '' : 'to others than it had announced';
+    return to.voters.join() === from.voters.join()
+      ? ''
+      : 'to a set of voters other than the new voters of the joint configuration';
   }
-  return overlap(from.voters, to.voters) ? '' : 'by several at once';
+  return overlap(from.voters, to.voters) ? '' : 'by more than one voter without joint consensus';
 }
 
 export const carefulChanges: Property = {
   id: 'R18',
   kind: 'MUST',
   claim:
-    'The members change so that whoever decides next shares a node with whoever decided before.',
+    'When the membership changes, any majority of the new configuration overlaps any majority of the previous one.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft thesis §4.1 and §4.3; hashicorp/raft',
@@ -110,15 +112,17 @@ export const carefulChanges: Property = {
       const { currentTerm, log } = after.stable;
       if (entryAt(log, members.index)?.term !== currentTerm) return null;
       if (before.members.index > after.commitIndex) {
-        return breach(step, `${node} changes the members before the last change is committed`, [
-          node,
-        ]);
+        return breach(
+          step,
+          `${node} changed the membership before the previous change was committed`,
+          [node],
+        );
       }
       if (entryAt(log, after.commitIndex)?.term !== currentTerm) {
-        const why = `${node} changes the members before it has committed anything in its term ${currentTerm}`;
+        const why = `${node} changed the membership before committing an entry in term ${currentTerm}`;
         return breach(step, why, [node]);
       }
       const how = unsafe(before.members, members);
-      return how === '' ? null : breach(step, `${node} changes the members ${how}`, [node]);
+      return how === '' ? null : breach(step, `${node} changed the membership ${how}`, [node]);
     }),
 };

@@ -11,7 +11,7 @@ import type { Stepped } from './view';
 export const harmlessPreVotes: Property = {
   id: 'R15',
   kind: 'MUST',
-  claim: 'With PreVote, nobody begins a new term unless a majority would vote for it.',
+  claim: 'With PreVote, a node starts a new term only if a majority would vote for it.',
   assumes: '',
   source: 'Raft thesis §9.6',
   start: (run) => {
@@ -25,7 +25,9 @@ export const harmlessPreVotes: Property = {
         before.stable.votedFor === after.stable.votedFor &&
         before.role === after.role &&
         before.electionTimeoutUs === after.electionTimeoutUs;
-      return isSame ? null : breach(step, `${node} is changed by a pre-vote`, [node]);
+      return isSame
+        ? null
+        : breach(step, `${node} changed its state in response to a PreVote`, [node]);
     };
 
     const unasked = (step: Step, { node, before }: Stepped): Breach | null => {
@@ -38,7 +40,7 @@ export const harmlessPreVotes: Property = {
       );
       const share = shareOf(before.members, yes);
       if (isMajority(share)) return null;
-      const why = `${node} begins term ${term} though only ${share.have} of ${share.voters} would vote for it`;
+      const why = `${node} started term ${term} with only ${share.have} of ${share.voters} pre-votes`;
       return breach(step, why, [node]);
     };
 
@@ -66,8 +68,8 @@ export const answeredLeaders: Property = {
   id: 'R16',
   kind: 'IF',
   claim:
-    'With CheckQuorum, a leader that a majority does not answer stops leading within two of the shortest election timeouts.',
-  assumes: 'Nothing is held back by a person, and no parameter changes.',
+    'With CheckQuorum, a leader that loses contact with a majority steps down within twice the minimum election timeout.',
+  assumes: 'No events are held manually, and the parameters do not change during the run.',
   source: 'etcd-io/raft, CheckQuorum',
   start: (run) => {
     const contacts = history<NodeId, Contact>();
@@ -120,15 +122,18 @@ export const answeredLeaders: Property = {
         }
         if (answered !== known.answered) contacts.set(node, { ...known, answered });
         if (nowUs - known.sinceUs <= patienceUs) return null;
-        const why = `${node} leads on though no majority has answered it for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
+        const why = `${node} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
         return breach(step, why, [node]);
       },
       assumed: (ledger): Assumed => {
         if (ledger.byHand + writesHeld.now > 0) {
-          return { held: false, why: 'a person decided when something happened' };
+          return { held: false, why: 'the timing of events was controlled manually' };
         }
-        if (disksSet.now > 0) return { held: false, why: 'a disk was slow or stuck' };
-        return { held: changes.now === 0, why: changes.now === 0 ? '' : 'parameters changed' };
+        if (disksSet.now > 0) return { held: false, why: 'a disk was slow or stalled' };
+        return {
+          held: changes.now === 0,
+          why: changes.now === 0 ? '' : 'the parameters changed during the run',
+        };
       },
     });
   },

@@ -72,19 +72,23 @@ describe('R11', () => {
     const mute = withMessages({ RequestVote: () => undefined });
 
     expect(judged('R11', quiet, mute, 14_000).breach).toBeNull();
-    expect(judged('R11', quiet, mute, 16_000).breach?.why).toMatch(/^no leader for 1\d+/);
+    expect(judged('R11', quiet, mute, 16_000).breach?.why).toMatch(
+      /^there has been no leader for 1\d+/,
+    );
   });
 
   it('a leader without heartbeats is deposed again and again', () => {
     const silent = mutant({ timeouts: { ...part.timeouts, heartbeat: () => undefined } });
 
-    expect(judged('R11', quiet, silent, 5000).breach?.why).toMatch(/deposed after leading term/);
+    expect(judged('R11', quiet, silent, 5000).breach?.why).toMatch(
+      /deposed after [\d.]+ ms as the leader of term/,
+    );
   });
 
   it('a leader that ignores the answers never commits', () => {
     const deaf = withMessages({ AppendEntriesReply: () => undefined });
 
-    expect(judged('R11', asks, deaf, 5000).breach?.why).toMatch(/has not committed entry 1/);
+    expect(judged('R11', asks, deaf, 5000).breach?.why).toMatch(/has still not committed entry 1/);
   });
 
   it('without a majority it holds, and says why', () => {
@@ -92,7 +96,7 @@ describe('R11', () => {
       ...quiet,
       commands: [{ atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3'] }],
     };
-    const why = 'no majority is up and linked both ways';
+    const why = 'no majority of nodes is up and connected in both directions';
 
     expect(judged('R11', lost, raft, 30_000)).toMatchObject({
       breach: null,
@@ -104,7 +108,7 @@ describe('R11', () => {
   it('assumes that nobody holds anything back, and that nobody decides when things happen', () => {
     const held: Scenario = { ...quiet, commands: [{ atMs: 1000, do: 'hold', kinds: ['timers'] }] };
     expect(judged('R11', held, raft, 40_000)).toMatchObject({
-      assumed: { held: false, why: 'a person holds back what falls due' },
+      assumed: { held: false, why: 'events are being held for manual control' },
     });
     const property = properties.find(({ id }) => id === 'R11');
     const spec = assemble(quiet, raft);
@@ -113,7 +117,7 @@ describe('R11', () => {
     const byHand = { ...CALM, byHand: 1 };
     expect(checker?.assumed?.(byHand, view)).toEqual({
       held: false,
-      why: 'a person decided when messages or timers happened',
+      why: 'messages or timers were controlled manually',
     });
     // A jump moves no timer, and so breaks nothing that Raft assumes.
     expect(checker?.assumed?.({ ...CALM, jumpUsMax: 5_000_000 }, view).held).toBe(true);
@@ -128,8 +132,11 @@ describe('R11', () => {
       ],
     };
     expect(judged('R11', changed, raft, 10_000)).toMatchObject({
-      breach: { why: expect.stringMatching(/deposed after leading/) as string },
-      assumed: { held: false, why: expect.stringMatching(/^heartbeats are too rare/) as string },
+      breach: { why: expect.stringMatching(/deposed after [\d.]+ ms as the leader/) as string },
+      assumed: {
+        held: false,
+        why: expect.stringMatching(/^the heartbeat interval is too long/) as string,
+      },
     });
   });
 

@@ -16,17 +16,18 @@ const MARGIN = 10;
 /** Why a read may be stale; empty if it may not. */
 function mayBeStale(params: RaftParams, ledger: Ledger): string {
   const { reads, leaderLease, electionTimeoutUsMin } = params;
-  if (reads === 'local' || reads === 'leader') return 'reads are answered without asking anybody';
+  if (reads === 'local' || reads === 'leader')
+    return 'reads are served from local state without confirming leadership';
   if (forgotten(ledger) !== '') return forgotten(ledger);
   if (reads !== 'lease' || !leaderLease) return '';
   if (ledger.fastestPpm * FASTEST_BY.to > ledger.slowestPpm * FASTEST_BY.of) {
-    return 'clocks ran at rates more than a tenth apart';
+    return 'clock rates differed by more than 10%';
   }
   if (ledger.restarts > 0) return 'a server restarted and forgot that it had heard from a leader';
-  if (ledger.timersForced + ledger.byHand > 0) return 'a timer or a message came by hand';
-  if (ledger.pauseUsMax > 0) return 'a server paused';
+  if (ledger.timersForced + ledger.byHand > 0) return 'a timer or message was controlled manually';
+  if (ledger.pauseUsMax > 0) return 'a server was paused';
   if (ledger.delayUsMax * MARGIN > electionTimeoutUsMin) {
-    return 'a message took longer than a tenth of the shortest election timeout';
+    return 'a message took longer than a tenth of the minimum election timeout';
   }
   return '';
 }
@@ -34,9 +35,9 @@ function mayBeStale(params: RaftParams, ledger: Ledger): string {
 export const currentReads: Property = {
   id: 'R14',
   kind: 'IF',
-  claim: 'A read never returns an old value.',
+  claim: 'A read never returns a stale value.',
   assumes:
-    'The leader asks a majority before it answers a read; or it has a lease, clocks run at nearly the same speed, and nobody pauses or restarts.',
+    'The leader confirms its leadership with a majority before serving a read. Alternatively, it holds a lease, clocks run at nearly the same rate, and no node pauses or restarts.',
   source: 'Raft §8; Raft thesis §6.4',
   start: (run) => {
     /** The highest index that anybody knows to be committed. */
@@ -62,7 +63,7 @@ export const currentReads: Property = {
           const least = asked.get(keyOf(node, id)) ?? 0;
           asked.delete(keyOf(node, id));
           if (index >= least) continue;
-          const why = `${node} answered a read of ${key} with an old value: it did not know the last ${least - index} of ${least} entries`;
+          const why = `${node} served a stale read of ${key}: it had applied only ${index} of ${least} committed entries`;
           return breach(step, why, [node]);
         }
         return null;

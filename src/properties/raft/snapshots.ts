@@ -14,7 +14,7 @@ const asText = (value: { readonly [key: string]: unknown }): string =>
 export const trueSnapshots: Property = {
   id: 'R19',
   kind: 'MUST',
-  claim: 'A snapshot holds what the entries that it stands for come to.',
+  claim: 'A snapshot matches the state produced by applying the entries it covers.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft thesis §5.1',
@@ -58,7 +58,7 @@ export const trueSnapshots: Property = {
           asText(snapshot.machine) === asText(expected.machine) &&
           snapshot.members.voters.join() === voters.join();
         if (isTrue) return null;
-        const why = `${node} has a snapshot that is not what the first ${snapshot.index} entries come to`;
+        const why = `${node}'s snapshot does not match the state after applying the log up to index ${snapshot.index}`;
         return breach(step, why, [node]);
       },
     });

@@ -11,21 +11,21 @@ const DEAF_FOLLOWER: Commands = [
 
 export const contactExamples: Examples = {
   'one-way-link': {
-    title: 'A one-way link',
+    title: 'One-way link failure',
     watch:
-      'n2 hears nobody, but all hear n2. It asks for votes in ever newer terms, and each request deposes whoever leads. Nobody gets to work until the link is whole again.',
+      'n2 can send messages but cannot receive any. It keeps starting elections with higher terms, and each one forces the current leader to step down. The cluster has no stable leader until the links are restored.',
     scenario: five({}, DEAF_FOLLOWER),
   },
   'one-way-link-checked': {
-    title: 'A one-way link, with CheckQuorum',
+    title: 'One-way link failure with CheckQuorum',
     watch:
-      'The same link with CheckQuorum: whoever has just heard from a leader does not even look at the requests of n2. n1 leads on. When the link is whole again, the high term of n2 is made good by one election.',
+      "n2 can send messages but cannot receive any. With CheckQuorum, nodes that have recently heard from the leader ignore n2's vote requests, so n1 remains the leader. When the links are restored, n2's high term causes a single election.",
     scenario: five({ checkQuorum: true }, DEAF_FOLLOWER),
   },
   'deaf-leader': {
-    title: 'A leader that hears nobody',
+    title: 'Leader that cannot receive messages',
     watch:
-      'The heartbeats of n1 arrive, the answers do not. Without CheckQuorum all would follow n1 for ever and nothing would be committed. With it n1 notices that no majority answers and steps down in its own term, and the others elect a leader that works.',
+      "n1's heartbeats arrive, but the replies do not. Without CheckQuorum, the other nodes would follow n1 forever and nothing would be committed. With CheckQuorum, n1 notices that it has lost contact with the majority and steps down, and the others elect a working leader.",
     scenario: five({ checkQuorum: true }, [
       { atMs: 300, do: 'cut', from: ['n2', 'n3', 'n4', 'n5'], to: 'n1', oneWay: true },
       put(320, 'n1', 'one'),

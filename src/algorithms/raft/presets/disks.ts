@@ -6,9 +6,9 @@ const LOG = [1, 3, 5];
 
 export const disksExamples: Examples = {
   'forgotten-terms': {
-    title: 'The log is kept, the term is not',
+    title: 'Term lost on restart',
     watch:
-      'All servers restart with their log, but without the number of their term, as was reported of PySyncObj. They count from 1 again. n1 leads and writes, and a majority keeps the entry. n2 has heard nothing of it, yet its old log ends in term 5, which looks newer. So n2 is elected, and what it writes next takes the place of what was committed.',
+      "All servers restart with their logs intact but their current term lost, a bug that was reported in PySyncObj. Terms start again from 1. n1 is elected and commits a new entry, which n2 never receives. But n2's old log ends in term 5, which looks more up-to-date, so n2 is elected and its next write overwrites the committed entry.",
     scenario: {
       algorithm: 'raft',
       nodes: 3,

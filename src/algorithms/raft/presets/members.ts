@@ -25,9 +25,9 @@ function cluster(nodes: number, members: number, params: { [name: string]: Json 
 
 export const membersExamples: Examples = {
   'learner-joins': {
-    title: 'A node joins the cluster',
+    title: 'Adding a node as a learner',
     watch:
-      'Three nodes are the cluster, and n4 stands outside. It joins as a learner: it is sent the whole log, but has no vote, so nobody depends on it. n1 refuses to give it one while it is out of reach. When n4 has caught up it gets its vote: now four decide, and three are a majority.',
+      'The cluster has three members, and n4 joins as a learner. It receives the log but does not vote, so it does not count toward a majority. n1 refuses to promote n4 while it is unreachable. Once n4 has caught up, it becomes a voter, and a majority is three of four.',
     scenario: {
       ...cluster(4, 3, {}),
       commands: [
@@ -43,9 +43,9 @@ export const membersExamples: Examples = {
     },
   },
   'leader-removed': {
-    title: 'The leader is removed',
+    title: 'Removing the leader',
     watch:
-      'Nobody but the leader can change who belongs to the cluster, so n2 cannot remove n1. n1 can: it goes on leading, without counting itself, until three of the other four have agreed. Then it steps down, and they elect a leader without it.',
+      'Only the leader can change the membership, so n2 cannot remove n1. When n1 removes itself, it remains the leader, without counting its own copy, until three of the other four nodes have stored the change. Then it steps down, and they elect a new leader.',
     scenario: {
       ...cluster(5, 5, {}),
       commands: [
@@ -56,9 +56,9 @@ export const membersExamples: Examples = {
     },
   },
   'both-majorities': {
-    title: 'Two nodes are replaced at once',
+    title: 'Replacing two nodes with joint consensus',
     watch:
-      'n4 and n5 take the places of n2 and n3. For a while both must agree: two of the three old voters and two of the three new ones. Another change must wait. Only then do the new ones decide alone, so at no time could two leaders have been elected. Then n2 and n3 can be switched off.',
+      'n4 and n5 replace n2 and n3. During joint consensus, every decision needs two of the three old voters and two of the three new voters, and further changes are rejected. Only then does the new configuration take over, so two leaders can never be elected in the same term. After that, n2 and n3 can be shut down.',
     scenario: {
       ...cluster(5, 3, {}),
       commands: [
@@ -71,9 +71,9 @@ export const membersExamples: Examples = {
     },
   },
   'removed-returns': {
-    title: 'A removed node comes back',
+    title: 'Disruption by a removed node',
     watch:
-      'n5 is cut off, and removed while it is away. Nobody tells it. When the network heals it still believes that it belongs to the cluster, hears from no leader, and asks for votes in ever newer terms: each time a healthy leader steps down. Consul and Vault had this in 2022.',
+      'n5 is removed while it is partitioned from the cluster, so it never finds out. After the partition heals, it still believes it is a member. It receives no heartbeats and keeps starting elections with higher terms, each of which forces a healthy leader to step down. Consul and Vault had this problem in 2022.',
     scenario: {
       ...cluster(5, 5, {}),
       commands: [
@@ -85,9 +85,9 @@ export const membersExamples: Examples = {
     },
   },
   'removed-ignored': {
-    title: 'A removed node, with PreVote',
+    title: 'Removed node with PreVote',
     watch:
-      'The same again, but whoever has just heard from its leader does not answer others that want to lead, and n5 asks before it begins a term. It asks for ever, and n1 leads on.',
+      'n5 is removed without its knowledge, but this time PreVote and CheckQuorum are on. n5 must win a pre-vote before starting a new term, and nodes that have recently heard from the leader ignore its requests. n5 keeps trying, and n1 remains the leader.',
     scenario: {
       ...cluster(5, 5, { preVote: true, checkQuorum: true }),
       commands: [
@@ -99,9 +99,9 @@ export const membersExamples: Examples = {
     },
   },
   'added-empty': {
-    title: 'A node is added too soon',
+    title: 'Adding a voter too soon',
     watch:
-      'n4 gets a vote at once, though it is out of reach and its log is empty. Four decide now, and three are a majority. Then n3 crashes: two are left that have the log, and the cluster, which could do without any one of its three nodes before, stands still. Had n4 first been a learner, n1 would have refused.',
+      'n4 is added as a voter even though it is unreachable and its log is empty. A majority is now three of four. Then n3 crashes, leaving only two working nodes. The original three-node cluster would have tolerated that crash, but this one cannot commit anything. If n4 had joined as a learner, n1 would have refused to promote it.',
     scenario: {
       ...cluster(4, 3, {}),
       commands: [
@@ -115,9 +115,9 @@ export const membersExamples: Examples = {
     },
   },
   'snapshot-sent': {
-    title: 'Forty entries behind',
+    title: 'Catching up from a snapshot',
     watch:
-      'n5 is away while forty requests are decided. Each of the others has long written down what they come to, and dropped them. So when n5 is back and lacks them, n1 cannot send them any more: it sends the snapshot, and then only what came after it.',
+      'n5 is down while more than forty requests are committed. The other nodes take snapshots and discard those entries. When n5 restarts, n1 no longer has the entries it needs, so n1 sends its snapshot, followed by the entries that came after it.',
     scenario: {
       ...cluster(5, 5, { snapshotAfter: 10 }),
       commands: [
@@ -128,9 +128,9 @@ export const membersExamples: Examples = {
     },
   },
   'two-at-once': {
-    title: 'Two nodes are added at once',
+    title: 'Adding two nodes without joint consensus',
     watch:
-      'Three nodes are the cluster. n3 leads and adds n4 and n5 in one careless step, just as it loses n1 and n2. For n1 and n2 three nodes still decide, and two are a majority. For the others five do, and three are one. So both sides elect a leader, in the same term. Raft forbids it: one at a time, or by way of both majorities.',
+      'The cluster has three members. The leader, n3, adds n4 and n5 in a single unsafe step just after it is partitioned from n1 and n2. For n1 and n2, a majority is still two of three. For the others, it is three of five. Both sides elect a leader in the same term. To prevent this, Raft either changes one voter at a time or uses joint consensus.',
     scenario: {
       ...cluster(5, 3, {}),
       initial: { leader: 'n3' },
@@ -144,9 +144,9 @@ export const membersExamples: Examples = {
     },
   },
   'changed-too-early': {
-    title: 'Members changed too early',
+    title: 'Premature membership change',
     watch:
-      'Four decide. n1 adds n5, which only n5 hears of. n2 is elected by the others and at once, carelessly, removes n1, before it has committed anything of its own. Each change is of one node only, yet the two do not fit together: two of three (n2, n3) commit “paid”, and three of five (n1, n4, n5) elect n1, which has never heard of it. Diego Ongaro found this in 2015, a year after he had published the method. Since then a new leader commits an entry of its own first.',
+      'The cluster has four voters. n1 adds n5, but only n5 receives the change. The others elect n2, which removes n1 before committing any entry from its own term. Each change affects only one node, yet the two majorities no longer overlap: two of three voters (n2, n3) commit “paid”, while three of five (n1, n4, n5) elect n1, which does not have that entry. Diego Ongaro reported this bug in 2015, a year after publishing the method. The fix is that a new leader first commits an entry from its own term.',
     scenario: {
       ...cluster(5, 4, {}),
       network: { delayMs: 5 },

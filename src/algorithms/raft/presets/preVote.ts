@@ -14,15 +14,15 @@ const AWAY: Commands = [
 
 export const preVoteExamples: Examples = {
   'returning-server': {
-    title: 'A server returns, without PreVote',
+    title: 'Rejoining server without PreVote',
     watch:
-      'n5 is cut off and asks for votes again and again: its term climbs. When it comes back, its high term deposes the healthy leader, though n5 itself cannot win, because it lacks an entry.',
+      'While n5 is partitioned from the cluster, it keeps starting elections and its term rises. When it rejoins, its high term forces the healthy leader to step down, even though n5 is missing an entry and cannot win.',
     scenario: five({}, AWAY),
   },
   'returning-pre-vote': {
-    title: 'A server returns, with PreVote',
+    title: 'Rejoining server with PreVote',
     watch:
-      'The same, but n5 first asks who would vote for it. Nobody answers while it is cut off, so its term stays 1, and when it comes back the leader goes on as if nothing had been.',
+      'With PreVote, n5 checks whether it could win before starting a new term. It gets no replies during the partition, so it stays in term 1. When it rejoins, the leader is not disrupted.',
     scenario: five({ preVote: true }, AWAY),
   },
 };

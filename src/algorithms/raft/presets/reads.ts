@@ -14,15 +14,15 @@ const OLD_LEADER: Commands = [
 
 export const readsExamples: Examples = {
   'stale-read': {
-    title: 'A read from the old leader',
+    title: 'Stale read from a former leader',
     watch:
-      'The other side has elected a leader and written x = new. Asked for x, n1 still believes that it leads and answers from its own table: old. Nothing in the log is wrong, and yet somebody was told what is no longer true.',
+      'The majority side has elected a new leader and written x = new. n1 still believes it is the leader, so it serves a read of x from its local state and returns “old”. The log is correct, but the client has received a stale value.',
     scenario: five({ reads: 'leader' }, OLD_LEADER),
   },
   'read-index': {
-    title: 'A read from the old leader, with ReadIndex',
+    title: 'Preventing stale reads with ReadIndex',
     watch:
-      'With ReadIndex n1 sends a round of heartbeats before it answers and waits for a majority. It gets none, so it never answers; when the network heals, it learns that it leads no more. The new leader asks too, gets its answers and says: new.',
+      'With ReadIndex, n1 sends a round of heartbeats and waits for a majority to reply before it serves a read. It cannot reach a majority, so it never responds, and it steps down when the partition heals. The new leader passes the same check and returns “new”.',
     scenario: five({ reads: 'readIndex' }, [
       ...OLD_LEADER.slice(0, -1),
       get(1600, 'leader'),
@@ -30,9 +30,9 @@ export const readsExamples: Examples = {
     ]),
   },
   'lease-read': {
-    title: 'Reads under a lease',
+    title: 'Lease-based reads',
     watch:
-      'The ring around n1 is its lease, renewed by each round of heartbeats that a majority answers. While it runs, reads are answered at once. Cut off, it runs out and n1 stops leading before anybody else can win: asked then, it refuses.',
+      'The ring around n1 shows its lease, which is renewed whenever a majority acknowledges a round of heartbeats. While the lease is valid, n1 serves reads immediately. After the partition, the lease expires and n1 steps down before another node can be elected, so it rejects the next read.',
     scenario: five({ reads: 'lease', leaderLease: true }, [
       put(200, 'n1', 'old'),
       get(300, 'n1'),

@@ -3,9 +3,9 @@ import type { Examples } from '../../shared/presetTable';
 
 export const ticksExamples: Examples = {
   ticks: {
-    title: 'Timers that count in ticks',
+    title: 'Tick-based timers',
     watch:
-      'Timers count ticks of 100 ms, each node in its own phase, and a timeout is one of only three numbers. So two of the four ring within the same few milliseconds more often than they would on a clock that runs continuously: votes split, and the next round decides.',
+      'Timers count 100 ms ticks, which are not synchronized between nodes, and a timeout can take only three values. As a result, two of the four followers time out within a few milliseconds of each other more often than they would with continuous timers. The vote splits, and the next election produces a leader.',
     scenario: {
       algorithm: 'raft',
       nodes: 5,

@@ -4,9 +4,9 @@ import { five, put } from './parts';
 
 export const transferExamples: Examples = {
   'hand-over': {
-    title: 'The leader hands over',
+    title: 'Leadership transfer',
     watch:
-      'n1 is asked to hand over to n3, which lacks an entry. n1 takes no more requests, sends what is missing, then tells n3 to stand at once. The others would ignore anybody else, for they have just heard from n1; this request they answer. Later leadership goes back.',
+      'n1 is asked to transfer leadership to n3, which is missing an entry. n1 stops accepting requests, sends the missing entry and then sends TimeoutNow, so n3 starts an election immediately. The other nodes have recently heard from n1 and would normally ignore a candidate, but they make an exception for a transfer. Later, leadership is transferred back to n1.',
     scenario: {
       ...five({ checkQuorum: true }, [
         { atMs: 150, do: 'cut', from: 'n1', to: 'n3' },
@@ -21,9 +21,9 @@ export const transferExamples: Examples = {
     },
   },
   'hand-over-fails': {
-    title: 'The successor is cut off',
+    title: 'Failed leadership transfer',
     watch:
-      'n1 wants to hand over to n3, which is cut off. Requests are refused meanwhile. After the shortest election timeout n1 gives it up and takes requests again.',
+      'n1 tries to transfer leadership to n3, which is unreachable, and rejects requests in the meantime. After the minimum election timeout, n1 aborts the transfer and accepts requests again.',
     scenario: five({}, [
       { atMs: 300, do: 'partition', groups: [['n3'], ['rest']] },
       { atMs: 400, do: 'act', node: 'n1', action: 'transfer', args: { to: 'n3' } },

@@ -33,8 +33,8 @@ export function minorityCut(seed: string, healMs: number | null): Scenario {
 
 const durableLost = cell({
   id: 'raft/disk-lost',
-  what: 'A server that lost its disk helps elect a leader that lacks a committed entry (R4).',
-  fault: 'its disk is emptied before it restarts',
+  what: 'A server that lost its disk helps elect a leader that is missing a committed entry (R4).',
+  fault: "the server's disk is wiped before it restarts",
   properties: ['R4'],
   unbroken: [],
   scenario: (seed, isFaulty) => ({
@@ -53,8 +53,8 @@ const durableLost = cell({
 
 const majorityDown = cell({
   id: 'raft/majority-down',
-  what: 'Nobody leads: no majority is left to vote.',
-  fault: 'three of five crash; on the other side two',
+  what: 'No leader is elected, because fewer than a majority of the servers are up.',
+  fault: 'three of five servers crash (two in the control run)',
   scenario: (seed, isFaulty) =>
     five(seed, 3000, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
@@ -64,7 +64,7 @@ const majorityDown = cell({
 
 const slowMessages = cell({
   id: 'raft/delay-over-timeout',
-  what: 'No leader stays: servers stand again before the answers are there.',
+  what: 'There is no stable leader, because candidates time out again before the replies arrive.',
   fault: 'messages take longer than the election timeout',
   scenario: (seed, isFaulty) => ({
     ...{ v: 2, algorithm: 'raft', nodes: 5, seed, untilMs: 3000 },
@@ -75,8 +75,8 @@ const slowMessages = cell({
 
 const twoLeaders = cell({
   id: 'raft/two-leaders',
-  what: 'Two servers lead at once, in different terms, and nothing unsafe comes of it.',
-  fault: 'the old leader is cut off with one follower',
+  what: 'Two servers are leaders at the same time, in different terms, without violating safety.',
+  fault: 'a partition isolates the old leader and one follower',
   scenario: (seed, isFaulty) =>
     isFaulty
       ? minorityCut(seed, null)
@@ -86,8 +86,8 @@ const twoLeaders = cell({
 
 const minorityWaits = cell({
   id: 'raft/minority-waits',
-  what: 'What the leader of a minority is asked is never committed.',
-  fault: 'the leader that is asked is cut off with one follower',
+  what: 'A request sent to the leader on the minority side is never committed.',
+  fault: 'a partition isolates the leader and one follower',
   scenario: (seed, isFaulty) =>
     isFaulty
       ? minorityCut(seed, null)
@@ -100,8 +100,8 @@ const minorityWaits = cell({
 
 const oneWay = cell({
   id: 'raft/one-way-cut',
-  what: 'A server that hears nothing and is heard deposes one leader after the other.',
-  fault: 'nothing that is sent to n2 arrives, all else is whole',
+  what: 'A server that can send but not receive messages deposes one leader after another.',
+  fault: 'all links to n2 are cut in one direction, so it receives nothing',
   scenario: (seed, isFaulty) =>
     five(
       seed,
@@ -115,8 +115,8 @@ const oneWay = cell({
 
 const returning = cell({
   id: 'raft/returning-server',
-  what: 'A server that was alone comes back with a high term and deposes a healthy leader.',
-  fault: 'n2 is cut off for a second',
+  what: 'A previously isolated server rejoins with a high term and deposes a healthy leader.',
+  fault: 'n2 is isolated for one second',
   scenario: (seed, isFaulty) =>
     five(
       seed,
@@ -133,8 +133,8 @@ const returning = cell({
 
 const equalTimeouts = cell({
   id: 'raft/equal-timeouts',
-  what: 'Every vote is split, again and again: nobody leads.',
-  fault: 'all election timeouts are 150 ms; on the other side 150 to 300 ms',
+  what: 'Every election ends in a split vote, so there is never a leader.',
+  fault: 'all election timeouts are 150 ms (150 to 300 ms in the control run)',
   scenario: (seed, isFaulty) => ({
     ...{ v: 2, algorithm: 'raft', nodes: 5, seed, untilMs: 3000 },
     params: { electionTimeoutMs: isFaulty ? [150, 150] : [150, 300] },
@@ -149,9 +149,8 @@ function clocksApart(ppm: number): NonNullable<Scenario['clocks']> {
 
 const drift = cell({
   id: 'raft/clocks-apart',
-  what: 'A healthy leader is deposed: its heartbeats are too slow for the others’ clocks.',
-  fault:
-    'clocks run at half and at one and a half times the true rate; on the other side 1 % apart',
+  what: "A healthy leader is deposed because its followers' faster clocks time out between heartbeats.",
+  fault: 'clocks run at 0.5 and 1.5 times the true rate (1% apart in the control run)',
   scenario: (seed, isFaulty) => ({
     ...five(seed, 2000, []),
     clocks: clocksApart(isFaulty ? 500_000 : 5_000),
@@ -161,8 +160,8 @@ const drift = cell({
 
 const pausedLeader = cell({
   id: 'raft/paused-leader',
-  what: 'The leader that paused wakes up and still believes that it leads, beside its successor.',
-  fault: 'the leader pauses for a second',
+  what: 'A paused leader resumes and still believes it is the leader, although it has been replaced.',
+  fault: 'the leader pauses for one second',
   scenario: (seed, isFaulty) =>
     five(seed, 1600, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n1', forMs: 1000 }] : []),
   isSeen: (run) => ledTogether(run) && leadersNow(run).length === 1,

@@ -32,8 +32,9 @@ const CUT_OFF: Command = { atMs: 400, do: 'partition', groups: [['n1', 'any'], [
 
 const staleRead = cell({
   id: 'raft/stale-read',
-  what: 'The old leader answers a read with what is no longer so (R14).',
-  fault: 'who believes that it leads answers at once; on the other side it asks first (ReadIndex)',
+  what: 'A stale leader serves a read with an outdated value (R14).',
+  fault:
+    'any server that believes it is the leader serves reads immediately (ReadIndex in the control run)',
   properties: [...SAFE, 'R14'],
   scenario: (seed, isFaulty) =>
     five(seed, { reads: isFaulty ? 'leader' : 'readIndex' }, [
@@ -54,8 +55,9 @@ function clocks(isFaulty: boolean): NonNullable<Scenario['clocks']> {
 
 const leaseDrift = cell({
   id: 'raft/lease-drift',
-  what: 'A leader trusts its lease when another has been elected and has written (R14).',
-  fault: 'its clock runs at a third of the rate of the others; on the other side 1 % apart',
+  what: 'A leader still trusts its lease after a new leader has been elected and has committed a write (R14).',
+  fault:
+    "the leader's clock runs at a third of the rate of the other clocks (1% apart in the control run)",
   properties: [...SAFE, 'R14'],
   scenario: (seed, isFaulty) => ({
     ...five(seed, { reads: 'lease', leaderLease: true, heartbeatMs: 10 }, [
@@ -71,8 +73,8 @@ const leaseDrift = cell({
 
 const inflation = cell({
   id: 'raft/no-pre-vote',
-  what: 'A server that was alone deposes a healthy leader with the high term it comes back with.',
-  fault: 'no PreVote; on the other side there is',
+  what: 'A previously isolated server rejoins with a high term and deposes a healthy leader.',
+  fault: 'PreVote is disabled (enabled in the control run)',
   scenario: (seed, isFaulty) =>
     five(seed, { preVote: !isFaulty }, [
       { atMs: [200, 300], do: 'partition', groups: [['n2'], ['rest']] },
@@ -83,8 +85,8 @@ const inflation = cell({
 
 const livelock = cell({
   id: 'raft/no-check-quorum',
-  what: 'A server that hears nothing and is heard deposes one leader after the other.',
-  fault: 'neither PreVote nor CheckQuorum; on the other side both',
+  what: 'A server that can send but not receive messages deposes one leader after another.',
+  fault: 'PreVote and CheckQuorum are disabled (both enabled in the control run)',
   scenario: (seed, isFaulty) =>
     five(seed, { preVote: !isFaulty, checkQuorum: !isFaulty }, [
       { atMs: [200, 300], do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: 'n2', oneWay: true },
@@ -94,8 +96,8 @@ const livelock = cell({
 
 const deafLeader = cell({
   id: 'raft/deaf-leader',
-  what: 'All follow a leader that no answer reaches, and nobody else is elected.',
-  fault: 'no CheckQuorum; on the other side there is',
+  what: 'The servers keep following a leader that cannot receive their replies, and no new leader is elected.',
+  fault: 'CheckQuorum is disabled (enabled in the control run)',
   scenario: (seed, isFaulty) =>
     five(seed, { checkQuorum: !isFaulty }, [
       { atMs: [200, 300], do: 'cut', from: ['n2', 'n3', 'n4', 'n5'], to: 'n1', oneWay: true },

@@ -92,31 +92,31 @@ const staleSnapshot: Change = (part) => {
 export const raftMembersMutants: readonly Mutant[] = [
   mutant(
     'quorum-of-old-members',
-    'A leader counts copies by the old members until the change is committed.',
+    'A leader counts replicas under the old configuration until the change is committed.',
     ['R9', 'R17'],
     onMessage('AppendEntriesReply', pretending(before)),
   ),
   mutant(
     'learner-counted',
-    'The copy of a learner counts as if it had a vote.',
+    "A learner's copy of an entry counts toward the majority.",
     ['R9'],
     onMessage('AppendEntriesReply', pretending(withLearners)),
   ),
   mutant(
     'hasty-change',
-    'A leader changes the members without waiting for its own first entry, or for the last change.',
+    'A leader changes the membership without waiting for its first entry or the previous change to be committed.',
     ['R18'],
     hasty,
   ),
   mutant(
     'members-not-adopted',
-    'A follower stores a new list of members and goes on by the old one.',
+    'A follower stores a new configuration but keeps using the old one.',
     ['R17'],
     keepsMembers,
   ),
   mutant(
     'stale-snapshot',
-    'A snapshot stands for more entries than its table has taken in.',
+    'A snapshot claims to cover entries that were not applied to its state.',
     ['R5', 'R19'],
     staleSnapshot,
   ),

@@ -43,25 +43,25 @@ const notApplied = onMessage('AppendEntries', (handle) => (state, m, ctx) => {
 export const raftSwitchMutants: readonly Mutant[] = [
   mutant(
     'pre-vote-adopts-term',
-    'A voter adopts the term that a pre-vote only asks about.',
+    'A voter adopts the term proposed in a PreVote.',
     ['R15'],
     preVoteAdopted,
   ),
   mutant(
     'pre-vote-by-fewer',
-    'One yes less than a majority is enough to begin a term.',
+    'A pre-candidate starts an election with one pre-vote fewer than a majority.',
     ['R15'],
     preVoteByFewer,
   ),
   mutant(
     'quorum-not-checked',
-    'A leader takes all others for present, whether they answered or not.',
+    'A leader counts all followers as active, whether or not they have responded.',
     ['R16'],
     quorumNotChecked,
   ),
   mutant(
     'not-applied',
-    'A follower counts entries as applied and leaves its table as it was.',
+    'A follower marks entries as applied without updating its state machine.',
     ['R5'],
     notApplied,
   ),

@@ -73,15 +73,15 @@ export const sights: Sights = {
   own: [
     sight(
       'two-leaders',
-      'Two leaders of different terms at once, when the old one is cut off (R12)',
+      'Two leaders in different terms at the same time, after the old leader is isolated (R12)',
       {
         share: 0.3,
         where: (seed) => minorityCut(seed, 1700),
       },
     ),
-    sight('split-vote', 'A term in which several stood and nobody won'),
-    sight('overthrown', 'A leader hears of a newer term and steps down'),
-    sight('log-repaired', 'A follower drops entries that contradict its leader’s'),
+    sight('split-vote', 'A term with several candidates and no winner'),
+    sight('overthrown', 'A leader sees a higher term and steps down'),
+    sight('log-repaired', "A follower deletes entries that conflict with the leader's log"),
   ],
   elsewhere: {
     'rule:CR3': askedWhileHanding,

@@ -30,15 +30,15 @@ const FOLLOWS: readonly string[] = ['follower', 'learner', 'outside'];
 
 const asking: readonly Claim[] = [
   {
-    words: rx(`^${N} waited (\\d+) ms`),
+    words: rx(`^${N} has not (?:heard from a leader for|won a majority after) (\\d+) ms`),
     holds: (court, node, ms) => self(court) === node && waited(court, Number(ms)),
   },
   {
-    words: rx('stops waiting after (\\d+) ms'),
+    words: rx('timer is fired manually after (\\d+) ms'),
     holds: (court, ms) => waited(court, Number(ms)) && court.step?.byHand === true,
   },
   {
-    words: rx('(?:(?<!no longer )asks for votes in term|so it asks again, in term) (\\d+)'),
+    words: rx('starts an? (?:new )?election for term (\\d+)'),
     holds: (court, inTerm) =>
       term(court) === Number(inTerm) &&
       after(court).role !== 'follower' &&
@@ -48,29 +48,29 @@ const asking: readonly Claim[] = [
       ),
   },
   {
-    words: rx('without hearing from a leader'),
+    words: rx('has not heard from a leader'),
     holds: ({ was, step }) => FOLLOWS.includes(nodeIn(was, step?.node ?? '').role),
   },
   {
-    words: rx('for a majority and did not get it'),
+    words: rx('has not won a majority'),
     holds: (court) =>
       before(court).role === 'candidate' &&
       // Alone, it waits for its own vote to be on its disk.
       (votes(court, true) < majority(court) || votersOf(court).length === 1),
   },
   {
-    words: rx('By the clock of .* heard from no leader'),
+    words: rx('times out without hearing from a leader'),
     holds: (court) => before(court).role !== 'leader',
   },
   {
-    words: rx('leads term (\\d+) itself'),
+    words: rx('it is (?:still )?the leader of term (\\d+)'),
     holds: (court, led) => believes(court.now, self(court), led),
   },
 ];
 
 const voting: readonly Claim[] = [
   {
-    words: rx(`${N} (?:hears of term \\d+, .*|)votes for ${N}(?: in term (\\d+))?(?:[.:]| and)`),
+    words: rx(`^${N} (?:.* )?votes for ${N}(?: in term (\\d+) and|\\.)`),
     holds: (court, node, whom = '', inTerm = '') => {
       const { votedFor, currentTerm } = after(court).stable;
       const isGranted = sentTo(court, 'RequestVoteReply', (m) => m['granted'] === true);
@@ -83,19 +83,19 @@ const voting: readonly Claim[] = [
     },
   },
   {
-    words: rx('its first vote in that term'),
-    holds: (court) => {
+    words: rx('has not voted in term (\\d+) yet'),
+    holds: (court, inTerm) => {
       const { votedFor, currentTerm } = before(court).stable;
-      return votedFor === null || currentTerm < term(court);
+      return term(court) === Number(inTerm) && (votedFor === null || currentTerm < term(court));
     },
   },
   {
-    words: rx(`has voted for ${N} in term (\\d+) already`),
+    words: rx(`has already voted for ${N} in term (\\d+), so it grants`),
     holds: (court, whom, inTerm) =>
       before(court).stable.votedFor === whom && before(court).stable.currentTerm === Number(inTerm),
   },
   {
-    words: rx(`${N}(?: hears of.*but)? refuses ${N}[,:](?! which stays)`),
+    words: rx(`^${N} (?:.*It )?rejects (?:AppendEntries from |(?=n\\d+'s vote request))${N}`),
     holds: (court, node, whom = '') => {
       const no = sentTo(court, 'RequestVoteReply', (m) => m['granted'] === false);
       const late = sentTo(court, 'AppendEntriesReply', (m) => m['success'] === false);
@@ -103,26 +103,23 @@ const voting: readonly Claim[] = [
     },
   },
   {
-    words: rx('which asks for term (\\d+): n\\d+ is in term (\\d+) already'),
+    words: rx('vote request for term (\\d+) because it is already in term (\\d+)'),
     holds: (court, asked, own) =>
       message(court)['term'] === Number(asked) &&
       before(court).stable.currentTerm === Number(own) &&
       Number(asked) < Number(own),
   },
   {
-    words: rx('the older term (\\d+): n\\d+ is in term (\\d+) already'),
+    words: rx('the stale leader of term (\\d+), because it is already in term (\\d+)'),
     holds: (court, asked, own) =>
       message(court)['term'] === Number(asked) && term(court) === Number(own),
   },
   {
-    words: rx(
-      'goes further \\(term (\\d+), index (\\d+)\\)(?: than .*?\\(term (\\d+), index (\\d+)\\))?',
-    ),
+    words: rx('more up-to-date \\(term (\\d+), index (\\d+) vs\\. term (\\d+), index (\\d+)\\)'),
     holds: (court, ownTerm, ownIndex, asked, index) => {
       const { log } = before(court).stable;
       const last = log.chunks.at(-1)?.at(-1);
       const isOwn = log.length === Number(ownIndex) && (last?.term ?? 0) === Number(ownTerm);
-      if (asked === '') return isOwn;
       return (
         isOwn &&
         message(court)['lastLogTerm'] === Number(asked) &&
@@ -131,25 +128,37 @@ const voting: readonly Claim[] = [
     },
   },
   {
-    words: rx('in term (\\d+) it has voted for (n\\d+|itself)'),
-    holds: (court, inTerm, whom = '') =>
+    words: rx('its own log is more up-to-date'),
+    holds: (court) => {
+      const { log } = before(court).stable;
+      const termsAhead =
+        (log.chunks.at(-1)?.at(-1)?.term ?? 0) - Number(message(court)['lastLogTerm']);
+      return termsAhead === 0
+        ? log.length > Number(message(court)['lastLogIndex'])
+        : termsAhead > 0;
+    },
+  },
+  {
+    words: rx('it has already voted for (n\\d+|itself) in term (\\d+)'),
+    holds: (court, whom = '', inTerm) =>
       before(court).stable.votedFor === (whom === 'itself' ? self(court) : whom) &&
       term(court) === Number(inTerm),
   },
   {
-    words: rx(`${N}, which now has (\\d+) of the (\\d+) votes it needs`),
-    holds: (court, node, yes, needed) =>
+    words: rx(`${N} receives ${N}'s vote and now has (\\d+) of the (\\d+) votes it needs`),
+    holds: (court, node, voter, yes, needed) =>
+      court.step?.from === voter &&
       self(court) === node &&
       votes(court, true) === Number(yes) &&
       majority(court) === Number(needed),
   },
   {
-    words: rx('which stays at (\\d+) of the (\\d+) votes'),
+    words: rx('still has (\\d+) of the (\\d+) votes'),
     holds: (court, yes, needed) =>
       votes(court, true) === Number(yes) && majority(court) === Number(needed),
   },
   {
-    words: rx(`${N} is elected in term (\\d+) with (\\d+) of (\\d+) votes`),
+    words: rx(`${N} is elected leader for term (\\d+) with (\\d+) of (\\d+) votes`),
     holds: (court, node = '', led, yes, total) =>
       votes(court, true) === Number(yes) &&
       Number(yes) >= majority(court) &&
@@ -158,7 +167,7 @@ const voting: readonly Claim[] = [
   },
   {
     words: rx(
-      `(\\d+) of (\\d+) nodes refused ${N}, so it cannot win term (\\d+) and is a follower`,
+      `(\\d+) of (\\d+) voters have rejected ${N}, so it cannot win term (\\d+) and reverts to follower`,
     ),
     holds: (court, no, total, node = '', lost) =>
       votes(court, false) === Number(no) &&
@@ -167,63 +176,67 @@ const voting: readonly Claim[] = [
       term(court) === Number(lost),
   },
   {
-    words: rx(
-      'the answer of (n\\d+) (?:is late|changes nothing|comes late)|ignores the answer of (n\\d+)',
-    ),
-    holds: ({ step, was, now }, a = '', b = '') =>
-      step?.from === (a || b) &&
+    words: rx('ignores the reply from (n\\d+)'),
+    holds: ({ step, was, now }, whom = '') =>
+      step?.from === whom &&
       nodeIn(was, step.node ?? '').role === nodeIn(now, step.node ?? '').role,
   },
 ];
 
+const learnsTerm = (court: Court, news = '', from = ''): boolean =>
+  court.step?.from === from &&
+  term(court) === Number(news) &&
+  before(court).stable.currentTerm < Number(news);
+
 const terms: readonly Claim[] = [
   {
-    words: rx('(?:learns from|hears from) (n\\d+)(?: that|, the leader of the newer) term (\\d+)'),
-    holds: (court, whom, news) =>
-      court.step?.from === whom &&
-      term(court) === Number(news) &&
-      before(court).stable.currentTerm < Number(news),
+    words: rx('learns of term (\\d+) from (n\\d+)'),
+    holds: (court, news, whom) => learnsTerm(court, news, whom),
   },
   {
-    words: rx('stops? leading'),
+    words: rx('from (n\\d+) with a higher term \\((\\d+)\\)'),
+    holds: (court, whom, news) => learnsTerm(court, news, whom),
+  },
+  {
+    words: rx('steps down'),
     holds: (court) => believes(court.was, self(court)) && !believes(court.now, self(court)),
   },
   {
-    words: rx('stops asking for votes'),
+    words: rx('abandons its election'),
     holds: ({ was, now, step }) =>
       nodeIn(was, step?.node ?? '').role === 'candidate' &&
       FOLLOWS.includes(nodeIn(now, step?.node ?? '').role),
   },
   {
-    words: rx(`asked for votes in term \\d+ too, but ${N} leads it now, so it follows`),
+    words: rx(`learns that ${N} is the leader of term \\d+, so it abandons its election`),
     holds: (court, leader) =>
       nodeIn(court.was, self(court)).role === 'candidate' &&
       nodeIn(court.now, self(court)).leader === leader,
   },
   {
-    words: rx(`(?:accepts ${N} as the leader of term (\\d+)|hears from its leader ${N})`),
+    words: rx(`(?:recognizes ${N} as the leader of term (\\d+)|hears from the leader, ${N})`),
     holds: (court, a = '', inTerm = '', b = '') =>
       nodeIn(court.now, self(court)).leader === (a || b) &&
       (inTerm === '' || term(court) === Number(inTerm)),
   },
   {
-    words: rx('tells the others that it still leads term (\\d+)'),
+    words: rx('the leader of term (\\d+), sends heartbeats'),
     holds: (court, led) => believes(court.now, self(court), led),
   },
   {
-    words: rx('(?:already leads term (\\d+)|already follows (n\\d+) in term \\d+) when'),
+    words: rx('starts as (?:the leader of term (\\d+)|a follower of (n\\d+))'),
     holds: (court, led, leader) =>
       leader === ''
         ? believes(court.now, self(court), led)
         : nodeIn(court.now, self(court)).leader === leader,
   },
   {
-    words: rx('starts as a follower|begins as a follower'),
+    words: rx('starts as a follower'),
     holds: (court) => nodeIn(court.now, self(court)).role === 'follower',
   },
   {
     words: rx(
-      'restarts: its disk kept term (\\d+)(?:, its vote for (n\\d+))? and (\\d+) (entry|entries)',
+      'restarts and recovers term (\\d+)(?:, its vote for (n\\d+))? and (\\d+) log (entry|entries)',
     ),
     holds: (court, kept, votedFor, entries, form) =>
       term(court) === Number(kept) &&
@@ -232,67 +245,71 @@ const terms: readonly Claim[] = [
       (form === 'entry') === (Number(entries) === 1),
   },
   {
-    words: rx('restarts with an empty disk: it begins in term (\\d+), with no vote and no entries'),
+    words: rx(
+      'restarts with an empty disk\\. It starts in term (\\d+), with no vote and an empty log',
+    ),
     holds: (court, kept) =>
       term(court) === Number(kept) &&
       after(court).stable.votedFor === null &&
       after(court).stable.log.length === 0,
   },
   {
-    words: rx('Who leads now, it does not know'),
+    words: rx('It does not know the leader yet'),
     holds: (court) => nodeIn(court.now, self(court)).leader === null,
   },
 ];
 
 const logs: readonly Claim[] = [
   {
-    words: rx('refuses the entries of (n\\d+): they follow an entry (\\d+) that it lacks'),
-    holds: (court, whom, index) =>
+    words: rx('has no entry at index (\\d+), so (n\\d+) must send'),
+    holds: (court, index, whom) =>
       before(court).stable.log.length < Number(index) && court.step?.from === whom,
   },
   {
-    words: rx('they follow an entry (\\d+) of term (\\d+), but its own is of term (\\d+)'),
-    holds: (court, index, wanted, has) =>
+    words: rx('its entry (\\d+) is from term (\\d+), not term (\\d+)'),
+    holds: (court, index, has, wanted) =>
       message(court)['prevIndex'] === Number(index) &&
       message(court)['prevTerm'] === Number(wanted) &&
       has !== wanted,
   },
   {
-    words: rx("(?:sent, up to entry|stores n\\d+'s up to) (\\d+)"),
+    words: rx("stores (?:the entries from the leader, n\\d+,|n\\d+'s entries) up to index (\\d+)"),
     holds: (court, last) => after(court).stable.log.length >= Number(last),
   },
   {
-    words: rx('learns that the entries up to (\\d+) are committed'),
+    words: rx('learns that the entries up to index (\\d+) are committed'),
     holds: (court, index) =>
       after(court).commitIndex === Number(index) &&
       // Told once its disk write is done, the message lies behind.
       (court.step?.message === null || Number(message(court)['leaderCommit']) >= Number(index)),
   },
   {
-    words: rx(`^${N} has stored (?:the log of n\\d+ )?up to entry (\\d+)`),
+    words: rx(`^${N} has acknowledged (?:n\\d+'s|the) entries up to index (\\d+)`),
     holds: ({ witness }, whom = '', index) => (witness.longest.get(whom) ?? 0) >= Number(index),
   },
   {
-    words: rx(`^${N} hears that ${N} still follows it`),
+    words: rx(`^${N} receives an acknowledgment from its follower ${N}`),
     holds: (court, node = '', whom) =>
       believes(court.now, node) && court.step?.from === whom && message(court)['success'] === true,
   },
   {
-    words: rx('leads alone: there is no'),
+    words: rx('is the leader of a single-node cluster'),
     holds: (court) => asked(court).length === 0 && believes(court.now, self(court)),
   },
   {
-    words: rx('The refusal of n\\d+ is old news'),
+    words: rx('The rejection from n\\d+ is out of date'),
     holds: ({ step }) => step?.message?.type === 'AppendEntriesReply',
   },
   {
-    words: rx('lacks what comes before, so n\\d+ tries again from entry (\\d+)|lacks the rest'),
+    words: rx('backs up and retries from index (\\d+)|sends the ones that follow'),
     holds: (court, next) =>
       sentTo(court, 'AppendEntries').length > 0 &&
       (next === '' || after(court).nextIndex[court.step?.from ?? ''] !== undefined),
   },
   {
-    words: rx('Entry (\\d+) is on (?:at least (\\d+) of (\\d+) nodes|the disk of)'),
+    words: rx(
+      '[Ee]ntry (\\d+) is (?:stored on at least (\\d+) of (\\d+) voters|committed as soon as it is on disk)',
+    ),
     holds: (court, index, needed) => {
       const holders = votersOf(court).filter(
         (id) => (court.witness.longest.get(id) ?? 0) >= Number(index),
@@ -305,17 +322,17 @@ const logs: readonly Claim[] = [
     },
   },
   {
-    words: rx('sees older entries on (\\d+) nodes'),
+    words: rx('Entries from earlier terms have reached (\\d+) nodes'),
     holds: (court, needed) => Number(needed) === majority(court),
   },
   {
-    words: rx('appends the request as entry (\\d+) of term (\\d+)'),
+    words: rx('appends the request to its log at index (\\d+) in term (\\d+)'),
     holds: (court, index, inTerm) =>
       after(court).stable.log.length === Number(index) && term(court) === Number(inTerm),
   },
   {
     words: rx(
-      'does not lead(?: and knows no leader)?, so it refuses the request(?: and names (n\\d+))?',
+      'rejects the request because it is not the leader\\. It (?:does not know|redirects the client to (n\\d+))',
     ),
     holds: (court, named = '') =>
       !believes(court.now, self(court)) &&

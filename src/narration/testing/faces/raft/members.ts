@@ -56,29 +56,31 @@ function became(court: Court, who = ''): string {
 
 export const membersClaims: readonly Claim[] = [
   {
-    words: rx(`${N} does not lead, so it cannot change who belongs`),
+    words: rx(`${N} is not the leader, so it cannot change the cluster membership`),
     holds: (court, node = '') => self(court) === node && !isLeader(court),
   },
   {
-    words: rx(`${N} leaves the cluster as it is: (there is nothing|nobody would be left)`),
+    words: rx(
+      'membership change because (?:the configuration would stay|it would leave the cluster with no)',
+    ),
     holds: (court) =>
       isLeader(court) && after(court).members === before(court).members && !sends(court),
   },
   {
-    words: rx('refuses: the last change of the members is not committed yet'),
+    words: rx('because the previous one is not committed yet'),
     holds: (court) => {
       const { members, commitIndex, wanted } = before(court);
       return members.index > commitIndex || members.old !== null || wanted !== null;
     },
   },
   {
-    words: rx(`refuses: ${N} has not caught up yet`),
+    words: rx(`refuses to promote ${N}, which has not caught up`),
     holds: (court, who = '') =>
       configurationIn(before(court), court).learners.includes(who) &&
       (before(court).matchIndex[who] ?? 0) < before(court).commitIndex,
   },
   {
-    words: rx(`${N} must first commit an entry of its own term (\\d+)`),
+    words: rx(`${N} must commit an entry from its current term \\((\\d+)\\)`),
     holds: (court, node = '', term) => {
       const { stable, commitIndex } = before(court);
       const committed = stable.log.chunks.flat()[commitIndex - 1]?.term ?? 0;
@@ -86,38 +88,38 @@ export const membersClaims: readonly Claim[] = [
     },
   },
   {
-    words: rx(`adds ${N}(?: as a (learner)|:)`),
+    words: rx(`adds ${N} as a (?:(learner)|voter)`),
     holds: (court, who, learner) =>
       became(court, who) === (learner === '' ? 'voter' : 'learner') &&
       !votersOf(court).includes(who ?? ''),
   },
   {
-    words: rx(`gives ${N} a vote:`),
+    words: rx(`promotes ${N} to voter`),
     holds: (court, who = '') =>
       became(court, who) === 'voter' &&
       configurationIn(before(court), court).learners.includes(who),
   },
   {
-    words: rx(`takes the vote of ${N} away`),
+    words: rx(`demotes ${N} to learner`),
     holds: (court, who = '') => became(court, who) === 'learner' && votersOf(court).includes(who),
   },
   {
-    words: rx(`removes (?:the learner )?${N}:`),
+    words: rx(`removes (?:the learner )?${N} from the cluster`),
     holds: (court, who) => became(court, who) === 'outside',
   },
   {
-    words: rx('(\\d+) now decide, and (\\d+) are a majority'),
-    holds: (court, count, majority) => {
+    words: rx('A majority is now (\\d+) of (\\d+) voters'),
+    holds: (court, majority, count) => {
       const { voters, old } = configurationIn(after(court), court);
       return old === null && voters.length === Number(count) && half(voters) === Number(majority);
     },
   },
   {
-    words: rx(`: ${N} now decides alone`),
+    words: rx(`leaving ${N} as the only voter`),
     holds: (court, who = '') => configurationIn(after(court), court).voters.join() === who,
   },
   {
-    words: rx('(\\d+) of the (\\d+) old voters and (\\d+) of the (\\d+) new ones \\((.*)\\)'),
+    words: rx('(\\d+) of the (\\d+) old voters and (\\d+) of the (\\d+) new voters \\((.*)\\)'),
     holds: (court, oldNeeded, oldAll, needed, all, names = '') => {
       const { voters, old } = configurationIn(after(court), court);
       return (
@@ -130,51 +132,51 @@ export const membersClaims: readonly Claim[] = [
     },
   },
   {
-    words: rx('the new voters decide alone \\((.*)\\)'),
+    words: rx('switches to the new configuration \\((.*)\\)'),
     holds: (court, names = '') => {
       const { voters, old } = configurationIn(after(court), court);
       return old === null && lists(names, voters);
     },
   },
   {
-    words: rx('now (.*) decide, and (\\d+) are a majority'),
+    words: rx('The voters are now (.*), and a majority is (\\d+)'),
     holds: (court, names = '', needed) => {
       const { voters } = configurationIn(after(court), court);
-      return half(voters) === Number(needed) && (/^\\d+$/.test(names) || lists(names, voters));
+      return half(voters) === Number(needed) && lists(names, voters);
     },
   },
   {
-    words: rx(`The others can do without ${N} now: it has no vote any more, and stops leading`),
+    words: rx(`is committed and ${N} is no longer a voter, so it steps down`),
     holds: (court, node = '') =>
       !votersOf(court).includes(node) && believes(court.was, node) && !believes(court.now, node),
   },
   {
-    words: rx(`For ${N} the voters are now (.*)\\.`),
+    words: rx(`^${N} .* Its list of voters is now (.*)\\.`),
     holds: (court, node, names = '') =>
       self(court) === node && lists(names, configurationIn(after(court), court).voters),
   },
   {
-    words: rx(`for ${N}, the old voters and the new ones must now both agree`),
+    words: rx(`${N} stores a joint configuration`),
     holds: (court, node) =>
       self(court) === node && configurationIn(after(court), court).old !== null,
   },
   {
-    words: rx(`${N} has no vote, so it does not ask for any`),
+    words: rx(`${N} is not a voter, so it does not start an election`),
     holds: (court, node = '') =>
       self(court) === node && !votersOf(court).includes(node) && !sends(court),
   },
   {
-    words: rx('has (\\d+) of (\\d+) old votes and (\\d+) of (\\d+) new ones'),
+    words: rx('has votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
     holds: (court, oldYes, oldAll, yes, all) =>
       isCounted(court, 'RequestVote', [oldYes, oldAll, yes, all]),
   },
   {
-    words: rx('(\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new ones would vote for it'),
+    words: rx('has pre-votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
     holds: (court, oldYes, oldAll, yes, all) =>
       isCounted(court, 'PreVote', [oldYes, oldAll, yes, all]),
   },
   {
-    words: rx('majority of the old voters and (?:on )?one of the new voters|both majorities'),
+    words: rx('(?<!requires )[Mm]ajorities of both the old and the new voters|both majorities'),
     holds: (court) => configurationIn(before(court), court).old !== null,
   },
 ];
@@ -182,20 +184,22 @@ export const membersClaims: readonly Claim[] = [
 /** Claims about snapshots of a log. */
 export const snapshotClaims: readonly Claim[] = [
   {
-    words: rx(`${N} lacks entries that ${N} has dropped, .* snapshot of the first (\\d+) instead`),
+    words: rx(
+      `${N} needs entries that ${N} has already compacted, .* snapshot up to index (\\d+) instead`,
+    ),
     holds: (court, whom, node, first) =>
       self(court) === node &&
       sentTo(court, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() === whom,
   },
   {
-    words: rx(`takes over the snapshot of ${N}: it stands for the first (\\d+) entries`),
+    words: rx(`installs ${N}'s snapshot, which covers the log up to index (\\d+)`),
     holds: (court, from, first) =>
       court.step?.from === from &&
       after(court).stable.snapshot?.index === Number(first) &&
       before(court).commitIndex < Number(first),
   },
   {
-    words: rx('its disk kept term (\\d+), a snapshot of the first (\\d+) entries'),
+    words: rx('recovers term (\\d+), a snapshot up to index (\\d+)'),
     holds: (court, term, first) =>
       after(court).stable.currentTerm === Number(term) &&
       after(court).stable.snapshot?.index === Number(first),

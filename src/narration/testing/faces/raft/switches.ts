@@ -23,9 +23,13 @@ function answers(court: Court, granted: boolean): number {
 const says = (court: Court, granted: boolean): boolean =>
   message(court)['type'] === 'PreVoteReply' && message(court)['granted'] === granted;
 
+/** True if a caption names the pre-candidate, the voter, the pre-votes so far and the number needed. */
+const isTally = (court: Court, told: readonly (string | undefined)[]): boolean =>
+  [self(court), court.step?.from, answers(court, true), majority(court)].join() === told.join();
+
 const preVotes: readonly Claim[] = [
   {
-    words: rx(`election timer of ${N} ends. Before it begins term (\\d+), it asks`),
+    words: rx(`${N} times out\\. Before starting term (\\d+), it sends PreVote`),
     holds: (court, node, next) =>
       self(court) === node &&
       after(court).stable.currentTerm === Number(next) - 1 &&
@@ -35,41 +39,41 @@ const preVotes: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`${N} would (not )?vote for ${N} in term (\\d+)`),
-    holds: (court, voter, not, whom = '', asked) =>
+    words: rx(`^${N} (grants|rejects) ${N}'s PreVote(?: for term (\\d+))?`),
+    holds: (court, voter, verb, whom = '', asked) =>
       self(court) === voter &&
       message(court)['type'] === 'PreVote' &&
-      message(court)['term'] === Number(asked) &&
-      sentTo(court, 'PreVoteReply', (m) => m['granted'] === (not === '')).includes(whom),
+      (asked === '' || message(court)['term'] === Number(asked)) &&
+      sentTo(court, 'PreVoteReply', (m) => m['granted'] === (verb === 'grants')).includes(whom),
   },
   {
-    words: rx('vote for n\\d+ in term (\\d+): it is in term (\\d+) already'),
+    words: rx('PreVote for term (\\d+) because it is already in term (\\d+)'),
     holds: (court, asked, own) =>
       Number(asked) < Number(own) && before(court).stable.currentTerm === Number(own),
   },
   {
-    words: rx(`vote for ${N} in term (\\d+): ${N} leads that term already`),
-    holds: (court, _, asked, leader) => {
+    words: rx(`PreVote for term (\\d+) because ${N} is already the leader of that term`),
+    holds: (court, asked, leader) => {
       const { stable, leaderHint } = before(court);
       return leaderHint === leader && stable.currentTerm === Number(asked);
     },
   },
   {
-    words: rx(`in term (\\d+): in that term it has voted for ${N}`),
+    words: rx(`for term (\\d+) because it has already voted for ${N} in that term`),
     holds: (court, asked, whom) => {
       const { currentTerm, votedFor } = before(court).stable;
       return votedFor === whom && currentTerm === Number(asked);
     },
   },
   {
-    words: rx(`it has just heard from ${N}`),
+    words: rx(`it has recently heard from the leader, ${N}`),
     holds: (court, leader) => {
       const { heardLeaderUs, leaderHint } = before(court);
       return leaderHint === leader && heardLeaderUs !== null && heardLeaderUs <= clockUs(court);
     },
   },
   {
-    words: rx('It writes nothing and stays in term (\\d+)'),
+    words: rx('It writes nothing to disk and stays in term (\\d+)'),
     holds: (court, own) =>
       after(court).stable === before(court).stable ||
       (after(court).stable.currentTerm === Number(own) &&
@@ -77,24 +81,27 @@ const preVotes: readonly Claim[] = [
         court.step?.effects.every((effect) => effect.do !== 'persist') === true),
   },
   {
-    words: rx(`${N} would (not )?vote for ${N}: (?:that makes|still) (\\d+) of the (\\d+) that`),
-    holds: (court, voter, not, node, yes, needed) =>
-      court.step?.from === voter &&
-      self(court) === node &&
-      says(court, not === '') &&
-      answers(court, true) === Number(yes) &&
-      majority(court) === Number(needed),
+    words: rx(`${N} receives ${N}'s pre-vote and now has (\\d+) of the (\\d+) pre-votes`),
+    holds: (court, node, voter, yes, needed) =>
+      says(court, true) && isTally(court, [node, voter, yes, needed]),
   },
   {
-    words: rx(`(\\d+) of (\\d+) nodes would vote for ${N}, a majority`),
-    holds: (court, yes, total, node) =>
+    words: rx(`${N} has denied its pre-vote, so ${N} still has (\\d+) of the (\\d+) pre-votes`),
+    holds: (court, voter, node, yes, needed) =>
+      says(court, false) && isTally(court, [node, voter, yes, needed]),
+  },
+  {
+    words: rx(`${N} has pre-votes from (\\d+) of (\\d+) voters, a majority`),
+    holds: (court, node, yes, total) =>
       self(court) === node &&
       answers(court, true) === Number(yes) &&
       Number(yes) >= majority(court) &&
       votersOf(court).length === Number(total),
   },
   {
-    words: rx(`(\\d+) of (\\d+) nodes would not vote for ${N}, so it stays in term (\\d+)`),
+    words: rx(
+      `(\\d+) of (\\d+) voters have rejected ${N}'s PreVote, so it reverts to follower in term (\\d+)`,
+    ),
     holds: (court, no, total, node = '', own) =>
       answers(court, false) === Number(no) &&
       Number(no) > Number(total) - majority(court) &&
@@ -102,14 +109,14 @@ const preVotes: readonly Claim[] = [
       after(court).stable.currentTerm === Number(own),
   },
   {
-    words: rx(`asked who would vote for it, but ${N} leads term (\\d+), so it follows`),
+    words: rx(`learns that ${N} is the leader of term (\\d+), so it abandons its pre-vote`),
     holds: (court, leader, term) =>
       nodeIn(court.was, self(court)).role === 'precandidate' &&
       nodeIn(court.now, self(court)).leader === leader &&
       after(court).stable.currentTerm === Number(term),
   },
   {
-    words: rx('so it asks no further'),
+    words: rx('abandons its pre-vote'),
     holds: (court) =>
       nodeIn(court.was, self(court)).role === 'precandidate' &&
       nodeIn(court.now, self(court)).role === 'follower',
@@ -118,7 +125,7 @@ const preVotes: readonly Claim[] = [
 
 const contact: readonly Claim[] = [
   {
-    words: rx('(\\d+) of (\\d+) nodes have answered since n\\d+ last looked, itself included'),
+    words: rx('has heard from (?:only )?(\\d+) of (\\d+) voters, including itself'),
     holds: (court, active, total) => {
       const present = votersOf(court).filter(
         (id) => id === self(court) || before(court).active[id],
@@ -127,11 +134,11 @@ const contact: readonly Claim[] = [
     },
   },
   {
-    words: rx('itself included, so it (goes on|stops)'),
-    holds: (court, what) => believes(court.now, self(court)) === (what === 'goes on'),
+    words: rx('quorum check(?:\\. It| and|, so n\\d+) (remains|steps down)'),
+    holds: (court, what) => believes(court.now, self(court)) === (what === 'remains'),
   },
   {
-    words: rx(`${N} does not answer ${N}, which wants to lead`),
+    words: rx(`${N} ignores ${N}'s vote request`),
     holds: (court, node, whom) =>
       self(court) === node &&
       court.step?.from === whom &&
@@ -139,14 +146,16 @@ const contact: readonly Claim[] = [
       court.step.effects.every((effect) => effect.do !== 'send'),
   },
   {
-    words: rx(`A majority has answered ${N}, so its lease runs for another (\\d+) ms`),
+    words: rx(
+      `A majority has acknowledged ${N}'s heartbeat, so its lease is valid for another (\\d+) ms`,
+    ),
     holds: (court, node, left) => {
       const leftUs = Math.max(0, after(court).leaseUntilUs - clockUs(court));
       return self(court) === node && Math.round(leftUs / 1000) === Number(left);
     },
   },
   {
-    words: rx('lease of n\\d+ (?:has run out without|is ended by hand)'),
+    words: rx("n\\d+'s lease (?:expires before|timer is fired manually)"),
     holds: (court) => court.step?.event.timer?.name === 'lease',
   },
 ];
@@ -154,7 +163,7 @@ const contact: readonly Claim[] = [
 const reads: readonly Claim[] = [
   {
     words: rx(
-      `${N}[^,]*(?:, so it)? answers the read of (\\w+)[^:]*: (?:there is nothing|(\\w+))\\.`,
+      `^${N}[^,]*(?:, so it)? serves the read of (\\w+)[^.]*\\. The (?:key has no value|value is “(\\w+)”)\\.`,
     ),
     holds: (court, node, key = '', value = '') => {
       const answered = after(court).answered.at(-1);
@@ -171,19 +180,17 @@ const reads: readonly Claim[] = [
     holds: (court) => before(court).leaseUntilUs > clockUs(court),
   },
   {
-    words: rx(
-      'Before n\\d+ answers the read of (\\w+), it asks whether it still (?:leads|is the head of the servers)',
-    ),
+    words: rx('Before serving the read of (\\w+), n\\d+ sends heartbeats'),
     holds: (court, key) =>
       after(court).reading.at(-1)?.key === key &&
       sentTo(court, 'AppendEntries').length === court.ids.length - 1,
   },
   {
-    words: rx('answers the (\\d+) reads that waited'),
+    words: rx('serves (\\d+) pending reads'),
     holds: (court, count) => after(court).answered.length === Number(count),
   },
   {
-    words: rx(`is handing over to ${N}, so it takes no request`),
+    words: rx(`rejects the request because it is transferring leadership to ${N}`),
     holds: (court, target) =>
       before(court).transferee === target &&
       after(court).stable.log.length === before(court).stable.log.length,
@@ -192,38 +199,42 @@ const reads: readonly Claim[] = [
 
 const transfers: readonly Claim[] = [
   {
-    words: rx('does not lead, so it has nothing to hand over'),
+    words: rx('is not the leader, so it cannot transfer leadership'),
     holds: (court) => !believes(court.now, self(court)),
   },
   {
-    words: rx('knows nobody like that to hand over to'),
+    words: rx('remains the leader\\. It can only transfer leadership'),
     holds: (court) => after(court).transferee === null && believes(court.now, self(court)),
   },
   {
-    words: rx(`goes on handing over to ${N}|will hand over to ${N}, and first sends`),
+    words: rx(`is already transferring leadership to ${N}|starts transferring leadership to ${N}`),
     holds: (court, a = '', b = '') => after(court).transferee === (a || b),
   },
   {
-    words: rx(`hands over: ${N} has the whole log, so|^${N} has the whole log of`),
+    words: rx(
+      `transfers leadership to ${N}, whose log is up-to-date|^${N}'s log is now up-to-date`,
+    ),
     holds: (court, a = '', b = '') =>
       after(court).transferee === (a || b) && sentTo(court, 'TimeoutNow').includes(a || b),
   },
   {
-    words: rx(`${N} has not taken over, so ${N} gives it up`),
+    words: rx(`${N} has not taken over in time, so ${N} aborts the transfer`),
     holds: (court, target, node = '') =>
       before(court).transferee === target &&
       after(court).transferee === null &&
       believes(court.now, node),
   },
   {
-    words: rx(`${N} hands over to ${N}, which asks`),
-    holds: (court, leader, node) =>
+    words: rx(`${N} receives TimeoutNow from ${N}`),
+    holds: (court, node, leader) =>
       court.step?.from === leader &&
       self(court) === node &&
       message(court)['type'] === 'TimeoutNow',
   },
   {
-    words: rx(`is in term (\\d+) already, so the word of ${N} comes too late|stand again for ${N}`),
+    words: rx(
+      `is already in term (\\d+), so it ignores the outdated TimeoutNow from ${N}|so it ignores TimeoutNow from ${N}`,
+    ),
     holds: (court, own, a = '', b = '') =>
       court.step?.from === (a || b) &&
       (own === '' || Number(message(court)['term']) < Number(own)) &&
