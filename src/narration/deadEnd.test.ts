@@ -103,7 +103,7 @@ describe('deadEnd', () => {
     const single = { v: 2, algorithm: 'paxos', nodes: 5, seed: '1', params: { variant: 'single' } };
     const run = new Recording({ ...single, commands } as unknown as Scenario, paxos).goOn(6e6);
     expect(words(run)).toBe(
-      'The network is torn. n5 leads all the same: n1, n2, n3 cannot talk with it, but accepted it before, and nobody chooses again.',
+      'The network is partitioned, but n5 remains the leader. Although n1, n2, n3 cannot reach it, the decision is final.',
     );
     expect(deadEnd(run)).toMatchObject({ wayOn: 'heal' });
   });

@@ -134,12 +134,17 @@ describe('says what a leader still waits for', () => {
       5008,
       /the lease of n1 runs .*, and n2, the next in the queue, is paused\.$/,
     ],
-    ['chubby', 'jeopardy-safe', 5951, /n1, n2, n3, n4, n5 restarted and may not vote for another/],
+    [
+      'chubby',
+      'jeopardy-safe',
+      5951,
+      /After a restart, n1, n2, n3, n4, n5 cannot vote for another/,
+    ],
     [
       'paxos',
       'duel-ends',
       37,
-      /^Nobody leads yet: n1, n2 ask to\. .* in ballot 2 only n2 did so far\.$/,
+      /^There is no leader yet, but n1, n2 are proposing\. Ballot 2 .* only n2 accepted it so far\.$/,
     ],
     ['zookeeper-fle', 'longest-log', 247, /n2 is elected, but leads only once enough have joined/],
   ] as const)('%s, %s', async (id, preset, ms, says) => {

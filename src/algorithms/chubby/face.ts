@@ -33,6 +33,7 @@ function looks(
 /** A yes or a no, by one field of the message. */
 function answers(
   word: string,
+  initial: string,
   field: string,
   carries?: string,
 ): (message: AnyMessage) => MessageFace {
@@ -40,7 +41,7 @@ function answers(
     const isYes = message[field] !== false && message[field] !== null;
     return {
       word: `word.${word}.${isYes ? 'yes' : 'no'}`,
-      initial: isYes ? 'Y' : 'N',
+      initial,
       shape: isYes ? 'grant' : 'refusal',
       colour: isYes ? 'yes' : 'no',
       ...(carries !== undefined && isYes && { carries: Number(message[carries]) }),
@@ -54,31 +55,31 @@ function carrying(face: () => MessageFace, field: string): (message: AnyMessage)
 }
 
 const messages: Face['messages'] = {
-  VOTE_REQ: looks('VOTE_REQ', 'V', 'request', 'ask'),
-  VOTE: answers('VOTE', 'granted'),
+  VOTE_REQ: looks('VOTE_REQ', 'VR', 'request', 'ask'),
+  VOTE: answers('VOTE', 'V', 'granted'),
   RENEW: looks('RENEW', 'R', 'routine', 'quiet'),
-  RENEW_ACK: looks('RENEW_ACK', 'ok', 'routine', 'quiet'),
+  RENEW_ACK: looks('RENEW_ACK', 'RA', 'routine', 'quiet'),
   WRITE: looks('WRITE', 'W', 'request', 'ask'),
-  WRITE_ACK: looks('WRITE_ACK', 'ok', 'answer', 'yes'),
-  WHO_IS_MASTER: looks('WHO_IS_MASTER', '?', 'request', 'ask'),
+  WRITE_ACK: looks('WRITE_ACK', 'WA', 'answer', 'yes'),
+  WHO_IS_MASTER: looks('WHO_IS_MASTER', 'WIM', 'request', 'ask'),
   MASTER: ({ master }) =>
     master === null
-      ? { word: 'word.MASTER.none', initial: 'N', shape: 'refusal', colour: 'no' }
+      ? { word: 'word.MASTER.none', initial: 'M', shape: 'refusal', colour: 'no' }
       : {
           ...{ word: 'word.MASTER', initial: 'M', shape: 'answer', colour: 'lead' },
           carries: String(master),
         },
   OPEN: looks('OPEN', 'O', 'request', 'ask'),
-  OPENED: carrying(looks('OPENED', 'S', 'grant', 'yes'), 'session'),
-  KEEPALIVE: looks('KEEPALIVE', 'K', 'request', 'quiet'),
-  KEEPALIVE_REPLY: looks('KEEPALIVE_REPLY', 'K', 'grant', 'yes'),
-  WRONG_EPOCH: carrying(looks('WRONG_EPOCH', 'E', 'refusal', 'no'), 'epoch'),
-  SESSION_EXPIRED: looks('SESSION_EXPIRED', 'X', 'refusal', 'no'),
+  OPENED: carrying(looks('OPENED', 'OD', 'grant', 'yes'), 'session'),
+  KEEPALIVE: looks('KEEPALIVE', 'KA', 'request', 'quiet'),
+  KEEPALIVE_REPLY: looks('KEEPALIVE_REPLY', 'KAR', 'grant', 'yes'),
+  WRONG_EPOCH: carrying(looks('WRONG_EPOCH', 'WE', 'refusal', 'no'), 'epoch'),
+  SESSION_EXPIRED: looks('SESSION_EXPIRED', 'SE', 'refusal', 'no'),
   ACQUIRE: looks('ACQUIRE', 'A', 'request', 'ask'),
-  LOCK: answers('LOCK', 'generation', 'generation'),
-  SET_CONTENTS: carrying(looks('SET_CONTENTS', 'P', 'request', 'lead'), 'generation'),
-  CONTENTS_SET: answers('CONTENTS_SET', 'done', 'generation'),
-  RELEASE: carrying(looks('RELEASE', 'F', 'announce', 'ask'), 'generation'),
+  LOCK: answers('LOCK', 'L', 'generation', 'generation'),
+  SET_CONTENTS: carrying(looks('SET_CONTENTS', 'SC', 'request', 'lead'), 'generation'),
+  CONTENTS_SET: answers('CONTENTS_SET', 'CS', 'done', 'generation'),
+  RELEASE: carrying(looks('RELEASE', 'REL', 'announce', 'ask'), 'generation'),
 };
 
 const ROUTINE: readonly string[] = ['RENEW', 'RENEW_ACK'];

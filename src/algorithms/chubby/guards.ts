@@ -69,8 +69,8 @@ const VR2 = on<VoteReq>('VOTE_REQ', (s, m, _from, step) => {
     m.ballot > promisedBallot || (m.ballot === promisedBallot && m.candidate === acceptedMaster);
   return [
     equals('waitUntil', s.waitUntil, [null]),
-    guard('promised to nobody else', isAway ? shown(s.promisedTo) : '', !isAway),
-    guard('b > promisedBallot, or the same vote', `${m.ballot}, ${promisedBallot}`, isNew),
+    guard('not promised to another replica', isAway ? shown(s.promisedTo) : '', !isAway),
+    guard('b > promisedBallot, or a repeated request', `${m.ballot}, ${promisedBallot}`, isNew),
   ];
 });
 
@@ -88,7 +88,7 @@ const VO3 = on<Vote>('VOTE', (s, _m, from, step) => {
   const count = votes.filter(({ granted }) => granted).length;
   const leaseEnd = leaseFrom(s.sentUs, paramsOf(step));
   return [
-    guard('a majority granted', `${count} of ${all.length}`, isWon({ ...s, votes }, all)),
+    guard('a majority granted the vote', `${count} of ${all.length}`, isWon({ ...s, votes }, all)),
     compares('now', nowOf(step), '<', 'tSend + lease', leaseEnd),
   ];
 });
@@ -99,7 +99,11 @@ const RN4 = on<RenewAck>('RENEW_ACK', (s, m, from, step) => {
   return [
     isMaster(s),
     compares('b', m.ballot, '=', 'my ballot', s.ballot),
-    guard('no majority takes its writes', `${beyond.length} do not`, isBeyond({ beyond }, all)),
+    guard(
+      'no majority accepts its writes',
+      `rejected by ${beyond.length}`,
+      isBeyond({ beyond }, all),
+    ),
   ];
 });
 
@@ -107,17 +111,17 @@ const RN3OnAck = on<RenewAck>('RENEW_ACK', (s, m, from, step) => {
   const ours = [isMaster(s), compares('b', m.ballot, '=', 'my ballot', s.ballot)];
   if (!applies(ours) || applies(RN4(step))) return applies(ours) ? null : ours;
   const done = newestRound({ ...s, rounds: answered(s, m, from) }, step.world.candidates);
-  const asked = guard('a majority answered a round', shown(done?.round), done !== null);
+  const asked = guard('a majority acknowledged a round', shown(done?.round), done !== null);
   if (done === null) return [...ours, asked];
   const leaseEnd = leaseFrom(done.sentUs, paramsOf(step));
-  return [...ours, asked, compares('its lease', leaseEnd, '>', 'leaseEnd', s.leaseEnd ?? 0)];
+  return [...ours, asked, compares('new lease end', leaseEnd, '>', 'leaseEnd', s.leaseEnd ?? 0)];
 });
 
 const RN3 = either(
   RN3OnAck,
   ring('renew', (s, { world }) => [
     isMaster(s),
-    compares('replicas', world.candidates.length, '=', 'a cell of', 1),
+    compares('replicas', world.candidates.length, '=', 'one', 1),
   ]),
 );
 
@@ -127,7 +131,7 @@ const WR4 = on<WriteAck>('WRITE_ACK', (s, m, from, step) => {
   const ours = [isMaster(s), compares('b', m.ballot, '=', 'my ballot', s.ballot)];
   if (!applies(ours)) return ours;
   const { committed } = committedWith(s, m, from, step.world.candidates);
-  return [...ours, compares('a majority has', committed, '>', 'written', s.committed)];
+  return [...ours, compares('majority version', committed, '>', 'committed', s.committed)];
 });
 
 const TK2 = on<WriteAck>('WRITE_ACK', (s, _m, _from, step) =>
@@ -137,7 +141,7 @@ const TK2 = on<WriteAck>('WRITE_ACK', (s, _m, _from, step) =>
 /** A new master lets everything through once this holds of the leases that are left. */
 const allKnow = (leases: readonly { readonly acknowledged: boolean }[]): Guard =>
   guard(
-    'every session acknowledged',
+    'every session has acknowledged the failover',
     `${leases.filter(({ acknowledged }) => acknowledged).length} of ${leases.length}`,
     leases.every(({ acknowledged }) => acknowledged),
   );
@@ -184,13 +188,13 @@ function onCall(
 }
 
 const epochIs = (s: ReplicaState, { epoch }: { readonly epoch: number }): Guard =>
-  compares('its epoch', epoch, '=', 'epoch', s.stable.database.epoch);
+  compares('caller’s epoch', epoch, '=', 'epoch', s.stable.database.epoch);
 const epochIsNot = (s: ReplicaState, { epoch }: { readonly epoch: number }): Guard =>
-  differs('its epoch', epoch, [s.stable.database.epoch]);
+  differs('caller’s epoch', epoch, [s.stable.database.epoch]);
 const isKnown = (s: ReplicaState, { session }: { readonly session: number }): Guard =>
-  guard('its session is known', String(session), leaseOf(s, session) !== undefined);
+  guard('the session is known', String(session), leaseOf(s, session) !== undefined);
 const isUnknown = (s: ReplicaState, { session }: { readonly session: number }): Guard =>
-  guard('its session is unknown', String(session), leaseOf(s, session) === undefined);
+  guard('the session is unknown', String(session), leaseOf(s, session) === undefined);
 
 const served = (s: ReplicaState): readonly Guard[] => [
   isMaster(s),
@@ -221,11 +225,13 @@ const SE7: Ask = either(
     const lease = leaseOf(s, m.session);
     const kept = lease && { ...lease, kept: { number: m.number, sinceUs: now } };
     const isNow = isDue(kept, now, paramsOf(step)) || applies(TK3(step));
-    return [guard('its lease is nearly over, or there is an event', '', isNow)];
+    return [guard('the session lease is about to expire, or there is an event', '', isNow)];
   }),
   ring('hold', (s, step) => {
     const lease = leaseOf(s, Number(step.event.timer?.key));
-    return [guard('its lease is nearly over', '', isDue(lease, nowOf(step), paramsOf(step)))];
+    return [
+      guard('the session lease is about to expire', '', isDue(lease, nowOf(step), paramsOf(step))),
+    ];
   }),
   ring('session', (s, step) => (applies(TK3(step)) ? [someKept(without(s, step))] : null)),
   (step) => (applies(LK5(step)) || applies(LK7(step)) ? [someKept(leasesOf(step))] : null),
@@ -240,14 +246,18 @@ const someKept = (leases: readonly Lease[]): Guard => {
 
 const SE9 = ring('session', (s, step) => {
   const lease = leaseOf(s, Number(step.event.timer?.key));
-  return lease === undefined ? null : [reached(step, 'its lease', lease.endUs)];
+  return lease === undefined ? null : [reached(step, 'lease end', lease.endUs)];
 });
 
 // ------------------------------------------------------------------------------ lock and file
 
 const LK1 = onCall(['ACQUIRE'], (s, m, step) => [
   ...admitted(s, m),
-  guard('free and not in its lock-delay, or its own', '', mayAcquire(s, m.session, nowOf(step))),
+  guard(
+    'the lock is free with no lock-delay, or the caller holds it',
+    '',
+    mayAcquire(s, m.session, nowOf(step)),
+  ),
 ]);
 const LK3 = onCall(['SET_CONTENTS'], (s, m) => [...current(s, m), sequencer(s, m, true)]);
 const LK5 = onCall(['RELEASE'], (s, m) => [...admitted(s, m), sequencer(s, m, true)]);
@@ -257,7 +267,7 @@ const LK7 = ring('lockDelay', (s, step) =>
 
 function sequencer(s: ReplicaState, m: Sequenced, wanted: boolean): Guard {
   const { holder, generation } = s.stable.database;
-  const text = wanted ? 'its sequencer is valid' : 'its sequencer is not valid';
+  const text = wanted ? 'the sequencer is valid' : 'the sequencer is not valid';
   const value = `${m.session}, ${m.generation}; ${shown(holder)}, ${generation}`;
   return guard(text, value, isValid(s.stable.database, m) === wanted);
 }
@@ -279,12 +289,12 @@ export const guards: Guards = {
       return [
         differs('role', s.role, ['master']),
         equals('waitUntil', s.waitUntil, [null]),
-        guard('promised to nobody else', isAway ? shown(s.promisedTo) : '', !isAway),
+        guard('not promised to another replica', isAway ? shown(s.promisedTo) : '', !isAway),
       ];
     }),
   ),
   VR1: on<VoteReq>('VOTE_REQ', (s, m, _from, step) => [
-    guard('waiting, promised to another, or an old ballot', '', !mayGrant(s, m, nowOf(step))),
+    guard('waiting, promised to another replica, or b is stale', '', !mayGrant(s, m, nowOf(step))),
   ]),
   VR2,
   VO1,
@@ -296,7 +306,7 @@ export const guards: Guards = {
   }),
   RN1: ring('renew', (s) => [isMaster(s)]),
   RN2: on<Renew>('RENEW', (s, _m, from, step) => [
-    guard('promised to nobody else', shown(s.promisedTo), mayFollow(s, from, nowOf(step))),
+    guard('not promised to another replica', shown(s.promisedTo), mayFollow(s, from, nowOf(step))),
   ]),
   RN3,
   RN4,
@@ -304,7 +314,7 @@ export const guards: Guards = {
   WR1: (step) => ([TK1, SE8, SE9, LK1, LK3, LK5].some((ask) => applies(ask(step))) ? [] : null),
   WR2: on<Write>('WRITE', (s, m) => [
     guard(
-      'b = promisedBallot and it is newer',
+      'b = promisedBallot and the version is newer',
       `${m.ballot}, ${s.stable.promisedBallot}`,
       mayWrite(s, m),
     ),
@@ -313,7 +323,7 @@ export const guards: Guards = {
     isMaster(s),
     compares('b', m.ballot, '=', 'my ballot', s.ballot),
     differs('stage', s.stage, ['elected']),
-    compares('its version', m.version, '<', 'version', s.stable.version),
+    compares('sender’s version', m.version, '<', 'version', s.stable.version),
     compares('promisedBallot', m.promised, '<=', 'my ballot', s.ballot),
   ]),
   WR4,
@@ -326,14 +336,14 @@ export const guards: Guards = {
   SE4: either(
     on<KeepAlive>('KEEPALIVE', (s, m) => [...served(s), isUnknown(s, m)]),
     onCall(['ACQUIRE', 'RELEASE'], (s, m) => [...open(s), epochIs(s, m), isUnknown(s, m)]),
-    parked((s, session) => !isOnDisk(s, session), 'a kept KeepAlive of no session'),
+    parked((s, session) => !isOnDisk(s, session), 'a held KeepAlive has an unknown session'),
   ),
   SE5: either(
     on<KeepAlive>('KEEPALIVE', (s, m) => [...served(s), isKnown(s, m), epochIsNot(s, m)]),
     onCall(CALLS, (s, m) => [...open(s), epochIsNot(s, m)]),
     parked(
       (s, session, epoch) => isOnDisk(s, session) && epoch !== s.stable.database.epoch,
-      'a kept KeepAlive of an older epoch',
+      'a held KeepAlive has an older epoch',
     ),
   ),
   SE6,
@@ -344,7 +354,11 @@ export const guards: Guards = {
   LK2: either(
     onCall(['ACQUIRE'], (s, m, step) => [
       ...admitted(s, m),
-      guard('held by another, or in its lock-delay', '', !mayAcquire(s, m.session, nowOf(step))),
+      guard(
+        'another session holds the lock, or a lock-delay is active',
+        '',
+        !mayAcquire(s, m.session, nowOf(step)),
+      ),
     ]),
     onCall(['SET_CONTENTS'], (s, m) => [...current(s, m), sequencer(s, m, false)]),
   ),

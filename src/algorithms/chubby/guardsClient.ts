@@ -40,12 +40,16 @@ const has = (name: string, value: number | string | null): Guard => differs(name
 
 /** The answer is to what it asked last. */
 const isAwaited = ({ awaited }: ClientState, number: number): Guard =>
-  equals('its number', number, [awaited?.number ?? null]);
+  equals('request number', number, [awaited?.number ?? null]);
 
 const CS0 = onEvent(['start', 'restart'], (_s, step) => (isClient(step) ? [] : null));
 
 const heard = (s: ClientState, m: Located, from: string): Guard =>
-  guard('it answers my current search, or is a redirect from my master', '', listens(s, m, from));
+  guard(
+    'the reply matches the current lookup or is a redirect from the master',
+    '',
+    listens(s, m, from),
+  );
 
 const CS3 = onMessage<ClientState, Located>('MASTER', (s, m, from) => [
   heard(s, m, from),
@@ -57,7 +61,7 @@ const CS4 = onMessage<ClientState, Opened>('OPENED', (s, m, _from, step) => {
   const asked = [equals('session', s.session, [null]), isAwaited(s, m.number)];
   if (s.awaited === null) return asked;
   const end = s.awaited.sentUs + trusted(m.leaseLen, paramsOf(step));
-  return [...asked, compares('now', nowOf(step), '<', 'its lease', end)];
+  return [...asked, compares('now', nowOf(step), '<', 'lease end', end)];
 });
 
 const CS5 = onMessage<ClientState, KeepAliveReply>('KEEPALIVE_REPLY', (s, m) => [
@@ -74,7 +78,7 @@ function newEnd(s: ClientState, step: Step): Micros {
 const CS7 = onMessage<ClientState, KeepAliveReply>('KEEPALIVE_REPLY', (s, _m, _from, step) => {
   if (!applies(CS5(step))) return null;
   return [
-    compares('now', nowOf(step), '<', 'its lease', newEnd(s, step)),
+    compares('now', nowOf(step), '<', 'lease end', newEnd(s, step)),
     equals('status', s.status, ['jeopardy']),
   ];
 });
@@ -86,7 +90,7 @@ function isSafeAfter(s: ClientState, step: Step): boolean {
 
 const CS6 = onTimer<ClientState>('clientLease', (s, step) => {
   if (s.leaseEnd === null) return null;
-  const over = compares('now', nowOf(step), '>=', 'its lease', s.leaseEnd);
+  const over = compares('now', nowOf(step), '>=', 'lease end', s.leaseEnd);
   return [equals('status', s.status, ['safe']), over];
 });
 
@@ -97,7 +101,7 @@ const CS8 = onTimer<ClientState>('grace', (s, step) => {
 });
 
 const CS9 = onMessage<ClientState, SessionExpired>('SESSION_EXPIRED', (s, m) => [
-  equals('its session', m.session, [s.session]),
+  equals('reported session', m.session, [s.session]),
 ]);
 
 const isIdle = ({ seeking }: ClientState): Guard => equals('seeking', seeking, [false]);
@@ -109,14 +113,14 @@ const CS1: Ask = either(
 );
 
 const CL2 = onMessage<ClientState, Lock>('LOCK', (s, m) => [
-  guard('granted, and I hold none', shown(m.generation), isGranted(s, m)),
+  guard('the lock is granted and not already held', shown(m.generation), isGranted(s, m)),
 ]);
 
 /** What it does with an answer once its session is safe. */
 function onExtended(ask: (s: ClientState) => readonly Guard[]): Ask {
   return onMessage<ClientState, KeepAliveReply>('KEEPALIVE_REPLY', (s, _m, _from, step) => {
     if (!applies(CS5(step))) return null;
-    const safe = guard('my session is safe', '', isSafeAfter(s, step));
+    const safe = guard('the session is safe', '', isSafeAfter(s, step));
     return [safe, has('master', s.master), ...ask(s)];
   });
 }
@@ -127,7 +131,7 @@ export const clientGuards: Guards = {
   CS2: onMessage<ClientState, Located>('MASTER', (s, m, from) => [
     heard(s, m, from),
     has('master', m.master),
-    guard('I am searching, or it is the first redirect', '', !shouldBackOff(s, m)),
+    guard('a lookup is in progress, or this is the first redirect', '', !shouldBackOff(s, m)),
   ]),
   CS3,
   CS4,
@@ -142,7 +146,7 @@ export const clientGuards: Guards = {
   ]),
   CS11: onMessage<ClientState, Located>('MASTER', (s, m, from) => [
     heard(s, m, from),
-    guard('a redirect that names no master, or not the first', '', shouldBackOff(s, m)),
+    guard('the redirect names no master or follows another redirect', '', shouldBackOff(s, m)),
   ]),
   CL1: either(
     (step) => (applies(CS4(step)) ? [] : null),
@@ -153,18 +157,18 @@ export const clientGuards: Guards = {
     onExtended((s) => [has('lock', s.holds)]),
     onMessage<ClientState, Lock>('LOCK', (s, _m, _from, step) =>
       applies(CL2(step))
-        ? [guard('my session is safe', '', isSafe(s, nowOf(step))), has('master', s.master)]
+        ? [guard('the session is safe', '', isSafe(s, nowOf(step))), has('master', s.master)]
         : null,
     ),
   ),
   CL4: either(
     onMessage<ClientState, ContentsSet>('CONTENTS_SET', (s, m) => [
-      compares('its generation', m.generation, '=', 'mine', s.holds ?? 0),
+      compares('generation', m.generation, '=', 'sequencer', s.holds ?? 0),
       equals('done', m.done, [false]),
     ]),
     onEvent<ClientState>(['act'], (s, step) => {
       if (!isClient(step)) return null;
-      const safe = guard('my session is safe', '', isSafe(s, nowOf(step)));
+      const safe = guard('the session is safe', '', isSafe(s, nowOf(step)));
       return [safe, has('master', s.master), has('session', s.session), has('lock', s.holds)];
     }),
   ),

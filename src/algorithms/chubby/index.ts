@@ -14,7 +14,7 @@ import { rules } from './rules';
 export const algorithm: Algorithm = {
   id: 'chubby',
   version: 2,
-  idea: 'A master with a lease, renewed before it ends; clients with sessions elect a primary by a lock.',
+  idea: 'Replicas elect a master that holds a lease. Clients elect a primary by acquiring a lock.',
   mandate: 'granted',
   quorum: true,
   variantNames: [],

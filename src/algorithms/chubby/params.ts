@@ -15,8 +15,12 @@ function time(name: string, ms: number, source: string, min = 0.001): ParamSpec 
 }
 
 export const params: readonly ParamSpec[] = [
-  time('leaseMs', 3000, 'Chubby 2.1: the master lease is "a few seconds"'),
-  time('renewEveryMs', 1000, 'a third of the lease, so that two renewals may be lost'),
+  time('leaseMs', 3000, 'Chubby paper, section 2.1: the master lease is "a few seconds"'),
+  time(
+    'renewEveryMs',
+    1000,
+    'Conclave default: one third of the lease, to tolerate two lost renewals',
+  ),
   {
     name: 'backoffMs',
     unit: 'ms',
@@ -24,7 +28,7 @@ export const params: readonly ParamSpec[] = [
     default: [100, 1000],
     min: 0,
     max: LONGEST_MS,
-    source: 'our choice: far more than a message needs, so that two rarely stand at once',
+    source: 'Conclave default: much longer than a message delay, so that split votes are rare',
     help: 'param.backoffMs',
   },
   {
@@ -34,7 +38,8 @@ export const params: readonly ParamSpec[] = [
     default: 0.05,
     min: 0,
     max: 0.4,
-    source: 'Chubby 2.8: a bound on clock rates is assumed; its size is our choice',
+    source:
+      'Chubby paper, section 2.8, assumes bounded clock drift; the value is a Conclave default',
     help: 'param.driftMargin',
   },
   {
@@ -44,12 +49,17 @@ export const params: readonly ParamSpec[] = [
     default: 2,
     min: 0,
     max: CLIENTS_MAX,
-    source: 'our choice: two programs that want to be the primary',
+    source: 'Conclave default: two clients that compete to be the primary',
     help: 'param.clients',
   },
-  time('sessionLeaseMs', 12_000, 'Chubby 2.8: 12 s by default'),
-  time('graceMs', 45_000, 'Chubby 2.8: 45 s by default'),
-  time('lockDelayMs', 60_000, 'Chubby 2.4: chosen by the holder, at most one minute', 0),
+  time('sessionLeaseMs', 12_000, 'Chubby paper, section 2.8: 12 s by default'),
+  time('graceMs', 45_000, 'Chubby paper, section 2.8: 45 s by default'),
+  time(
+    'lockDelayMs',
+    60_000,
+    'Chubby paper, section 2.4: chosen by the holder, at most one minute',
+    0,
+  ),
 ];
 
 /** The clients that a scenario asks for: c1, c2 ... Values may be unchecked. */

@@ -73,7 +73,7 @@ export const sentences: Face['sentences'] = {
     epoch: stable.database.epoch,
   })),
   TK3: onReplica('say.serves', (_seen, _before, { stable }) => ({ epoch: stable.database.epoch })),
-  SE1: onReplica('say.names', (_seen, _before, { master }) => ({ master: master ?? 'nobody' })),
+  SE1: onReplica('say.names', (_seen, _before, { master }) => ({ master: master ?? 'unknown' })),
   SE2: onReplica('say.notMaster'),
   SE3: onReplica('say.keepsForLater'),
   SE4: onReplica('say.unknownSession'),
@@ -95,7 +95,7 @@ export const sentences: Face['sentences'] = {
   CS1: onClient('say.client.asks', ({ step }) => ({ to: askedIn(step) })),
   CS2: onClient('say.client.finds', (_seen, _before, { master, session }) => ({
     master: master ?? '',
-    call: session === null ? 'a session' : 'its session to be kept',
+    call: session === null ? 'open a session' : 'extend the session',
   })),
   CS3: onClient('say.client.noMaster', ({ step }, _before, { asked }) => ({
     to: step.world.candidates[asked % step.world.candidates.length] ?? '',

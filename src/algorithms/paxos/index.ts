@@ -14,7 +14,7 @@ const { recovers: _, ...shared } = singleVariant;
 export const algorithm: Algorithm = {
   id: 'paxos',
   version: 1,
-  idea: 'A majority promises, a majority accepts; what may have been chosen is taken over.',
+  idea: 'A proposer collects promises from a majority, then asks a majority to accept a value.',
   variantNames: ['single', 'multi', 'lease'],
   variants: { single: singleVariant, multi: multiVariant, lease: leaseVariant },
   ...shared,

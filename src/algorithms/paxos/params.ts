@@ -31,7 +31,8 @@ export function proposers(choices: readonly string[] = ['all', 'one']): ParamSpe
     shape: 'choiceOrNodes',
     choices,
     default: 'all',
-    source: 'Lamport 2001, section 2.2: any process may propose; 2.4: one that is distinguished',
+    source:
+      'Lamport 2001, section 2.2: any process may propose; section 2.4: a distinguished proposer',
     help: 'param.proposers',
   };
 }
@@ -45,7 +46,7 @@ export function proposeAt(): ParamSpec {
     default: [0],
     min: 0,
     max: LONGEST_MS,
-    source: 'our choice: the paper has no times',
+    source: 'Conclave default; the paper does not specify timing',
     help: 'param.proposeAtMs',
   };
 }
@@ -72,14 +73,14 @@ export function nack(): ParamSpec {
     unit: 'flag',
     shape: 'flag',
     default: true,
-    source: 'Lamport 2001, section 2.2: probably a good idea, an optimisation',
+    source: 'Lamport 2001, section 2.2: a recommended optimization',
     help: 'param.nack',
   };
 }
 
 const RETRY_MS = [150, 300] as const;
 const HEARTBEAT_MS = 50;
-const RANDOM = 'drawn at random so that duels end; the range is that of Raft, section 9.3';
+const RANDOM = 'Raft paper, section 9.3; randomized to break up dueling proposers';
 
 export const singleParams: readonly ParamSpec[] = [
   proposers(),
@@ -92,7 +93,7 @@ export const singleParams: readonly ParamSpec[] = [
     shape: 'choice',
     choices: ['distinguished', 'all'],
     default: 'distinguished',
-    source: 'Lamport 2001, section 2.3: both are described',
+    source: 'Lamport 2001, section 2.3: both approaches are described',
     help: 'param.learners',
   },
 ];
@@ -101,7 +102,7 @@ export const multiParams: readonly ParamSpec[] = [
   proposers(['all']),
   retry(RETRY_MS, RANDOM),
   nack(),
-  time('heartbeatMs', HEARTBEAT_MS, 'our choice: a third of the shortest retry'),
+  time('heartbeatMs', HEARTBEAT_MS, 'Conclave default: one third of the shortest retry timeout'),
 ];
 
 function usOf(ms: Json | undefined, usual: number): number {

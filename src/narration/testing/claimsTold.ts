@@ -162,7 +162,7 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '') => nodeIn(now, node).disk !== 'works',
   },
   {
-    words: rx(`^Nobody leads: ${N} was chosen and is down`),
+    words: rx(`^There is no leader because the chosen node, ${N}, is down`),
     holds: ({ now }, node = '') => !nodeIn(now, node).up,
   },
   {
@@ -432,7 +432,7 @@ const standing: readonly Claim[] = [
       live(court).every((id) => nodeIn(court.now, id).leader === null),
   },
   {
-    words: rx(`^Nobody leads: ${L} restarted and may not vote`),
+    words: rx(`^There is no master\\. After a restart, ${L} cannot vote`),
     holds: (court, list = '') => {
       const free = live(court).filter((id) => nodeIn(court.now, id).role !== 'waiting');
       const isBarred = (id: string): boolean =>
@@ -446,9 +446,9 @@ const standing: readonly Claim[] = [
   },
   {
     words: rx(
-      `^Nobody leads yet: ${L} asks? to\\. (\\d+) must accept in one ballot; in ballot (\\d+) only ${L} did`,
+      `^There is no leader yet, but ${L} (?:is|are) proposing\\. Ballot (\\d+) needs (\\d+) acceptors, and only ${L} accepted`,
     ),
-    holds: (court, askers = '', needed, ballot, list = '') => {
+    holds: (court, askers = '', ballot, needed, list = '') => {
       const { ids, now } = court;
       const accepted = ids.map((id) => nodeIn(now, id).accepted ?? 0);
       const asks = live(court).filter((id) => /^(preparing|accepting)$/.test(nodeIn(now, id).role));
@@ -464,14 +464,14 @@ const standing: readonly Claim[] = [
     },
   },
   {
-    words: rx('(\\d+) nodes must agree, and that is more than the (\\d+) of'),
+    words: rx('A quorum requires (\\d+) nodes, but the cluster has only (\\d+) of'),
     holds: (court, needed, up) =>
       Number(needed) === majority(court) &&
       Number(up) === live(court).length &&
       Number(up) < Number(needed),
   },
   {
-    words: rx(`^Nobody leads yet: a majority has accepted ${N}, but ${N} has not heard of it`),
+    words: rx(`^There is no leader yet\\. A majority has accepted ${N}, but ${N} has not learned`),
     holds: (court, value = '') => {
       const ballots = court.ids.map((id) => nodeIn(court.now, id).accepted ?? 0);
       const newest = ballots.filter((one) => one === Math.max(...ballots)).length;
@@ -598,8 +598,9 @@ const ends: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`${N} leads all the same: ${L} cannot talk with it, but accepted it before`),
+    words: rx(`partitioned, but ${N} remains the leader\\. Although ${L} cannot reach it`),
     holds: (court, node = '', list = '') =>
+      seated(court.now, node) &&
       each(list, (id) => isCutOff(court, node, id) && nodeIn(court.now, id).leader === node),
   },
   {

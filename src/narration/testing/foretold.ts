@@ -19,7 +19,7 @@ const KEPT = new RegExp(
   String.raw`(?:The \w+ of (n\d+)|: (n\d+) is down, but its \w+) runs ${SPAN}(?::|, and) until then nobody else may lead`,
 );
 const CLOSED = new RegExp(
-  String.raw`(?:The old \w+ of n\d+ runs|Nobody gets the \w+|restarted and may not vote)()() ${SPAN}`,
+  String.raw`(?:The old \w+ of n\d+ runs|Nobody gets the \w+|After a restart, .* cannot vote)()() ${SPAN}`,
 );
 
 export class Foretold {

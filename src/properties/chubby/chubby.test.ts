@@ -91,7 +91,7 @@ describe('what it promises', () => {
     );
     const finding = found(scenario).get('C7');
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(JSON.stringify(finding)).toContain('a client took a grant to an earlier session');
+    expect(JSON.stringify(finding)).toContain('a client mistook a grant to an earlier session');
   });
 });
 

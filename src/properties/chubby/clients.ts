@@ -17,9 +17,9 @@ function callOf({ effects }: Step): string | null {
 export const quietInJeopardy: Property = {
   id: 'C5',
   kind: 'MUST',
-  claim: 'A client whose session may be over does nothing until a master has answered.',
+  claim: 'A client in jeopardy makes no lock or write calls until a master responds.',
   assumes: '',
-  source: 'Burrows 2006, 2.8: jeopardy',
+  source: 'Burrows 2006, section 2.8: jeopardy',
   start: () =>
     remembering([], {
       see: (step) => {
@@ -29,7 +29,7 @@ export const quietInJeopardy: Property = {
         const { node, after } = seen;
         const { status, leaseEnd } = after;
         if (status === 'safe' && leaseEnd !== null && nowOf(step, node) < leaseEnd) return null;
-        const why = `${node} sends ${call} ${status === 'safe' ? 'after its session' : `while ${status}`}`;
+        const why = `${node} sends ${call} ${status === 'safe' ? 'after its session lease expired' : `while its session status is ${status}`}`;
         return breach(step, why, [node]);
       },
     }),

@@ -35,9 +35,9 @@ function outOfOrder(spans: Cell<readonly Span[]>, ballot: number, generation: nu
   for (const span of spans.now) {
     const where = `ballot ${span.ballot}`;
     if (span.ballot < ballot && span.most > generation)
-      return `though ${where} was at ${span.most}`;
+      return `even though ${where} had reached generation ${span.most}`;
     if (span.ballot > ballot && span.least < generation) {
-      return `though the later ${where} was at ${span.least}`;
+      return `even though the later ${where} was only at generation ${span.least}`;
     }
   }
   if (own?.most === generation) return '';
@@ -49,10 +49,11 @@ function outOfOrder(spans: Cell<readonly Span[]>, ballot: number, generation: nu
 export const risingGenerations: Property = {
   id: 'C2',
   kind: 'MUST',
-  claim: 'Only one client has the lock at a time, and every new one has a higher number.',
+  claim:
+    'Only one client holds the lock at a time, and each new holder gets a higher generation number.',
   assumes: DURABLE,
   unless: forgotten,
-  source: 'Burrows 2006, 2.4: the lock generation number',
+  source: 'Burrows 2006, section 2.4: the lock generation number',
   start: () => {
     const clientOf = history<number, NodeId>();
     const spans = cell<readonly Span[]>([]);
@@ -65,11 +66,11 @@ export const risingGenerations: Property = {
       if (!isOwn || seen.after.role !== 'master' || is.holder === null) return null;
       if (was.holder === is.holder) return null;
       if (was.holder !== null) {
-        const why = `${seen.node} gives session ${is.holder} the lock that ${was.holder} holds`;
+        const why = `${seen.node} grants the lock to session ${is.holder} while session ${was.holder} holds it`;
         return breach(step, why, [seen.node]);
       }
       if (is.generation > was.generation) return null;
-      const why = `${seen.node} gives the lock anew with generation ${is.generation}`;
+      const why = `${seen.node} reuses generation ${is.generation} for a new lock grant`;
       return breach(step, why, [seen.node]);
     };
     return remembering([clientOf, spans], {
@@ -84,10 +85,15 @@ export const risingGenerations: Property = {
           if (first === undefined) clientOf.set(generation, to);
           const nodes = [seen.node, to];
           if (first !== undefined && first !== to) {
-            return breach(step, `generation ${generation} is ${to}’s and was ${first}’s`, nodes);
+            return breach(
+              step,
+              `generation ${generation} is granted to ${to} after it was granted to ${first}`,
+              nodes,
+            );
           }
           const order = outOfOrder(spans, seen.after.ballot, generation);
-          if (order !== '') return breach(step, `generation ${generation} ${order}`, nodes);
+          if (order !== '')
+            return breach(step, `generation ${generation} is granted ${order}`, nodes);
         }
         return null;
       },
@@ -98,10 +104,10 @@ export const risingGenerations: Property = {
 export const fencedWrites: Property = {
   id: 'C3',
   kind: 'MUST',
-  claim: 'Once a newer holder of the lock has written, an older one is refused.',
+  claim: 'Once a newer lock holder has written, writes from older holders are rejected.',
   assumes: DURABLE,
   unless: forgotten,
-  source: 'Burrows 2006, 2.4: sequencers',
+  source: 'Burrows 2006, section 2.4: sequencers',
   start: () => {
     const spans = cell<readonly Span[]>([]);
     return remembering([spans], {
@@ -112,7 +118,7 @@ export const fencedWrites: Property = {
           if (!message.done) continue;
           const order = outOfOrder(spans, seen.after.ballot, message.generation);
           if (order === '') continue;
-          const why = `a write under generation ${message.generation} is accepted ${order}`;
+          const why = `a write with generation ${message.generation} is accepted ${order}`;
           return breach(step, why, [seen.node, to]);
         }
         return null;
@@ -124,9 +130,10 @@ export const fencedWrites: Property = {
 export const lockDelay: Property = {
   id: 'C4',
   kind: 'MUST',
-  claim: 'After a holder was lost, nobody gets the lock before the lock-delay is over.',
+  claim:
+    'After a lock holder’s session expires, no client acquires the lock until the lock-delay ends.',
   assumes: '',
-  source: 'Burrows 2006, 2.4: the lock-delay',
+  source: 'Burrows 2006, section 2.4: the lock-delay',
   start: () => {
     /** By master in office: since when, on its clock, it has known that the holder was lost. */
     const since = history<NodeId, Micros>();
@@ -152,7 +159,7 @@ export const lockDelay: Property = {
         if (!isGrant || !isInOffice(after) || after.stable.database.holder === null) return null;
         const waitedUs = most - (began ?? most);
         if (waitedUs >= paramsOf(step).lockDelayUs) return null;
-        const why = `${node} gives the lock away ${waitedUs / 1000} ms after its holder was lost`;
+        const why = `${node} grants the lock only ${waitedUs / 1000} ms after the previous holder’s session expired`;
         return breach(step, why, [node]);
       },
     });
@@ -162,10 +169,11 @@ export const lockDelay: Property = {
 export const nothingLate: Property = {
   id: 'C7',
   kind: 'IF',
-  claim: 'No late write of an old holder arrives once another has the lock.',
+  claim:
+    'No delayed write from a previous holder arrives after another client has acquired the lock.',
   assumes:
-    'The lock-delay is longer than any message takes, and clocks run at nearly the same speed.',
-  source: 'Burrows 2006, 2.4: what the lock-delay is for',
+    'The lock-delay is longer than any message delay, and clocks run at nearly the same rate.',
+  source: 'Burrows 2006, section 2.4: the purpose of the lock-delay',
   start: (run) => {
     const released = cell<boolean>(false);
     /** By generation: the session that was given the lock. */
@@ -190,17 +198,17 @@ export const nothingLate: Property = {
         // LOCK names no session. A grant is answered once a majority has it, however long that takes: by
         // then its session can be over, its lock-delay too, and its client in another session.
         mistaken.now ??= session !== sessionOf.get(generation);
-        const why = `a write of ${step.from ?? 'a client'} came too late: the lock had been given out again by then`;
+        const why = `a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
         return breach(step, why, [seen.node, ...(step.from === null ? [] : [step.from])]);
       },
       assumed: (ledger) => {
         const params = run.params as ChubbyParams;
         const isShort = ledger.delayUsMax >= params.lockDelayUs;
         const why =
-          (isShort ? 'a message was under way for longer than the lock-delay' : '') ||
-          (released.now ? 'a holder let go of the lock' : '') ||
+          (isShort ? 'a message was in flight for longer than the lock-delay' : '') ||
+          (released.now ? 'a holder released the lock' : '') ||
           (mistaken.now === true
-            ? 'a client took a grant to an earlier session for its own'
+            ? 'a client mistook a grant to an earlier session for a grant to its current one'
             : '') ||
           clocksFail(ledger, params) ||
           forgotten(ledger);

@@ -11,7 +11,7 @@ export const oneMasterAnEpoch: Property = {
   claim: 'Each epoch has at most one master.',
   assumes: DURABLE,
   unless: forgotten,
-  source: 'Burrows 2006, 2.9: a new master picks a new epoch number',
+  source: 'Burrows 2006, section 2.9: a new master picks a new epoch number',
   start: () => {
     const masterOf = history<number, string>();
     return remembering([masterOf], {
@@ -19,11 +19,15 @@ export const oneMasterAnEpoch: Property = {
         const seen = replicaOf(step);
         if (seen === null || !isInOffice(seen.after)) return null;
         const { epoch } = seen.after.stable.database;
-        const name = `${seen.node} of ballot ${seen.after.ballot}`;
+        const name = `${seen.node} (ballot ${seen.after.ballot})`;
         const first = masterOf.get(epoch);
         if (first === undefined) masterOf.set(epoch, name);
         if (first === undefined || first === name) return null;
-        return breach(step, `${name} is master in epoch ${epoch}, as ${first} was`, [seen.node]);
+        return breach(
+          step,
+          `${name} is the master in epoch ${epoch}, which already belonged to ${first}`,
+          [seen.node],
+        );
       },
     });
   },
@@ -33,8 +37,9 @@ export const oneValidLease: Property = {
   id: 'C1',
   kind: 'IF',
   claim: 'There are never two masters at the same time.',
-  assumes: 'Clocks run at nearly the same speed, and no disk is emptied.',
-  source: 'Burrows 2006, 2.1: replicas promise not to elect a different master during the lease',
+  assumes: 'Clocks run at nearly the same rate, and no disk is wiped.',
+  source:
+    'Burrows 2006, section 2.1: replicas promise not to elect a different master during the lease',
   start: (run) => {
     /** Who believes to be master. */
     const masters = cell<readonly NodeId[]>([]);
@@ -56,7 +61,7 @@ export const oneValidLease: Property = {
           return up && isValid(state as ReplicaState, nowOf(step, id));
         });
         if (valid.length < 2) return null;
-        return breach(step, `${valid.join(' and ')} are both master`, valid);
+        return breach(step, `${valid.join(' and ')} both hold a valid master lease`, valid);
       },
       assumed: (ledger) => {
         const why = clocksFail(ledger, run.params as ChubbyParams) || forgotten(ledger);
@@ -71,9 +76,9 @@ const SERVES: readonly string[] = ['KEEPALIVE_REPLY', 'OPENED', 'LOCK', 'CONTENT
 export const stopsInTime: Property = {
   id: 'C8',
   kind: 'MUST',
-  claim: 'A master whose lease is over serves nobody.',
+  claim: 'A master does not serve clients after its lease has expired.',
   assumes: '',
-  source: 'Burrows 2006, 2.1: the master lease',
+  source: 'Burrows 2006, section 2.1: the master lease',
   start: () =>
     remembering([], {
       see: (step) => {
@@ -81,7 +86,7 @@ export const stopsInTime: Property = {
         if (seen === null || isValid(seen.after, nowOf(step, seen.node))) return null;
         for (const effect of step.effects) {
           if (effect.do !== 'send' || !SERVES.includes(effect.message.type)) continue;
-          const why = `${seen.node} sends ${effect.message.type} without a lease`;
+          const why = `${seen.node} sends ${effect.message.type} without a valid lease`;
           return breach(step, why, [seen.node]);
         }
         return null;
@@ -110,9 +115,10 @@ function core(world: WorldView): readonly NodeId[] {
 /** Why no master can be expected; empty if one can. */
 function unfit(world: WorldView, voters: readonly NodeId[]): string {
   const live = core(world);
-  if (live.length * 2 <= voters.length) return 'no majority is up and linked both ways';
+  if (live.length * 2 <= voters.length)
+    return 'no majority of nodes is running and able to communicate';
   const isWhole = live.every((a) => live.every((b) => a === b || world.linked(a, b)));
-  return isWhole ? '' : 'the majority is not fully linked';
+  return isWhole ? '' : 'the nodes in the majority are not fully connected';
 }
 
 /** Why messages, disks or clocks were not quick enough; empty if they were. */
@@ -122,7 +128,7 @@ function tooSlow(params: ChubbyParams, ledger: Ledger): string {
   const tripUs = 2 * ledger.delayUsMax + 2 * ledger.writeUsMax;
   if (renewEveryUs + 3 * tripUs > trustUs) return 'renewals take too long for the lease';
   if (backoffUs[1] - backoffUs[0] < 5 * (ledger.delayUsMax + ledger.writeUsMax)) {
-    return 'back-offs lie so close together that votes keep splitting';
+    return 'the backoff range is too narrow to prevent repeated split votes';
   }
   return clocksFail(ledger, params);
 }
@@ -137,10 +143,10 @@ export const masterInTime: Property = {
   id: 'C6',
   kind: 'IF',
   liveness: true,
-  claim: 'Soon after the last fault there is a master again.',
+  claim: 'A master is elected soon after the last fault.',
   assumes:
-    'A majority is up and fully linked, nothing is lost or held back, and messages are quick.',
-  source: 'Burrows 2006, 2.1, 4.1: elections of seconds',
+    'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
+  source: 'Burrows 2006, sections 2.1 and 4.1: elections take a few seconds',
   start: (run) => {
     const lost = cell<number>(0);
     return remembering([lost], {
@@ -153,12 +159,12 @@ export const masterInTime: Property = {
         const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
         if (world.seats.length > 0 || unfit(world, run.candidates) !== '') return null;
         if (waitedUs <= LEASES_TO_ELECT * (leaseUs + backoffUs[1])) return null;
-        const why = `no master for ${waitedUs / 1000} ms though a majority is up and linked`;
+        const why = `there has been no master for ${waitedUs / 1000} ms, even though a majority is running and connected`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
       assumed: (ledger, world) => {
-        const held = world.holding.length > 0 ? 'a person holds back what falls due' : '';
-        const hand = ledger.byHand > 0 ? 'a person decided when messages or timers happened' : '';
+        const held = world.holding.length > 0 ? 'messages or timers are being held manually' : '';
+        const hand = ledger.byHand > 0 ? 'messages or timers were scheduled manually' : '';
         const why =
           unfit(world, run.candidates) ||
           held ||

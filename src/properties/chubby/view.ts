@@ -74,14 +74,15 @@ export function sends<T extends keyof ChubbyMessages & string>(
 export function clocksFail(ledger: Ledger, { marginPpm }: ChubbyParams): string {
   // fastest / slowest <= 1 / (1 - margin)
   if (ledger.fastestPpm * (1_000_000 - marginPpm) > ledger.slowestPpm * 1_000_000) {
-    return 'clocks ran at rates further apart than the margin allows for';
+    return 'clock rates differed by more than the drift margin';
   }
   return '';
 }
 
-export const DURABLE = 'No disk is emptied: promised ballots and the database survive every crash.';
+export const DURABLE =
+  'No disk is wiped, so promised ballots and the database survive every crash.';
 
 /** Why a promise made to a disk is worth nothing in this run; empty if it is. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied, so a replica forgot what it had promised' : '';
+  return wiped > 0 ? 'a disk was wiped, so a replica forgot its promises' : '';
 }

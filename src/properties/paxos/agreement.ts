@@ -13,7 +13,7 @@ const forSlot = (slot: number): string => (slot === 0 ? '' : ` for slot ${slot}`
 export const agreement: Property = {
   id: 'P1',
   kind: 'MUST',
-  claim: 'At most one value is ever chosen (in a log: one for each slot).',
+  claim: 'Agreement: at most one value is ever chosen (one per slot in Multi-Paxos).',
   assumes: DURABLE,
   unless: forgotten,
   source: CONSISTENCY,
@@ -35,7 +35,7 @@ export const agreement: Property = {
         for (const { slot, ballot, value } of count.see(step)) {
           const first = count.chosen(slot);
           if (first === undefined || first === value) continue;
-          const why = `${named(value)} is chosen${forSlot(slot)} in ballot ${ballot}, but ${named(first)} was chosen before`;
+          const why = `${named(value)} is chosen${forSlot(slot)} in ballot ${ballot}, but ${named(first)} was already chosen`;
           return breach(step, why, [node]);
         }
         return null;
@@ -61,7 +61,7 @@ function wanted(step: Step): readonly string[] {
 export const validity: Property = {
   id: 'P2',
   kind: 'MUST',
-  claim: 'Only what somebody has proposed is chosen.',
+  claim: 'Validity: only a value that has been proposed can be chosen.',
   assumes: '',
   source: CONSISTENCY,
   start: (run) => {
@@ -76,7 +76,7 @@ export const validity: Property = {
           if (isNoop || (value !== null && asked.get(value) === true)) continue;
           return breach(
             step,
-            `${named(value)} is chosen${forSlot(slot)}, and nobody proposed it`,
+            `${named(value)} is chosen${forSlot(slot)}, but no node proposed it`,
             [],
           );
         }
@@ -102,8 +102,8 @@ export const learning: Property = {
         for (const { slot, value } of learned(step)) {
           const chosen = count.chosen(slot);
           if (chosen === value) continue;
-          const really = chosen === undefined ? 'nothing is' : `${named(chosen)} is`;
-          const why = `${step.node} learns ${named(value)}${forSlot(slot)}, and ${really} chosen`;
+          const really = chosen === undefined ? 'no value has been' : `${named(chosen)} was`;
+          const why = `${step.node} learns ${named(value)}${forSlot(slot)}, but ${really} chosen`;
           return breach(step, why, step.node === null ? [] : [step.node]);
         }
         return null;

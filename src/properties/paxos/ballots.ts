@@ -18,10 +18,11 @@ import type { Ballotted } from './view';
 export const oneValue: Property = {
   id: 'P5',
   kind: 'MUST',
-  claim: 'Each ballot belongs to one node and asks for one value (in a log: one for each slot).',
+  claim:
+    'Each ballot belongs to one proposer and carries only one value (one per slot in Multi-Paxos).',
   assumes: DURABLE,
   unless: forgotten,
-  source: 'Lamport, Paxos Made Simple, section 2.2; TLA+ specification Paxos: OneValuePerBallot',
+  source: 'Lamport, Paxos Made Simple, section 2.2; TLA+ specification of Paxos: OneValuePerBallot',
   start: () => {
     const begun = history<number, NodeId>();
     const asked = history<string, { readonly value: string | null }>();
@@ -31,7 +32,11 @@ export const oneValue: Property = {
         const ballot = Number(message['b']);
         const first = begun.get(ballot);
         if (first !== undefined) {
-          return breach(step, `${node} begins ballot ${ballot}, which ${first} has begun`, [node]);
+          return breach(
+            step,
+            `${node} starts ballot ${ballot}, which ${first} has already started`,
+            [node],
+          );
         }
         begun.set(ballot, node);
       }
@@ -47,7 +52,7 @@ export const oneValue: Property = {
           const first = asked.get(key);
           if (first === undefined) asked.set(key, { value });
           else if (first.value !== value) {
-            const why = `${node} asks for ${named(value)} in ballot ${ballot}, which asked for ${named(first.value)}`;
+            const why = `${node} proposes ${named(value)} in ballot ${ballot}, which was already used to propose ${named(first.value)}`;
             return breach(step, why, [node]);
           }
         }
@@ -71,10 +76,11 @@ function supporters(step: Step, run: RunFacts, { ballot, from }: Open): number {
 export const nothingElse: Property = {
   id: 'P6',
   kind: 'MUST',
-  claim: 'A ballot never contradicts what a lower one has chosen or may still choose.',
+  claim:
+    'No acceptor accepts a value that conflicts with one that was chosen, or could still be chosen, in a lower ballot.',
   assumes: DURABLE,
   unless: forgotten,
-  source: 'Lamport, Paxos Made Simple, section 2.2: P2c; TLA+ specification Paxos: SafeAt',
+  source: 'Lamport, Paxos Made Simple, section 2.2: P2c; TLA+ specification of Paxos: SafeAt',
   start: (run) => {
     /** By slot: what was proposed and not yet ruled out. */
     const open = history<number, readonly Open[]>();

@@ -94,7 +94,7 @@ describe('nothing breaks', () => {
     );
     expect(findings.get('P1')).toMatchObject({ verdict: 'lesson' });
     expect(findings.get('P1')?.breach?.why).toBe(
-      'n3 is chosen in ballot 3, but n1 was chosen before',
+      'n3 is chosen in ballot 3, but n1 was already chosen',
     );
   });
 });
@@ -165,7 +165,7 @@ describe('each checker finds its mistake', () => {
     const never = found(paxos({ ...LOG, untilMs: 30_000 }), 'gives-up').get('P7');
     expect(never).toMatchObject({ verdict: 'stalled' });
     expect(never?.breach?.why).toMatch(
-      /^No leader for [\d.]+ ms though a majority is up and linked$/,
+      /^There has been no leader for [\d.]+ ms, even though a majority is running and connected$/,
     );
   });
 });

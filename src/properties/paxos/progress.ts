@@ -76,7 +76,11 @@ function undecided(memory: Memory, run: RunFacts, world: WorldView, ledger: Ledg
   const node = world.candidates.find((id) => memory.active.get(id) === true);
   if (node === undefined || !coreOf(world).includes(node)) return null;
   const ms = (world.us - fromUs) / 1000;
-  return broken(world, `${node} alone proposes for ${ms} ms and knows of no decision`, [node]);
+  return broken(
+    world,
+    `${node} has been the only proposer for ${ms} ms without reaching a decision`,
+    [node],
+  );
 }
 
 // ------------------------------------------------------------------------------ Multi-Paxos
@@ -100,7 +104,7 @@ function leaderless(memory: Memory, world: WorldView): Breach | null {
   if (world.seats.length > 0 || waitedUs <= WAITS_TO_LEAD * longest(memory)) return null;
   return broken(
     world,
-    `no leader for ${waitedUs / 1000} ms though a majority is up and linked`,
+    `there has been no leader for ${waitedUs / 1000} ms, even though a majority is running and connected`,
     [],
   );
 }
@@ -114,9 +118,11 @@ function unchosen(memory: Memory, world: WorldView, ledger: Ledger): Breach | nu
   );
   const { heartbeatUs } = world.params as MultiParams;
   if (!isSeated || waitedUs <= 4 * heartbeatUs + 4 * roundUs(ledger)) return null;
-  return broken(world, `slot ${now.slot} of ${now.node} is open for ${waitedUs / 1000} ms`, [
-    now.node,
-  ]);
+  return broken(
+    world,
+    `${now.node}’s proposal for slot ${now.slot} has been pending for ${waitedUs / 1000} ms`,
+    [now.node],
+  );
 }
 
 // -------------------------------------------------------------------------------- in common
@@ -131,13 +137,16 @@ function tooSlow(params: object, ledger: Ledger): string {
   const { retryUsMin, retryUsMax, nack } = params as SingleParams | MultiParams;
   const round = roundUs(ledger);
   if (formOf(params) === 'single') {
-    if (!nack) return 'nobody tells a proposer how high its next ballot must be';
-    return retryUsMin > 2 * round ? '' : 'a proposer does not wait for two round trips';
+    if (!nack) return 'without Nacks, a proposer cannot learn how high its next ballot must be';
+    return retryUsMin > 2 * round ? '' : 'the retry timeout does not allow for two round trips';
   }
   const { heartbeatUs } = params as MultiParams;
-  if (round * 5 > retryUsMin) return 'a round trip took more than a fifth of the shortest wait';
-  if (heartbeatUs + 2 * round > retryUsMin) return 'heartbeats are too rare for the shortest wait';
-  if (retryUsMax - retryUsMin < 3 * round) return 'the waits lie so close together that all duel';
+  if (round * 5 > retryUsMin)
+    return 'a round trip took more than one fifth of the shortest election timeout';
+  if (heartbeatUs + 2 * round > retryUsMin)
+    return 'heartbeats are too infrequent for the shortest election timeout';
+  if (retryUsMax - retryUsMin < 3 * round)
+    return 'the election timeout range is too narrow to prevent dueling proposers';
   return '';
 }
 
@@ -185,9 +194,9 @@ export const decides: Property = {
   id: 'P7',
   kind: 'IF',
   liveness: true,
-  claim: 'A proposer that the others leave alone soon has a decision.',
+  claim: 'Progress: a proposer that is not preempted soon reaches a decision.',
   assumes:
-    'A majority is up and fully linked, nothing is lost or held back, and messages are quick.',
+    'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Lamport, Paxos Made Simple, section 2.4: Progress',
   start: (run) => (formOf(run.params) === null ? idle : check(run)),
 };

@@ -18,7 +18,7 @@ function promises(step: Step, node: NodeId, told: Told): Breach | null {
       return breach(step, `${node} promises ballot ${ballot} after ballot ${before}`, [node]);
     }
     if (promiseOnDisk(step, node) < ballot) {
-      return breach(step, `${node} promises ballot ${ballot} before it is on its disk`, [node]);
+      return breach(step, `${node} promises ballot ${ballot} before writing it to disk`, [node]);
     }
     told.set(node, ballot);
   }
@@ -29,10 +29,12 @@ function acceptances(step: Step, node: NodeId, told: Told): Breach | null {
   for (const { slot, ballot } of accepted(step)) {
     const before = told.get(node) ?? 0;
     if (ballot < before) {
-      return breach(step, `${node} accepts in ballot ${ballot} after promising ${before}`, [node]);
+      return breach(step, `${node} accepts ballot ${ballot} after promising ballot ${before}`, [
+        node,
+      ]);
     }
     if (acceptedOnDisk(step, node, slot) < ballot || promiseOnDisk(step, node) < ballot) {
-      return breach(step, `${node} accepts in ballot ${ballot} before it is on its disk`, [node]);
+      return breach(step, `${node} accepts ballot ${ballot} before writing it to disk`, [node]);
     }
     told.set(node, ballot);
   }
@@ -42,10 +44,10 @@ function acceptances(step: Step, node: NodeId, told: Told): Breach | null {
 export const keptPromises: Property = {
   id: 'P4',
   kind: 'MUST',
-  claim: 'Nobody breaks a promise, not even after a crash.',
+  claim: 'An acceptor never breaks a promise, even after a crash.',
   assumes: DURABLE,
   unless: forgotten,
-  source: 'Lamport, Paxos Made Simple, sections 2.2 and 2.5; TLA+ specification Paxos',
+  source: 'Lamport, Paxos Made Simple, sections 2.2 and 2.5; TLA+ specification of Paxos',
   start: () => {
     const told: Told = history();
     return remembering([told], {
@@ -55,7 +57,7 @@ export const keptPromises: Property = {
         const { maxBal } = (after as SingleState | MultiState).stable;
         const least = told.get(node) ?? 0;
         if (maxBal < least) {
-          const why = `${node} has promised only ballot ${maxBal}, after ballot ${least}`;
+          const why = `${node}’s promised ballot has dropped from ${least} to ${maxBal}`;
           return breach(step, why, [node]);
         }
         return promises(step, node, told) ?? acceptances(step, node, told);

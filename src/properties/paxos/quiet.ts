@@ -38,15 +38,18 @@ export function coreOf(world: WorldView): readonly NodeId[] {
 export function unfit(world: WorldView): string {
   const all = world.candidates;
   const core = coreOf(world);
-  if (core.length < majorityOf(all)) return 'no majority is up and linked both ways';
+  if (core.length < majorityOf(all))
+    return 'no majority of nodes is running and able to communicate';
   for (const id of all) {
     if (!world.node(id).up || world.node(id).paused) continue;
     const isInside = core.includes(id);
     for (const other of core) {
       const there = world.linked(id, other);
       const back = world.linked(other, id);
-      if (isInside && id !== other && !(there && back)) return 'the majority is not fully linked';
-      if (!isInside && (there || back)) return 'a node outside the majority can still disturb it';
+      if (isInside && id !== other && !(there && back))
+        return 'the nodes in the majority are not fully connected';
+      if (!isInside && (there || back))
+        return 'a node outside the majority can still interfere with it';
     }
   }
   return '';
@@ -54,8 +57,8 @@ export function unfit(world: WorldView): string {
 
 /** Why time itself was not what it would have been; empty if it was. */
 export function tampered(world: WorldView, ledger: Ledger): string {
-  if (world.holding.length > 0) return 'a person holds back what falls due';
-  if (ledger.byHand > 0) return 'a person decided when messages or timers happened';
+  if (world.holding.length > 0) return 'messages or timers are being held manually';
+  if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
   if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
   return '';
 }

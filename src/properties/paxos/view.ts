@@ -12,11 +12,11 @@ import type { AnyMessage, NodeId, Step } from '../../engine/protocol';
 import { at } from '../../lib/list';
 import type { Ledger } from '../types';
 
-export const DURABLE = 'No disk is emptied: what was promised and accepted survives every crash.';
+export const DURABLE = 'No disk is wiped, so promises and accepted values survive every crash.';
 
 /** Why a promise made to a disk is worth nothing in this run; empty if it is. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied, so an acceptor forgot what it had promised' : '';
+  return wiped > 0 ? 'a disk was wiped, so an acceptor forgot its promises' : '';
 }
 
 /** `single` or `multi`, or a form that is no business of these checkers. */

@@ -29,17 +29,22 @@ const FREE: MessageFace = {
   colour: 'ask',
 };
 const MORE: MessageFace = { ...FREE, word: 'word.lease.prepareMore' };
-const OPEN: MessageFace = { word: 'word.lease.open', initial: 'F', shape: 'grant', colour: 'yes' };
-const HELD: MessageFace = { word: 'word.lease.held', initial: 'H', shape: 'refusal', colour: 'no' };
+const OPEN: MessageFace = { word: 'word.lease.open', initial: 'PR', shape: 'grant', colour: 'yes' };
+const HELD: MessageFace = {
+  word: 'word.lease.held',
+  initial: 'PR',
+  shape: 'refusal',
+  colour: 'no',
+};
 const TAKE: MessageFace = {
   word: 'word.lease.propose',
-  initial: 'T',
+  initial: 'PP',
   shape: 'request',
   colour: 'ask',
 };
 const ACCEPTED: MessageFace = {
   word: 'word.lease.accepted',
-  initial: 'A',
+  initial: 'PPR',
   shape: 'grant',
   colour: 'yes',
 };
@@ -63,20 +68,20 @@ function short(ballot: unknown): string {
 }
 
 const withBallot =
-  (face: MessageFace, field = 'b') =>
-  (message: AnyMessage): MessageFace => ({ ...face, carries: short(message[field]) });
+  (face: MessageFace) =>
+  (message: AnyMessage): MessageFace => ({ ...face, carries: short(message['b']) });
 
 const messages: Face['messages'] = {
   Prepare: (m) => withBallot(m['extends'] === true ? MORE : FREE)(m),
   PrepareReply: (m) =>
     m['owner'] === null || placeOf(Number(m['accepted'])) === placeOf(Number(m['b']))
       ? withBallot(OPEN)(m)
-      : { ...HELD, carries: String(m['owner']) },
+      : withBallot(HELD)(m),
   Propose: withBallot(TAKE),
   ProposeReply: withBallot(ACCEPTED),
-  Nack: withBallot(NACK, 'maxBal'),
+  Nack: withBallot(NACK),
   Release: withBallot(RELEASE),
-  Learn: (m) => ({ ...LEARN, carries: `n${placeOf(Number(m['b']))}` }),
+  Learn: withBallot(LEARN),
 };
 
 /** What keeps an acceptor from giving the lease to anybody else, and until when in true time. */

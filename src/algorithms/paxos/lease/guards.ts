@@ -50,7 +50,7 @@ function wants(step: Step, is: boolean): Guard {
   const { world, node } = step;
   const who = proposersOf(params(step), all(step), (id) => world.node(id).priority);
   const found = node !== null && who.includes(node);
-  return guard(is ? 'i is a proposer' : 'i is no proposer', who.join(', '), found === is);
+  return guard(is ? 'i is a proposer' : 'i is not a proposer', who.join(', '), found === is);
 }
 
 function holds(s: LeaseState, is: boolean): Guard {
@@ -60,10 +60,14 @@ function holds(s: LeaseState, is: boolean): Guard {
 
 function seats(step: Step, is: boolean): Guard {
   const found = step.effects.some((one) => one.do === 'becomes' && one.why === 'seated');
-  return guard(is ? 'the scenario names a holder' : 'the scenario names nobody', '', found === is);
+  return guard(
+    is ? 'the scenario names a holder' : 'the scenario names no holder',
+    '',
+    found === is,
+  );
 }
 
-const loud = (s: LeaseState): Guard => guard('i is not silent', '', !s.silent);
+const loud = (s: LeaseState): Guard => guard('i is not in its restart wait', '', !s.silent);
 
 function ballots(step: Step, b: number, s: LeaseState, isEnough: boolean): Guard {
   const nodes = all(step);
@@ -94,16 +98,20 @@ function awaited(s: LeaseState, m: LeasePrepareReply, from: NodeId, step: Step):
   const isRound = s.phase === 'prepare' && m.b === s.ballot;
   const heard = s.open.includes(from) || s.against.includes(from);
   return [
-    guard('of this round', `${named(m.b, nodes)}, ${named(s.ballot, nodes)} ${s.phase}`, isRound),
-    guard('not heard before', shown(from), !heard),
-    guard('before retry', '', nowOf(step) < s.roundUntilUs),
+    guard(
+      'the reply is for the current round',
+      `${named(m.b, nodes)}, ${named(s.ballot, nodes)} ${s.phase}`,
+      isRound,
+    ),
+    guard('the reply is not a duplicate', shown(from), !heard),
+    guard('the retry timeout has not expired', '', nowOf(step) < s.roundUntilUs),
   ];
 }
 
 function isOpen(m: LeasePrepareReply, step: Step, is: boolean): Guard {
   const found = m.owner === null || m.owner === step.node;
   return guard(
-    is ? 'empty, or the own proposal' : 'another owner',
+    is ? 'the reply is empty or names i' : 'the reply names another owner',
     m.owner ?? 'empty',
     found === is,
   );
@@ -130,7 +138,13 @@ const countedAgainst: Ask = onReply((s, m, step, from) => [
 /** Those against, this one included, leave no majority. */
 function hopeless(s: LeaseState, step: Step): Guard {
   const left = all(step).length - s.against.length - 1;
-  return compares('those left', left, '<', 'majority', majority(all(step).length));
+  return compares(
+    'acceptors that have not rejected',
+    left,
+    '<',
+    'majority',
+    majority(all(step).length),
+  );
 }
 
 /** A Nack that counts in the round it is about. */
@@ -141,7 +155,7 @@ const onRefusal = (ask: (s: LeaseState, isCounted: boolean, step: Step) => reado
     ),
   );
 const refused: Ask = onRefusal((_s, isCounted) => [
-  guard('of this round, not heard before', '', isCounted),
+  guard('the Nack is for the current round and not a duplicate', '', isCounted),
 ]);
 
 const stateOf = (step: Step): LeaseState => step.before as LeaseState;
@@ -171,8 +185,8 @@ function acceptance(
   is: boolean,
 ): readonly Guard[] {
   const text = is
-    ? 'of this proposal, not counted before, T/14 left'
-    : 'not of this proposal, counted, or too late';
+    ? 'the reply is current, not a duplicate, and at least T/14 is left'
+    : 'the reply is stale, a duplicate or too late';
   const found = isAcceptance(s, m, from, step);
   const value = s.phase === 'propose' ? `${ms(leftUs(s, step))} left` : s.phase;
   return [guard(text, `${named(m.b, all(step))}, ${value}`, found === is)];
@@ -188,7 +202,7 @@ const answers: Guards = {
   },
   LPR6: onReply((s, m, step, from) => [
     guard(
-      'not of this round, heard before, or late',
+      'the reply is from another round, a duplicate or late',
       `${named(m.b, all(step))}, ${named(s.ballot, all(step))} ${s.phase}`,
       !applies(awaited(s, m, from, step)),
     ),
@@ -201,7 +215,9 @@ const answers: Guards = {
   ),
   LPP3: onAcceptance((s, m, from, step) => acceptance(s, m, from, step, false)),
   LNK1: refused,
-  LNK2: onRefusal((_s, isCounted) => [guard('not of this round, or heard before', '', !isCounted)]),
+  LNK2: onRefusal((_s, isCounted) => [
+    guard('the Nack is from another round or a duplicate', '', !isCounted),
+  ]),
 };
 
 // ----------------------------------------------------------------------------------- timers
@@ -214,7 +230,7 @@ const ownTimer: Guards = {
       const isLease = s.held?.timer === key(step);
       const isProposal = s.phase === 'propose' && s.timer === key(step);
       const value = isLease ? 'holds the lease' : s.phase;
-      return [guard('i holds the lease or has proposed', value, isLease || isProposal)];
+      return [guard('i holds the lease or has a pending proposal', value, isLease || isProposal)];
     }),
   ),
 };
@@ -222,7 +238,7 @@ const ownTimer: Guards = {
 // --------------------------------------------------------------------------------- acceptor
 
 const onSilent = (type: string): Ask =>
-  onMessage<LeaseState, object>(type, (s) => [guard('i is silent', '', s.silent)]);
+  onMessage<LeaseState, object>(type, (s) => [guard('i is in its restart wait', '', s.silent)]);
 
 const asked = (isEnough: boolean): Ask =>
   onMessage<LeaseState, LeasePrepare>('Prepare', (s, m, _from, step) => [
@@ -238,7 +254,10 @@ const released = (is: boolean): Ask =>
   onMessage<LeaseState, LeaseRelease>('Release', (s, m, _from, step) => {
     const found = s.accepted?.ballot === m.b;
     const value = `${named(s.accepted?.ballot ?? 0, all(step))}, ${named(m.b, all(step))}`;
-    return [loud(s), guard(is ? 'accepted in b' : 'not accepted in b', value, found === is)];
+    return [
+      loud(s),
+      guard(is ? 'the accepted ballot is b' : 'the accepted ballot is not b', value, found === is),
+    ];
   });
 
 const acceptor: Guards = {
@@ -247,13 +266,15 @@ const acceptor: Guards = {
   LAC3: own(proposed(true)),
   LAC4: own(
     onTimer<LeaseState>('accepted', (s) => [
-      guard('something is accepted', shown(s.accepted?.owner), s.accepted !== null),
+      guard('a proposal is accepted', shown(s.accepted?.owner), s.accepted !== null),
     ]),
   ),
   LAC5: own(released(true)),
   LAC6: own(released(false)),
   LAC7: own(either(onSilent('Prepare'), onSilent('Propose'), onSilent('Release'))),
-  LAC8: own(onTimer<LeaseState>('silence', (s) => [guard('i is silent', '', s.silent)])),
+  LAC8: own(
+    onTimer<LeaseState>('silence', (s) => [guard('i is in its restart wait', '', s.silent)]),
+  ),
 };
 
 // ---------------------------------------------------------------------------------- learner
@@ -267,9 +288,11 @@ function ignored(s: LeaseState, m: LeaseLearn, step: Step): boolean {
 const onLearn = (is: boolean): Ask =>
   own(
     onMessage<LeaseState, LeaseLearn>('Learn', (s, m, _from, step) => {
-      const text = 'i holds or proposes, or it is old, or too late';
-      const value = `${s.held === null ? s.phase : 'holds'}, ${ms(m.forUs)} left`;
-      return [guard(is ? text : `not so: ${text}`, value, ignored(s, m, step) === is)];
+      const text = is
+        ? 'i is the holder or is proposing, or the Learn is stale or late'
+        : 'i is neither the holder nor proposing, and the Learn is current';
+      const value = `${s.held === null ? s.phase : 'holder'}, ${ms(m.forUs)} left`;
+      return [guard(text, value, ignored(s, m, step) === is)];
     }),
   );
 
@@ -280,7 +303,7 @@ const hintEnds: Ask = own(
 );
 const holderReleases: Ask = own(
   onMessage<LeaseState, LeaseRelease>('Release', (s, _m, from) => [
-    guard('from the holder heard of', shown(s.hint?.owner), s.hint?.owner === from),
+    guard('the sender is the known holder', shown(s.hint?.owner), s.hint?.owner === from),
   ]),
 );
 

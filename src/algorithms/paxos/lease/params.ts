@@ -15,10 +15,10 @@ export const leaseParams: readonly ParamSpec[] = [
   proposeAt(),
   retry(
     RETRY_MS,
-    'Keyspace: 2000 ms; PaxosLease, section 5: a little at random, so that duels end',
+    'Keyspace: 2000 ms; PaxosLease, section 5: randomized to break up dueling proposers',
   ),
   nack(),
-  time('leaseMs', LEASE_MS, 'Keyspace: a lease of 7000 ms'),
+  time('leaseMs', LEASE_MS, 'Keyspace uses a 7000 ms lease'),
   {
     ...time('restartWaitMs', RESTART_WAIT_MS, 'PaxosLease, section 3: M > T; here M > T + retry'),
     shape: 'numberOrNull',

@@ -7,16 +7,16 @@ import type { RuleText } from '../../../engine/protocol';
 const BASIC = 'PaxosLease, section 3';
 const RELEASING = 'PaxosLease, section 7: releasing leases';
 const LIVENESS = 'PaxosLease, section 5: liveness';
-const KEYSPACE = 'PaxosLease, section 6: extending; Keyspace: when';
+const KEYSPACE = 'PaxosLease, section 6: extending leases; timing from Keyspace';
 const HINTS = 'PaxosLease, section 3: learn messages are hints';
-const OURS = 'our choice, where the paper is silent';
+const OURS = 'Conclave design choice; not specified in the paper';
 
 const START = 'On start or restart';
-const TRY = 'Proposer: try';
-const PREPARED = 'Proposer: on answers to Prepare';
-const PROPOSED = 'Proposer: on answers to Propose';
+const TRY = 'Proposer: starting a round';
+const PREPARED = 'Proposer: on PrepareReply';
+const PROPOSED = 'Proposer: on ProposeReply';
 const REFUSED = 'Proposer: on Nack';
-const END = 'Proposer: own timer';
+const END = 'Proposer: lease timer';
 const ACCEPT = 'Acceptor';
 const LEARN = 'Learner: hints';
 const RELEASE = 'Release';
@@ -26,63 +26,83 @@ function rule(id: string, source: string, group: string, ...lines: readonly stri
 }
 
 export const leaseRules: readonly RuleText[] = [
-  rule('LST1', BASIC, START, 'on start, if i is a proposer: try, now or at proposeAt'),
-  rule('LST3', BASIC, START, 'on restart: restarts := restarts + 1, to disk; try after retry'),
-  rule('LST4', BASIC, START, '  acceptor blank; silent for M, if there is an M'),
-  rule('LST6', 'scenario', START, 'if the scenario names a holder: all have just accepted it'),
+  rule('LST1', BASIC, START, 'on start, if i is a proposer: start a round after proposeAt'),
+  rule(
+    'LST3',
+    BASIC,
+    START,
+    'on restart: restarts := restarts + 1; persist; start the retry timer',
+  ),
+  rule('LST4', BASIC, START, '  clear the acceptor state; if M is set, do not reply for M'),
+  rule(
+    'LST6',
+    'scenario',
+    START,
+    'if the scenario names a holder: start as if all had just accepted it',
+  ),
 
-  rule('LRT1', LIVENESS, TRY, 'when retry ends: begin a round'),
-  rule('LEX1', KEYSPACE, TRY, 'when extend ends, if i holds the lease: begin a round'),
+  rule('LRT1', LIVENESS, TRY, 'when the retry timer fires: start a round'),
+  rule('LEX1', KEYSPACE, TRY, 'when the extend timer fires, if i holds the lease: start a round'),
   rule(
     'LPR1',
     BASIC,
     TRY,
-    'begin: b := (highest run heard of + 1, restarts, i)',
-    'send Prepare(b) to all; restart retry',
+    'to start a round: b := (highest run seen + 1, restarts, i)',
+    'send Prepare(b) to all; restart the retry timer',
   ),
 
-  rule('LPR2', BASIC, PREPARED, 'if empty, or the own proposal: count it as open'),
+  rule('LPR2', BASIC, PREPARED, 'if the reply is empty or names i as the owner: count it as open'),
   rule(
     'LPR3',
     BASIC,
     PREPARED,
-    '  if a majority is open: start own timer T,',
+    '  if a majority is open: start the lease timer T,',
     '    then send Propose(b, i, T) to all',
   ),
-  rule('LPR4', BASIC, PREPARED, 'if another owner: count it as against'),
-  rule('LPR5', OURS, PREPARED, 'if those against leave no majority: give up until retry'),
-  rule('LPR6', OURS, PREPARED, 'if not of this round, heard before, or late: nothing'),
+  rule('LPR4', BASIC, PREPARED, 'if the reply names another owner: count it as a rejection'),
+  rule('LPR5', OURS, PREPARED, 'if a majority is no longer possible: wait for the retry timer'),
+  rule(
+    'LPR6',
+    OURS,
+    PREPARED,
+    'if the reply is from another round, a duplicate or late: ignore it',
+  ),
 
   rule('LPP1', BASIC, PROPOSED, 'count the acceptance'),
   rule(
     'LPP2',
     BASIC,
     PROPOSED,
-    '  if a majority: i holds the lease',
-    '    until its own timer ends; send Learn; extend after 1/7',
+    '  if a majority has accepted: i holds the lease',
+    '    until its timer expires; send Learn; extend after 1/7 of the time left',
   ),
-  rule('LPP3', BASIC, PROPOSED, 'if not of this proposal, counted before, or T/14 left: nothing'),
+  rule('LPP3', BASIC, PROPOSED, 'if stale, a duplicate, or less than T/14 is left: ignore it'),
 
-  rule('LNK1', OURS, REFUSED, 'on Nack(b, c): heard of c; count it as against'),
-  rule('LNK2', OURS, REFUSED, 'on any other Nack(b, c): heard of c'),
+  rule('LNK1', OURS, REFUSED, 'on Nack(b, c): record c; count it as a rejection'),
+  rule('LNK2', OURS, REFUSED, 'on any other Nack(b, c): only record c'),
 
   rule(
     'LLE1',
     BASIC,
     END,
-    'when it ends: i holds the lease no longer,',
-    '  or if it has only proposed: drop the proposal',
+    'when the lease timer expires: give up the lease,',
+    '  or drop the proposal if it is still pending',
   ),
 
-  rule('LAC7', BASIC, ACCEPT, 'while silent: no answer to anything'),
+  rule('LAC7', BASIC, ACCEPT, 'during the restart wait: do not reply to any message'),
   rule(
     'LAC1',
     BASIC,
     ACCEPT,
     'on Prepare(b), b >= promised: promised := b',
-    '  reply what is accepted, or empty',
+    '  reply with the accepted proposal, or empty',
   ),
-  rule('LAC2', BASIC, ACCEPT, 'on Prepare(b) or Propose(b), b < promised: Nack, or silence'),
+  rule(
+    'LAC2',
+    BASIC,
+    ACCEPT,
+    'on Prepare(b) or Propose(b), b < promised: reply Nack if nack is on',
+  ),
   rule(
     'LAC3',
     BASIC,
@@ -90,28 +110,38 @@ export const leaseRules: readonly RuleText[] = [
     'on Propose(b, p, T), b >= promised: promised := b',
     '  accepted := (b, p); start timer T; reply',
   ),
-  rule('LAC4', BASIC, ACCEPT, 'when that timer ends: accepted := empty; promised stays'),
-  rule('LAC8', BASIC, ACCEPT, 'when M ends: answer again'),
+  rule('LAC4', BASIC, ACCEPT, 'when timer T expires: accepted := empty; keep promised'),
+  rule('LAC8', BASIC, ACCEPT, 'when the restart wait M expires: resume replying'),
 
   rule(
     'LLN1',
     HINTS,
     LEARN,
     'on Learn(b, left): holder := sender for left - T/14',
-    '  try no more while that lasts',
+    '  do not start a round until this hint expires',
   ),
-  rule('LLN2', HINTS, LEARN, '  unless i holds or proposes, or it is old, or too late'),
-  rule('LLN3', HINTS, LEARN, 'when the hint ends: holder unknown; try, if a proposer'),
+  rule(
+    'LLN2',
+    HINTS,
+    LEARN,
+    '  ignore it if i is the holder or is proposing, or if it is stale or late',
+  ),
+  rule(
+    'LLN3',
+    HINTS,
+    LEARN,
+    'when the hint expires: holder := none; if i is a proposer, start a round',
+  ),
 
   rule(
     'LRE1',
     RELEASING,
     RELEASE,
-    'on release: i holds the lease no longer',
+    'on a release request: give up the lease,',
     '  then send Release(b) to all',
   ),
-  rule('LRE2', RELEASING, RELEASE, '  if i does not hold it: nothing'),
-  rule('LAC5', RELEASING, RELEASE, 'on Release(b), if accepted in b: accepted := empty'),
-  rule('LAC6', RELEASING, RELEASE, 'on Release(b), else: nothing'),
-  rule('LLN4', RELEASING, RELEASE, 'on Release of the holder heard of: as if the hint ended'),
+  rule('LRE2', RELEASING, RELEASE, '  if i does not hold the lease: do nothing'),
+  rule('LAC5', RELEASING, RELEASE, 'on Release(b), if the accepted ballot is b: accepted := empty'),
+  rule('LAC6', RELEASING, RELEASE, 'on any other Release: ignore it'),
+  rule('LLN4', RELEASING, RELEASE, 'on Release from the known holder: expire the hint'),
 ];

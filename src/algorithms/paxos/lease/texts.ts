@@ -6,165 +6,183 @@ import { sharedTexts } from '../single/texts';
 
 const words = {
   'role.waiting': 'no lease',
-  'role.preparing': 'asking',
-  'role.proposing': 'proposing itself',
-  'role.follower': 'follows the holder',
-  'role.leader': 'holds the lease',
+  'role.preparing': 'preparing',
+  'role.proposing': 'proposing',
+  'role.follower': 'follower',
+  'role.leader': 'leaseholder',
   'word.lease.prepare': 'Free?',
-  'word.lease.prepareMore': 'More time?',
+  'word.lease.prepareMore': 'Extend?',
   'word.lease.open': 'Free',
   'word.lease.held': 'Taken',
-  'word.lease.propose': 'I take it',
+  'word.lease.propose': 'Grant me the lease',
   'word.lease.accepted': 'Accepted',
-  'word.lease.nack': 'No',
-  'word.lease.release': 'Free again',
-  'word.lease.learn': 'Holder',
-  'wait.retry': 'next try',
-  'wait.extend': 'until it asks for more time',
-  'wait.lease': 'own timer of the holder',
-  'wait.accepted': 'until the acceptor drops it',
-  'wait.silence': 'silence after a restart',
-  'wait.hint': 'how long a hint counts',
-  'lease.open': 'say that it is free',
-  'lease.accepts': 'accepted it',
-  'lease.lease': 'lease runs out: outer ring for the others, inner for its holder',
-  'lease.silence': 'restarted: time until it may answer',
+  'word.lease.nack': 'Rejected',
+  'word.lease.release': 'Released',
+  'word.lease.learn': 'I hold the lease',
+  'wait.retry': 'retry timer',
+  'wait.extend': 'lease extension timer',
+  'wait.lease': 'lease timer',
+  'wait.accepted': 'acceptor lease timer',
+  'wait.silence': 'restart wait',
+  'wait.hint': 'hint timer',
+  'lease.open': 'replies that the lease is free',
+  'lease.accepts': 'acceptances received',
+  'lease.lease': 'lease time left (outer ring: acceptors, inner ring: holder)',
+  'lease.silence': 'time until a restarted acceptor may reply',
   'held.lease': 'lease',
-  'lease.left': 'time until the lease is free',
-  'until.retry': 'time until it asks for the lease',
+  'lease.left': 'time until the lease expires',
+  'until.retry': 'time until the next lease request',
 };
 
 /** Why a role changed. */
 const why = {
   'why.started': 'it started',
-  'why.returned': 'it is back and remembers nothing',
-  'why.seated': 'the scenario begins so',
-  'why.tries': 'it is time to try',
-  'why.free': 'a majority says that the lease is free',
-  'why.taken': 'another holds the lease',
-  'why.outbid': 'others have promised a higher ballot',
-  'why.accepted': 'a majority has accepted',
-  'why.holds': 'it holds the lease, which a majority gave it',
-  'why.tooLate': 'too little of the lease is left',
-  'why.ended': 'its time is up',
+  'why.returned': 'it restarted and lost its state',
+  'why.seated': 'the scenario starts in this state',
+  'why.tries': 'it started a new round',
+  'why.free': 'a majority reported that the lease is free',
+  'why.taken': 'another node holds the lease',
+  'why.outbid': 'the acceptors have promised a higher ballot',
+  'why.accepted': 'a majority accepted its proposal',
+  'why.holds': 'it holds the lease granted by a majority',
+  'why.tooLate': 'too little time is left on the lease',
+  'why.ended': 'its lease expired',
   'why.released': 'the lease was released',
-  'why.told': 'it was told who holds the lease',
-  'why.hintEnded': 'what it was told counts no longer',
+  'why.told': 'it learned which node holds the lease',
+  'why.hintEnded': 'its hint about the leaseholder expired',
 };
 
 const starting = {
-  'say.begins.start': '{{node}} starts and asks all whether the lease is free.',
-  'say.waits.start': '{{node}} starts. It tries to get the lease in {{waitMs}} ms.',
+  'say.begins.start':
+    '{{node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
+  'say.waits.start': '{{node}} starts and will request the lease in {{waitMs}} ms.',
   'say.back':
-    '{{node}} is back and has forgotten what it promised, so it answers nobody for {{silentMs}} ms.',
-  'say.backAtOnce': '{{node}} is back and has forgotten what it promised, but it answers at once.',
-  'say.seatedHolder': '{{node}} already holds the lease when this run begins.',
+    '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs}} ms.',
+  'say.backAtOnce':
+    '{{node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
+  'say.seatedHolder': 'The run starts with {{node}} already holding the lease.',
   'say.seatedOther':
-    'This run begins with {{owner}} as the holder of the lease, and {{node}} has accepted that.',
+    'At the start of the run, {{node}} has already accepted {{owner}} as the leaseholder.',
 };
 
 const proposing = {
-  'say.begins.retry': '{{node}} wants the lease and asks all whether it is free.',
-  'say.begins.retry.more': '{{node}} asks all once more for more time.',
-  'say.begins.extend': '{{node}} holds the lease and asks all for more time.',
+  'say.begins.retry': '{{node}} tries to acquire the lease and sends Prepare to all acceptors.',
+  'say.begins.retry.more':
+    '{{node}} tries again to extend its lease and sends Prepare to all acceptors.',
+  'say.begins.extend': '{{node}} tries to extend its lease and sends Prepare to all acceptors.',
   'say.begins.hintEnds':
-    '{{node}} has not heard of {{owner}} for too long, so it asks all whether the lease is free.',
-  'say.waits.hintEnds': '{{node}} has not heard of {{owner}} for too long and knows no holder now.',
+    '{{node}} has not heard from the leaseholder {{owner}} in time, so it sends Prepare to all acceptors.',
+  'say.waits.hintEnds':
+    '{{node}} has not heard from the leaseholder {{owner}} in time and no longer knows who holds the lease.',
   'say.begins.released':
-    '{{from}} has given the lease back, so {{node}} asks all whether it may have it.',
-  'say.waits.released': '{{from}} has given the lease back: {{node}} knows no holder now.',
+    '{{from}} has released the lease, so {{node}} sends Prepare to all acceptors.',
+  'say.waits.released':
+    '{{from}} has released the lease, so {{node}} no longer considers it the leader.',
   'say.open':
-    '{{from}} tells {{whom}} that the lease is free: {{open}} of the {{needed}} it needs say so.',
-  'say.openOwn': '{{from}} lets {{whom}} go on: {{open}} of the {{needed}} it needs do.',
+    '{{from}} reports to {{whom}} that the lease is free. The proposer has {{open}} of the {{needed}} replies it needs.',
+  'say.openOwn':
+    '{{from}} reports to {{whom}} that there is no competing lease. The proposer has {{open}} of the {{needed}} replies it needs.',
   'say.proposes':
-    'A majority says that the lease is free. {{node}} starts its own timer of {{leaseMs}} ms, and only then takes it.',
+    'A majority reports that the lease is free. {{node}} starts its {{leaseMs}} ms lease timer and then sends Propose.',
   'say.proposesMore':
-    'A majority lets {{node}} go on. It starts another timer of {{leaseMs}} ms and takes the lease again.',
-  'say.against': '{{from}} tells {{whom}} that {{owner}} has the lease.',
+    'A majority reports no competing lease. {{node}} starts a new {{leaseMs}} ms lease timer and then sends Propose to extend its lease.',
+  'say.against': '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}.',
   'say.taken':
-    '{{from}} tells {{whom}} that {{owner}} has the lease. No majority is left, so {{node}} tries again later.',
-  'say.refused': '{{from}} refuses {{whom}}: it has promised a higher ballot.',
+    '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}. Unable to win a majority, {{node}} will retry later.',
+  'say.refused': '{{node}} receives a Nack because {{from}} has promised a higher ballot.',
   'say.outbid':
-    '{{from}} refuses {{whom}}: it has promised a higher ballot. No majority is left, so {{node}} tries again later.',
-  'say.late': '{{node}} ignores a late answer of {{from}}.',
-  'say.accepted': '{{from}} has accepted {{whom}}: {{accepts}} of the {{needed}} that it needs.',
+    '{{node}} receives a Nack because {{from}} has promised a higher ballot. Unable to win a majority, {{node}} will retry later.',
+  'say.late': '{{node}} ignores a late PrepareReply from {{asker}}.',
+  'say.accepted':
+    '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
   'say.holds':
-    'A majority has accepted {{node}}: it holds the lease for another {{leftMs}} ms, by its own timer.',
+    'A majority has accepted {{node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs}} ms.',
   'say.extends':
-    'A majority has accepted {{node}} again: it holds the lease for another {{leftMs}} ms.',
-  'say.moreAcceptance': '{{from}} accepts {{whom}} too, which holds the lease already.',
-  'say.oldAcceptance': '{{from}} accepts an earlier try of {{node}}, which counts no more.',
-  'say.sameAcceptance': '{{from}} accepts {{whom}} a second time, and that counts once.',
+    'A majority has accepted {{node}}’s extension. By its own timer, it holds the lease for the next {{leftMs}} ms.',
+  'say.moreAcceptance':
+    '{{node}} receives a ProposeReply from {{asker}} but already holds the lease.',
+  'say.oldAcceptance':
+    '{{node}} ignores a ProposeReply from {{asker}} because it belongs to an earlier round.',
+  'say.sameAcceptance': '{{node}} ignores a duplicate ProposeReply from {{asker}}.',
   'say.slowAcceptance':
-    '{{from}} accepts {{whom}} too late: hardly anything would be left of the lease.',
-  'say.lateNack': '{{from}} refuses what {{node}} has given up already.',
-  'say.ends': 'The timer of {{node}} has ended: it no longer holds the lease.',
-  'say.proposalEnds': 'The timer of {{node}} has ended before a majority accepted: it gives up.',
-  'say.releases': '{{node}} stops leading, and then tells the others that the lease is free.',
-  'say.nothingToRelease': '{{node}} has no lease to give back.',
+    '{{node}} ignores a ProposeReply from {{asker}} because too little time is left on the lease.',
+  'say.lateNack':
+    '{{node}} receives a Nack from {{asker}} that no longer affects its current round.',
+  'say.ends': '{{node}}’s lease timer expires, so it no longer holds the lease.',
+  'say.proposalEnds':
+    '{{node}}’s lease timer expires before a majority has accepted, so it abandons the proposal.',
+  'say.releases': '{{node}} steps down and then sends Release to all acceptors.',
+  'say.nothingToRelease': '{{node}} has no lease to release.',
 };
 
 const accepting = {
-  'say.promises': '{{node}} tells {{asker}} that the lease is free.',
-  'say.promisesHeld': '{{node}} tells {{asker}} that {{owner}} has the lease.',
-  'say.refuses': '{{node}} refuses {{asker}}: it has promised a higher ballot.',
-  'say.ignores': '{{node}} does not answer {{asker}}: it has promised a higher ballot.',
-  'say.accepts': '{{node}} accepts that {{owner}} holds the lease, for {{leaseMs}} ms from now on.',
+  'say.promises': '{{node}} replies to {{asker}} that the lease is free.',
+  'say.promisesHeld': '{{node}} replies to {{asker}} that it has granted the lease to {{owner}}.',
+  'say.refuses': '{{node}} sends a Nack to {{asker}} because it has promised a higher ballot.',
+  'say.ignores': '{{node}} does not reply to {{asker}} because it has promised a higher ballot.',
+  'say.accepts': '{{node}} accepts {{owner}} as the leaseholder for the next {{leaseMs}} ms.',
   'say.expires':
-    'The time that {{node}} gave {{owner}} has ended: for {{node}} the lease is free again.',
-  'say.released': '{{from}} has given the lease back: for {{node}} it is free again.',
-  'say.releasedOther': '{{from}} gives back a lease that {{node}} does not know of.',
+    'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
+  'say.released': '{{node}} receives Release from {{asker}} and now considers the lease free.',
+  'say.releasedOther':
+    '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
   'say.silent':
-    '{{node}} has restarted and does not answer {{asker}}: it may have forgotten a promise.',
-  'say.silenceEnds': '{{node}} has been silent for long enough and answers again.',
+    '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
+  'say.silenceEnds':
+    '{{node}} has waited long enough after its restart and resumes replying to proposers.',
   'say.hears':
-    '{{node}} hears that {{from}} holds the lease, so it follows and does not ask for it.',
-  'say.hearsNothingNew': '{{from}} tells {{whom}} that it holds the lease: nothing changes.',
+    '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
+  'say.hearsNothingNew': '{{node}} ignores a Learn message in which {{from}} claims the lease.',
 };
 
 const panel = {
-  'action.release': 'Give the lease back',
+  'action.release': 'Release the lease',
 
-  'param.proposers': 'Who wants the lease: every node, or these nodes. All are acceptors.',
+  'param.proposers':
+    'The nodes that compete for the lease: all nodes or a list. Every node is also an acceptor.',
   'param.proposeAtMs':
-    'When each proposer tries first, in the order of the nodes. The last counts for all that follow.',
+    'The time of each proposer’s first attempt, in node order. The last value applies to all remaining proposers.',
   'param.leaseMs':
-    'How long a lease lasts: T. Holder and acceptors each measure it by their own clock.',
+    'The lease duration, T. The holder and each acceptor measure it on their own clocks.',
   'param.restartWaitMs':
-    'How long a restarted acceptor stays silent: M, longer than a lease and the longest wait between two tries. Off: it answers at once, though it has forgotten everything.',
+    'How long a restarted acceptor waits before replying (M). It should exceed the lease duration plus the longest retry timeout. When off, the acceptor replies immediately even though it has lost its state.',
   'var.restarts':
-    'How often it has restarted, on disk: a part of its ballots, so that none is used twice.',
-  'var.run': 'The highest run counter it has used or heard of. Its next ballot goes above.',
-  'var.phase': 'What it is at as a proposer: nothing, asking (prepare), or proposing itself.',
-  'var.open': 'Who has said in this round that the lease is free for it.',
-  'var.against': 'Who has named another owner in this round, or refused its ballot.',
-  'var.accepts': 'Who has accepted its proposal.',
-  'var.held': 'The ballot for which it holds the lease. None: it does not.',
-  'var.silent': 'True while it answers nothing as an acceptor, after a restart.',
-  'var.promised': 'The highest ballot it has promised as an acceptor. Not on disk.',
+    'The number of times this node has restarted. It is stored on disk and included in every ballot so that no ballot is used twice.',
+  'var.run':
+    'The highest run counter this node has used or seen. Its next ballot uses a higher one.',
+  'var.phase': 'The proposer’s current phase: none, prepare or propose.',
+  'var.open': 'The acceptors that reported no competing lease in this round.',
+  'var.against':
+    'The acceptors that reported another leaseholder or rejected the ballot in this round.',
+  'var.accepts': 'The acceptors that have accepted this node’s proposal.',
+  'var.held':
+    'The ballot in which this node acquired or last extended the lease, or none if it does not hold the lease.',
+  'var.silent': 'True while this acceptor is waiting after a restart and does not reply.',
+  'var.promised': 'The highest ballot this acceptor has promised. Not stored on disk.',
   'var.acceptedProposal':
-    'Which proposal it has accepted as an acceptor, until its timer ends. Not on disk.',
-  'var.hint': 'Of whom it was told that it holds the lease. A hint, for a while.',
+    'The proposal this acceptor has accepted, kept until its timer expires. Not stored on disk.',
+  'var.hint':
+    'The leaseholder according to the last Learn message. This is only a hint, and it expires.',
 };
 
 const about = {
   'about.assumes.1':
-    'That all clocks run at the same rate. They need not show the same time, and messages may take as long as they like.',
+    'All clocks run at the same rate. They do not need to be synchronized, and message delays are unbounded.',
   'about.assumes.2':
-    'That a restarted acceptor stays silent until whatever it promised or accepted has ended. No disk is needed then, except for a count of restarts.',
+    'A restarted acceptor does not reply until everything it promised or accepted has expired. Only a restart counter has to be stored on disk.',
   'about.differs.1':
-    'An acceptor that accepts a ballot also promises it, as in Paxos. The paper does not say so; without it, a message that comes again much later could overwrite a newer acceptance.',
+    'An acceptor that accepts a ballot also promises it, as in Paxos. The paper does not require this, but without it a long-delayed duplicate message could overwrite a newer acceptance.',
   'about.differs.2':
-    'Answers to a round count only until the next try, and the silence after a restart should last longer than a lease and that wait together. The paper asks for more than a lease only, which is too little if an answer to a question is very late.',
+    'Replies count only until the proposer’s next retry, and the restart wait should exceed the lease duration plus the retry timeout. The paper only requires it to exceed the lease duration, which is not enough if a reply to Prepare arrives very late.',
   'about.differs.4':
-    'After a restart a node stays silent only as an acceptor. The paper keeps it away altogether; but as a proposer it asks with a new number and can break no promise.',
+    'After a restart, a node waits only in its acceptor role. The paper keeps the whole node out, but a restarted proposer uses a new ballot and cannot break a promise.',
   'about.differs.3':
-    'When to extend, what counts as too late, and hints to the others are those of Keyspace. Messages say whether they extend a lease, for the picture only.',
+    'The rules for extending a lease, discarding late replies and sending hints come from Keyspace. Messages indicate whether they extend a lease, but only the visualization uses this flag.',
 };
 
 /** The English texts of PaxosLease by key. */
 export const en: { readonly [key: string]: string } = {
-  toWin: 'A node wins once a majority has granted it the lease.',
+  toWin: 'A node becomes the leader once a majority has granted it the lease.',
   ...sharedTexts,
   ...words,
   ...why,

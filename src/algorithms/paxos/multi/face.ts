@@ -3,7 +3,6 @@
  * Data and pure functions of a state; nothing is drawn here.
  */
 import type {
-  AnyMessage,
   Face,
   Json,
   MessageFace,
@@ -12,7 +11,7 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
-import { answers, looks } from '../single/face';
+import { answers, withBallot } from '../single/face';
 import type { MultiParams, MultiState, NumberedSlot } from '../types';
 import { sentences } from './sentences';
 import { en } from './texts';
@@ -22,18 +21,16 @@ const CELLS = 6;
 
 const HEARTBEAT: MessageFace = {
   word: 'word.heartbeat',
-  initial: 'H',
+  initial: 'HB',
   shape: 'routine',
   colour: 'quiet',
 };
-const HEARD: MessageFace = { word: 'word.heard', initial: 'h', shape: 'routine', colour: 'quiet' };
-
-const withBallot =
-  (kind: string) =>
-  ({ b }: AnyMessage): MessageFace => ({ ...looks(kind), carries: Number(b) });
-const withSlot =
-  (kind: string) =>
-  ({ slot }: AnyMessage): MessageFace => ({ ...looks(kind), carries: `#${String(slot)}` });
+const HEARD: MessageFace = {
+  word: 'word.heard',
+  initial: 'HBR',
+  shape: 'routine',
+  colour: 'quiet',
+};
 
 const messages: Face['messages'] = {
   Prepare: withBallot('Prepare'),
@@ -41,12 +38,12 @@ const messages: Face['messages'] = {
     const { length } = message['slots'] as readonly NumberedSlot[];
     return withBallot(length === 0 ? 'Promise' : 'Bound')(message);
   },
-  Accept: withSlot('Accept'),
-  Accepted: withSlot('Accepted'),
-  Nack: (message) => ({ ...looks('Nack'), carries: Number(message['maxBal']) }),
-  Chosen: withSlot('Chosen'),
+  Accept: withBallot('Accept'),
+  Accepted: withBallot('Accepted'),
+  Nack: withBallot('Nack'),
+  Chosen: withBallot('Chosen'),
   Heartbeat: ({ b }) => ({ ...HEARTBEAT, carries: Number(b) }),
-  HeartbeatReply: () => HEARD,
+  HeartbeatReply: ({ b }) => ({ ...HEARD, carries: Number(b) }),
 };
 
 /** The last slots: the ballot in which each was accepted or chosen; null where there is nothing yet. */
@@ -113,7 +110,7 @@ function variables(state: PartState): ReturnType<Face['variables']> {
     ),
     one(
       'proposals',
-      s.proposals.map(({ slot, from }) => `${slot}: ${from.join(' ') || 'nobody yet'}`),
+      s.proposals.map(({ slot, from }) => `${slot}: ${from.join(' ') || 'none yet'}`),
     ),
     one('nextSlot', s.nextSlot),
     one(

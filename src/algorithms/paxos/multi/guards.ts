@@ -53,7 +53,9 @@ const nackIs = (step: Step, on: boolean): Guard =>
 /** The scenario gave logs or a leader: a start says so by how the node takes its role. */
 function given(step: Step, isGiven: boolean): Guard {
   const found = step.effects.some((effect) => effect.do === 'becomes' && effect.why === 'seated');
-  const text = isGiven ? 'the scenario gives logs or a leader' : 'the scenario gives no logs';
+  const text = isGiven
+    ? 'the scenario specifies logs or a leader'
+    : 'the scenario specifies no logs';
   return guard(text, '', found === isGiven);
 }
 
@@ -86,7 +88,9 @@ function unanswered(s: MultiState, b: Ballot, step: Step): readonly Guard[] {
 
 function current(s: MultiState, b: Ballot, is: boolean): Guard {
   const { maxBal } = s.stable;
-  const text = is ? 'b >= maxBal and its leader' : 'b < maxBal or below its leader';
+  const text = is
+    ? 'b >= maxBal and b >= the leader’s ballot'
+    : 'b < maxBal or b < the leader’s ballot';
   return guard(text, `${b}; ${maxBal}, ${s.leaderBallot}`, isCurrent(s, b) === is);
 }
 
@@ -133,8 +137,10 @@ function proposalOf(s: MultiState, { b, slot }: MultiAccepted): Proposal | undef
 const accepted = (is: boolean): Ask =>
   onMessage<MultiState, MultiAccepted>('Accepted', (s, m) => {
     const found = proposalOf(s, m) !== undefined;
-    const text = is ? 'i leads in b, slot is open' : 'i does not lead in b, or slot is not open';
-    return [guard(text, `${s.role}, ${found ? 'open' : 'not open'}`, found === is)];
+    const text = is
+      ? 'i is the leader of b and slot is pending'
+      : 'i is not the leader of b, or slot is not pending';
+    return [guard(text, `${s.role}, ${found ? 'pending' : 'not pending'}`, found === is)];
   });
 
 const onRequest = (leads: boolean): Ask =>
@@ -183,12 +189,12 @@ const all: Guards = {
   MNK2: onNack((s, { b }, from, step) => {
     if (!allHold(inPhase1(s, b))) return null;
     const left = step.world.candidates.length - withOne(s.refusals, from);
-    return [compares('nodes without a refusal', left, '<', 'majority', needed(step))];
+    return [compares('acceptors that have not rejected', left, '<', 'majority', needed(step))];
   }),
   MNK3: onNack((s, { b }) =>
     missed(
       [compares('b', b, '=', 'ballot', s.ballot), differs('role', s.role, ['follower'])],
-      'i is not in that ballot any more',
+      'i is no longer running that ballot',
     ),
   ),
   MNK4: onNack((s, { b }) => leadsIn(s, b)),
@@ -211,22 +217,22 @@ const all: Guards = {
   MHB2: onTimer<MultiState>('heartbeat', (s) => {
     if (s.role !== 'leader') return null;
     const open = s.proposals.filter(({ slot }) => slot <= s.beatSlot).length;
-    return [guard('slots are open since the last heartbeat', `${open}`, open > 0)];
+    return [guard('slots have been pending since the last heartbeat', `${open}`, open > 0)];
   }),
   MHB3: onHeartbeat((s, b) => [current(s, b, true)]),
   MHB4: onHeartbeat(toldSo),
   MHB5: onHeartbeat((s, b, step) => [current(s, b, false), ...unanswered(s, b, step)]),
   MHR1: onReply((s, m) =>
     allHold(leadsIn(s, m.b))
-      ? [compares('its ledger', m.chosen, '>=', 'ledger then', s.beatLedger)]
+      ? [compares('follower’s ledger', m.chosen, '>=', 'ledger at last heartbeat', s.beatLedger)]
       : null,
   ),
   MHR2: onReply((s, m) =>
     allHold(leadsIn(s, m.b))
-      ? [compares('its ledger', m.chosen, '<', 'ledger then', s.beatLedger)]
+      ? [compares('follower’s ledger', m.chosen, '<', 'ledger at last heartbeat', s.beatLedger)]
       : null,
   ),
-  MHR3: onReply((s, { b }) => missed(leadsIn(s, b), 'i does not lead in b')),
+  MHR3: onReply((s, { b }) => missed(leadsIn(s, b), 'i is not the leader of b')),
 };
 
 export const multiGuards: Guards = Object.fromEntries(

@@ -61,7 +61,7 @@ function proposed({ effects }: Step): readonly number[] {
 function span(slots: readonly number[]): string {
   const [first = 0] = slots;
   const last = slots.at(-1) ?? first;
-  return first === last ? `${first}` : `${first} to ${last}`;
+  return first === last ? `slot ${first}` : `slots ${first} to ${last}`;
 }
 
 /** The slots of a step that no promise reported. */
@@ -111,7 +111,7 @@ const SAY: { readonly [rule: string]: (seen: Seen) => Said | null } = {
       values: {
         b: field(seen.step, 'b'),
         slots: span(proposed(seen.step)),
-        gaps: filled.join(', '),
+        gaps: `${filled.length === 1 ? 'slot' : 'slots'} ${filled.join(', ')}`,
       },
     };
   },

@@ -5,140 +5,147 @@
 import { sharedTexts } from '../single/texts';
 
 const words = {
-  'role.follower': 'follower: acceptor and learner',
-  'role.preparing': 'proposer, asking for promises',
+  'role.follower': 'follower (acceptor and learner)',
+  'role.preparing': 'proposer (phase 1)',
   'role.leader': 'distinguished leader',
-  'wait.retry': 'wait for a sign of the leader',
-  'wait.heartbeat': 'next heartbeat',
-  'word.heartbeat': 'Leads',
-  'word.heard': 'Heard',
+  'wait.retry': 'election timeout',
+  'wait.heartbeat': 'heartbeat timer',
+  'word.heartbeat': 'Still the leader',
+  'word.heard': 'Got it',
 };
 
 /** Why a role changed. */
 const why = {
   'why.start': 'it started',
-  'why.restart': 'it is back',
-  'why.timeout': 'it heard of no leader in time',
+  'why.restart': 'it restarted',
+  'why.timeout': 'its election timeout expired',
   'why.promised': 'a majority promised its ballot',
   'why.followed': 'a majority promised to follow it',
-  'why.deposed': 'there is a higher ballot',
-  'why.refused': 'its ballot was refused',
-  'why.seated': 'the scenario begins so',
+  'why.deposed': 'it saw a higher ballot',
+  'why.refused': 'its ballot was rejected',
+  'why.seated': 'the scenario starts in this state',
 };
 
 const phase1 = {
-  'say.starts': '{{node}} starts and waits for a sign of a leader.',
+  'say.starts': '{{node}} starts and waits to hear from a leader.',
   'say.restarts':
-    '{{node}} is back. On its disk it has its promise of ballot {{maxBal}}, what it accepted, and {{chosen}} slots of the ledger.',
-  'say.seated': '{{node}} begins with the slots that the scenario gives it.',
-  'say.seatedLeader': '{{node}} already leads by ballot {{b}} when this run begins.',
-  'say.seatedFollower': '{{node}} already follows {{leader}} when this run begins.',
+    '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
+  'say.seated': '{{node}} starts with the log that the scenario specifies.',
+  'say.seatedLeader': 'The run starts with {{node}} as the leader in ballot {{b}}.',
+  'say.seatedFollower': 'The run starts with {{node}} as a follower of {{leader}}.',
   'say.stands':
-    '{{node}} hears of no leader. It begins ballot {{b}} and asks all to promise it, for slot {{first}} and every later one.',
+    '{{node}} has not heard from a leader. It starts ballot {{b}} and sends Prepare to all acceptors for slots {{first}} and up.',
   'say.stands.writes':
-    '{{node}} hears of no leader. It begins ballot {{b}} and writes the number down before it asks anybody.',
-  'say.leadsAlready': '{{node}} leads already, so it has nothing to wait for.',
+    '{{node}} has not heard from a leader. It starts ballot {{b}} and writes it to disk before sending Prepare.',
+  'say.leadsAlready': '{{node}} is already the leader, so it ignores the election timeout.',
   'say.promises':
-    '{{node}} promises {{from}} to take part in no ballot below {{b}}. It has nothing to report.',
+    '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has no accepted values to report.',
   'say.promisesBound_one':
-    '{{node}} promises {{from}} to take part in no ballot below {{b}}, and reports the one slot that it has accepted.',
+    '{{node}} sends Promise({{b}}) to {{from}} and reports the value it has accepted for one slot.',
   'say.promisesBound_other':
-    '{{node}} promises {{from}} to take part in no ballot below {{b}}, and reports the {{count}} slots that it has accepted.',
+    '{{node}} sends Promise({{b}}) to {{from}} and reports the values it has accepted for {{count}} slots.',
   'say.promises.writes':
-    '{{node}} writes down that it takes part in no ballot below {{b}}. Then it will promise {{from}} so.',
-  'say.refuses': '{{node}} refuses ballot {{b}} of {{from}}: it has promised ballot {{maxBal}}.',
+    '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}.',
+  'say.refuses':
+    '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   'say.ignores':
-    '{{node}} does not answer ballot {{b}} of {{from}}: it has promised ballot {{maxBal}}.',
+    '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   'say.countsPromise': '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
   'say.leads':
-    'A majority has promised ballot {{b}}: {{node}} leads. Nothing old is left to propose, so every command now needs only one round trip.',
+    'A majority has promised ballot {{b}}, so {{node}} is the leader. There is nothing to recover from earlier ballots.',
   'say.leadsAgain':
-    'A majority has promised ballot {{b}}: {{node}} leads. It proposes what was reported again, in slot {{slots}}.',
+    'A majority has promised ballot {{b}}, so {{node}} is the leader. It re-proposes what the acceptors reported for {{slots}}.',
   'say.leadsGaps':
-    'A majority has promised ballot {{b}}: {{node}} leads. It proposes slot {{slots}}; nobody reports a value for {{gaps}}, so a no-op goes there.',
-  'say.latePromise': '{{node}} no longer needs this promise for ballot {{b}}.',
-  'say.refused': '{{from}} refuses ballot {{b}} of {{node}}: it has promised ballot {{maxBal}}.',
-  'say.givesUp': 'No majority is left for ballot {{b}}: {{node}} gives it up.',
+    'A majority has promised ballot {{b}}, so {{node}} is the leader. It sends Accept for {{slots}}, with a no-op in {{gaps}}.',
+  'say.latePromise': '{{node}} ignores a late Promise for ballot {{b}}.',
+  'say.refused':
+    '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
+  'say.givesUp': 'Ballot {{b}} can no longer win a majority, so {{node}} abandons it.',
   'say.lateRefusal':
-    '{{from}} refuses ballot {{b}}, because it has promised {{maxBal}}. {{node}} has given ballot {{b}} up already.',
+    '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
   'say.deposed':
-    '{{from}} has promised ballot {{maxBal}}, which is above ballot {{b}}: {{node}} leads no longer.',
+    '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
 };
 
 const phase2 = {
   'say.request':
-    '{{node}} leads and puts the request into slot {{slot}}: it asks all to accept it.',
-  'say.requestNobody': '{{node}} does not lead and knows no leader, so it refuses the request.',
+    'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
+  'say.requestNobody':
+    '{{node}} is not the leader, so it rejects the request. It does not know of any leader.',
   'say.requestElsewhere':
-    '{{node}} does not lead, so it refuses the request: {{leader}} would be asked.',
+    '{{node}} is not the leader, so it rejects the request. It believes that {{leader}} is the leader.',
   'say.accepts':
-    '{{node}} accepts {{value}} for slot {{slot}} of the log, in ballot {{b}}, and tells {{from}}.',
+    '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and sends Accepted to {{from}}.',
   'say.accepts.writes':
-    '{{node}} accepts {{value}} for slot {{slot}} of the log, in ballot {{b}}, and writes it down before it says so.',
+    '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and writes the value to disk before replying.',
   'say.refusesValue':
-    '{{node}} does not accept slot {{slot}} in ballot {{b}} and says why: it has promised ballot {{maxBal}}.',
+    '{{node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   'say.ignoresValue':
-    '{{node}} does not accept slot {{slot}} in ballot {{b}}, and stays silent: it has promised ballot {{maxBal}}.',
+    '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   'say.countsAcceptance':
-    '{{node}} has {{yes}} of the {{needed}} acceptances that slot {{slot}} needs.',
-  'say.chosen': 'A majority has accepted slot {{slot}}: {{value}} is chosen there, for ever.',
+    '{{node}} has {{yes}} of the {{needed}} acceptances it needs for slot {{slot}}.',
+  'say.chosen': 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen.',
   'say.chosen.tells':
-    'A majority has accepted slot {{slot}}: {{value}} is chosen there, for ever. {{node}} tells the others.',
-  'say.lateAcceptance': '{{node}} no longer counts acceptances for slot {{slot}}.',
+    'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen. {{node}} sends Chosen to the other nodes.',
+  'say.lateAcceptance': '{{node}} ignores a late Accepted message for slot {{slot}}.',
   'say.learns':
-    '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger is whole up to slot {{chosen}}.',
+    '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger is complete up to slot {{chosen}}.',
   'say.learnsBeyond':
-    '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger is whole only up to slot {{chosen}}: there is a gap before it.',
-  'say.knowsAlready': '{{node}} knows already what was chosen for slot {{slot}}.',
+    '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger has a gap and is complete only up to slot {{chosen}}.',
+  'say.knowsAlready': '{{node}} already knows the value chosen for slot {{slot}}.',
 };
 
 const beats = {
   'say.beats':
-    '{{node}} tells the others that it still leads, so that nobody begins a ballot of its own.',
+    '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
   'say.beatsAgain':
-    '{{node}} tells the others that it still leads, and asks again for what is not chosen: slot {{slots}}.',
+    '{{node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
   'say.hearsLeader':
-    '{{node}} hears that {{leader}} leads by ballot {{b}}, so it goes on following.',
+    '{{node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader}} as the leader.',
   'say.refusesLeader':
-    '{{node}} does not follow {{from}} in ballot {{b}} and says why: it has promised ballot {{maxBal}}.',
-  'say.ignoresLeader': '{{node}} does not follow {{from}} in ballot {{b}}, and stays silent.',
-  'say.hasAll': '{{from}} misses no entry of the log and tells {{node}} that it still follows.',
+    '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+  'say.ignoresLeader':
+    '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
+  'say.hasAll': 'The HeartbeatReply from {{from}} shows {{node}} that this follower is up to date.',
   'say.makesUp':
-    '{{from}} knows only the first {{chosen}} chosen slots: {{node}} sends it what it has missed.',
+    '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
   'say.oldAnswer':
-    '{{node}} does not lead in ballot {{b}} any more, so this answer changes nothing.',
+    '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
 };
 
 const panel = {
-  'param.heartbeatMs': 'How often the leader tells the others that it still leads.',
-  'var.accepted': 'What it has accepted in the last slots, and in which ballot. On disk.',
+  'param.heartbeatMs': 'How often the leader sends a Heartbeat to the other nodes.',
+  'var.accepted':
+    'The values this node has accepted in the most recent slots, with their ballots. Stored on disk.',
   'var.ledger':
-    'What it knows to be chosen, without a gap. It goes to the disk with the next promise or acceptance.',
-  'var.role': 'follower, preparing (phase 1) or leader.',
-  'var.leader': 'Whom it takes for the leader. Nothing depends on that being right.',
-  'var.reported': 'Phase 1: what was accepted before, as the promises report it.',
-  'var.proposals': 'Slots that are not chosen yet, and who has accepted them.',
+    'The chosen values this node knows, up to the first gap. Written to disk with the next promise or acceptance.',
+  'var.role': 'The node’s role: follower, preparing (phase 1) or leader.',
+  'var.leader':
+    'The node that this node believes is the leader. Safety does not depend on this being correct.',
+  'var.reported': 'The previously accepted values that acceptors reported in phase 1.',
+  'var.proposals':
+    'The slots that are not chosen yet, with the acceptors that have accepted each one.',
   'var.nextSlot': 'The next free slot.',
-  'var.beyond': 'Chosen slots beyond a gap in the ledger.',
+  'var.beyond': 'Chosen slots that come after a gap in the ledger.',
 };
 
 /** What it assumes, and where it differs from its source; the README says more. */
 const about = {
   'about.assumes.1':
-    'For agreement: nothing but that what is on disk stays there. Messages may be lost, doubled or late, and nodes may stop and come back.',
+    'Safety requires only that data written to disk is never lost. Messages may be lost, duplicated or delayed, and nodes may crash and restart.',
   'about.assumes.2':
-    'For progress: a majority that stays up, and one proposer that the others leave alone for long enough.',
+    'Liveness requires a majority that stays up and one proposer that runs long enough without being preempted.',
   'about.differs.1':
-    'The paper leaves open how a leader is found. Here whoever hears of none for a random time begins a ballot, and the leader sends heartbeats.',
+    'The paper does not specify how the leader is elected. Here the leader sends heartbeats, and a node that receives none within a randomized timeout starts a ballot.',
   'about.differs.2':
-    'A proposer that promises a higher ballot gives up its own. The paper calls that a good idea and does not demand it.',
+    'A proposer that promises a higher ballot abandons its own. The paper recommends this but does not require it.',
   'about.differs.3':
-    'What was proposed and not chosen is sent again with the heartbeats, and who has missed what was chosen is told anew.',
+    'With each heartbeat, the leader resends proposals that are not chosen yet. It also resends chosen values to followers that missed them.',
 };
 
 /** The English texts of Multi-Paxos by key. */
 export const en: { readonly [key: string]: string } = {
-  toWin: 'A node wins once a majority has promised to follow it.',
+  toWin: 'A node becomes the leader once a majority has promised its ballot.',
   ...sharedTexts,
   ...words,
   ...why,

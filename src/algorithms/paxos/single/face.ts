@@ -20,38 +20,32 @@ import { sentences } from './sentences';
 import { en } from './texts';
 
 const LOOKS: { readonly [type: string]: MessageFace } = {
-  Prepare: { word: 'word.prepare', initial: 'P', shape: 'request', colour: 'ask' },
-  Promise: { word: 'word.promise', initial: 'Pr', shape: 'grant', colour: 'yes' },
-  Bound: { word: 'word.promiseBound', initial: 'Pr', shape: 'grant', colour: 'yes' },
+  Prepare: { word: 'word.prepare', initial: 'PRE', shape: 'request', colour: 'ask' },
+  Promise: { word: 'word.promise', initial: 'PRO', shape: 'grant', colour: 'yes' },
+  Bound: { word: 'word.promiseBound', initial: 'PRO', shape: 'grant', colour: 'yes' },
   Accept: { word: 'word.accept', initial: 'A', shape: 'request', colour: 'ask' },
-  Accepted: { word: 'word.accepted', initial: 'Ac', shape: 'grant', colour: 'yes' },
+  Accepted: { word: 'word.accepted', initial: 'AD', shape: 'grant', colour: 'yes' },
   Nack: { word: 'word.nack', initial: 'N', shape: 'refusal', colour: 'no' },
   Chosen: { word: 'word.chosen', initial: 'C', shape: 'announce', colour: 'lead' },
 };
 
 /** The look of a message by its kind. */
-export function looks(kind: string): MessageFace {
+function looks(kind: string): MessageFace {
   return LOOKS[kind] ?? { word: kind, initial: kind, shape: 'answer', colour: 'quiet' };
 }
 
-/** Phase 1 and refusals carry a ballot, phase 2 and what follows the value; so does a promise that has one. */
-const withBallot =
+/** Every message shows its ballot. */
+export const withBallot =
   (kind: string) =>
   ({ b }: AnyMessage): MessageFace => ({ ...looks(kind), carries: Number(b) });
-const withValue =
-  (kind: string) =>
-  ({ v }: AnyMessage): MessageFace => ({ ...looks(kind), carries: String(v) });
 
 const messages: Face['messages'] = {
   Prepare: withBallot('Prepare'),
-  Promise: (message) =>
-    message['vVal'] === null
-      ? withBallot('Promise')(message)
-      : { ...looks('Bound'), carries: String(message['vVal']) },
-  Accept: withValue('Accept'),
-  Accepted: withValue('Accepted'),
-  Nack: (message) => ({ ...looks('Nack'), carries: Number(message['maxBal']) }),
-  Chosen: withValue('Chosen'),
+  Promise: (message) => withBallot(message['vVal'] === null ? 'Promise' : 'Bound')(message),
+  Accept: withBallot('Accept'),
+  Accepted: withBallot('Accepted'),
+  Nack: withBallot('Nack'),
+  Chosen: withBallot('Chosen'),
 };
 
 /** A ring of answers to a proposer: a segment for each acceptor, in its position. */

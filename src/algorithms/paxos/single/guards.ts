@@ -57,16 +57,16 @@ function proposes(step: Step, does: boolean): Guard {
   const { world, node } = step;
   const rank = (id: NodeId): number => world.node(id).priority;
   const who = proposersOf(params(step), world.candidates, rank);
-  const value = who.length === world.candidates.length ? 'all propose' : who.join(', ');
+  const value = who.length === world.candidates.length ? 'all nodes' : who.join(', ');
   return guard(
-    does ? 'i is a proposer' : 'i is no proposer',
+    does ? 'i is a proposer' : 'i is not a proposer',
     value,
     who.includes(node ?? '') === does,
   );
 }
 
 function knows(s: SingleState, does: boolean): Guard {
-  const text = does ? 'i knows the chosen value' : 'i knows no chosen value';
+  const text = does ? 'i knows the chosen value' : 'i does not know the chosen value';
   return guard(text, shown(s.chosen), (s.chosen !== null) === does);
 }
 
@@ -107,7 +107,7 @@ const onAccept = (ask: (s: SingleState, m: Accept, step: Step) => readonly Guard
 function unanswered(s: SingleState, { b }: Prepare, step: Step): readonly Guard[] {
   const { maxBal } = s.stable;
   const silent = b === maxBal || !params(step).nack;
-  const value = b === maxBal ? 'promised already' : `nack is ${params(step).nack ? 'on' : 'off'}`;
+  const value = b === maxBal ? 'already promised' : `nack is ${params(step).nack ? 'on' : 'off'}`;
   return [
     compares('b', b, '<=', 'maxBal', maxBal),
     guard('b = maxBal, or nack is off', value, silent),
@@ -159,7 +159,7 @@ const tooMany: Ask = onMessage<SingleState, Nack>('Nack', (s, { b }, from, step)
   if (!isOpenTo(s, b).every(({ holds }) => holds)) return null;
   const refused = s.refusals.includes(from) ? s.refusals.length : s.refusals.length + 1;
   const left = step.world.candidates.length - refused;
-  return [compares('nodes without a refusal', left, '<', 'majority', needed(step))];
+  return [compares('acceptors that have not rejected', left, '<', 'majority', needed(step))];
 });
 
 /** True of any message that misses an open ballot. */
@@ -210,7 +210,7 @@ const all: Guards = {
   NK1: onMessage<SingleState, Nack>('Nack', (s, { b }) => isOpenTo(s, b)),
   NK2: tooMany,
   NK3: onMessage<SingleState, Nack>('Nack', (s, { b }) =>
-    missed(isOpenTo(s, b), 'i is not in that ballot any more'),
+    missed(isOpenTo(s, b), 'i is no longer running that ballot'),
   ),
   AD1: onMessage<SingleState, Accepted>('Accepted', (s) => [knows(s, false)]),
   AD2: counted,
@@ -218,7 +218,7 @@ const all: Guards = {
   CH1: (step) => {
     if (!applies(counted(step))) return null;
     const { learners } = params(step);
-    return [guard('only the proposer is told of acceptances', learners, learners !== 'all')];
+    return [guard('Accepted is sent only to the proposer', learners, learners !== 'all')];
   },
   CH2: onMessage<SingleState, Chosen>('Chosen', (s) => [knows(s, false)]),
   CH3: onMessage<SingleState, Chosen>('Chosen', (s) => [knows(s, true)]),

@@ -5,177 +5,188 @@
 
 /** Words that all variants with ballots share. */
 export const sharedTexts: { readonly [key: string]: string } = {
-  'variant.single': 'Single decree',
+  'variant.single': 'Single-decree',
   'variant.multi': 'Multi-Paxos',
   'variant.lease': 'PaxosLease',
   'word.prepare': 'Prepare',
   'word.promise': 'Promise',
-  'word.promiseBound': 'Promise; I accepted',
+  'word.promiseBound': 'Promise with value',
   'word.accept': 'Accept',
   'word.accepted': 'Accepted',
-  'word.nack': 'No',
+  'word.nack': 'Rejected',
   'word.chosen': 'Chosen',
   'badge.ballot': 'ballot',
-  'paxos.promises': 'promised it',
-  'paxos.acceptances': 'accepted it',
-  'until.propose': 'time until it asks for promises',
-  'mark.cells': 'log: ballot of each entry; solid: chosen',
+  'paxos.promises': 'promises received',
+  'paxos.acceptances': 'acceptances received',
+  'until.propose': 'time until the next Prepare',
+  'mark.cells': 'log entries with their ballots (solid means chosen)',
   'param.proposers':
-    'Who proposes by itself: every node, the one of the highest priority, or these nodes. All are acceptors and learners.',
+    'The nodes that propose automatically: all nodes, the highest-priority node, or a list. Every node is also an acceptor and a learner.',
   'param.proposers.all': 'all',
-  'param.proposers.one': 'the highest',
+  'param.proposers.one': 'highest priority',
   'param.retryMs':
-    'How long after its Prepare a proposer tries again with a higher ballot. A range is drawn from anew each time; fixed times can duel for ever.',
+    'How long a proposer waits after sending Prepare before it retries with a higher ballot. A range gives a random timeout for each ballot. With a fixed timeout, proposers can duel forever.',
   'param.nack':
-    'An acceptor that has promised a higher ballot says so. Off: it stays silent, and the proposer finds out by waiting.',
-  'var.lastTried': 'The highest ballot it has begun. On disk, so that none is ever used twice.',
-  'var.maxBal': 'The highest ballot it has promised: it takes part in none below. On disk.',
-  'var.ballot': 'The ballot it has begun last as a proposer.',
-  'var.promises': 'Who has promised that ballot.',
-  'var.refusals': 'Who has refused that ballot.',
-  'var.heard': 'The highest ballot that a refusal has told it of.',
+    'When on, an acceptor that has promised a higher ballot replies with a Nack. When off, it does not reply, and the proposer times out.',
+  'var.lastTried':
+    'The highest ballot this node has started. Stored on disk so that no ballot is used twice.',
+  'var.maxBal':
+    'The highest ballot this node has promised. It rejects all lower ballots. Stored on disk.',
+  'var.ballot': 'The most recent ballot this node started as a proposer.',
+  'var.promises': 'The acceptors that have promised the current ballot.',
+  'var.refusals': 'The acceptors that have rejected the current ballot.',
+  'var.heard': 'The highest ballot reported to this node in a Nack.',
 };
 
 const words = {
   'role.acceptor': 'acceptor',
-  'role.preparing': 'proposer, asking for promises',
-  'role.accepting': 'proposer, asking for acceptance',
-  'role.learner': 'learner: knows who was chosen',
+  'role.preparing': 'proposer (phase 1)',
+  'role.accepting': 'proposer (phase 2)',
+  'role.learner': 'learner (knows the chosen value)',
   'role.leader': 'chosen leader',
-  'wait.propose': 'wait for its turn to propose',
-  'wait.retry': 'wait before it tries a higher ballot',
-  'paxos.accepted': 'whom it accepted (voted for)',
+  'wait.propose': 'proposal timer',
+  'wait.retry': 'retry timer',
+  'paxos.accepted': 'accepted value',
 };
 
 /** Why a role changed. */
 const why = {
   'awaits.few':
-    'Nobody leads: {{needed}} nodes must agree, and that is more than the {{up}} of {{total}} that are up.',
+    'There is no leader. A quorum requires {{needed}} nodes, but the cluster has only {{up}} of {{total}} running.',
   'awaits.down':
-    'Nobody leads: {{node}} was chosen and is down. This Paxos chooses only once; Multi-Paxos chooses anew.',
+    'There is no leader because the chosen node, {{node}}, is down. Unlike Multi-Paxos, single-decree Paxos chooses only once.',
   'awaits.news':
-    'Nobody leads yet: a majority has accepted {{value}}, but {{value}} has not heard of it.',
+    'There is no leader yet. A majority has accepted {{value}}, but {{value}} has not learned that it was chosen.',
   'awaits.accepted_one':
-    'Nobody leads yet: {{askers}} asks to. {{needed}} must accept in one ballot; in ballot {{b}} only {{nodes}} did so far.',
+    'There is no leader yet, but {{askers}} is proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes}} accepted it so far.',
   'awaits.accepted_other':
-    'Nobody leads yet: {{askers}} ask to. {{needed}} must accept in one ballot; in ballot {{b}} only {{nodes}} did so far.',
+    'There is no leader yet, but {{askers}} are proposing. Ballot {{b}} needs {{needed}} acceptors, and only {{nodes}} accepted it so far.',
   'why.start': 'it started',
-  'why.restart': 'it is back',
-  'why.turn': 'its turn to propose has come',
-  'why.timeout': 'it knew of no decision in time',
-  'why.free': 'a majority promised, and no value was reported',
-  'why.bound': 'a majority promised, and a value was reported',
-  'why.refused': 'no majority is left for its ballot',
-  'why.majority': 'a majority accepted',
+  'why.restart': 'it restarted',
+  'why.turn': 'it was scheduled to propose',
+  'why.timeout': 'it timed out without learning a decision',
+  'why.free': 'a majority promised, and no acceptor reported a value',
+  'why.bound': 'a majority promised, and an acceptor reported a value',
+  'why.refused': 'its ballot can no longer win a majority',
+  'why.majority': 'a majority accepted the value',
   'why.chosen': 'a majority accepted it',
-  'why.told': 'it was told what was chosen',
-  'why.seated': 'the scenario begins so',
+  'why.told': 'it received a Chosen message',
+  'why.seated': 'the scenario starts in this state',
 };
 
 /** Why a ballot begins, up to what the node does. */
 const CAUSES = [
-  ['turn', 'It is the turn of {{node}} to propose: it begins ballot {{b}}'],
-  ['again', '{{node}} knows of no decision yet: it gives up ballot {{old}}, begins ballot {{b}}'],
-  ['first', '{{node}} knows of no decision yet: it begins ballot {{b}}'],
+  ['turn', 'It is {{node}}’s turn to propose. It starts ballot {{b}}'],
+  [
+    'again',
+    '{{node}} times out without a decision. It abandons ballot {{old}}, starts ballot {{b}}',
+  ],
+  ['first', '{{node}} times out without a decision. It starts ballot {{b}}'],
 ] as const;
 
 const beginning: { readonly [key: string]: string } = Object.fromEntries(
   CAUSES.flatMap(([cause, head]) => [
-    [`say.begins.${cause}`, `${head} and asks all nodes to promise it.`],
-    [`say.begins.${cause}.writes`, `${head} and writes the number down before it asks anybody.`],
+    [`say.begins.${cause}`, `${head} and sends Prepare to all acceptors.`],
+    [`say.begins.${cause}.writes`, `${head} and writes it to disk before sending Prepare.`],
   ]),
 );
 
 const phases = {
-  'say.waitsTurn': '{{node}} starts. It will propose in {{ms}} ms.',
-  'say.waits': '{{node}} starts. It proposes nothing by itself; it promises, accepts and learns.',
+  'say.waitsTurn': '{{node}} starts and will send its first Prepare in {{ms}} ms.',
+  'say.waits':
+    '{{node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
   'say.returnsToFind':
-    '{{node}} is back and does not know what was chosen. If nobody tells it within {{ms}} ms, it begins a ballot to find out.',
+    '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
   'say.returns':
-    '{{node}} is back. It proposes nothing by itself, so it learns who leads only when another node tells it.',
-  'say.seatedLeader': '{{node}} has been chosen already when this run begins.',
-  'say.seatedLearner': '{{node}} already knows that {{leader}} was chosen when this run begins.',
+    '{{node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
+  'say.seatedLeader': 'The run starts with {{node}} already chosen as the leader.',
+  'say.seatedLearner':
+    'At the start of the run, {{node}} already knows that {{leader}} is the chosen leader.',
   'say.nothingToPropose':
-    '{{node}} knows that {{chosen}} was chosen. That never changes, so there is nothing to propose.',
+    '{{node}} already knows that {{chosen}} was chosen. The decision is final, so there is nothing to propose.',
   'say.promises':
-    '{{node}} promises {{from}} to take part in no ballot below {{b}}. It has accepted nothing so far.',
+    '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has not accepted a value yet.',
   'say.promises.writes':
-    '{{node}} writes down that it takes part in no ballot below {{b}}. Then it will promise {{from}} so.',
+    '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}.',
   'say.promisesBound':
-    '{{node}} promises {{from}} to take part in no ballot below {{b}}, and reports that it accepted {{vVal}} in ballot {{vBal}}.',
+    '{{node}} sends Promise({{b}}) to {{from}} and reports that it accepted {{vVal}} in ballot {{vBal}}.',
   'say.promisesBound.writes':
-    '{{node}} writes down that it takes part in no ballot below {{b}}. Then it will promise {{from}} so, and report that it accepted {{vVal}} in ballot {{vBal}}.',
-  'say.refuses': '{{node}} refuses ballot {{b}} of {{from}}: it has promised ballot {{maxBal}}.',
+    '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}. It will report that it accepted {{vVal}} in ballot {{vBal}}.',
+  'say.refuses':
+    '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   'say.ignores':
-    '{{node}} does not answer ballot {{b}} of {{from}}: it has promised ballot {{maxBal}}.',
+    '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   'say.countsPromise': '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
   'say.free':
-    'A majority has promised ballot {{b}} and nobody reports a value. {{node}} may propose itself: it asks all to accept {{node}}.',
+    'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node}} sends Accept with itself as the value.',
   'say.bound':
-    'A majority has promised ballot {{b}}. The highest ballot reported is {{vBal}}, for {{v}}: {{node}} must ask all to accept {{v}}.',
-  'say.latePromise': '{{node}} no longer needs this promise for ballot {{b}}.',
-  'say.accepts.proposer': '{{node}} accepts {{v}} in ballot {{b}} and tells {{whom}}.',
-  'say.accepts.everybody': '{{node}} accepts {{v}} in ballot {{b}} and tells everybody.',
+    'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node}} must propose {{v}}.',
+  'say.latePromise': '{{node}} ignores a late Promise for ballot {{b}}.',
+  'say.accepts.proposer': '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to {{whom}}.',
+  'say.accepts.everybody':
+    '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to all learners.',
   'say.accepts.writes':
-    '{{node}} accepts {{v}} in ballot {{b}} and writes it down before it says so.',
+    '{{node}} accepts {{v}} in ballot {{b}} and writes the value to disk before replying.',
   'say.refusesValue':
-    '{{node}} does not accept {{v}} in ballot {{b}} and says why: it has promised ballot {{maxBal}}.',
+    '{{node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   'say.ignoresValue':
-    '{{node}} does not accept {{v}} in ballot {{b}}, and stays silent: it has promised ballot {{maxBal}}.',
-  'say.refused': '{{from}} refuses ballot {{b}} of {{node}}: it has promised ballot {{maxBal}}.',
+    '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
+  'say.refused':
+    '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
   'say.givesUp':
-    'No majority is left for ballot {{b}}: {{node}} gives it up, and waits before it tries a higher one.',
+    'Ballot {{b}} can no longer win a majority. {{node}} abandons it and waits before retrying with a higher ballot.',
   'say.lateRefusal':
-    '{{from}} refuses ballot {{b}}, because it has promised {{maxBal}}. {{node}} has given ballot {{b}} up already.',
+    '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
 };
 
 const learning = {
   'stranded.chosen':
-    'The network is torn. {{leader}} leads all the same: {{others}} cannot talk with it, but accepted it before, and nobody chooses again.',
+    'The network is partitioned, but {{leader}} remains the leader. Although {{others}} cannot reach it, the decision is final.',
   'say.countsAcceptance':
-    '{{node}} knows of {{yes}} of the {{needed}} acceptances of {{v}} that ballot {{b}} needs.',
-  'say.chosen.own': 'A majority has accepted {{node}} in ballot {{b}}: {{node}} is chosen.',
+    '{{node}} has counted {{yes}} of the {{needed}} acceptances needed to choose {{v}} in ballot {{b}}.',
+  'say.chosen.own': 'A majority has accepted {{node}} in ballot {{b}}, so {{node}} is chosen.',
   'say.chosen.own.tells':
-    'A majority has accepted {{node}} in ballot {{b}}: {{node}} is chosen, and tells the others.',
+    'A majority has accepted {{node}} in ballot {{b}}, so {{node}} is chosen. It sends Chosen to the other nodes.',
   'say.chosen.other':
-    'A majority has accepted {{v}} in ballot {{b}}: {{node}} knows that {{v}} is chosen.',
+    'A majority has accepted {{v}} in ballot {{b}}, so {{node}} learns that {{v}} is chosen.',
   'say.chosen.other.tells':
-    'A majority has accepted {{v}} in ballot {{b}}: {{v}} is chosen, and {{node}} tells the others.',
-  'say.knowsAlready': '{{node}} knows already that {{chosen}} was chosen.',
+    'A majority has accepted {{v}} in ballot {{b}}, so {{v}} is chosen. {{node}} sends Chosen to the other nodes.',
+  'say.knowsAlready': '{{node}} already knows that {{chosen}} was chosen.',
   'say.learns': '{{node}} learns from {{from}} that {{v}} was chosen in ballot {{b}}.',
 };
 
 const panel = {
   'param.proposeAtMs':
-    'When each proposer proposes first, in the order of the nodes; the last number counts for all that follow.',
+    'The time of each proposer’s first proposal, in node order. The last value applies to all remaining proposers.',
   'param.learners':
-    'Who is told of each acceptance: its proposer alone, which then tells the others, or every node.',
+    'Where acceptors send Accepted: only to the proposer, which then announces the result, or to every node.',
   'param.learners.distinguished': 'the proposer',
   'param.learners.all': 'every node',
-  'var.maxVBal': 'The highest ballot in which it has accepted a value. On disk.',
-  'var.maxVal': 'The value it accepted there. On disk.',
-  'var.phase': 'idle, preparing (phase 1) or accepting (phase 2).',
-  'var.value': 'The value it asks all to accept; a ballot never has two.',
-  'var.acceptances': 'Who has accepted, by ballot, as far as it was told.',
-  'var.chosen': 'The value it knows to be chosen. Not on disk: it can be found out again.',
+  'var.maxVBal': 'The highest ballot in which this node has accepted a value. Stored on disk.',
+  'var.maxVal': 'The value this node accepted in ballot maxVBal. Stored on disk.',
+  'var.phase': 'The proposer’s state: idle, preparing (phase 1) or accepting (phase 2).',
+  'var.value': 'The value this node is proposing. Each ballot has only one value.',
+  'var.acceptances': 'The acceptors from which this node has received Accepted, grouped by ballot.',
+  'var.chosen':
+    'The chosen value, if this node has learned it. It is not stored on disk because it can be learned again.',
 };
 
 /** What it assumes, and where it differs from its source; the README says more. */
 const about = {
   'about.assumes.1':
-    'For agreement: nothing but that what is on disk stays there. Messages may be lost, doubled or late, and nodes may stop and come back.',
+    'Safety requires only that data written to disk is never lost. Messages may be lost, duplicated or delayed, and nodes may crash and restart.',
   'about.assumes.2':
-    'For a decision: a majority that stays up, and one proposer that the others leave alone for long enough.',
+    'Liveness requires a majority that stays up and one proposer that runs long enough without being preempted.',
   'about.differs.1':
-    'The value is the id of the node that should lead. Who was chosen stays chosen, even if it dies: agreement is no failure detection.',
+    'The value being decided is the leader’s node ID. A chosen node stays chosen even if it crashes, because consensus does not detect failures.',
   'about.differs.2':
-    'Every node is acceptor and learner; who proposes, and when it tries again, is set by parameters. The paper leaves that open.',
+    'Every node is an acceptor and a learner. Parameters control which nodes propose and when they retry, which the paper leaves unspecified.',
 };
 
 /** The English texts of single-decree Paxos by key. */
 export const en: { readonly [key: string]: string } = {
-  'mark.leader': 'leads: a majority accepted it',
-  toWin: 'A node wins once a majority has accepted it.',
+  'mark.leader': 'leader (accepted by a majority)',
+  toWin: 'A node becomes the leader once a majority has accepted it.',
   ...sharedTexts,
   ...words,
   ...why,

@@ -39,8 +39,8 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
 
 const drift = cell({
   id: 'chubby/drift',
-  what: 'Two masters, each with a lease that is valid by its own clock.',
-  fault: 'the clock of a master that is cut off runs slower than the margin allows for',
+  what: 'There are two masters, each with a lease that is valid by its own clock.',
+  fault: 'a partitioned master’s clock runs slower than the drift margin allows',
   properties: [...SAFE, 'C1'],
   scenario: (seed, isFaulty) =>
     cellOf(seed, 4000, [
@@ -54,8 +54,9 @@ const drift = cell({
 
 const late = cell({
   id: 'chubby/no-lock-delay',
-  what: 'A write of the old primary comes in when another has the lock: only its sequencer gives it away.',
-  fault: 'the lock-delay is 0 and messages are slow; on the other side it is longer than they take',
+  what: 'A write from the old primary arrives after another client has acquired the lock. Only its sequencer shows that it is stale.',
+  fault:
+    'the lock-delay is 0 and messages are slow (control: the lock-delay exceeds the message delay)',
   properties: [...SAFE, 'C7'],
   unbroken: SAFE,
   scenario: (seed, isFaulty) =>
@@ -75,8 +76,8 @@ const late = cell({
 
 const alone = cell({
   id: 'chubby/no-majority',
-  what: 'No master, and nobody takes itself for one: a minority cannot promise enough.',
-  fault: 'three of five replicas are down; on the other side two',
+  what: 'There is no master, and no replica believes it is the master, because a minority cannot grant a lease.',
+  fault: 'three of five replicas are down (control: two are down)',
   scenario: (seed, isFaulty) =>
     cellOf(seed, 5000, [
       { atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
@@ -86,8 +87,9 @@ const alone = cell({
 
 const given = cell({
   id: 'chubby/grace-over',
-  what: 'Sessions are given up: no master came within the grace period.',
-  fault: 'the whole cell is down for longer than lease and grace; on the other side for less',
+  what: 'Sessions expire because no master responds within the grace period.',
+  fault:
+    'the entire cell is down for longer than the session lease plus the grace period (control: a shorter outage)',
   scenario: (seed, isFaulty) => {
     const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
     return cellOf(seed, 10_000, [

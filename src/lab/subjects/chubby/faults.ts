@@ -10,16 +10,16 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'chubby',
     row: 'delay',
-    why: 'Renewals come after the lease has ended: the master stops each time, and hardly ever is there one.',
+    why: 'Renewals arrive after the lease has expired, so each master steps down and there is rarely a master.',
   },
   {
     columns: 'chubby',
     row: 'one-way',
-    why: 'Who hears nothing gets no vote, and the master keeps its majority.',
+    why: 'A replica that cannot receive messages gets no votes, and the master keeps its majority.',
   },
   {
     columns: 'chubby',
     row: 'pause',
-    why: 'The master that paused believes in its lease, but by its own clock it has ended: it does nothing under it, which is what its claim is about.',
+    why: 'The paused master believes it still holds the lease, but the lease has expired by its own clock. It serves no requests under that lease, so the property holds.',
   },
 ];

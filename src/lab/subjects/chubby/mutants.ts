@@ -113,25 +113,45 @@ const noJeopardy = onTimer('clientLease', (handle) => (state, ctx, key) => {
 export const mutants: readonly Mutant[] = [
   mutant(
     'chubby-promises-twice',
-    'A replica votes again though its promise runs',
+    'A replica votes again before its promise expires.',
     ['C1'],
     promisesTwice,
   ),
-  mutant('chubby-serves-past-lease', 'A master goes on after its lease', ['C8'], servesOn),
-  mutant('chubby-same-epoch', 'A new master keeps the old epoch', ['M1'], sameEpoch),
-  mutant('chubby-no-lock-delay', 'The lock of a lost holder is free at once', ['C4'], noDelay),
+  mutant(
+    'chubby-serves-past-lease',
+    'A master keeps serving after its lease expires.',
+    ['C8'],
+    servesOn,
+  ),
+  mutant('chubby-same-epoch', 'A new master reuses the old epoch.', ['M1'], sameEpoch),
+  mutant(
+    'chubby-no-lock-delay',
+    'The lock is available as soon as its holder’s session expires.',
+    ['C4'],
+    noDelay,
+  ),
   mutant(
     'chubby-same-generation',
-    'The lock is given anew with the same number',
+    'The lock is granted again with the same generation number.',
     ['C2'],
     sameGeneration,
   ),
-  mutant('chubby-evicts', 'Who asks for the lock gets it', ['C2'], evicts),
+  mutant(
+    'chubby-evicts',
+    'The lock is granted to any client that requests it, even while it is held.',
+    ['C2'],
+    evicts,
+  ),
   mutant(
     'chubby-forgets',
-    'Nothing is ever written to disk',
+    'Replicas never write to disk.',
     ['M1', 'C2', 'C3', 'C1', 'liveness'],
     everywhere(TYPES, forgetful),
   ),
-  clientMutant('chubby-no-jeopardy', 'A client asks for the lock in jeopardy', ['C5'], noJeopardy),
+  clientMutant(
+    'chubby-no-jeopardy',
+    'A client requests the lock while in jeopardy.',
+    ['C5'],
+    noJeopardy,
+  ),
 ];

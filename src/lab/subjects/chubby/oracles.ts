@@ -2,7 +2,7 @@
 import type { Oracle } from '../../oracles/list';
 
 export const oracles: readonly Oracle[] = [
-  { id: 'O-L1', what: 'when a lease is safe: T_h (1 + ρ) ≤ T_g (1 - ρ)' },
-  { id: 'O-L2', what: 'Chubby’s figures' },
-  { id: 'O-L4', what: 'jeopardy, then safe or expired' },
+  { id: 'O-L1', what: 'lease safety condition: T_h (1 + ρ) ≤ T_g (1 - ρ)' },
+  { id: 'O-L2', what: 'the numbers published for Chubby' },
+  { id: 'O-L4', what: 'a session in jeopardy either becomes safe or expires' },
 ];

@@ -25,9 +25,9 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
 
 const duel = cell({
   id: 'paxos/duel',
-  what: 'Two proposers duel for ever: hundreds of ballots, no decision, and nothing false either.',
+  what: 'Two proposers duel forever. Hundreds of ballots produce no decision, but safety holds.',
   fault:
-    'both try again after three message delays, one half-way between the other; on the other side after 4.2',
+    'both proposers retry after three message delays, offset by half that time (control: 4.2 delays)',
   scenario: (seed, isFaulty) =>
     paxos(seed, 3, 5000, {
       proposers: ['n1', 'n2'],
@@ -39,7 +39,7 @@ const duel = cell({
 
 const dead = cell({
   id: 'paxos/chosen-is-dead',
-  what: 'The one that was chosen is dead, and whoever asks again is told to follow it.',
+  what: 'The chosen node is down, and any node that proposes later learns that it is still the chosen leader.',
   fault: 'the chosen node crashes',
   scenario: (seed, isFaulty) => ({
     ...paxos(seed, 5, 3000, { retryMs: [150, 300] }),
@@ -64,8 +64,8 @@ const dead = cell({
 
 const minority = cell({
   id: 'paxos/no-majority',
-  what: 'Nobody is chosen, however long they try.',
-  fault: 'three of five nodes are down; on the other side two',
+  what: 'No value is chosen, no matter how often the proposers retry.',
+  fault: 'three of five nodes are down (control: two are down)',
   scenario: (seed, isFaulty) => ({
     ...paxos(seed, 5, 4000, { proposers: ['n1', 'n2'], proposeAtMs: [50] }),
     commands: [{ atMs: [10, 40], do: 'crash', node: isFaulty ? ['n3', 'n4', 'n5'] : ['n4', 'n5'] }],
@@ -81,8 +81,8 @@ const CHOSEN_WITHOUT_N3: readonly Command[] = [
 
 const emptied = cell({
   id: 'paxos/disk-lost',
-  what: 'Two nodes are chosen, one after the other: an acceptor has forgotten what it accepted.',
-  fault: 'the disk of an acceptor is emptied; on the other side it is kept',
+  what: 'Two different nodes are chosen in succession because an acceptor forgot the value it accepted.',
+  fault: 'an acceptor’s disk is wiped (control: the disk is intact)',
   properties: ['P1', 'P2'],
   unbroken: ['P2'],
   scenario: (seed, isFaulty) => ({
@@ -99,8 +99,8 @@ const emptied = cell({
 
 const cutOff = cell({
   id: 'paxos/two-believe',
-  what: 'Two nodes believe that they lead the log. Only one of them can get anything chosen.',
-  fault: 'the leader is cut off with one follower',
+  what: 'Two nodes believe they are the leader, but only one of them can get values chosen.',
+  fault: 'the leader and one follower are partitioned from the rest',
   scenario: (seed, isFaulty) => ({
     ...paxos(seed, 5, 2000, { variant: 'multi' }),
     initial: { leader: 'n1' },
@@ -123,8 +123,8 @@ const cutOff = cell({
 
 const restless = cell({
   id: 'paxos/impatient',
-  what: 'One leader after the other is deposed, though none of them failed.',
-  fault: 'the others wait for a sign of the leader less long than it takes to come',
+  what: 'One leader after another is replaced, even though none of them has failed.',
+  fault: 'the followers time out before the next heartbeat arrives',
   scenario: (seed, isFaulty) =>
     paxos(seed, 5, 3000, { variant: 'multi', retryMs: isFaulty ? [40, 55] : [150, 300] }),
   isSeen: (run) => depositions(run, 500_000) > 3,

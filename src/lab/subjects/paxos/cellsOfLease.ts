@@ -34,8 +34,8 @@ const CUT_OFF: Command = { atMs: [1200, 1800], do: 'partition', groups: [['n1'],
 
 const amnesia = cell({
   id: 'paxos/lease-restart',
-  what: 'Two hold the lease at once: the acceptors have forgotten that they lent it.',
-  fault: 'restarted acceptors answer at once; on the other side they are silent for M',
+  what: 'Two nodes hold the lease at the same time because the acceptors forgot that they granted it.',
+  fault: 'restarted acceptors reply immediately (control: they wait for M)',
   scenario: (seed, isFaulty) =>
     three(seed, { restartWaitMs: isFaulty ? null : 10_000 }, [
       CUT_OFF,
@@ -47,8 +47,8 @@ const amnesia = cell({
 
 const drift = cell({
   id: 'paxos/lease-drift',
-  what: 'Two hold the lease at once: the acceptors count its time faster than the holder.',
-  fault: 'the clock of the holder is a fifth slow, the others are a fifth fast',
+  what: 'Two nodes hold the lease at the same time because it expires on the acceptors before it expires on the holder.',
+  fault: 'the holder’s clock runs 20% slow and the other clocks run 20% fast',
   scenario: (seed, isFaulty) =>
     three(seed, {}, [CUT_OFF], {
       clocks: isFaulty ? { n1: { ppm: -200_000 }, n2: { ppm: 200_000 }, n3: { ppm: 200_000 } } : {},
@@ -58,8 +58,8 @@ const drift = cell({
 
 const pause = cell({
   id: 'paxos/lease-pause',
-  what: 'A paused holder still believes that it leads, long after another rightly does.',
-  fault: 'the holder pauses for twice its lease',
+  what: 'A paused holder believes it is still the leader long after another node has legitimately acquired the lease.',
+  fault: 'the holder pauses for twice the lease duration',
   properties: [...ALWAYS, 'PL1'],
   unbroken: [...ALWAYS, 'PL1'],
   scenario: (seed, isFaulty) =>
@@ -118,8 +118,8 @@ function lateAnswer(seed: string, restartWaitMs: number): Scenario {
 
 const late = cell({
   id: 'paxos/lease-late-answer',
-  what: 'Two hold the lease at once, though M is longer than a lease: an old answer is used.',
-  fault: 'M is a lease and a little more; on the other side a lease and the wait for the next try',
+  what: 'A delayed reply lets two nodes hold the lease at the same time, even though M is longer than the lease.',
+  fault: 'M is only slightly longer than the lease (control: the lease plus the retry timeout)',
   scenario: (seed, isFaulty) => lateAnswer(seed, isFaulty ? 1100 : 1900),
   isSeen: (run) => ledTogether(run),
 });

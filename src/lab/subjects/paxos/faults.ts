@@ -11,11 +11,11 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'paxos lease',
     row: 'delay',
-    why: 'To get the lease takes four delays, and its time runs from the second on: it is over before it begins.',
+    why: 'Acquiring the lease takes four message delays, and the timer starts after the second, so the lease expires before it is acquired.',
   },
   {
     columns: 'paxos lease',
     row: 'one-way',
-    why: 'Who hears nothing gets no promise, and the holder keeps its majority.',
+    why: 'A node that cannot receive messages gets no promises, and the leaseholder keeps its majority.',
   },
 ];

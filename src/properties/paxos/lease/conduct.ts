@@ -26,7 +26,7 @@ function proposesEarly(step: Step, { node }: Stepped): Breach | null {
     if (effect.do === 'setTimer' && effect.name === 'lease') startedUs = effect.us;
     if (effect.do !== 'send' || effect.message.type !== 'Propose') continue;
     if (startedUs === effect.message['forUs']) return null;
-    return breach(step, `${node} proposes before it has started its own timer`, [node]);
+    return breach(step, `${node} sends Propose before starting its lease timer`, [node]);
   }
   return null;
 }
@@ -40,16 +40,17 @@ function outlives(step: Step, { node, before, after }: Stepped): Breach | null {
     event.timer?.name === 'lease' &&
     event.timer.key === before.held?.timer;
   if (isEnd && after.held === before.held) {
-    return breach(step, `${node} still holds the lease though its own timer has ended`, [node]);
+    return breach(step, `${node} still holds the lease after its lease timer has expired`, [node]);
   }
   if (after.held === before.held || ownTimer(world, node) !== null) return null;
-  return breach(step, `${node} takes the lease though its own timer does not run`, [node]);
+  return breach(step, `${node} acquires the lease while its lease timer is not running`, [node]);
 }
 
 export const ownTimerRules: Property = ofLease({
   id: 'PL3',
   kind: 'MUST',
-  claim: 'Who asks for the lease starts its own timer first, and stops leading when that ends.',
+  claim:
+    'A proposer starts its lease timer before sending Propose and steps down when the timer expires.',
   assumes: '',
   source: 'PaxosLease, section 3, steps 3 to 5',
   start: () =>
@@ -64,7 +65,7 @@ const ANSWERS: readonly string[] = ['PrepareReply', 'ProposeReply', 'Nack'];
 export const silentAfterRestart: Property = ofLease({
   id: 'PL4',
   kind: 'MUST',
-  claim: 'A restarted node answers nobody for as long as is set (M).',
+  claim: 'A restarted acceptor does not reply until the configured wait (M) has elapsed.',
   assumes: '',
   source: 'PaxosLease, section 3: acceptors wait M before they rejoin',
   start: () => {
@@ -85,7 +86,7 @@ export const silentAfterRestart: Property = ofLease({
         const dueUs = until.get(node);
         const answer = ANSWERS.find((type) => sent(step, type) !== null);
         if (dueUs === undefined || answer === undefined || localUs >= dueUs) return null;
-        const why = `${node} sends a ${answer} ${ms(dueUs - localUs)} ms before it may answer again`;
+        const why = `${node} sends a ${answer} ${ms(dueUs - localUs)} ms before its restart wait ends`;
         return breach(step, why, [node]);
       },
     });
@@ -96,22 +97,22 @@ export const silentAfterRestart: Property = ofLease({
 function breaksPromise(step: Step, { node, before, after }: Stepped): Breach | null {
   if (step.event.kind === 'restart') return null;
   if (after.promised < before.promised) {
-    return breach(step, `${node} takes its promise back`, [node]);
+    return breach(step, `${node} lowers its promised ballot`, [node]);
   }
   const asked = handled(step, 'Prepare') ?? handled(step, 'Propose');
   const answer = sent(step, 'PrepareReply') ?? sent(step, 'ProposeReply');
   if (asked !== null && answer !== null && Number(asked['b']) < before.promised) {
-    return breach(step, `${node} agrees to a ballot below its promise`, [node]);
+    return breach(step, `${node} agrees to a ballot lower than the one it promised`, [node]);
   }
   if (sent(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b'])) {
-    return breach(step, `${node} accepts a ballot that it does not promise`, [node]);
+    return breach(step, `${node} accepts a ballot without promising it`, [node]);
   }
   if (before.accepted === null || after.accepted === before.accepted) return null;
   const isReplaced = handled(step, 'Propose') !== null;
   const isReleased = handled(step, 'Release')?.['b'] === before.accepted.ballot;
   const isOver = step.event.kind === 'timer' && step.event.timer?.name === 'accepted';
   if (isReplaced || isReleased || isOver) return null;
-  return breach(step, `${node} drops what it accepted before its time`, [node]);
+  return breach(step, `${node} discards an accepted proposal before it expires`, [node]);
 }
 
 /** What is accepted is kept for as long as was proposed. */
@@ -122,13 +123,15 @@ function keepsShort(step: Step, { node }: Stepped): Breach | null {
     (one) =>
       one.do === 'setTimer' && one.name === 'accepted' && one.us >= Number(proposal['forUs']),
   );
-  return isKept ? null : breach(step, `${node} accepts for a shorter time than proposed`, [node]);
+  return isKept
+    ? null
+    : breach(step, `${node} grants the lease for less time than was proposed`, [node]);
 }
 
 export const acceptorRules: Property = ofLease({
   id: 'PL5',
   kind: 'MUST',
-  claim: 'Nobody breaks a promise, or takes a lease back before its time.',
+  claim: 'An acceptor never breaks a promise or revokes a lease before it expires.',
   assumes: '',
   source: 'PaxosLease, sections 3 and 7',
   start: () =>
@@ -143,7 +146,7 @@ export const oneProposal: Property = ofLease({
   kind: 'MUST',
   claim: 'No ballot is ever used twice.',
   assumes: '',
-  unless: ({ wiped }) => (wiped > 0 ? 'a disk was emptied, and the count of restarts with it' : ''),
+  unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
   source: 'PaxosLease, section 2: ballot numbers are globally unique',
   start: (run) => {
     /** The highest ballot of each proposer and restart counter, by type of message. */
@@ -156,11 +159,11 @@ export const oneProposal: Property = ofLease({
           const b = sent(step, type)?.['b'];
           if (typeof b !== 'number') continue;
           if (run.candidates[placeOf(b) - 1] !== node) {
-            return breach(step, `${node} uses a ballot of another proposer`, [node]);
+            return breach(step, `${node} uses another proposer’s ballot`, [node]);
           }
           const key = `${type} ${node} ${restartsOf(b)}`;
           if (b <= (highest.get(key) ?? 0)) {
-            return breach(step, `${node} uses a ballot that it has used before`, [node]);
+            return breach(step, `${node} reuses one of its ballots`, [node]);
           }
           highest.set(key, b);
         }
@@ -173,9 +176,9 @@ export const oneProposal: Property = ofLease({
 export const majorities: Property = ofLease({
   id: 'PL7',
   kind: 'MUST',
-  claim: 'Nobody gets the lease without a majority.',
+  claim: 'No node acquires the lease without a majority.',
   assumes: '',
-  unless: ({ wiped }) => (wiped > 0 ? 'a disk was emptied, and the count of restarts with it' : ''),
+  unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
   source: 'PaxosLease, section 3, steps 3 and 5; section 6',
   start: (run) => {
     const needed = majorityOf(run.candidates);
@@ -202,7 +205,7 @@ export const majorities: Property = ofLease({
         note('ProposeReply', step);
         const b = sent(step, 'Propose')?.['b'];
         if (typeof b === 'number' && count('PrepareReply', b) < needed) {
-          const why = `${node} proposes with ${count('PrepareReply', b)} of ${needed} answers in favour`;
+          const why = `${node} sends Propose with only ${count('PrepareReply', b)} of the ${needed} positive replies it needs`;
           return breach(step, why, [node]);
         }
         const { held } = after;
@@ -210,7 +213,7 @@ export const majorities: Property = ofLease({
         if (held !== null && held !== before.held && !isSeated) {
           const accepted = count('ProposeReply', held.ballot);
           if (accepted < needed) {
-            const why = `${node} takes the lease with ${accepted} of ${needed} acceptances`;
+            const why = `${node} acquires the lease with only ${accepted} of the ${needed} acceptances it needs`;
             return breach(step, why, [node]);
           }
         }

@@ -14,7 +14,7 @@ export const oneLease: Property = ofLease({
   kind: 'IF',
   claim: 'Two nodes never hold the lease at the same time.',
   assumes: ASSUMES,
-  source: 'PaxosLease, section 4: lease invariance',
+  source: 'PaxosLease, section 4: the lease invariant',
   start: (run) => {
     const around = surroundings(run.params as LeaseParams);
     return remembering(around.memory, {
@@ -55,7 +55,7 @@ export const oneBeliever: Property = ofLease({
   id: 'PL2',
   kind: 'IF',
   claim: 'Two nodes never believe at the same time that they hold the lease.',
-  assumes: `${ASSUMES} No node pauses, and nothing is held back.`,
+  assumes: `${ASSUMES} No node pauses, and no messages or timers are held.`,
   source: 'PaxosLease, section 4; M. Kleppmann, How to do distributed locking: pauses',
   start: (run) => {
     const around = surroundings(run.params as LeaseParams);
@@ -76,7 +76,7 @@ export const oneBeliever: Property = ofLease({
         const why =
           unsafe ||
           (ledger.pauseUsMax > 0 ? 'a node paused' : '') ||
-          (holds.now ? 'a person held back what fell due' : '');
+          (holds.now ? 'messages or timers were held manually' : '');
         return { held: why === '', why };
       },
     });

@@ -54,9 +54,9 @@ describe('an undisturbed run', () => {
 
 describe('each way to fail', () => {
   it.each([
-    ['lease-amnesia', 'not silent'],
+    ['lease-amnesia', 'does not wait'],
     ['lease-drift', 'clocks ran at different rates'],
-    ['lease-late-answer', 'silent for 1100 ms'],
+    ['lease-late-answer', 'waits only 1100 ms'],
   ])('%s: two leases, and the assumption that failed', (id, why) => {
     const findings = found(preset(id));
     expect(findings.get('PL1')).toMatchObject({ verdict: 'lesson', assumed: false });

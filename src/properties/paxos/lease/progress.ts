@@ -6,7 +6,7 @@ import type { Breach, Ledger, Property } from '../../types';
 import { ms, ofLease, sent } from './view';
 
 const ASSUMES =
-  'Only one node tries, no node crashes or pauses, nothing is lost, cut or held back, and a lease lasts longer than the messages take.';
+  'Only one node requests the lease, no node crashes or pauses, no link is cut, no message is lost or held, and the lease outlasts the message delays.';
 
 function disturbed(ledger: Ledger): string {
   if (ledger.crashes > 0) return 'a node crashed';
@@ -14,7 +14,7 @@ function disturbed(ledger: Ledger): string {
   if (ledger.lost > 0) return 'a message was lost';
   if (ledger.cut > 0 || ledger.cutNow) return 'a link was cut';
   if (ledger.blocked > 0) return 'a message was blocked';
-  if (ledger.byHand > 0) return 'a person decided when something happens';
+  if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
   if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
   return '';
 }
@@ -23,7 +23,7 @@ export const soonHeld: Property = ofLease({
   id: 'PL8',
   kind: 'IF',
   liveness: true,
-  claim: 'Who is alone in asking for the lease has it after four messages in a row.',
+  claim: 'An uncontested proposer acquires the lease within four message delays.',
   assumes: ASSUMES,
   source: 'PaxosLease, section 3: two round trips',
   start: (run) => {
@@ -45,20 +45,22 @@ export const soonHeld: Property = ofLease({
       judge: (world, ledger): Breach | null => {
         const since = first.now;
         if (held.now || since === null || world.us - since <= 4 * longest(ledger)) return null;
-        const why = `nobody has got the lease ${ms(world.us - since)} ms after ${tried.now.join(', ')} first asked for it`;
+        const why = `no node has acquired the lease ${ms(world.us - since)} ms after ${tried.now.join(', ')} first requested it`;
         return { event: world.events - 1, us: world.us, why, nodes: tried.now };
       },
       assumed: (ledger, world) => {
         const delayUs = longest(ledger);
         const why =
           disturbed(ledger) ||
-          (world.holding.length > 0 ? 'a person holds back what falls due' : '') ||
-          (tried.now.length > 1 ? `${tried.now.join(', ')} tried` : '') ||
-          (2 * delayUs >= given.retryUsMin ? 'a try is given up before it can be answered' : '') ||
-          (3 * delayUs >= given.leaseUs ? 'the lease is over before it can be held' : '');
+          (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
+          (tried.now.length > 1 ? `${tried.now.join(', ')} competed for the lease` : '') ||
+          (2 * delayUs >= given.retryUsMin
+            ? 'the proposer retries before any reply can arrive'
+            : '') ||
+          (3 * delayUs >= given.leaseUs ? 'the lease expires before it can be acquired' : '');
         return { held: why === '', why };
       },
-      remark: () => (first.now === null ? 'nobody tried' : ''),
+      remark: () => (first.now === null ? 'no node requested the lease' : ''),
     });
   },
 });

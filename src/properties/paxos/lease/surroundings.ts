@@ -10,7 +10,7 @@ import type { Assumed, Ledger } from '../../types';
 import { ms, paramsOf } from './view';
 
 export const ASSUMES =
-  'Clocks run at the same speed, and a restarted node stays silent for long enough.';
+  'Clocks run at the same rate, and a restarted acceptor waits long enough before replying.';
 
 export interface Surroundings {
   readonly memory: readonly Rewindable[];
@@ -35,7 +35,7 @@ export function surroundings(given: LeaseParams): Surroundings {
       if (event.kind === 'restart') returned.now = true;
       const name = event.timer?.name ?? '';
       if (event.kind === 'timer' && byHand && ACCEPTORS.includes(name)) {
-        hastened.now = `${node ?? ''} was made to end what it waits for as an acceptor`;
+        hastened.now = `an acceptor timer on ${node ?? ''} was fired manually`;
       }
       const params = paramsOf(step);
       leaseUs.now = Math.max(leaseUs.now, params.leaseUs);
@@ -43,15 +43,15 @@ export function surroundings(given: LeaseParams): Surroundings {
     },
     unsafe: (ledger) => {
       if (hastened.now !== '') return hastened.now;
-      if (ledger.wiped > 0) return 'a disk was emptied';
+      if (ledger.wiped > 0) return 'a disk was wiped';
       // The holder counts T by its own clock, and so does each acceptor: T / slowest <= T / fastest.
       if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
       if (!returned.now) return '';
       const { restartWaitUs } = given;
       const neededUs = leaseUs.now + retryUs.now;
       if (restartWaitUs !== null && restartWaitUs >= neededUs) return '';
-      const found = restartWaitUs === null ? 'not silent' : `silent for ${ms(restartWaitUs)} ms`;
-      return `a restarted acceptor is ${found}; a lease and the wait for the next try can last ${ms(neededUs)} ms`;
+      const found = restartWaitUs === null ? 'does not wait' : `waits only ${ms(restartWaitUs)} ms`;
+      return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${ms(neededUs)} ms`;
     },
   };
 }

@@ -37,12 +37,12 @@ function sent(court: Court, type: string, to: string, fields: object = {}): bool
 
 const voting: readonly Claim[] = [
   {
-    words: rx(`^${N} starts\\. It waits a little`),
+    words: rx(`^${N} starts and waits for a random backoff`),
     holds: (court, node = '') =>
       acted(court, node) && kind(court) === 'start' && after(court).promiseUntil === null,
   },
   {
-    words: rx(`^${N} is back.* votes for nobody for ${MS}`),
+    words: rx(`^${N} restarts.* will not vote for the next ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       kind(court) === 'restart' &&
@@ -54,12 +54,12 @@ const voting: readonly Claim[] = [
       acted(court, node) && now(court) >= (before(court).waitUntil ?? Infinity),
   },
   {
-    words: rx(`^${N} begins with ${N} as master`),
+    words: rx(`^${N} starts with ${N} as the master`),
     holds: (court, node = '', master = '') =>
       acted(court, node) && nodeIn(court.now, node).leader === master,
   },
   {
-    words: rx(`^${N} knows of no master, so it asks for votes in ballot ${COUNT}\\.`),
+    words: rx(`^${N} knows of no master, so it requests votes for ballot ${COUNT}\\.`),
     holds: (court, node = '', ballot = '') =>
       acted(court, node) &&
       after(court).promisedTo === node &&
@@ -71,12 +71,12 @@ const voting: readonly Claim[] = [
       is(majority(court), needed) && is(court.ids.length, count),
   },
   {
-    words: rx(`^${N} refuses ${N}: it may not vote yet`),
+    words: rx(`^${N} rejects the VOTE_REQ from ${N}`),
     holds: (court, node = '', sender = '') =>
       acted(court, node, sender) && sent(court, 'VOTE', sender, { granted: false }),
   },
   {
-    words: rx(`^${N} votes for ${N} and promises to elect nobody else for ${MS}`),
+    words: rx(`^${N} votes for ${N} and promises not to elect a different master for ${MS}`),
     holds: (court, node = '', sender = '', ms = '') =>
       acted(court, node, sender) &&
       after(court).promisedTo === sender &&
@@ -88,16 +88,16 @@ const voting: readonly Claim[] = [
       acted(court, node) && is(granted(court), votes) && is(majority(court), needed),
   },
   {
-    words: rx(`^${N} does not vote for ${N}`),
+    words: rx(`^${N} refuses to vote for ${N}`),
     holds: (court, sender = '', node = '') =>
       acted(court, node, sender) && field(court, 'granted') === false,
   },
   {
-    words: rx(`^${N} is master: a majority has voted for it`),
+    words: rx(`^${N} becomes the master because a majority has voted for it`),
     holds: (court, node = '') => believes(court.now, node) && granted(court) >= majority(court),
   },
   {
-    words: rx(`^${N} has not heard from a master for too long`),
+    words: rx(`^${N}’s promise expires without a renewal`),
     holds: (court, node = '') =>
       now(court) >= (before(court).promiseUntil ?? Infinity) &&
       nodeIn(court.now, node).leader === null,
@@ -106,58 +106,56 @@ const voting: readonly Claim[] = [
 
 const mastering: readonly Claim[] = [
   {
-    words: rx(`^${N} (promises|tells) ${N} (?:to elect nobody else for a|that it keeps a copy)`),
-    holds: ({ step }, from, what, node) =>
-      step?.from === from &&
-      step.node === node &&
-      step.message?.type === (what === 'tells' ? 'WRITE_ACK' : 'RENEW_ACK'),
+    words: rx(`^${N} receives (RENEW_ACK|WRITE_ACK) from ${N}, which`),
+    holds: ({ step }, node, type, from) =>
+      step?.from === from && step.node === node && step.message?.type === type,
   },
   {
     words: rx(
-      `^(?:[nc]\\d+) hears from ${N} that (?:the lock file now names|the lock is not free)`,
+      `^(?:[nc]\\d+) learns from ${N} that (?:its name was written|the lock is not available)`,
     ),
     holds: ({ step }, from) => step?.from === from,
   },
   {
-    words: rx(`has no more need of the vote of ${N}`),
+    words: rx(`no longer needs the vote from ${N}`),
     holds: ({ step }, from) => step?.from === from && step.message?.['granted'] === true,
   },
   {
-    words: rx(`^${N} asks all replicas to extend its lease`),
+    words: rx(`^${N} sends RENEW to the other replicas`),
     holds: (court, node = '') =>
       acted(court, node) && sentTo(court, 'RENEW').length === court.ids.length - 1,
   },
   {
-    words: rx(`^${N} follows ${N} and extends its lease by ${MS}`),
+    words: rx(`^${N} renews ${N}’s master lease and will not elect a different master for ${MS}`),
     holds: (court, node = '', sender = '', ms = '') =>
       acted(court, node, sender) &&
       nodeIn(court.now, node).leader === sender &&
       after(court).promiseUntil === now(court) + usOf(ms),
   },
   {
-    words: rx(`^A majority has extended the lease of ${N}`),
+    words: rx(`^A majority has renewed ${N}’s lease`),
     holds: (court, node = '') =>
       acted(court, node) && (after(court).leaseEnd ?? 0) > (before(court).leaseEnd ?? 0),
   },
   {
-    words: rx(`Too many replicas have seen a higher ballot: .* ${N} writes`),
+    words: rx(`Too many replicas have promised a higher ballot for ${N} to commit writes`),
     holds: (court, node = '') =>
       acted(court, node) && sentTo(court, 'VOTE_REQ').length === court.ids.length - 1,
   },
   {
-    words: rx(`^The lease of ${N} is over by its own clock: it stops`),
+    words: rx(`^${N}’s master lease has expired by its own clock, so it steps down`),
     holds: (court, node = '') =>
       acted(court, node) &&
       now(court) >= (before(court).leaseEnd ?? Infinity) &&
       !believes(court.now, node),
   },
   {
-    words: rx(`^${N} stores what ${N} has written`),
+    words: rx(`^${N} stores the session and lock state from ${N}’s WRITE`),
     holds: (court, node = '', sender = '') =>
       acted(court, node, sender) && after(court).stable.version === field(court, 'version'),
   },
   {
-    words: rx(`^A majority has stored what ${N} has written`),
+    words: rx(`^A majority has stored ${N}’s write`),
     holds: (court, node = '') => {
       const { committed, synced } = after(court);
       const count = synced.filter(({ version }) => version >= (committed ?? Infinity)).length;
@@ -165,21 +163,21 @@ const mastering: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^${N} begins epoch ${COUNT} and has that stored first`),
+    words: rx(`^${N} starts epoch ${COUNT} and replicates`),
     holds: (court, node = '', epoch = '') =>
       acted(court, node) &&
       is(after(court).stable.database.epoch, epoch) &&
       after(court).stage === 'epoch',
   },
   {
-    words: rx(`^Epoch ${COUNT} is stored\\. ${N} tells every client`),
+    words: rx(`^Epoch ${COUNT} is committed\\. ${N} notifies every client`),
     holds: (court, epoch = '', node = '') =>
       acted(court, node) &&
       is(after(court).stable.database.epoch, epoch) &&
       after(court).leases.length === after(court).stable.database.sessions.length,
   },
   {
-    words: rx(`^Every client knows of epoch ${COUNT}: ${N} does all`),
+    words: rx(`^Every client has acknowledged epoch ${COUNT}, so ${N} now serves all`),
     holds: (court, epoch = '', node = '') =>
       acted(court, node) &&
       is(after(court).stable.database.epoch, epoch) &&
@@ -189,23 +187,23 @@ const mastering: readonly Claim[] = [
 
 const serving: readonly Claim[] = [
   {
-    words: rx(`^${N} is asked who is master\\. It names (\\w+)\\.`),
+    words: rx(`^${N} receives WHO_IS_MASTER and replies that the master is (\\w+)\\.`),
     holds: (court, node = '', master = '') =>
       acted(court, node) &&
-      sent(court, 'MASTER', from(court), { master: master === 'nobody' ? null : master }),
+      sent(court, 'MASTER', from(court), { master: master === 'unknown' ? null : master }),
   },
   {
-    words: rx(`^${N} is not the master\\. It only tells ${N} who is`),
+    words: rx(`^${N} is not the master, so it redirects ${N}`),
     holds: (court, node = '', sender = '') =>
       acted(court, node, sender) && sent(court, 'MASTER', sender),
   },
   {
-    words: rx(`^${N} answers ${N} later, once its epoch`),
+    words: rx(`^${N} holds the KeepAlive from ${N} until its new epoch`),
     holds: (court, node = '', sender = '') =>
       acted(court, node, sender) && after(court).parked.some((one) => one.client === sender),
   },
   {
-    words: rx(`^${N} tells ${N} that its session is over`),
+    words: rx(`^${N} notifies ${N} that its session has expired`),
     holds: (court, one = '', other = '') =>
       isCome(court, 'SESSION_EXPIRED')
         ? acted(court, other, one) &&
@@ -215,7 +213,7 @@ const serving: readonly Claim[] = [
   },
   {
     words: rx(
-      `^${N} still speaks of epoch ${COUNT}\\. ${N} tells it that epoch ${COUNT} has begun`,
+      `^${N} is still using epoch ${COUNT}, so ${N} replies with WRONG_EPOCH\\(${COUNT}\\)`,
     ),
     holds: (court, sender = '', old = '', node = '', epoch = '') =>
       acted(court, node, sender) &&
@@ -223,13 +221,13 @@ const serving: readonly Claim[] = [
       sent(court, 'WRONG_EPOCH', sender, { epoch: Number(epoch) }),
   },
   {
-    words: rx(`^${N} keeps its session alive\\. ${N} answers when`),
+    words: rx(`^${N} has sent a KeepAlive\\. ${N} holds it until`),
     holds: (court, sender = '', node = '') =>
       acted(court, node, sender) &&
       after(court).leases.some((one) => one.client === sender && one.kept !== null),
   },
   {
-    words: rx(`^${N} extends a session by ${MS}`),
+    words: rx(`^${N} answers a KeepAlive and extends the client’s session lease by ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       sentTo(court, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === usOf(ms)).length > 0,
@@ -240,45 +238,45 @@ const serving: readonly Claim[] = [
       acted(court, node, sender) && after(court).leases.some((one) => one.client === sender),
   },
   {
-    words: rx(`^A client has been silent for too long: ${N} ends its session`),
+    words: rx(`^A client’s session lease has expired, so ${N} ends the session`),
     holds: (court, node = '') =>
       acted(court, node) && after(court).leases.length < before(court).leases.length,
   },
   {
-    words: rx(`^${N} gives ${N} the lock, as soon`),
+    words: rx(`^${N} grants the lock to ${N} and will reply once`),
     holds: (court, node = '', sender = '') =>
       acted(court, node, sender) && after(court).stable.database.holder === field(court, 'session'),
   },
   {
-    words: rx(`^${N} does not get the lock from ${N}`),
+    words: rx(`^${N} cannot acquire the lock from ${N}`),
     holds: (court, sender = '', node = '') =>
       acted(court, node, sender) && sent(court, 'LOCK', sender, { generation: null }),
   },
   {
-    words: rx(`^${N} takes what ${N} writes, because`),
+    words: rx(`^${N} accepts the write from ${N} because`),
     holds: (court, node = '', sender = '') =>
       acted(court, node, sender) &&
       after(court).stable.database.writtenBy === field(court, 'generation') &&
       after(court).stable.database.generation === field(court, 'generation'),
   },
   {
-    words: rx(`^${N} turns ${N} away: it does not hold`),
+    words: rx(`^${N} rejects the write from ${N} because`),
     holds: (court, node = '', sender = '') =>
       acted(court, node, sender) && sent(court, 'CONTENTS_SET', sender, { done: false }),
   },
   {
-    words: rx(`^${N} lets go of the lock: it is free at once`),
+    words: rx(`^${N} has released the lock, so the lock is available`),
     holds: (court, sender = '') =>
       from(court) === sender && after(court).stable.database.holder === null,
   },
   {
-    words: rx(`^Who held the lock is gone .* nobody gets it for ${MS}`),
+    words: rx(`^The holder’s session expired .* keeps the lock unavailable for ${MS}`),
     holds: (court, ms = '') =>
       before(court).stable.database.holder !== null &&
       after(court).freeAt === now(court) + usOf(ms),
   },
   {
-    words: rx(`^The lock-delay is over: ${N} tells`),
+    words: rx(`^The lock-delay has ended, so ${N} notifies`),
     holds: (court, node = '') =>
       acted(court, node) && now(court) >= (before(court).freeAt ?? Infinity),
   },
@@ -286,29 +284,29 @@ const serving: readonly Claim[] = [
 
 const using: readonly Claim[] = [
   {
-    words: rx(`^${N} starts and has no session`),
+    words: rx(`^${N} starts without a session`),
     holds: (court, node = '') => acted(court, node) && client(court).session === null,
   },
   {
-    words: rx(`^${N} asks ${N} who is master`),
+    words: rx(`^${N} sends WHO_IS_MASTER to ${N}`),
     holds: (court, node = '', to = '') => acted(court, node) && sent(court, 'WHO_IS_MASTER', to),
   },
   {
-    words: rx(`^${N} hears that ${N} is master and asks it for (a session|its session to be kept)`),
+    words: rx(`^${N} learns that ${N} is the master and asks it to (open a|extend the) session`),
     holds: (court, node = '', master = '', what = '') =>
       acted(court, node) &&
       field(court, 'master') === master &&
-      sent(court, what === 'a session' ? 'OPEN' : 'KEEPALIVE', master),
+      sent(court, what === 'open a' ? 'OPEN' : 'KEEPALIVE', master),
   },
   {
-    words: rx(`^${N} knows of no master\\. Next, ${N} asks ${N}`),
+    words: rx(`^${N} knows of no master, so ${N} will ask ${N} next`),
     holds: (court, sender = '', node = '', to = '') =>
       acted(court, node, sender) &&
       field(court, 'master') === null &&
       court.ids.indexOf(to) === client(court).asked % court.ids.length,
   },
   {
-    words: rx(String.raw`^${N} is not the master, so ${N} waits ([\d.]+) ms before it searches`),
+    words: rx(String.raw`^${N} is not the master, so ${N} waits ([\d.]+) ms before looking`),
     holds: (court, sender = '', node = '', ms = '') =>
       acted(court, node, sender) &&
       field(court, 'master') !== sender &&
@@ -317,33 +315,35 @@ const using: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^${N} has a session and asks for the lock`),
+    words: rx(`^${N} has opened a session and sends ACQUIRE`),
     holds: (court, node = '') =>
       acted(court, node) && client(court).session !== null && sentTo(court, 'ACQUIRE').length === 1,
   },
   {
-    words: rx(`^The session of ${N} is extended`),
+    words: rx(`^${N}’s session has been extended`),
     holds: (court, node = '') =>
       acted(court, node) &&
       isCome(court, 'KEEPALIVE_REPLY') &&
       sentTo(court, 'KEEPALIVE').length === 1,
   },
   {
-    words: rx(`^By its own clock the session of ${N} is over.* waits up to ${MS}`),
+    words: rx(`^${N}’s local lease has expired.* waits up to ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       now(court) >= (wasClient(court).leaseEnd ?? Infinity) &&
       params(court).graceUs === usOf(ms),
   },
   {
-    words: rx(`^A master still knows the session of ${N}`),
+    words: rx(`^A master has extended ${N}’s session`),
     holds: (court, node = '') =>
       acted(court, node) &&
       wasClient(court).status === 'jeopardy' &&
       client(court).status === 'safe',
   },
   {
-    words: rx(`^No master came within ${MS}: ${N} gives its session up`),
+    words: rx(
+      `^No master responded within the ${MS} grace period, so ${N} treats its session as expired`,
+    ),
     holds: (court, ms = '', node = '') =>
       acted(court, node) &&
       params(court).graceUs === usOf(ms) &&
@@ -351,22 +351,22 @@ const using: readonly Claim[] = [
       client(court).session === null,
   },
   {
-    words: rx(`^${N} hears that epoch ${COUNT} has begun, and asks`),
+    words: rx(`^${N} learns that epoch ${COUNT} has started and resends`),
     holds: (court, node = '', epoch = '') =>
       acted(court, node) &&
       is(client(court).epoch, epoch) &&
       sentTo(court, 'KEEPALIVE', (message) => message['epoch'] === Number(epoch)).length === 1,
   },
   {
-    words: rx(`^${N} has the lock, so it is the primary`),
+    words: rx(`^${N} has acquired the lock, so it is the primary`),
     holds: (court, node = '') => acted(court, node) && client(court).holds !== null,
   },
   {
-    words: rx(`^${N} is no longer the primary: it has lost the lock`),
+    words: rx(`^${N} has lost the lock and is no longer the primary`),
     holds: (court, node = '') => acted(court, node) && client(court).holds === null,
   },
   {
-    words: rx(`^${N} lets go of the lock\\.`),
+    words: rx(`^${N} releases the lock\\.`),
     holds: (court, node = '') =>
       acted(court, node) &&
       wasClient(court).holds !== null &&

@@ -25,15 +25,15 @@ function isHolder(court: Court, node: string): boolean {
 
 const beginning: readonly Claim[] = [
   {
-    words: rx(`^${N} starts and asks all`),
+    words: rx(`^${N} starts and sends Prepare`),
     holds: (court, node) => self(court) === node && kind(court) === 'start',
   },
   {
-    words: rx('asks all (?:whether|once more|for more time)'),
+    words: rx('sends Prepare to all acceptors'),
     holds: (court) => sentTo(court, 'Prepare').length === court.ids.length,
   },
   {
-    words: rx(`^${N} starts\\. It tries to get the lease in ${MS}`),
+    words: rx(`^${N} starts and will request the lease in ${MS}`),
     holds: (court, _node, ms = '') =>
       kind(court) === 'start' &&
       court.step?.effects.some(
@@ -41,35 +41,33 @@ const beginning: readonly Claim[] = [
       ) === true,
   },
   {
-    words: rx(`is back and has forgotten .* answers nobody for ${MS}`),
+    words: rx(`restarts and has forgotten .* will not reply to any proposer for ${MS}`),
     holds: (court, ms = '') =>
       kind(court) === 'restart' && after(court).silent && params(court).restartWaitUs === usOf(ms),
   },
   {
-    words: rx('has forgotten what it promised, but it answers at once'),
+    words: rx('has forgotten its promises, but it will reply to proposers immediately'),
     holds: (court) => kind(court) === 'restart' && !after(court).silent,
   },
   {
-    words: rx(`^${N} already holds the lease when`),
+    words: rx(`^The run starts with ${N} already holding the lease`),
     holds: (court, node = '') => isHolder(court, node) && after(court).held !== null,
   },
   {
-    words: rx(`^This run begins with ${N} as the holder of the lease, and ${N} has accepted`),
-    holds: (court, owner, _node) => after(court).accepted?.owner === owner,
+    words: rx(`^At the start of the run, ${N} has already accepted ${N} as the leaseholder`),
+    holds: (court, _node, owner) => after(court).accepted?.owner === owner,
   },
   {
-    words: rx(
-      `^${N} (wants the lease and asks|asks all once more for more time|holds the lease and asks)`,
-    ),
-    holds: (court, node = '', how = '') => isHolder(court, node) !== how.startsWith('wants'),
+    words: rx(`^${N} tries (?:again )?to (acquire the|extend its) lease`),
+    holds: (court, node = '', how = '') => isHolder(court, node) !== how.startsWith('acquire'),
   },
   {
-    words: rx(`^${N} has not heard of ${N} for too long`),
+    words: rx(`^${N} has not heard from the leaseholder ${N} in time`),
     holds: (court, _node, owner) =>
       before(court).hint?.owner === owner && after(court).hint === null && timer(court) === 'hint',
   },
   {
-    words: rx(`^${N} has given the lease back(?:, so|: ${N} knows)`),
+    words: rx(`^${N} has released the lease, so`),
     holds: (court, whom) =>
       from(court) === whom && came(court)?.type === 'Release' && after(court).hint === null,
   },
@@ -77,7 +75,9 @@ const beginning: readonly Claim[] = [
 
 const counting: readonly Claim[] = [
   {
-    words: rx(`^${N} tells ${N} that the lease is free: ${COUNT} of the ${COUNT}`),
+    words: rx(
+      `^${N} reports to ${N} that the lease is free\\. The proposer has ${COUNT} of the ${COUNT}`,
+    ),
     holds: (court, whom, node, open = '', needed = '') =>
       from(court) === whom &&
       self(court) === node &&
@@ -86,7 +86,9 @@ const counting: readonly Claim[] = [
       majority(court) === Number(needed),
   },
   {
-    words: rx(`^${N} lets ${N} go on: ${COUNT} of the ${COUNT}`),
+    words: rx(
+      `^${N} reports to ${N} that there is no competing lease\\. The proposer has ${COUNT} of the ${COUNT}`,
+    ),
     holds: (court, whom, node, open = '', needed = '') =>
       from(court) === whom &&
       came(court)?.['owner'] === node &&
@@ -96,22 +98,19 @@ const counting: readonly Claim[] = [
   },
   {
     words: rx(
-      `^A majority (?:says that the lease is free\\. ${N}|lets ${N} go on\\. It) starts (?:its own|another) timer of ${MS}`,
+      `^A majority reports .*\\. ${N} starts (?:its|a new) ${MS} lease timer and then sends Propose`,
     ),
-    holds: (court, first = '', again = '', ms = '') =>
+    holds: (court, node = '', ms = '') =>
       after(court).open.length >= majority(court) &&
-      sentTo(
-        court,
-        'Propose',
-        ({ owner, forUs }) => owner === (first || again) && forUs === usOf(ms),
-      ).length === court.ids.length,
+      sentTo(court, 'Propose', ({ owner, forUs }) => owner === node && forUs === usOf(ms))
+        .length === court.ids.length,
   },
   {
-    words: rx(`and takes the lease again`),
+    words: rx(`sends Propose to extend its lease`),
     holds: (court) => before(court).held !== null && after(court).held !== null,
   },
   {
-    words: rx(`^${N} tells ${N} that ${N} has the lease\\.`),
+    words: rx(`^${N} (?:reports|replies) to ${N} that it has granted the lease to ${N}\\.`),
     holds: (court, one, other, owner) =>
       came(court)?.type === 'Prepare'
         ? self(court) === one && from(court) === other && before(court).accepted?.owner === owner
@@ -121,28 +120,34 @@ const counting: readonly Claim[] = [
           owner !== other,
   },
   {
-    words: rx(`No majority is left, so ${N} tries`),
+    words: rx(`Unable to win a majority, ${N} will retry`),
     holds: (court, node) =>
       self(court) === node &&
       after(court).phase === 'none' &&
       court.ids.length - after(court).against.length < majority(court),
   },
   {
-    words: rx(`^${N} refuses ${N}: it has promised a higher ballot`),
+    words: rx(
+      `^${N} (?:receives a Nack because|sends a Nack to) ${N} (?:because it )?has promised a higher ballot`,
+    ),
     holds: (court, one, other) => {
       const ballot = Number(came(court)?.['b']);
       if (came(court)?.type === 'Nack') {
-        return from(court) === one && Number(came(court)?.['maxBal']) > ballot;
+        return (
+          from(court) === other && self(court) === one && Number(came(court)?.['maxBal']) > ballot
+        );
       }
       return from(court) === other && self(court) === one && before(court).promised > ballot;
     },
   },
   {
-    words: rx(`^${N} ignores a late answer of ${N}`),
+    words: rx(`^${N} ignores a late PrepareReply from ${N}`),
     holds: (court, _node, whom) => from(court) === whom && sentTo(court, 'Propose').length === 0,
   },
   {
-    words: rx(`^${N} has accepted ${N}: ${COUNT} of the ${COUNT} that it needs`),
+    words: rx(
+      `^${N} has accepted ${N} as the leaseholder\\. The proposer has ${COUNT} of the ${COUNT}`,
+    ),
     holds: (court, whom, node, accepts = '', needed = '') =>
       from(court) === whom &&
       self(court) === node &&
@@ -150,14 +155,14 @@ const counting: readonly Claim[] = [
       majority(court) === Number(needed),
   },
   {
-    words: rx(`^A majority has accepted ${N}( again)?:`),
-    holds: (court, node = '', again = '') =>
+    words: rx(`^A majority has accepted ${N}’s (proposal|extension)`),
+    holds: (court, node = '', what = '') =>
       after(court).accepts.length >= majority(court) &&
       isHolder(court, node) &&
-      believes(court.was, node) === (again !== ''),
+      believes(court.was, node) === (what === 'extension'),
   },
   {
-    words: rx(`holds the lease for another ${MS}`),
+    words: rx(`holds the lease for the next ${MS}`),
     holds: (court, ms = '') => {
       const { us } = court.now;
       const due = court.step?.world
@@ -172,13 +177,13 @@ const counting: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^${N} accepts ${N} too, which holds`),
-    holds: (court, whom = '', node = '') =>
+    words: rx(`^${N} receives a ProposeReply from ${N} but already holds`),
+    holds: (court, node = '', whom = '') =>
       from(court) === whom && self(court) === node && isHolder(court, node),
   },
   {
-    words: rx(`^${N} accepts an earlier try of ${N}`),
-    holds: (court, whom, node) => {
+    words: rx(`^${N} ignores a ProposeReply from ${N} because it belongs to an earlier round`),
+    holds: (court, node, whom) => {
       const { phase, ballot, held } = before(court);
       const isOpen = phase === 'propose' || held !== null;
       return (
@@ -189,85 +194,85 @@ const counting: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^${N} accepts ${N} a second time`),
-    holds: (court, whom = '', node) =>
+    words: rx(`^${N} ignores a duplicate ProposeReply from ${N}`),
+    holds: (court, node, whom = '') =>
       from(court) === whom && self(court) === node && before(court).accepts.includes(whom),
   },
   {
-    words: rx(`^${N} accepts ${N} too late`),
-    holds: (court, whom = '', node) =>
+    words: rx(`^${N} ignores a ProposeReply from ${N} because too little time is left`),
+    holds: (court, node, whom = '') =>
       from(court) === whom &&
       self(court) === node &&
       before(court).phase === 'propose' &&
       !after(court).accepts.includes(whom),
   },
   {
-    words: rx(`^${N} refuses what ${N} has given up`),
-    holds: (court, whom, node) => from(court) === whom && self(court) === node,
+    words: rx(`^${N} receives a Nack from ${N} that no longer affects`),
+    holds: (court, node, whom) => from(court) === whom && self(court) === node,
   },
 ];
 
 const endings: readonly Claim[] = [
   {
-    words: rx(`^The timer of ${N} has ended: it no longer holds`),
+    words: rx(`^${N}’s lease timer expires, so it no longer holds`),
     holds: (court, node = '') => believes(court.was, node) && !isHolder(court, node),
   },
   {
-    words: rx(`^The timer of ${N} has ended before a majority accepted`),
+    words: rx(`^${N}’s lease timer expires before a majority has accepted`),
     holds: (court) => before(court).phase === 'propose' && after(court).phase === 'none',
   },
   {
-    words: rx(`^${N} stops leading, and then tells the others`),
+    words: rx(`^${N} steps down and then sends Release`),
     holds: (court, node = '') =>
       believes(court.was, node) &&
       !isHolder(court, node) &&
       sentTo(court, 'Release').length === court.ids.length,
   },
   {
-    words: rx(`^${N} has no lease to give back`),
+    words: rx(`^${N} has no lease to release`),
     holds: (court, node = '') => !believes(court.was, node),
   },
 ];
 
 const accepting: readonly Claim[] = [
   {
-    words: rx(`^${N} tells ${N} that the lease is free\\.`),
+    words: rx(`^${N} replies to ${N} that the lease is free\\.`),
     holds: (court, node, whom = '') =>
       self(court) === node &&
       before(court).accepted === null &&
       sentTo(court, 'PrepareReply').includes(whom),
   },
   {
-    words: rx(`^${N} does not answer ${N}: it has promised a higher ballot`),
+    words: rx(`^${N} does not reply to ${N} because it has promised a higher ballot`),
     holds: (court, _node, whom) =>
       from(court) === whom &&
       before(court).promised > Number(came(court)?.['b']) &&
       sentTo(court, 'Nack').length === 0,
   },
   {
-    words: rx(`^${N} accepts that ${N} holds the lease, for ${MS}`),
+    words: rx(`^${N} accepts ${N} as the leaseholder for the next ${MS}`),
     holds: (court, _node, owner = '', ms = '') =>
       after(court).accepted?.owner === owner &&
       came(court)?.['forUs'] === usOf(ms) &&
       sentTo(court, 'ProposeReply').includes(owner),
   },
   {
-    words: rx(`^The time that ${N} gave ${N} has ended`),
+    words: rx(`^The lease that ${N} granted to ${N} expires`),
     holds: (court, _node, owner) =>
       before(court).accepted?.owner === owner && after(court).accepted === null,
   },
   {
-    words: rx(`^${N} has given the lease back: for ${N} it is free`),
-    holds: (court, whom) =>
+    words: rx(`^${N} receives Release from ${N} and now considers the lease free`),
+    holds: (court, _node, whom) =>
       from(court) === whom && before(court).accepted !== null && after(court).accepted === null,
   },
   {
-    words: rx(`^${N} gives back a lease that ${N} does not know of`),
-    holds: (court, whom) =>
+    words: rx(`^${N} ignores Release from ${N} because it has no record`),
+    holds: (court, _node, whom) =>
       from(court) === whom && after(court).accepted === before(court).accepted,
   },
   {
-    words: rx(`^${N} has restarted and does not answer ${N}`),
+    words: rx(`^${N} does not reply to ${N} because it restarted recently`),
     holds: (court, node = '', whom) =>
       from(court) === whom &&
       before(court).silent &&
@@ -275,20 +280,20 @@ const accepting: readonly Claim[] = [
       (court.step?.effects.every((one) => one.do !== 'send' || one.to !== whom) ?? false),
   },
   {
-    words: rx(`^${N} has been silent for long enough`),
+    words: rx(`^${N} has waited long enough after its restart`),
     holds: (court) => before(court).silent && !after(court).silent,
   },
 ];
 
 const hints: readonly Claim[] = [
   {
-    words: rx(`^${N} hears that ${N} holds the lease`),
+    words: rx(`^${N} learns that ${N} holds the lease`),
     holds: (court, node = '', whom) =>
       from(court) === whom && nodeIn(court.now, node).leader === whom,
   },
   {
-    words: rx(`^${N} tells ${N} that it holds the lease: nothing changes`),
-    holds: (court, whom, node = '') =>
+    words: rx(`^${N} ignores a Learn message in which ${N} claims the lease`),
+    holds: (court, node = '', whom) =>
       from(court) === whom && nodeIn(court.now, node).leader === nodeIn(court.was, node).leader,
   },
 ];

@@ -25,40 +25,40 @@ const multi: readonly Claim[] = [
     holds: (court) => court.step?.event.kind === 'start' && sends(court) === 0,
   },
   {
-    words: rx(`its promise of ballot ${B}, what it accepted, and ${B} slots of the ledger`),
+    words: rx(`promised ballot: ${B}, chosen slots: ${B}`),
     holds: (court, maxBal, chosen) =>
       log(court).stable.maxBal === Number(maxBal) &&
       log(court).stable.ledger.length === Number(chosen),
   },
   {
-    words: rx(`^${N} begins with the slots that the scenario gives it`),
+    words: rx(`^${N} starts with the log that the scenario specifies`),
     holds: (court) => court.step?.event.kind === 'start' && log(court).leader === null,
   },
   {
-    words: rx(`^${N} already (?:leads by ballot (\\d+)|follows ${N}) when`),
+    words: rx(`^The run starts with ${N} as (?:the leader in ballot (\\d+)|a follower of ${N})`),
     holds: (court, node = '', b = '', leader = '') =>
       nodeIn(court.now, node).leader === (leader || node) &&
       (b === '' || log(court).ballot === Number(b)),
   },
   {
-    words: rx(`hears of no leader\\.`),
+    words: rx(`has not heard from a leader\\.`),
     holds: (court) => logBefore(court).role !== 'leader',
   },
   {
-    words: rx(`for slot ${B} and every later one`),
+    words: rx(`for slots ${B} and up`),
     holds: (court, first) => Number(first) === log(court).stable.ledger.length + 1,
   },
   {
-    words: rx('leads already, so it has nothing to wait for'),
+    words: rx('is already the leader, so it ignores the election timeout'),
     holds: (court) => logBefore(court).role === 'leader' && sends(court) === 0,
   },
   {
-    words: rx('It has nothing to report'),
+    words: rx('It has no accepted values to report'),
     holds: (court) =>
       sentTo(court, 'Promise', ({ slots }) => (slots as unknown[]).length === 0).length > 0,
   },
   {
-    words: rx(`reports the (one|${B}) slots? that it has accepted`),
+    words: rx(`reports the values? it has accepted for (one|${B}) slot`),
     holds: (court, count) =>
       sentTo(
         court,
@@ -67,20 +67,22 @@ const multi: readonly Claim[] = [
       ).length > 0,
   },
   {
-    words: rx(`promised ballot ${B}: ${N} leads`),
+    words: rx(`promised ballot ${B}, so ${N} is the leader`),
     holds: (court, b = '', node = '') =>
       nodeIn(court.now, node).leader === node && nodeIn(court.now, node).attempt === Number(b),
   },
   {
-    words: rx('Nothing old is left to propose'),
+    words: rx('There is nothing to recover'),
     holds: (court) => sentTo(court, 'Accept').length === 0,
   },
   {
-    words: rx(`proposes (?:what was reported again, in )?slot (\\d+(?: to \\d+)?)`),
+    words: rx(
+      `It (?:re-proposes what the acceptors reported|sends Accept) for slots? (\\d+(?: to \\d+)?)`,
+    ),
     holds: (court, slots = '') => asksFor(court, slots),
   },
   {
-    words: rx(`nobody reports a value for ([\\d, ]+), so a no-op goes there`),
+    words: rx(`with a no-op in slots? ([\\d, ]+)`),
     holds: (court, slots = '') =>
       slots
         .split(', ')
@@ -91,71 +93,71 @@ const multi: readonly Claim[] = [
         ),
   },
   {
-    words: rx(`has promised ballot ${B}, which is above ballot ${B}: ${N} leads no longer`),
-    holds: (court, maxBal = '', b = '', node = '') =>
+    words: rx(`^${N} steps down .* reports ballot ${B}, which is higher than its own ballot ${B}`),
+    holds: (court, node = '', maxBal = '', b = '') =>
       Number(maxBal) > Number(b) &&
       logBefore(court).role === 'leader' &&
       nodeIn(court.now, node).leader !== node,
   },
   {
-    words: rx(`leads and puts the request into slot ${B}`),
+    words: rx(`^The leader, n\\d+, assigns the request to slot ${B}`),
     holds: (court, slot = '') => log(court).role === 'leader' && asksFor(court, slot),
   },
   {
-    words: rx('does not lead .*refuses the request'),
+    words: rx('is not the leader, so it rejects the request'),
     holds: (court) => logBefore(court).role !== 'leader' && sends(court) === 0,
   },
   {
-    words: rx(`refuses the request: ${N} would be asked`),
+    words: rx(`rejects the request\\. It believes that ${N} is the leader`),
     holds: (court, leader) => logBefore(court).leader === leader,
   },
   {
-    words: rx(`accepts .* for slot ${B} of the log, in ballot ${B}`),
+    words: rx(`accepts .* for slot ${B} in ballot ${B}`),
     holds: (court, slot = '', b = '') =>
       carries(court, 'slot', slot) &&
       carries(court, 'b', b) &&
       Number(b) >= logBefore(court).stable.maxBal,
   },
   {
-    words: rx(`accepts .*, and tells ${WHOM}\\.`),
+    words: rx(`accepts .* and sends Accepted to ${WHOM}\\.`),
     holds: (court, whom = '') =>
       isSender(court, whom) && sentTo(court, 'Accepted').join() === from(court),
   },
   {
-    words: rx('writes it down before it says so'),
+    words: rx('writes the value to disk before replying'),
     holds: (court) => writes(court) && sends(court) === 0,
   },
   {
-    words: rx(`does not accept slot ${B} in ballot ${B}`),
+    words: rx(`(?:rejects|ignores) the Accept for slot ${B} in ballot ${B}`),
     holds: (court, slot = '', b = '') => carries(court, 'slot', slot) && carries(court, 'b', b),
   },
   {
-    words: rx(`in ballot ${B} and says why: it has promised ballot ${B}`),
+    words: rx(`in ballot ${B} with a Nack because it has already promised ballot ${B}`),
     holds: (court, b = '', maxBal = '') => refused(court, b, maxBal),
   },
   {
-    words: rx(`has ${B} of the ${B} acceptances that slot ${B} needs`),
+    words: rx(`has ${B} of the ${B} acceptances it needs for slot ${B}`),
     holds: (court, yes, needed, slot) =>
       majority(court) === Number(needed) &&
       log(court).proposals.find((one) => one.slot === Number(slot))?.from.length === Number(yes),
   },
   {
-    words: rx(`^A majority has accepted slot ${B}`),
+    words: rx(`^A majority has accepted .* for slot ${B}`),
     holds: (court, slot) =>
       logBefore(court).proposals.some((one) => one.slot === Number(slot)) &&
       !log(court).proposals.some((one) => one.slot === Number(slot)),
   },
   {
-    words: rx(`${N} tells the others\\.$`),
+    words: rx(`${N} sends Chosen to the other nodes\\.$`),
     holds: (court) => sentTo(court, 'Chosen').length === court.ids.length - 1,
   },
   {
-    words: rx(`no longer counts acceptances for slot ${B}`),
+    words: rx(`ignores a late Accepted message for slot ${B}`),
     holds: (court, slot = '') => carries(court, 'slot', slot) && sends(court) === 0,
   },
   {
     words: rx(
-      `learns that .* was chosen for slot ${B}\\. Its ledger is whole (only )?up to slot ${B}`,
+      `learns that .* was chosen for slot ${B}\\. Its ledger (?:has a gap and )?is complete (only )?up to slot ${B}`,
     ),
     holds: (court, slot = '', only, chosen) =>
       carries(court, 'slot', slot) &&
@@ -163,42 +165,42 @@ const multi: readonly Claim[] = [
       (only !== '') === Number(chosen) < Number(slot),
   },
   {
-    words: rx(`knows already what was chosen for slot ${B}`),
+    words: rx(`already knows the value chosen for slot ${B}`),
     holds: (court, slot = '') => carries(court, 'slot', slot) && sends(court) === 0,
   },
   {
-    words: rx('tells the others that it still leads'),
+    words: rx('sends a Heartbeat to the other nodes'),
     holds: (court) => sentTo(court, 'Heartbeat').length === court.ids.length - 1,
   },
   {
-    words: rx(`asks again for what is not chosen: slot (\\d+(?: to \\d+)?)`),
+    words: rx(`resends Accept for pending slots? (\\d+(?: to \\d+)?)`),
     holds: (court, slots = '') => {
       const [first = 0] = slotsOf(slots);
       return sentTo(court, 'Accept', ({ slot }) => slot === first).length > 0;
     },
   },
   {
-    words: rx(`^${N} hears that ${N} leads by ballot ${B}`),
-    holds: (court, node = '', leader, b = '') =>
+    words: rx(`^${N} receives a Heartbeat for ballot ${B} and recognizes ${N} as the leader`),
+    holds: (court, node = '', b = '', leader) =>
       nodeIn(court.now, node).leader === leader && carries(court, 'b', b),
   },
   {
-    words: rx(`does not follow ${N} in ballot ${B}`),
+    words: rx(`(?:rejects|ignores) the Heartbeat from ${N} in ballot ${B}`),
     holds: (court, whom, b = '') => from(court) === whom && carries(court, 'b', b),
   },
   {
-    words: rx(`^${N} misses no entry of the log and tells`),
+    words: rx(`^The HeartbeatReply from ${N} shows .* is up to date`),
     holds: (court, whom) => from(court) === whom && sends(court) === 0,
   },
   {
-    words: rx(`^${N} knows only the first ${B} chosen slots: ${N} sends it`),
+    words: rx(`^${N}’s ledger is complete only up to slot ${B}, so ${N} sends Chosen`),
     holds: (court, whom, chosen = '') =>
       from(court) === whom &&
       carries(court, 'chosen', chosen) &&
       sentTo(court, 'Chosen').join() === whom,
   },
   {
-    words: rx(`does not lead in ballot ${B} any more`),
+    words: rx(`is no longer the leader in ballot ${B}`),
     holds: (court, b = '') => carries(court, 'b', b) && sends(court) === 0,
   },
 ];

@@ -66,43 +66,46 @@ export function refused(court: Court, b: string, maxBal: string): boolean {
 /** What both forms say of ballots, promises and refusals. */
 export const ballots: readonly Claim[] = [
   {
-    words: rx(`begins ballot ${B}`),
+    words: rx(`starts ballot ${B}`),
     holds: (court, b) =>
       after(court).ballot === Number(b) && after(court).stable.lastTried === Number(b),
   },
   {
-    words: rx('(?:asks all nodes to promise it|asks all to promise it)'),
+    words: rx('sends Prepare to all acceptors'),
     holds: (court) => toAll(court, 'Prepare', ({ b }) => b === after(court).ballot),
   },
   {
-    words: rx('writes the number down before it asks anybody'),
+    words: rx('writes it to disk before sending Prepare'),
     holds: (court) => writes(court) && sends(court) === 0,
   },
-  { words: rx(`^${N} is back`), holds: ({ step }) => step?.event.kind === 'restart' },
+  { words: rx(`^${N} restarts`), holds: ({ step }) => step?.event.kind === 'restart' },
   {
-    words: rx(`^${N} promises ${WHOM} to take part in no ballot below ${B}`),
-    holds: (court, _node, whom = '', b = '') =>
+    words: rx(`^${N} sends Promise\\(${B}\\) to ${WHOM}`),
+    holds: (court, _node, b = '', whom = '') =>
       isSender(court, whom) &&
       sentTo(court, 'Promise', (message) => message['b'] === Number(b)).includes(from(court)) &&
       Number(b) > before(court).stable.maxBal,
   },
   {
-    words: rx(
-      `writes down that it takes part in no ballot below ${B}\\. Then it will promise ${WHOM}`,
-    ),
+    words: rx(`writes ballot ${B} to disk before sending a Promise to ${WHOM}`),
     holds: (court, b = '', whom = '') =>
       writes(court) && sends(court) === 0 && isSender(court, whom) && carries(court, 'b', b),
   },
   {
-    words: rx(`refuses ballot ${B} of ${WHOM}: it has promised ballot ${B}`),
-    holds: (court, b = '', whom = '', maxBal = '') => {
-      // Who refuses says so; who is refused is told so.
-      if (carries(court, 'maxBal', maxBal)) return whom === self(court) && carries(court, 'b', b);
-      return isSender(court, whom) && refused(court, b, maxBal);
-    },
+    words: rx(`rejects Prepare\\(${B}\\) from ${WHOM} because it has already promised ballot ${B}`),
+    holds: (court, b = '', whom = '', maxBal = '') =>
+      isSender(court, whom) && refused(court, b, maxBal),
   },
   {
-    words: rx(`does not answer ballot ${B} of ${WHOM}: it has promised ballot ${B}`),
+    words: rx(`^${N} receives a Nack for ballot ${B} from ${WHOM}\\. .* promised ballot ${B}`),
+    holds: (court, node, b = '', whom = '', maxBal = '') =>
+      node === self(court) &&
+      isSender(court, whom) &&
+      carries(court, 'b', b) &&
+      carries(court, 'maxBal', maxBal),
+  },
+  {
+    words: rx(`ignores Prepare\\(${B}\\) from ${WHOM} because it has already promised ballot ${B}`),
     holds: (court, b = '', whom = '', maxBal = '') =>
       isSender(court, whom) &&
       carries(court, 'b', b) &&
@@ -123,62 +126,62 @@ export const ballots: readonly Claim[] = [
       after(court).ballot === Number(b) && before(court).promises.length + 1 >= majority(court),
   },
   {
-    words: rx(`no longer needs this promise for ballot ${B}`),
+    words: rx(`ignores a late Promise for ballot ${B}`),
     holds: (court, b = '') => carries(court, 'b', b) && sends(court) === 0,
   },
   {
-    words: rx(`^No majority is left for ballot ${B}`),
+    words: rx(`^Ballot ${B} can no longer win a majority`),
     holds: (court, b) =>
       before(court).ballot === Number(b) &&
       court.ids.length - before(court).refusals.length - 1 < majority(court),
   },
   {
-    words: rx(`^${WHOM} refuses ballot ${B}, because it has promised ${B}`),
-    holds: (court, whom = '', b = '', maxBal = '') =>
+    words: rx(`Nack from ${WHOM} reporting ballot ${B}, but it has already abandoned ballot ${B}`),
+    holds: (court, whom = '', maxBal = '', b = '') =>
       isSender(court, whom) && carries(court, 'b', b) && carries(court, 'maxBal', maxBal),
   },
-  { words: rx('and stays silent'), holds: (court) => sends(court) === 0 },
+  { words: rx('silently ignores'), holds: (court) => sends(court) === 0 },
 ];
 
 const single: readonly Claim[] = [
   {
-    words: rx(`^It is the turn of ${N} to propose`),
+    words: rx(`^It is ${N}’s turn to propose`),
     holds: (court, node = '') => self(court) === node && proposes(court, node),
   },
   {
-    words: rx(`^${N} knows of no decision yet`),
+    words: rx(`^${N} times out without a decision`),
     holds: (court) => before(court).chosen === null,
   },
   {
-    words: rx(`gives up ballot ${B}`),
+    words: rx(`abandons ballot ${B}`),
     holds: (court, old) => before(court).ballot === Number(old),
   },
   {
-    words: rx(`It will propose in ${MS}`),
+    words: rx(`will send its first Prepare in ${MS}`),
     holds: (court, ms = '') => sets(court, 'propose', ms) && sends(court) === 0,
   },
   {
-    words: rx(`${N} (?:starts|is back)\\. It proposes nothing by itself`),
+    words: rx(`${N} (?:starts|restarts)\\. It is not a proposer`),
     holds: (court, node = '') => !proposes(court, node) && sends(court) === 0,
   },
   {
-    words: rx(`does not know what was chosen\\. If nobody tells it within ${MS}`),
+    words: rx(`without knowing the chosen value\\. Unless it learns the value within ${MS}`),
     holds: (court, ms = '') => after(court).chosen === null && sets(court, 'retry', ms),
   },
   {
-    words: rx(`^${N} has been chosen already when`),
+    words: rx(`^The run starts with ${N} already chosen`),
     holds: (court, node) => after(court).chosen === node,
   },
   {
-    words: rx(`already knows that ${N} was chosen when`),
+    words: rx(`already knows that ${N} is the chosen leader`),
     holds: (court, chosen) => after(court).chosen === chosen,
   },
   {
-    words: rx(`knows (?:already )?that ${N} was chosen(?:\\. That never changes|\\.$)`),
+    words: rx(`already knows that ${N} was chosen\\.`),
     holds: (court, chosen) => before(court).chosen === chosen && after(court).chosen === chosen,
   },
   {
-    words: rx('It has accepted nothing so far'),
+    words: rx('It has not accepted a value yet'),
     holds: (court) => before(court).stable.maxVal === null,
   },
   {
@@ -187,17 +190,17 @@ const single: readonly Claim[] = [
       before(court).stable.maxVal === value && before(court).stable.maxVBal === Number(b),
   },
   {
-    words: rx('nobody reports a value'),
+    words: rx('no acceptor reported a value'),
     holds: (court) => after(court).promises.every(({ vVal }) => vVal === null),
   },
   {
-    words: rx(`ask(?:s)? all to accept ${N}`),
-    holds: (court, value) =>
-      toAll(court, 'Accept', ({ v, b }) => v === value && b === after(court).ballot),
+    words: rx(`${N} sends Accept with itself as the value|must propose ${N}`),
+    holds: (court, own, adopted) =>
+      toAll(court, 'Accept', ({ v, b }) => v === (own || adopted) && b === after(court).ballot),
   },
   {
-    words: rx(`The highest ballot reported is ${B}, for ${N}`),
-    holds: (court, b, value) =>
+    words: rx(`The latest value reported is ${N}, from ballot ${B}`),
+    holds: (court, value, b) =>
       after(court).promises.every(({ vBal }) => vBal <= Number(b)) &&
       after(court).promises.some(({ vBal, vVal }) => vBal === Number(b) && vVal === value),
   },
@@ -210,29 +213,31 @@ const single: readonly Claim[] = [
       after(court).stable.maxVal === value,
   },
   {
-    words: rx(`accepts .* and tells (n\\d+|itself|everybody)`),
+    words: rx(`accepts .* and sends Accepted to (n\\d+|itself|all learners)`),
     holds: (court, whom = '') =>
-      whom === 'everybody'
+      whom === 'all learners'
         ? toAll(court, 'Accepted')
         : isSender(court, whom) && sentTo(court, 'Accepted').join() === from(court),
   },
   {
-    words: rx('writes it down before it says so'),
+    words: rx('writes the value to disk before replying'),
     holds: (court) => writes(court) && sends(court) === 0,
   },
   {
-    words: rx(`does not accept ${N} in ballot ${B}.*: it has promised ballot ${B}`),
+    words: rx(
+      `(?:rejects|ignores) the value ${N} in ballot ${B}.* it has already promised ballot ${B}`,
+    ),
     holds: (court, value = '', b = '', maxBal) =>
       carries(court, 'v', value) &&
       carries(court, 'b', b) &&
       before(court).stable.maxBal === Number(maxBal),
   },
   {
-    words: rx(`in ballot ${B} and says why: it has promised ballot ${B}`),
+    words: rx(`in ballot ${B} with a Nack because it has already promised ballot ${B}`),
     holds: (court, b = '', maxBal = '') => refused(court, b, maxBal),
   },
   {
-    words: rx(`knows of ${B} of the ${B} acceptances of ${N} that ballot ${B} needs`),
+    words: rx(`has counted ${B} of the ${B} acceptances needed to choose ${N} in ballot ${B}`),
     holds: (court, yes, needed, value = '', b = '') =>
       carries(court, 'v', value) &&
       majority(court) === Number(needed) &&
@@ -248,7 +253,7 @@ const single: readonly Claim[] = [
         majority(court),
   },
   {
-    words: rx(`tells the others\\.$`),
+    words: rx(`sends Chosen to the other nodes\\.$`),
     holds: (court) => sentTo(court, 'Chosen').length === court.ids.length - 1,
   },
   {
