@@ -73,15 +73,15 @@ type Claim = readonly [words: RegExp, holds: Holds];
 
 /** How things stand: as long as it is told, it must be so. Nodes stand in brackets. */
 const STATES: readonly Claim[] = [
-  [/(n\d)(?:, which)?(?: alone)? leads/g, isCrowned],
+  [/(n\d)(?:, which)?(?: alone)? (?:leads|is (?:still )?the (?:leader|master))/g, isCrowned],
   [/(n\d) alone leads/g, (seen) => crownsOf(seen) === 1],
   [/(n\d) still believes that it leads/g, isCrowned],
   [
-    /(n\d) and (n\d) both (?:believe that they )?lead/g,
+    /(n\d) and (n\d) both (?:(?:believe that they )?lead|believe they are the (?:leader|master))/g,
     (seen, one, other) => isCrowned(seen, one) && isCrowned(seen, other),
   ],
-  [/[Nn]obody leads/g, (seen) => crownsOf(seen) === 0],
-  [/([a-z]\d)(?:, which)? is dead/g, (seen, node) => nodeIn(seen, node)?.up === false],
+  [/[Nn]obody leads|[Tt]here is no (?:leader|master)/g, (seen) => crownsOf(seen) === 0],
+  [/([a-z]\d)(?:, which)? is (?:dead|down)/g, (seen, node) => nodeIn(seen, node)?.up === false],
   [/(n\d) (?:is paused|sleeps)/g, (seen, node) => nodeIn(seen, node)?.paused === true],
   [/(n\d) follows (n\d)/g, (seen, node, leader) => nodeIn(seen, node)?.belief === leader],
   [/([a-z]\d)\b/g, (seen, node) => nodeIn(seen, node) !== undefined],
@@ -89,12 +89,12 @@ const STATES: readonly Claim[] = [
 
 /** What has just happened: the picture shows it at that instant. */
 const EVENTS: readonly Claim[] = [
-  [/(n\d) takes the lead/g, isCrowned],
+  [/(n\d) (?:takes the lead|becomes the leader)/g, isCrowned],
   [/takes the lead beside it/g, (seen) => crownsOf(seen) === 2],
   [/(n\d)[^.:,]* (?:steps down|stops leading)/g, (seen, node) => !isCrowned(seen, node)],
   [/(n\d) was in good health and has to go/g, (seen, node) => !isCrowned(seen, node)],
   [/(n\d) turns to (n\d)/g, (seen, node, leader) => nodeIn(seen, node)?.belief === leader],
-  [/refuse[sd]?\b/g, ({ refusals }) => refusals.length > 0],
+  [/refuse[sd]?\b|rejects?\b/g, ({ refusals }) => refusals.length > 0],
 ];
 
 /** What a sentence says that the picture does not show. */

@@ -346,7 +346,10 @@ const standing: readonly Claim[] = [
     holds: ({ ids, now }, node) => ids.filter((id) => nodeIn(now, id).leader === node).length === 1,
   },
   { words: rx('it is the only node'), holds: ({ ids }) => ids.length === 1 },
-  { words: rx('Nobody leads'), holds: (court) => leaders(court).length === 0 },
+  {
+    words: rx('Nobody leads|^There is no (?:leader|master)'),
+    holds: (court) => leaders(court).length === 0,
+  },
   {
     words: rx(`Nobody leads: ${L} wants? to`),
     holds: (court, list = '') => each(list, (id) => wants(court, id)),
