@@ -37,7 +37,7 @@ test(
     const { term, entry } = await openTorn(page);
     await expect(term).toHaveCount(1);
     await term.hover();
-    await expect(entry).toContainText('A number that only grows');
+    await expect(entry).toContainText('A numbered period');
     await expect(entry).toContainText('Source: Raft, section 5.1');
     await entry.hover();
     await page.waitForTimeout(500);
@@ -109,10 +109,10 @@ test('the list holds every word, finds one, and is opened by Shift G', async ({ 
   const list = page.getByRole('dialog', { name: 'Glossary' });
   await expect(list).toBeVisible();
   expect(await list.getByRole('term').count()).toBeGreaterThan(40);
-  await list.getByRole('searchbox', { name: 'Find a word' }).fill('quorum');
+  await list.getByRole('searchbox', { name: 'Search terms' }).fill('quorum');
   await expect(list.getByRole('term').first()).toHaveText('quorum');
   await list.getByRole('searchbox').fill('xyzzy');
-  await expect(list).toContainText('No word fits.');
+  await expect(list).toContainText('No matching terms.');
   await page.keyboard.press('Escape');
   await expect(list).toHaveCount(0);
   await page.keyboard.press('Control+k');
@@ -135,7 +135,7 @@ for (const theme of ['light', 'dark'] as const) {
       };
       await term.click();
       expect(await findings()).toEqual([]);
-      await page.getByRole('button', { name: 'All words' }).click();
+      await page.getByRole('button', { name: 'All terms' }).click();
       await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
       expect(await findings()).toEqual([]);
     },
@@ -169,7 +169,7 @@ test('opens an entry in a browser without the Popover API', async ({ page }) => 
   });
   const { term, entry } = await openTorn(page);
   await term.click();
-  await expect(entry).toContainText('A number that only grows');
+  await expect(entry).toContainText('A numbered period');
   await expect(entry).toBeInViewport({ ratio: 1 });
   await entry.getByRole('button', { name: 'Close' }).click();
   await expect(entry).toHaveCount(0);

@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { decodeLink, encodeLink, openLink } from '../scenario/link';
 import { versionsNow } from '../scenario/versions';
+import { FORMER_TITLES, findLessonByTitle } from './formerTitles';
 import { readLesson } from './read';
 import type { LoadedLesson, LoadedScene } from './read';
 import { reportScene } from './report';
@@ -51,6 +52,41 @@ it('has the course first, and solutions for nothing else', () => {
     isCourse.includes(false) ? isCourse.indexOf(false) : Infinity,
   );
   expect(solvedIds.filter((id) => !ids.includes(id))).toEqual([]);
+});
+
+it('finds a renamed lesson by its former title, unless another lesson has that title', () => {
+  for (const [title, id] of FORMER_TITLES) {
+    expect(findLessonByTitle(lessons, title)?.id).toBe(id);
+    expect(findLessonByTitle([...lessons, { id: 'file', title }], title)?.id).toBe('file');
+  }
+  expect(findLessonByTitle(lessons, 'No such lesson')).toBeUndefined();
+});
+
+it('introduces each exam term in bold, in exactly one scene of the first lesson', () => {
+  const terms = [
+    'coordinator',
+    'election timeout',
+    'heartbeat',
+    'failure detector',
+    'majority',
+    'quorum',
+    'term',
+    'network partition',
+    'split brain',
+    'stale leader',
+    'lease',
+    'fencing token',
+    'safety',
+    'liveness',
+    'message complexity',
+  ];
+  const scenes = (lessons[0]?.scenes ?? []).map((scene) => JSON.stringify(scene));
+  for (const term of terms) {
+    expect(
+      scenes.filter((scene) => scene.includes(`**${term}**`)),
+      term,
+    ).toHaveLength(1);
+  }
 });
 
 describe('a condition that is false', () => {

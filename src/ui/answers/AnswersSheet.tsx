@@ -6,6 +6,7 @@ import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { ShelfLesson } from '../../lessons';
+import { findLessonByTitle } from '../../lessons/formerTitles';
 import { lessonNamedIn } from '../../lessons/grading';
 import { ANSWERS_BYTES_MAX } from '../../lessons/limits';
 import { decodeAnswersFile } from '../../lessons/submissions/encoding';
@@ -54,7 +55,7 @@ export function AnswersSheet(): ReactNode {
   const picker = useRef<HTMLInputElement>(null);
   const begin = (): void => {
     const title = isPicked ? null : lessonNamedIn(answersStore.getState().text);
-    const lesson = lessons.find((one) => one.title === title) ?? shown;
+    const lesson = findLessonByTitle(lessons, title) ?? shown;
     if (lesson === undefined) return;
     takeLesson(lesson, isPicked);
     setFailed(false);

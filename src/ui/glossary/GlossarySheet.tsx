@@ -24,7 +24,9 @@ export function GlossarySheet(): ReactNode {
     .filter(({ name, text }) => `${name} ${text}`.toLowerCase().includes(wanted))
     .sort((a, b) => {
       // What is looked for by its name stands before what only mentions it.
-      const named = Number(b.name.includes(wanted)) - Number(a.name.includes(wanted));
+      const named =
+        Number(b.name.toLowerCase().includes(wanted)) -
+        Number(a.name.toLowerCase().includes(wanted));
       return named || a.name.localeCompare(b.name, i18n.language);
     });
   return (
