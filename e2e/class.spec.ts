@@ -48,7 +48,11 @@ const SCENES: readonly Wanted[] = [
     notes: 'Draw the ring on the board and pass the number on by hand.',
   },
   {
-    ...{ find: 'raft who asks', title: 'Who asks first?', of: 'Raft: Look at the arcs' },
+    ...{
+      find: 'raft election timeout',
+      title: 'The election timeout',
+      of: 'Raft: Look at the rings',
+    },
     notes: 'Point at the arcs before anybody answers.',
   },
   {
@@ -58,23 +62,31 @@ const SCENES: readonly Wanted[] = [
     ask: 'Which node will be the next leader?',
   },
   {
-    ...{ find: 'raft gives way', title: 'Who gives way?', of: 'Raft: Which of the two' },
+    ...{ find: 'raft steps down', title: 'Which leader steps down?', of: 'Raft: Which of the two' },
     notes: 'Write both terms on the board first.',
   },
   {
-    ...{ find: 'herd', title: 'All eyes on the first', of: 'ZooKeeper: How many messages' },
+    ...{
+      find: 'herd',
+      title: 'Every client watches the leader',
+      of: 'ZooKeeper: How many messages',
+    },
     notes: 'Ring a bell, and let all of them stand up at once.',
   },
   {
-    ...{ find: 'each watches', title: 'Each watches the one before it', of: 'ZooKeeper: How many' },
+    ...{
+      find: 'each watches',
+      title: 'Each client watches its predecessor',
+      of: 'ZooKeeper: How many',
+    },
     notes: 'The same bell, but only the neighbour stands up.',
   },
   {
-    ...{ find: 'payment sleeps', title: 'n1 sleeps and wakes up', of: 'Payments: How often' },
+    ...{ find: 'payment pauses', title: 'The leader pauses', of: 'Payments: How many' },
     notes: 'Nobody has made a mistake here: say so.',
   },
   {
-    ...{ find: 'payment bank counts', title: 'A bank that counts', of: 'Payments: What will' },
+    ...{ find: 'payment fencing', title: 'Fencing tokens', of: 'Payments: What will' },
     notes: 'Whose job is the check? The one who does the work.',
   },
   {
