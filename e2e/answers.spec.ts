@@ -39,7 +39,7 @@ test(
       .locator('input[type=file]')
       .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
     const lesson = page.getByRole('complementary', { name: 'Lesson' });
-    await expect(lesson).toContainText('0 of 2 actions used');
+    await expect(lesson).toContainText('Actions used: 0 of 2');
     await expect(conclave.button('Submit unfinished'), 'nothing was done').toHaveCount(0);
     await page.keyboard.press('h');
     await page.keyboard.press('p');

@@ -105,16 +105,16 @@ test('by keys: a question, its answer, a task, and back to one’s own run', asy
 
   await page.keyboard.press('Enter');
   await expect(lesson).toContainText('Mouse and touch');
-  await expect(lesson).toContainText('0 of 1 actions used');
+  await expect(lesson).toContainText('Actions used: 0 of 1');
   for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k', 'Enter']) await page.keyboard.press(key);
-  await expect(lesson).toContainText('1 of 1 actions used');
+  await expect(lesson).toContainText('Actions used: 1 of 1');
   // What was done plays on by itself.
   await expect(lesson).toContainText('Done.', { timeout: 20_000 });
   await expect(lesson).toContainText('For 500 ms there were two.');
   await expect(conclave.leaders).toHaveCount(2);
   await page.keyboard.press('Enter');
   await expect(lesson).toContainText('Votes decide.');
-  await expect(lesson).toContainText('You answered 0 of 1 questions correctly on the first try.');
+  await expect(lesson).toContainText('Correct on the first try: 0 of 1.');
   await expect(lesson.getByRole('button', { name: 'Cut three from two' })).toBeVisible();
   await expect(conclave.button('Back to my run')).toBeFocused();
   await page.keyboard.press('Enter');

@@ -65,7 +65,7 @@ test('commands are found by common synonyms', async ({ page }) => {
   for (const [typed, first] of [
     ['kill n2', /^Crash n2/],
     ['cut off n2', /^Isolate n2/],
-    ['power n2', /^n2: Power loss/],
+    ['wipe n2', /^n2: Crash and wipe disk/],
     ['many runs', /^Run many times/],
     ['slides', /^Export/],
     ['shortcuts', /^Show keyboard shortcuts/],

@@ -143,10 +143,10 @@ async function changeRun(page, url) {
   await page.keyboard.press('Control+k');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').fill('many runs');
-  await dialog.getByRole('option', { name: /^Many runs/ }).click();
+  await dialog.getByRole('option', { name: /^Run many times/ }).click();
   await dialog.getByLabel('Runs').selectOption('100');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  await dialog.getByRole('slider', { name: /a dot for each run/ }).waitFor();
+  await dialog.getByRole('slider', { name: /one dot per run/ }).waitFor();
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'conclave-packed-'));

@@ -30,7 +30,6 @@ export function CauseLine({ step }: { readonly step: Step }): ReactNode {
   const { origin } = cause;
   const values = {
     from: cause.by === 'message' ? cause.from : '',
-    message: names.message(step.message),
     type: step.message?.type ?? '',
     timer: cause.by === 'timer' ? names.timer(cause.timer) : '',
   };

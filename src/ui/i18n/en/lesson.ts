@@ -23,7 +23,7 @@ export const lessonTexts = {
   'lesson.toEnd': 'Back to the end',
 
   'lesson.done': 'Done.',
-  'lesson.actsOf': '{{count}} of {{most}} actions used',
+  'lesson.actsOf': 'Actions used: {{count}} of {{most}}',
   'lesson.tooMany':
     'You reached the goal but used too many actions. Undo some of them or restart the scene.',
   'lesson.acts_one': '{{count}} action so far',
@@ -48,7 +48,7 @@ export const lessonTexts = {
 
   'lesson.end': 'Lesson complete',
   'lesson.endSaid': 'You have finished “{{title}}”.',
-  'lesson.score': 'You answered {{right}} of {{all}} questions correctly on the first try.',
+  'lesson.score': 'Correct on the first try: {{right}} of {{all}}.',
   'lesson.lookAgain': 'Scenes to review:',
   'lesson.following': 'Next lesson',
   'lesson.more': 'All lessons',

@@ -55,7 +55,7 @@ export const manyTexts = {
   'many.never': 'never recovered',
   'many.never.column': 'Runs that never recovered',
   'many.never.note':
-    '“Never recovered” means that the run ended before the problem did. In percentiles, these runs rank above all others.',
+    '“Never recovered” means that the cluster had not recovered when the run ended. Percentiles rank these runs above all others.',
   'many.share': '{{part}} of {{all}}',
   'many.survived_one': 'In {{count}} run the leader survived, so there is no election to measure.',
   'many.survived_other':
