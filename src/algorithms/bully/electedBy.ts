@@ -9,6 +9,6 @@ export const electedBy: NonNullable<Face['electedBy']> = ({ node, world, began }
 };
 
 export const electedTexts = {
-  'elected.top': 'it has the highest number of all',
-  'elected.noneAbove': 'nobody with a higher number answered it',
+  'elected.top': 'it has the highest ID',
+  'elected.noneAbove': 'no node with a higher ID replied',
 };

@@ -18,7 +18,7 @@ import type { BullyParams, BullyState } from './types';
 
 const ELECTION: MessageFace = {
   word: 'word.election',
-  initial: 'A?',
+  initial: 'E',
   shape: 'request',
   colour: 'ask',
 };
@@ -26,12 +26,12 @@ const ELECTION: MessageFace = {
 const OK: MessageFace = { word: 'word.ok', initial: 'OK', shape: 'answer', colour: 'quiet' };
 const COORDINATOR: MessageFace = {
   word: 'word.coordinator',
-  initial: 'L',
+  initial: 'C',
   shape: 'announce',
   colour: 'lead',
 };
-const PING: MessageFace = { word: 'word.ping', initial: 'P', shape: 'routine', colour: 'quiet' };
-const PONG: MessageFace = { word: 'word.pong', initial: 'A', shape: 'routine', colour: 'quiet' };
+const PING: MessageFace = { word: 'word.ping', initial: 'PI', shape: 'routine', colour: 'quiet' };
+const PONG: MessageFace = { word: 'word.pong', initial: 'PO', shape: 'routine', colour: 'quiet' };
 
 function isRoutine(message: AnyMessage): boolean {
   return message.type === 'PING' || message.type === 'PONG';

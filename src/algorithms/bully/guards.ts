@@ -37,7 +37,7 @@ function statusIs(status: Status, ...wanted: readonly Status[]): Guard {
 
 function above(step: Step, some: boolean): Guard {
   const nodes = higher(step);
-  const text = some ? 'a node is above i' : 'no node is above i';
+  const text = some ? 'some node has a higher ID than i' : 'i has the highest ID';
   return guard(text, shown([...nodes]), nodes.length > 0 === some);
 }
 
@@ -46,7 +46,9 @@ function above(step: Step, some: boolean): Guard {
 /** The scenario named a leader: a start says so by how it takes its role. */
 function named(step: Step, isNamed: boolean): Guard {
   const found = step.effects.some((effect) => effect.do === 'becomes' && effect.why === 'seated');
-  const text = isNamed ? 'the scenario names a leader' : 'the scenario names no leader';
+  const text = isNamed
+    ? 'the scenario sets an initial leader'
+    : 'the scenario has no initial leader';
   return guard(text, '', found === isNamed);
 }
 
@@ -62,10 +64,10 @@ const suspects = onTimer<BullyState>('pingWait', () => []);
 const shortcut = onTimer<BullyState>('pingWait', (s, step) => {
   const nodes = higher(step);
   const only = nodes.length === 1 && nodes[0] === s.leader;
-  const found = `above: ${shown([...nodes])}; leader ${shown(s.leader)}`;
+  const found = `higher IDs: ${shown([...nodes])}; leader ${shown(s.leader)}`;
   return [
     equals('shortcut', params(step).shortcut, [true]),
-    guard('only the dead leader is above i', found, only),
+    guard('only the suspected leader has a higher ID', found, only),
   ];
 });
 
@@ -82,8 +84,8 @@ function incumbent(s: BullyState, step: Step, answers: boolean): Guard {
   const { incumbent: way } = params(step);
   const found = s.leader === step.node && way === 'coordinator';
   const text = answers
-    ? 'i leads, and incumbent = coordinator'
-    : 'i does not lead, or incumbent = election';
+    ? 'i is the leader and incumbent = coordinator'
+    : 'i is not the leader, or incumbent = election';
   return guard(text, `leader ${shown(s.leader)}; ${way}`, found === answers);
 }
 
@@ -96,8 +98,8 @@ function decided(s: BullyState, step: Step, isDecided: boolean): Guard {
   const found = s.status === 'normal' && recent;
   const heard = sinceUs === null ? 'never' : `${ms(sinceUs)} ago`;
   const text = isDecided
-    ? 'status = NORMAL, and a leader was announced at most okWait ago'
-    : 'no leader was announced at most okWait ago, or status is not NORMAL';
+    ? 'status = NORMAL, and a leader was announced within the last okWait'
+    : 'no leader was announced within the last okWait, or status is not NORMAL';
   return guard(
     text,
     `${heard}; okWait ${ms(okWaitUs)}; ${s.status.toUpperCase()}`,
@@ -120,7 +122,7 @@ function rank(step: Step, node: string | null): number {
 
 const onNews = (sign: '<' | '>='): Ask =>
   onMessage<BullyState, Coordinator>('COORDINATOR', (_s, m, _from, step) => [
-    compares('rank of j', rank(step, m.leader), sign, 'rank of i', rank(step, step.node)),
+    compares('ID of j', rank(step, m.leader), sign, 'ID of i', rank(step, step.node)),
   ]);
 
 const lowerClaims = onNews('<');

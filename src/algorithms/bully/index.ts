@@ -18,7 +18,7 @@ import { rules } from './rules';
 export const algorithm: Algorithm = {
   id: 'bully',
   version: 2,
-  idea: 'The highest node that answers wins; silence counts as a crash.',
+  idea: 'The live node with the highest ID becomes the coordinator (leader). A node that does not reply in time is assumed to have crashed.',
   mandate: 'component',
   variantNames: ['textbook', 'garcia-molina'],
   variants: {

@@ -23,17 +23,26 @@ export const params: readonly ParamSpec[] = [
   time(
     'okWaitMs',
     50,
-    'Coulouris: T = 2 x longest delay + processing; with slack for 15 ms delays',
+    'Coulouris et al.: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
   ),
-  time('coordinatorWaitMs', 150, 'Coulouris: T + delay + processing at least; here 3 T'),
-  time('pingEveryMs', 1000, 'Detection is outside the algorithm; one second is our choice'),
-  time('pingWaitMs', 50, 'Coulouris: the same bound T as for any answer'),
+  time(
+    'coordinatorWaitMs',
+    150,
+    'Coulouris et al.: at least T + message delay + processing time. The default is 3T',
+  ),
+  time(
+    'pingEveryMs',
+    1000,
+    'Conclave’s default. The algorithm does not specify a failure detector',
+  ),
+  time('pingWaitMs', 50, 'Coulouris et al.: the same timeout T as for any other reply'),
   {
     name: 'shortcut',
     unit: 'flag',
     shape: 'flag',
     default: false,
-    source: 'Coulouris, best case: the second highest notices and announces itself at once',
+    source:
+      'Coulouris et al.: in the best case, the node with the second-highest ID detects the failure and elects itself immediately',
     help: 'param.shortcut',
   },
   {
@@ -42,7 +51,8 @@ export const params: readonly ParamSpec[] = [
     shape: 'choice',
     choices: ['lower', 'all'],
     default: 'lower',
-    source: 'Coulouris: to all processes with lower ids; some versions tell everybody',
+    source:
+      'Coulouris et al. send COORDINATOR to all processes with lower IDs. Some versions send it to every process',
     help: 'param.announceTo',
   },
   {
@@ -51,7 +61,8 @@ export const params: readonly ParamSpec[] = [
     shape: 'choice',
     choices: ['election', 'coordinator'],
     default: 'election',
-    source: 'Coulouris: whoever is asked begins an election; answering at once is a common saving',
+    source:
+      'Coulouris et al.: any process that receives ELECTION starts an election. Replying with COORDINATOR is a common optimization',
     help: 'param.incumbent',
   },
 ];
@@ -76,11 +87,11 @@ export const originalParams: readonly ParamSpec[] = [
   time(
     'okWaitMs',
     50,
-    'Garcia-Molina: T = 2 x longest delay + processing; with slack for 15 ms delays',
+    'Garcia-Molina: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
   ),
-  time('coordinatorWaitMs', 150, 'left open by the paper; three calls'),
-  time('pingEveryMs', 1000, 'left open by the paper; one second is our choice'),
-  time('pingWaitMs', 50, 'Garcia-Molina: the same bound T as for any call'),
+  time('coordinatorWaitMs', 150, 'Not specified in the paper. The default is three call timeouts'),
+  time('pingEveryMs', 1000, 'Not specified in the paper. Conclave uses one second'),
+  time('pingWaitMs', 50, 'Garcia-Molina: the same timeout T as for any other call'),
 ];
 
 /** The same for the paper's own variant. */

@@ -4,52 +4,52 @@
  */
 /** Titles of the examples, and what each of them shows. */
 export const presetTexts = {
-  'preset.leader-crashes.title': 'The leader crashes',
+  'preset.leader-crashes.title': 'Leader crash',
   'preset.leader-crashes.watch':
-    'Nobody notices until the next ping. Then all four find n5 silent at once and ask everyone above them. n4 alone is answered by nobody: after 50 ms of silence it declares itself leader, and the other three accept it.',
-  'preset.lowest-notices.title': 'The lowest notices: the worst case',
+    'The crash goes unnoticed until the next ping. Then all four followers suspect n5 at the same time and send ELECTION to the nodes with higher IDs. Only n4 receives no OK. After 50 ms it declares itself coordinator, and the other three accept it.',
+  'preset.lowest-notices.title': 'Worst case: crash detected by the lowest node',
   'preset.lowest-notices.watch':
-    'Only n1 notices. It asks four nodes, each that lives answers and asks those above itself: 10 questions, 6 answers, 3 announcements to replace one leader.',
-  'preset.second-notices.title': 'The second highest notices: the best case',
+    'Only n1 detects the crash. It sends ELECTION to four nodes, and each live one replies OK and starts its own election. Replacing the coordinator takes 10 ELECTION, 6 OK and 3 COORDINATOR messages.',
+  'preset.second-notices.title': 'Best case: crash detected by the second-highest node',
   'preset.second-notices.watch':
-    'n4 notices that n5 is dead. With the shortcut there is nobody left to ask: three announcements, one message delay, and n4 leads.',
-  'preset.answerer-dies.title': 'The one who answered dies',
+    'n4 detects that n5 has crashed. With the shortcut enabled, n4 does not need to send ELECTION. It takes over with three COORDINATOR messages, in a single message delay.',
+  'preset.answerer-dies.title': 'Crash after replying OK',
   'preset.answerer-dies.watch':
-    'n4 answers n3 and then crashes before it can announce itself. n3 waits 150 ms for a leader that never comes, asks again, hears nothing and leads.',
-  'preset.slow-answer.title': 'An answer that comes late',
+    'n4 replies OK to n3, then crashes before it can announce itself. After waiting 150 ms for a COORDINATOR message, n3 starts a new election, receives no OK and becomes the coordinator.',
+  'preset.slow-answer.title': 'Late OK message',
   'preset.slow-answer.watch':
-    'n4 is alive and answers, but its answer needs 60 ms and n3 waits only 50. So n3 declares itself leader, and 10 ms later n4 does too. Two leaders, until the announcement of n4 reaches n3.',
-  'preset.short-wait.title': 'A wait that is too short',
+    'n4 is alive and replies OK, but the reply takes 60 ms and n3 waits only 50 ms. As a result, n3 declares itself coordinator, and n4 does the same 10 ms later. There are two coordinators until the COORDINATOR message from n4 reaches n3.',
+  'preset.short-wait.title': 'Timeout shorter than a round trip',
   'preset.short-wait.watch':
-    'Every message takes 30 ms, so a question and its answer take 60, but everybody waits only 40. n3 declares itself leader; the OK of n4 comes 20 ms too late, and n4 declares itself as well. Two announcements and two leaders, though nothing is slow, lost or cut.',
-  'preset.two-leaders.title': 'The network is cut and heals',
+    'Every message takes 30 ms, so a round trip takes 60 ms, but the timeout is only 40 ms. The OK from n4 arrives 20 ms after n3 has declared itself coordinator, and then n4 declares itself too. The result is two coordinators on a perfectly healthy network.',
+  'preset.two-leaders.title': 'Split brain after a partition',
   'preset.two-leaders.watch':
-    'The cut leaves n1, n2, n3 without n5, so they elect n3. n5 still leads n4. Then the network heals, and nothing happens: both leaders answer their followers, nobody asks, and the two stay for ever.',
-  'preset.overtaken.title': 'An announcement that comes too late',
+    'A partition separates n1, n2 and n3 from n5, so they elect n3, while n4 keeps following n5. Healing the partition changes nothing. Both coordinators reply to their followers’ pings, so no node starts an election and the split brain is permanent.',
+  'preset.overtaken.title': 'Late COORDINATOR message',
   'preset.overtaken.watch':
-    'n5 comes back just after n4 has declared itself. The word of n4 needs 20 ms to reach n1 and arrives after that of n5: n1 now follows n4, which follows n5. At its next ping n1 gets no answer, asks those above it, and finds n5.',
-  'preset.highest-returns.title': 'The highest comes back',
+    'n5 restarts just after n4 has declared itself coordinator. The COORDINATOR message from n4 takes 20 ms to reach n1 and arrives after the one from n5, so n1 follows n4 while n4 follows n5. When its next ping goes unanswered, n1 starts an election and discovers n5.',
+  'preset.highest-returns.title': 'Restart of the highest node',
   'preset.highest-returns.watch':
-    'n4 leads and is in good health. n5 comes back, asks nobody, declares itself leader, and n4 has to go. This is the bully.',
-  'preset.original-crash.title': 'The paper’s own: the coordinator crashes',
+    'n4 is the coordinator and is working normally. When n5 restarts, it immediately declares itself coordinator and forces n4 to step down. This is how the Bully algorithm gets its name.',
+  'preset.original-crash.title': 'Garcia-Molina: coordinator crash',
   'preset.original-crash.watch':
-    'All four miss n5 and ask it in vain. Whoever is not the highest finds the next one alive and leaves it to that one. n4 alone halts the others one by one; only when all have stopped does it lead. At no instant do two.',
-  'preset.original-returns.title': 'The paper’s own: the highest comes back',
+    'All four followers send AreYouThere to n5 and get no reply. Three of them find a live node with a higher ID and leave the election to that node. Only n4 continues. It halts the others one by one before it takes over, so there are never two coordinators.',
+  'preset.original-returns.title': 'Garcia-Molina: restart of the highest node',
   'preset.original-returns.watch':
-    'n5 comes back, finds nobody above it and halts everybody, n4 first. From then on nobody leads: n4 has stopped before n5 begins. In the textbook’s form both lead for one delay.',
-  'preset.original-joins.title': 'The paper’s own: a lower node comes back',
+    'n5 restarts with the highest ID and halts every other node, starting with n4. There is briefly no coordinator, because n4 stops before n5 takes over. In the textbook variant, the two overlap for one message delay.',
+  'preset.original-joins.title': 'Garcia-Molina: restart of a lower node',
   'preset.original-joins.watch':
-    'n2 comes back, finds n3 alive and waits. n5 asks everybody whether all is normal, hears from n2 that it is not, and holds an election for its sake: a whole round to take one node in.',
-  'preset.original-forgets.title': 'The paper’s own: halted, crashed, and back',
+    'n2 restarts, finds that n3 is alive and waits. At its next periodic check, n5 learns that n2 is not in the NORMAL state. It holds a full election just to let that one node rejoin.',
+  'preset.original-forgets.title': 'Garcia-Molina: restart of a halted node',
   'preset.original-forgets.watch':
-    'n2 stops for n4, crashes and is back at once: it no longer knows who halted it, so it does not accept n4. The others work; at its next look n4 finds n2 not normal and holds an election for it.',
-  'preset.original-candidate-dies.title': 'The paper’s own: the candidate dies halfway',
+    'n2 is halted by n4, then crashes and restarts immediately. It has forgotten which node halted it, so it does not accept n4 as coordinator. The other nodes resume work. At its next check, n4 finds that n2 is not in the NORMAL state and holds another election.',
+  'preset.original-candidate-dies.title': 'Garcia-Molina: candidate crash during an election',
   'preset.original-candidate-dies.watch':
-    'n4 has halted n3 and n2 and then crashes. They stand still for 150 ms. Then n3 looks for itself, finds nobody above it, and begins again.',
-  'preset.original-slow.title': 'The paper’s own: an answer that comes late',
+    'n4 halts n3 and n2, then crashes. The halted nodes wait for 150 ms. Then n3 times out, finds no live node with a higher ID and holds a new election.',
+  'preset.original-slow.title': 'Garcia-Molina: late reply',
   'preset.original-slow.watch':
-    'n4 is alive, but what it sends to n3 takes 200 ms, and a call may take only 50. So n3 takes it for dead and leads n1 and n2. Later n4 misses n5 and halts everybody: when its Halt reaches n3, n4 leads already: two coordinators. n3 begins again and takes n1 and n2 back. They tell n4 that they are normal, and both stay.',
-  'preset.original-split.title': 'The paper’s own: cut in two',
+    'Messages from n4 to n3 take 200 ms, but calls time out after 50 ms, so n3 wrongly suspects n4 and becomes the coordinator of n1 and n2. Later, n4 detects that n5 has crashed and takes over before its Halt reaches n3. Then n3 holds another election and wins back n1 and n2. They report NORMAL to n4, so both coordinators remain.',
+  'preset.original-split.title': 'Garcia-Molina: network partition',
   'preset.original-split.watch':
-    'n1, n2 and n3 miss n5 and elect n3. After healing, n3 and n5 ask everybody whether all is normal, and everybody says yes: both stay for ever.',
+    'n1, n2 and n3 lose contact with n5 and elect n3. After the partition heals, both n3 and n5 send AreYouNormal to every node. Every node reports NORMAL, so the split brain is permanent.',
 };

@@ -19,12 +19,12 @@ const ORIGINAL = { ...FIVE, params: { variant: 'garcia-molina' } } as const;
 export const presets: readonly Preset[] = [
   preset('leader-crashes', {
     ...FIVE,
-    name: 'The leader crashes',
+    name: 'Leader crash',
     commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
   }),
   preset('lowest-notices', {
     ...FIVE,
-    name: 'The lowest notices: the worst case',
+    name: 'Worst case: crash detected by the lowest node',
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
       { atMs: 500, do: 'timeout', node: 'n1' },
@@ -33,7 +33,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('second-notices', {
     ...FIVE,
-    name: 'The second highest notices: the best case',
+    name: 'Best case: crash detected by the second-highest node',
     params: { shortcut: true },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -43,7 +43,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('slow-answer', {
     ...FIVE,
-    name: 'An answer that comes late',
+    name: 'Late OK message',
     network: { delayMs: 10, links: { 'n4>n3': { delayMs: 60 } } },
     // Long enough for the slow link: what is shown is the answer window alone.
     params: { pingWaitMs: 200 },
@@ -54,7 +54,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('short-wait', {
     ...FIVE,
-    name: 'A wait that is too short',
+    name: 'Timeout shorter than a round trip',
     network: { delayMs: 30 },
     // Less than the 60 ms of a question and its answer; the pings have all the time they need.
     params: { okWaitMs: 40, pingWaitMs: 200 },
@@ -65,7 +65,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('two-leaders', {
     ...FIVE,
-    name: 'The network is cut and heals',
+    name: 'Split brain after a partition',
     commands: [
       {
         atMs: 500,
@@ -80,7 +80,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('highest-returns', {
     ...FIVE,
-    name: 'The highest comes back',
+    name: 'Restart of the highest node',
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
       { atMs: 500, do: 'timeout', node: 'n4' },
@@ -89,7 +89,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('overtaken', {
     ...FIVE,
-    name: 'An announcement that comes too late',
+    name: 'Late COORDINATOR message',
     network: { delayMs: 5, links: { 'n4>n1': { delayMs: 20 } } },
     commands: [
       { atMs: 100, do: 'crash', node: 'n5' },
@@ -99,7 +99,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('answerer-dies', {
     ...FIVE,
-    name: 'The one who answered dies',
+    name: 'Crash after replying OK',
     network: { delayMs: 10 },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -109,12 +109,12 @@ export const presets: readonly Preset[] = [
   }),
   preset('original-crash', {
     ...ORIGINAL,
-    name: 'The paper’s own: the coordinator crashes',
+    name: 'Garcia-Molina: coordinator crash',
     commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
   }),
   preset('original-returns', {
     ...ORIGINAL,
-    name: 'The paper’s own: the highest comes back',
+    name: 'Garcia-Molina: restart of the highest node',
     network: { delayMs: 10 },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -124,7 +124,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('original-joins', {
     ...ORIGINAL,
-    name: 'The paper’s own: a lower node comes back',
+    name: 'Garcia-Molina: restart of a lower node',
     network: { delayMs: 10 },
     commands: [
       { atMs: 300, do: 'crash', node: 'n2' },
@@ -133,7 +133,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('original-forgets', {
     ...ORIGINAL,
-    name: 'The paper’s own: halted, crashed, and back',
+    name: 'Garcia-Molina: restart of a halted node',
     network: { delayMs: 10 },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -144,7 +144,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('original-candidate-dies', {
     ...ORIGINAL,
-    name: 'The paper’s own: the candidate dies halfway',
+    name: 'Garcia-Molina: candidate crash during an election',
     network: { delayMs: 10 },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -154,7 +154,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('original-slow', {
     ...ORIGINAL,
-    name: 'The paper’s own: an answer that comes late',
+    name: 'Garcia-Molina: late reply',
     network: { delayMs: 10, links: { 'n4>n3': { delayMs: 200 } } },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -163,7 +163,7 @@ export const presets: readonly Preset[] = [
   }),
   preset('original-split', {
     ...ORIGINAL,
-    name: 'The paper’s own: cut in two',
+    name: 'Garcia-Molina: network partition',
     commands: [
       {
         atMs: 500,

@@ -8,12 +8,12 @@ const TEXTBOOK = 'Coulouris et al., elections, bully algorithm';
 const PAPER = 'Garcia-Molina 1982';
 
 const START = 'On start or restart';
-const DETECT = 'Is the leader alive?';
-const ELECT = 'Start an election';
+const DETECT = 'Failure detection';
+const ELECT = 'Starting an election';
 const ASKED = 'On ELECTION from j';
 const ANSWERED = 'On OK';
-const SILENCE = 'When okWait ends';
-const NO_NEWS = 'When coordWait ends';
+const SILENCE = 'When okWait expires';
+const NO_NEWS = 'When coordWait expires';
 const NEWS = 'On COORDINATOR from j';
 
 /** Everyone above the node that stepped, in list order. */
@@ -29,7 +29,7 @@ export const rules: readonly RuleText[] = [
     id: 'ST1',
     source: TEXTBOOK,
     group: START,
-    lines: ['if no node is above i:', '  leader := i', '  send COORDINATOR to the others'],
+    lines: ['if i has the highest ID:', '  leader := i', '  send COORDINATOR to all other nodes'],
   },
   {
     id: 'ST2',
@@ -39,61 +39,61 @@ export const rules: readonly RuleText[] = [
   },
   {
     id: 'ST3',
-    source: 'scenario',
+    source: 'Scenario setup',
     group: START,
-    lines: ['if the scenario names a leader: follow it, and send nothing'],
+    lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
   },
   {
     id: 'PI1',
-    source: 'failure detection, outside the algorithm',
+    source: 'Failure detector (not part of the algorithm)',
     group: DETECT,
     lines: [
-      'every pingEvery, if following:',
+      'every pingEvery ms, if i is a follower:',
       '  send PING to leader',
-      '  set pingWait unless it is running',
+      '  start pingWait unless it is already running',
     ],
   },
   {
     id: 'PI2',
-    source: 'failure detection, outside the algorithm',
+    source: 'Failure detector (not part of the algorithm)',
     group: DETECT,
     lines: ['on PING, unless i follows another node: reply PONG'],
   },
   {
     id: 'PI3',
-    source: 'failure detection, outside the algorithm',
+    source: 'Failure detector (not part of the algorithm)',
     group: DETECT,
-    lines: ['on PING, if i follows another node: stay silent'],
+    lines: ['on PING, if i follows another node: do not reply'],
   },
   {
     id: 'PO1',
-    source: 'failure detection, outside the algorithm',
+    source: 'Failure detector (not part of the algorithm)',
     group: DETECT,
     lines: ['on PONG from leader: cancel pingWait'],
   },
   {
     id: 'PO2',
-    source: 'failure detection, outside the algorithm',
+    source: 'Failure detector (not part of the algorithm)',
     group: DETECT,
-    lines: ['on any other PONG: nothing, it is old news'],
+    lines: ['on any other PONG: ignore it'],
   },
   {
     id: 'SU1',
     source: TEXTBOOK,
     group: DETECT,
-    lines: ['when pingWait ends: start an election'],
+    lines: ['when pingWait expires: start an election'],
   },
   {
     id: 'SU2',
-    source: `${TEXTBOOK}, best case (switch: shortcut)`,
+    source: `${TEXTBOOK}, best case (parameter: shortcut)`,
     group: DETECT,
-    lines: ['  if only the dead leader is above i: win at once, ask nobody'],
+    lines: ['  if only the suspected leader has a higher ID: win immediately'],
   },
   {
     id: 'EL1',
     source: TEXTBOOK,
     group: ELECT,
-    lines: ['if status is ELECTING or WAITING: nothing, one is running'],
+    lines: ['if status is ELECTING or WAITING: do nothing (election in progress)'],
   },
   {
     id: 'EL2',
@@ -101,15 +101,15 @@ export const rules: readonly RuleText[] = [
     group: ELECT,
     lines: [
       'else: status := ELECTING; leader := none',
-      '  send ELECTION to every node above i',
-      '  set okWait',
+      '  send ELECTION to every node with a higher ID',
+      '  start okWait',
     ],
   },
   {
     id: 'EL3',
     source: TEXTBOOK,
     group: ELECT,
-    lines: ['  if no node is above i: win at once'],
+    lines: ['  if i has the highest ID: win immediately'],
   },
   {
     id: 'ER1',
@@ -119,32 +119,32 @@ export const rules: readonly RuleText[] = [
   },
   {
     id: 'ER2',
-    source: 'common saving (switch: incumbent)',
+    source: 'Common optimization (parameter: incumbent)',
     group: ASKED,
-    lines: ['instead, if i leads: reply COORDINATOR'],
+    lines: ['alternatively, if i is the leader: reply COORDINATOR'],
   },
   {
     id: 'ER3',
-    source: 'added: keeps late questions from starting elections anew (see README)',
+    source: 'Added by Conclave to keep late ELECTION messages from triggering new elections',
     group: ASKED,
-    lines: ['or, if a leader was announced to or by i at most okWait ago: reply OK, no more'],
+    lines: ['or, if i announced or accepted a leader within the last okWait: only reply OK'],
   },
   {
     id: 'OK1',
     source: TEXTBOOK,
     group: ANSWERED,
-    lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; set coordWait'],
+    lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; start coordWait'],
   },
   {
     id: 'OK2',
     source: TEXTBOOK,
     group: ANSWERED,
-    lines: ['else: nothing, the answer is not needed any more or comes too late'],
+    lines: ['else: ignore the OK (it is redundant or late)'],
   },
   {
     id: 'DL1',
     source: `${TEXTBOOK}: the timeout T is an upper bound, so a reply may take exactly T`,
-    group: 'At the deadline of any wait',
+    group: 'When any timeout is reached',
     lines: ['handle the messages that arrive at this instant, then time out'],
   },
   {
@@ -153,26 +153,26 @@ export const rules: readonly RuleText[] = [
     group: SILENCE,
     lines: [
       'win: leader := i; status := NORMAL',
-      '  send COORDINATOR to every node below i',
-      '  (to all, if announceTo is all)',
+      '  send COORDINATOR to every node with a lower ID',
+      '  (or to all nodes, if announceTo = all)',
     ],
   },
   {
     id: 'CW1',
     source: TEXTBOOK,
     group: NO_NEWS,
-    lines: ['status := NORMAL; start an election again'],
+    lines: ['status := NORMAL; start a new election'],
   },
   {
     id: 'CO1',
     source: TEXTBOOK,
     group: NEWS,
-    lines: ['if j is above i:', '  leader := j; status := NORMAL; cancel all timers'],
+    lines: ['if j has a higher ID than i:', '  leader := j; status := NORMAL; cancel all timers'],
   },
   {
     id: 'CO2',
-    source: `${TEXTBOOK}; the name of the algorithm`,
+    source: `${TEXTBOOK}; this rule gives the algorithm its name`,
     group: NEWS,
-    lines: ['if j is below i: start an election'],
+    lines: ['if j has a lower ID than i: start an election'],
   },
 ];

@@ -7,168 +7,179 @@ import { electedTexts } from './electedBy';
 const words = {
   'role.leader': 'leader',
   'role.follower': 'follower',
-  'role.electing': 'asking',
+  'role.electing': 'candidate',
   'role.waiting': 'waiting',
-  'word.election': 'Anyone above?',
-  'word.ok': 'OK, mine',
-  'word.coordinator': 'I lead',
-  'word.ping': 'There?',
-  'word.pong': 'Here',
-  'wait.ping': 'next ping',
-  'wait.pingWait': 'wait for the leader to answer',
-  'wait.okWait': 'answer window',
-  'wait.coordWait': 'wait for the announcement',
-  'until.ping': 'time until it asks if its leader lives',
-  'until.pingWait': 'time its leader has to answer',
-  'until.okWait': 'time those above have to answer',
-  'until.coordWait': 'time until it asks again who leads',
+  'word.election': 'Anyone higher?',
+  'word.ok': 'I’ll take over',
+  'word.coordinator': 'I’m the leader',
+  'word.ping': 'Alive?',
+  'word.pong': 'Alive',
+  'wait.ping': 'ping timer',
+  'wait.pingWait': 'ping timeout',
+  'wait.okWait': 'OK timeout',
+  'wait.coordWait': 'COORDINATOR timeout',
+  'until.ping': 'time until the next ping',
+  'until.pingWait': 'ping timeout',
+  'until.okWait': 'time left to receive an OK',
+  'until.coordWait': 'time left to receive COORDINATOR',
 };
 
 /** Why a role changed. */
 const why = {
-  'why.highest': 'no node is above it',
-  'why.silence': 'nobody above it answered',
-  'why.onlyDeadAbove': 'only the dead leader is above it',
-  'why.started': 'it started',
-  'why.suspects': 'its leader seems dead',
-  'why.asked': 'a node below it asked',
-  'why.noAnnouncement': 'no leader was announced',
-  'why.lowerClaims': 'a node below it claims to lead',
-  'why.answered': 'a node above it answered',
-  'why.announced': 'a node with a higher number leads',
-  'why.seated': 'the scenario begins so',
+  'why.highest': 'it has the highest ID',
+  'why.silence': 'no node with a higher ID replied',
+  'why.onlyDeadAbove': 'only the suspected coordinator has a higher ID',
+  'why.started': 'it has just started',
+  'why.suspects': 'it suspects that the coordinator has crashed',
+  'why.asked': 'it received ELECTION from a node with a lower ID',
+  'why.noAnnouncement': 'no COORDINATOR message arrived in time',
+  'why.lowerClaims': 'a node with a lower ID claimed to be the coordinator',
+  'why.answered': 'a node with a higher ID replied OK',
+  'why.announced': 'a node with a higher ID announced itself as coordinator',
+  'why.seated': 'the scenario starts with a coordinator in place',
 };
 
 const starting = {
   'say.start':
-    '{{node}} starts and knows no leader, so it asks everyone above it ({{higher}}) and waits {{okMs}} ms for an answer.',
+    '{{node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
   'say.restart':
-    '{{node}} is back and remembers no leader, so it asks everyone above it ({{higher}}) and waits {{okMs}} ms for an answer.',
+    '{{node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
   'say.startsHighest.first':
-    '{{node}} starts. Nobody is above it, so it declares itself leader and tells {{told}}.',
-  'say.startsHighest.first.alone': '{{node}} starts. It is the only node, so it leads.',
+    '{{node}} starts up. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
+  'say.startsHighest.first.alone':
+    '{{node}} starts up. It is the only node, so it declares itself coordinator.',
   'say.startsHighest.again':
-    '{{node}} is back. Nobody is above it, so it asks nobody, declares itself leader and tells {{told}}.',
-  'say.startsHighest.again.alone': '{{node}} is back. It is the only node, so it leads.',
-  'say.seatedLeader': '{{node}} already leads when this run begins.',
-  'say.seatedFollower': '{{node}} already follows {{leader}} when this run begins.',
+    '{{node}} restarts. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
+  'say.startsHighest.again.alone':
+    '{{node}} restarts. It is the only node, so it declares itself coordinator.',
+  'say.seatedLeader': '{{node}} is already the coordinator when the run starts.',
+  'say.seatedFollower': '{{node}} is already following {{leader}} when the run starts.',
 };
 
 const detection = {
   'say.ping':
-    '{{node}} asks its leader {{leader}} for a sign of life and waits {{pingMs}} ms. Without one it counts {{leader}} as dead.',
-  'say.pong': '{{node}} tells {{from}} that it is alive, so that {{from}} goes on following.',
+    '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs}} ms, it will suspect a crash.',
+  'say.pong': '{{node}} replies to {{from}} with PONG to show that it is alive.',
   'say.noPong':
-    '{{node}} stays silent: {{from}} still takes it for the leader, but it follows {{leader}} itself.',
-  'say.alive': '{{node}} hears from its leader {{from}}, so it goes on following.',
-  'say.latePong': '{{node}} no longer waits for this answer of {{from}}.',
+    '{{node}} ignores the PING from {{from}}, because it now follows {{leader}} and is not the coordinator.',
+  'say.alive': '{{node}} receives PONG from its coordinator, {{from}}, and remains a follower.',
+  'say.latePong': '{{node}} ignores a late PONG from {{from}}.',
   'say.silent.asks':
-    '{{leader}} has not answered {{node}} for {{pingMs}} ms and counts as dead, so {{node}} asks everyone above it ({{higher}}).',
+    '{{node}} gets no PONG from {{leader}} within {{pingMs}} ms and suspects a crash. It sends ELECTION to every higher node ({{higher}}).',
   'say.silent.wins':
-    '{{leader}} has not answered {{node}} for {{pingMs}} ms. Nobody is above {{node}}, so it declares itself leader and tells {{told}}.',
+    '{{node}} gets no PONG from {{leader}} within {{pingMs}} ms. It has the highest ID, so it sends COORDINATOR to {{told}}.',
   'say.suspects.asks':
-    '{{node}} takes {{leader}} for dead, so it asks everyone above it ({{higher}}) and waits {{okMs}} ms for an answer.',
+    '{{node}} suspects that {{leader}} has crashed. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs}} ms for an OK.',
   'say.suspects.wins':
-    '{{node}} takes {{leader}} for dead. Nobody is above {{node}}, so it declares itself leader and tells {{told}}.',
-  'say.suspects.busy': '{{node}} holds an election already.',
+    '{{node}} suspects that {{leader}} has crashed. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+  'say.suspects.busy': '{{node}} is already holding an election.',
   'say.suspectsItself.asks':
-    '{{node}} leads, but holds an election anew: it asks everyone above it ({{higher}}).',
-  'say.suspectsItself.wins': '{{node}} is the highest and leads: it says so again to {{told}}.',
-  'say.suspectsItself.wins.alone': '{{node}} leads and is the only node.',
+    '{{node}} gives up its role as coordinator and sends ELECTION to every node with a higher ID ({{higher}}).',
+  'say.suspectsItself.wins':
+    '{{node}} has the highest ID and remains the coordinator. It resends COORDINATOR to {{told}}.',
+  'say.suspectsItself.wins.alone': '{{node}} is the only node and remains the coordinator.',
   'say.shortcut':
-    'Only {{leader}} is above {{node}}, and {{leader}} seems dead: {{node}} asks nobody, declares itself leader and tells {{told}}.',
+    '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and sends COORDINATOR to {{told}}.',
   'say.shortcut.alone':
-    'Only {{leader}} is above {{node}}, and {{leader}} seems dead: {{node}} declares itself leader.',
+    '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and declares itself coordinator.',
 };
 
 const election = {
   'say.asked.asks':
-    '{{node}} answers {{from}}: it is alive and takes over. It asks everyone above itself ({{higher}}).',
+    '{{node}} replies OK to {{from}} and takes over the election. It sends ELECTION to every node with a higher ID ({{higher}}).',
   'say.asked.wins':
-    '{{node}} answers {{from}}. Nobody is above {{node}}, so it declares itself leader and tells {{told}}.',
-  'say.asked.busy': '{{node}} answers {{from}}: it is alive and holds an election already.',
-  'say.incumbent': '{{node}} answers {{from}} that it leads.',
+    '{{node}} replies OK to {{from}}. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+  'say.asked.busy':
+    '{{node}} replies OK to {{from}}. It is already holding an election of its own.',
+  'say.incumbent':
+    '{{node}} is already the coordinator, so it replies to {{from}} with COORDINATOR.',
   'say.askedLate':
-    '{{node}} answers {{from}}. {{leader}} has only just been announced, so this question is an old one and {{node}} starts no election.',
+    '{{node}} replies OK to {{from}}. It does not start an election, because {{leader}} has just been announced as coordinator.',
   'say.askedLateLeader':
-    '{{node}} answers {{from}}. It has only just announced itself, so this question is an old one and it starts no election.',
+    '{{node}} replies OK to {{from}}. It does not start an election, because it has just announced itself as coordinator.',
   'say.answered':
-    '{{from}}, which is above {{node}}, has answered, so {{node}} stops asking and waits {{coordMs}} ms to hear who leads.',
-  'say.answeredAgain': '{{from}} answers {{node}} too, which has stopped asking already.',
+    '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs}} ms for a COORDINATOR message.',
+  'say.answeredAgain':
+    '{{node}} receives another OK, from {{from}}, and keeps waiting for a COORDINATOR message.',
   'say.answeredTooLate':
-    'The OK of {{from}} comes {{lateMs}} ms too late: {{node}} has declared itself leader.',
+    'The OK from {{from}} arrives {{lateMs}} ms after {{node}} declared itself coordinator, too late to have any effect.',
   'say.answeredTooLate.rival':
-    'The OK of {{from}} comes {{lateMs}} ms too late: {{node}} has declared itself leader. Unless {{from}} is answered from above, both announce themselves.',
+    'The OK from {{from}} arrives {{lateMs}} ms after {{node}} declared itself coordinator. Unless {{from}} receives an OK, it will do the same.',
   'say.answeredTooLate.both':
-    'The OK of {{from}} comes {{lateMs}} ms too late: both {{node}} and {{from}} have declared themselves leader.',
-  'say.answeredInVain': 'The answer of {{from}} changes nothing: {{node}} knows who leads.',
+    'The OK from {{from}} arrives {{lateMs}} ms too late. Both {{node}} and {{from}} have declared themselves coordinator.',
+  'say.answeredInVain':
+    '{{node}} ignores the OK from {{from}}, because it already has a coordinator.',
   'say.deadline':
     '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
   'say.silence':
-    '{{node}} got no answer from anyone above it for {{okMs}} ms, so it declares itself leader and tells {{told}}.',
+    '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
   'say.silence.alone':
-    '{{node}} got no answer from anyone above it for {{okMs}} ms, so it declares itself leader. It has nobody to tell: all others are above it.',
+    '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator. There is no node with a lower ID to notify.',
   'say.silence.byHand':
-    '{{node}} is made to stop waiting for an answer from above it, so it declares itself leader and tells {{told}}.',
+    '{{node}} is forced to stop waiting for an OK. It declares itself coordinator and sends COORDINATOR to {{told}}.',
   'say.silence.byHand.alone':
-    '{{node}} is made to stop waiting for an answer from above it, so it declares itself leader. It has nobody to tell: all others are above it.',
+    '{{node}} is forced to stop waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
   'say.noNews.byHand':
-    '{{node}} is made to stop waiting for an announcement, so it asks everyone above it ({{higher}}) again.',
+    '{{node}} is forced to stop waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
   'say.noNews':
-    '{{node}} was answered, but no leader was announced within {{coordMs}} ms, so it asks everyone above it ({{higher}}) again.',
+    '{{node}} received an OK but no COORDINATOR message within {{coordMs}} ms. It resends ELECTION to every higher node ({{higher}}).',
   'say.accept':
-    '{{node}} accepts {{from}} as leader, because {{from}} has a higher ID than {{node}}.',
-  'say.acceptAgain': '{{node}} hears once more that {{from}} leads.',
+    '{{node}} accepts {{from}} as coordinator, because {{from}} has a higher ID than {{node}}.',
+  'say.acceptAgain': '{{node}} receives COORDINATOR from {{from}}, which it already follows.',
   'say.change':
-    '{{node}} switches from {{old}} to {{from}}, because {{from}} claims to lead and has a higher ID than {{node}}.',
-  'say.gives': '{{node}} hears from {{from}}, which has a higher number, and stops leading.',
+    '{{node}} switches from {{old}} to {{from}}, because {{from}} sent COORDINATOR and has a higher ID than {{node}}.',
+  'say.gives':
+    '{{node}} receives COORDINATOR from {{from}}, which has a higher ID, and steps down.',
   'say.bullies.asks':
-    '{{from}} claims to lead, but {{node}} is above it, so {{node}} holds an election and asks {{higher}}.',
+    '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It sends ELECTION to {{higher}}.',
   'say.bullies.wins':
-    '{{from}} claims to lead, but {{node}} is above it and above all: it declares itself leader and tells {{told}}.',
+    '{{node}} rejects {{from}} as coordinator. It has the highest ID, so it sends COORDINATOR to {{told}}.',
   'say.bullies.busy':
-    '{{from}} claims to lead, but {{node}} is above it and holds an election already.',
+    '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It is already holding an election.',
 };
 
 const panel = {
   'param.okWaitMs':
-    'How long everyone above must be silent before a node declares itself leader. Safe only if it is at least two message delays: a request and its reply.',
+    'How long a node waits for an OK before it declares itself coordinator. To be safe, this must be at least one round trip (two message delays).',
   'param.coordinatorWaitMs':
-    'How long a node that was answered waits to hear who leads before it asks again.',
-  'param.pingEveryMs': 'How often a follower asks its leader for a sign of life.',
-  'param.pingWaitMs': 'How long a leader may take to answer before it counts as dead.',
-  'param.shortcut': 'If only the dead leader is above a node, it wins at once and asks nobody.',
-  'param.announceTo': 'Who is told of a new leader: only the nodes below it, or all.',
+    'How long a node that has received an OK waits for a COORDINATOR message before it starts a new election.',
+  'param.pingEveryMs': 'How often each follower pings the coordinator.',
+  'param.pingWaitMs':
+    'How long a follower waits for a PONG before it suspects that the coordinator has crashed.',
+  'param.shortcut':
+    'If the suspected coordinator is the only node with a higher ID, a node declares itself coordinator without sending ELECTION.',
+  'param.announceTo':
+    'Which nodes receive the COORDINATOR message: only those with lower IDs, or all nodes.',
   'param.incumbent':
-    'What a leader does when a node below it asks: hold an election of its own, or just answer that it leads.',
-  'var.id': 'Its own id. Nothing else has to survive a crash.',
+    'How the current coordinator responds to ELECTION: by holding a new election, or by simply replying with COORDINATOR.',
+  'var.id': 'The node’s ID. This is the only state that must survive a crash.',
   'var.status':
-    'NORMAL: it leads or follows. ELECTING: it asked those above and waits for an answer. WAITING: it was answered and waits to hear who leads.',
-  'var.leader': 'Whom it takes for the leader. None while it holds an election.',
-  'var.awaitingPong': 'True while its leader owes it an answer.',
+    'NORMAL: the node is the coordinator or a follower. ELECTING: it has sent ELECTION and is waiting for an OK. WAITING: it has received an OK and is waiting for COORDINATOR.',
+  'var.leader': 'The node that this node believes is the coordinator. Empty during an election.',
+  'var.awaitingPong': 'True while the node is waiting for the coordinator to reply to a PING.',
   'var.announcedMs':
-    'When it last said or heard who leads, on its own clock. Questions just after that are old ones.',
+    'When the node last announced or accepted a coordinator, by its local clock. An ELECTION message that arrives shortly afterward is treated as stale.',
   'var.bids':
-    'How many elections it has begun since it started. The page counts with it; the algorithm does not know it.',
+    'The number of elections this node has initiated since it last started up. Only the simulator uses this counter.',
 };
 
 /** What it assumes, and where it differs from its source; the README says more. */
 const about = {
   'about.assumes.1':
-    'That every message arrives within a known time, and that nodes answer within a known time: silence is taken for proof of death.',
+    'The system is synchronous: message delays and processing times have known upper bounds, so a timeout proves that a node has crashed.',
   'about.assumes.2':
-    'That no message is lost, the network is never cut, no node pauses, and everybody knows every id.',
+    'No messages are lost, the network is never partitioned, no node pauses, and every node knows the IDs of all the others.',
   'about.differs.1':
-    'Detection is not part of the algorithm: here each follower pings its leader and suspects it after one silence.',
+    'The algorithm does not specify a failure detector. Here, each follower pings the coordinator and suspects it after one missed reply.',
   'about.differs.2':
-    'For one answer wait after an announcement, a late question is answered but starts no election (rule ER3, our addition): without it, messages double with every node.',
+    'For one OK timeout after a coordinator is announced, a node replies to ELECTION without starting an election of its own (rule ER3, added by Conclave). Without this rule, each extra node doubles the number of messages.',
   'about.differs.3':
-    'The algorithm has no terms; the numbers of attempts in the summary are only for the records of this page.',
+    'The algorithm has no terms. The attempt numbers in the summary are assigned by the simulator.',
 };
 
 /** The English texts of Bully by key. */
 export const en: { readonly [key: string]: string } = {
-  toWin: 'A node wins if nobody above it answers.',
+  toWin: 'A node wins if no node with a higher ID replies.',
   ...words,
   ...why,
   ...electedTexts,

@@ -27,19 +27,19 @@ const TAKING: MessageFace = {
   colour: 'ask',
 };
 const LIST: MessageFace = { ...TAKING, word: 'word.list' };
-const PROBE: MessageFace = { ...TAKING, word: 'word.probe' };
+const PROBE: MessageFace = { ...TAKING, word: 'word.probe', initial: 'PR' };
 const FIRST: MessageFace = { ...TAKING, word: 'word.first' };
-const SECOND: MessageFace = { word: 'word.second', initial: 'E2', shape: 'request', colour: 'ask' };
+const SECOND: MessageFace = { ...TAKING, word: 'word.second' };
 const REPLY: MessageFace = { word: 'word.reply', initial: 'R', shape: 'grant', colour: 'yes' };
 const LEADS: MessageFace = {
   word: 'word.elected',
-  initial: 'L',
+  initial: 'ED',
   shape: 'announce',
   colour: 'lead',
 };
-const ACK: MessageFace = { word: 'word.ack', initial: 'OK', shape: 'routine', colour: 'quiet' };
-const PING: MessageFace = { word: 'word.ping', initial: 'P', shape: 'routine', colour: 'quiet' };
-const PONG: MessageFace = { word: 'word.pong', initial: 'A', shape: 'routine', colour: 'quiet' };
+const ACK: MessageFace = { word: 'word.ack', initial: 'ACK', shape: 'routine', colour: 'quiet' };
+const PING: MessageFace = { word: 'word.ping', initial: 'PI', shape: 'routine', colour: 'quiet' };
+const PONG: MessageFace = { word: 'word.pong', initial: 'PO', shape: 'routine', colour: 'quiet' };
 
 /** The same look with the id the message carries. */
 function carrying(face: MessageFace): (message: AnyMessage) => MessageFace {
@@ -57,7 +57,7 @@ const changRoberts: Face['messages'] = {
 };
 const list: Face['messages'] = {
   ELECTION: (message) => ({ ...LIST, carries: (message['list'] as readonly NodeId[]).length }),
-  COORDINATOR: (message) => ({ ...LEADS, carries: String(message['leader']) }),
+  COORDINATOR: (message) => ({ ...LEADS, initial: 'C', carries: String(message['leader']) }),
   ...common,
 };
 const hirschbergSinclair: Face['messages'] = {

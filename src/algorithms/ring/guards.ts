@@ -57,17 +57,21 @@ function better(step: Step, left: string, a: number, right: string, b: number, i
 }
 
 function part(s: RingState, takes: boolean): Guard {
-  const text = takes ? 'i takes part' : 'i takes no part yet';
+  const text = takes ? 'i is a participant' : 'i is not a participant';
   return guard(text, s.status, takesPart(s) === takes);
 }
 
 function began(step: Step, initiator: NodeId, did: boolean): Guard {
-  const text = did ? 'i began it' : 'i did not begin it';
-  return guard(text, `${initiator} began`, (initiator === step.node) === did);
+  const text = did ? 'i is the initiator' : 'i is not the initiator';
+  return guard(text, `initiator ${initiator}`, (initiator === step.node) === did);
 }
 
 function isRunning(s: RingState, is: boolean): Guard {
-  return guard(is ? 'i stands' : 'i stands no longer', s.status, (s.status === 'running') === is);
+  return guard(
+    is ? 'i is a candidate' : 'i is no longer a candidate',
+    s.status,
+    (s.status === 'running') === is,
+  );
 }
 
 // ------------------------------------------------------------------------------- beginning
@@ -75,7 +79,9 @@ function isRunning(s: RingState, is: boolean): Guard {
 /** The scenario named a leader: a start says so by how it takes its role. */
 function named(step: Step, isNamed: boolean): Guard {
   const found = step.effects.some((effect) => effect.do === 'becomes' && effect.why === 'seated');
-  const text = isNamed ? 'the scenario names a leader' : 'the scenario names no leader';
+  const text = isNamed
+    ? 'the scenario sets an initial leader'
+    : 'the scenario has no initial leader';
   return guard(text, '', found === isNamed);
 }
 
@@ -83,7 +89,7 @@ function isInitiator(step: Step, is: boolean): Guard {
   const { initiators } = params(step);
   const found = initiators === 'all' || initiators.includes(step.node ?? '');
   const value = typeof initiators === 'string' ? initiators : initiators.join(', ');
-  const text = is ? 'i is an initiator' : 'i is no initiator';
+  const text = is ? 'i is an initiator' : 'i is not an initiator';
   return guard(text, value, (initiators !== 'detector' && found) === is);
 }
 
@@ -123,7 +129,7 @@ function onMarked(ask: (s: RingState, m: Marked, step: Step) => readonly Guard[]
 }
 
 const acknowledged: Ask = onMarked((_s, { origin }) => [
-  guard('sends are acknowledged', '', origin !== null),
+  guard('acknowledgments are enabled', '', origin !== null),
 ]);
 
 /** It has come before. */
@@ -134,7 +140,13 @@ const again: Ask = onMarked((s, m, step) =>
   // A list on which the node stands is dropped for that.
   applies(isListedBy(step))
     ? null
-    : [guard('it has come before', m.origin === null ? '' : `made by ${m.origin}`, isAgain(s, m))],
+    : [
+        guard(
+          'the message is a duplicate',
+          m.origin === null ? '' : `created by ${m.origin}`,
+          isAgain(s, m),
+        ),
+      ],
 );
 
 /** A rule on something that travels: it is come to by what has not come before. */
@@ -152,7 +164,7 @@ const onAck = (awaited: boolean): Ask =>
     const found = s.unacked.some(
       ({ to, token }) => token.origin === origin && token.number === number && to === from,
     );
-    const text = awaited ? 'i waits for this ACK' : 'i does not wait for this ACK';
+    const text = awaited ? 'i is waiting for this ACK' : 'i is not waiting for this ACK';
     return [guard(text, shown(s.unacked.map(({ to }) => to)), found === awaited)];
   });
 
@@ -162,7 +174,9 @@ const skips = (alone: boolean): Ask =>
     const unanswered = s.unacked.find(({ token }) => `${token.origin}/${token.number}` === key);
     if (unanswered === undefined || step.node === null) return null;
     const next = neighbour(step.world.candidates, unanswered.to, unanswered.way);
-    const text = alone ? 'the node after that one is i' : 'the node after that one is not i';
+    const text = alone
+      ? 'the skipped node’s successor is i'
+      : 'the skipped node’s successor is not i';
     return [guard(text, next, (next === step.node) === alone)];
   });
 
@@ -183,7 +197,11 @@ function passesAll(step: Step, s: RingState): boolean {
 }
 
 function leads(step: Step, s: RingState): Guard {
-  return guard('i leads', `leader ${shown(s.leader)}`, s.leader === step.node && !takesPart(s));
+  return guard(
+    'i is the leader',
+    `leader ${shown(s.leader)}`,
+    s.leader === step.node && !takesPart(s),
+  );
 }
 
 /** The conditions on an id that is not the node's own. */
@@ -226,7 +244,7 @@ const changRoberts: Guards = {
   ),
   CR6: foreign((s, _x, step) => {
     if (params(step).variant !== 'passive') return null;
-    return [guard('i neither stands nor leads', s.status, passesAll(step, s))];
+    return [guard('i is neither a candidate nor the leader', s.status, passesAll(step, s))];
   }),
   CR9: foreign((s, x, step) => {
     if (params(step).variant !== 'passive') return null;
@@ -288,7 +306,7 @@ const worse = probes((_s, { id }, step) => [
 function awaited(s: RingState, { phase, right }: Reply, is: boolean): Guard {
   const side = right ? 'left' : 'right';
   const found = s.status === 'running' && phase === s.phase && !s.answered.includes(side);
-  const text = is ? 'i waits for it' : 'i no longer waits for it';
+  const text = is ? 'i is waiting for this REPLY' : 'i is no longer waiting for this REPLY';
   return guard(text, `phase ${phase}, now ${s.phase}; ${s.status}`, found === is);
 }
 
@@ -355,17 +373,23 @@ function localBest(step: Step, s: ReturnType<typeof standing>, x: number, is: bo
   const wantsMore = params(step).winner === 'max';
   const beats = (a: number, b: number): boolean => (wantsMore ? a > b : a < b);
   const found = tid !== null && ntid !== null && !beats(tid, ntid) && !beats(x, ntid);
-  const text = is ? 'ntid is better than tid and x' : 'ntid is not better than tid and x';
+  const text = is ? 'ntid outranks both tid and x' : 'ntid does not outrank both tid and x';
   return guard(text, `ntid ${shown(ntid)}, tid ${shown(tid)}, x ${x}`, found === is);
 }
 
 const hasFirst = (s: ReturnType<typeof standing>, has: boolean): Guard =>
-  guard(has ? 'a first has come' : 'no first has come', shown(s.ntid), (s.ntid !== null) === has);
+  guard(
+    has
+      ? 'the first message of this phase has arrived'
+      : 'the first message of this phase has not arrived',
+    shown(s.ntid),
+    (s.ntid !== null) === has,
+  );
 
 const announced = (own: boolean): Ask =>
   onMessage<RingState, PetersonElected>('ELECTED', (_s, { by }, _from, step) => {
     if (!isVariant(step, 'peterson')) return null;
-    const text = own ? 'i announced it' : 'another node announced it';
+    const text = own ? 'i announced the result' : 'another node announced the result';
     return [guard(text, by, (by === step.node) === own)];
   });
 

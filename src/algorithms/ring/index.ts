@@ -42,7 +42,7 @@ const changRoberts = variant(changRobertsPart, changRobertsRules, changRobertsFa
 export const algorithm: Algorithm = {
   id: 'ring',
   version: 1,
-  idea: 'Everybody talks to its neighbour only; an id that comes all the way round has won.',
+  idea: 'Nodes pass IDs around a ring. The node whose ID travels all the way around becomes the coordinator (leader).',
   mandate: 'component',
   // A message that is lost, or that nobody is left to stop, can keep them from electing for ever.
   recovers: false,

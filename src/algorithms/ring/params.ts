@@ -4,7 +4,7 @@ import type { RingParams } from './types';
 
 /** Four hours, the longest time a scenario may ask for. */
 const LONGEST_MS = 14_400_000;
-const OURS = 'our choice: detection is outside the algorithms';
+const OURS = 'Conclave’s default. The algorithms do not specify a failure detector';
 
 function time(name: string, ms: number | null, source: string, typical?: number): ParamSpec {
   return {
@@ -32,13 +32,13 @@ function repair(on: boolean): readonly ParamSpec[] {
     time(
       'ackWaitMs',
       on ? ACK_WAIT_MS : null,
-      'Tanenbaum, van Steen: a node that does not acknowledge is skipped; 2 x longest delay with slack',
+      'Tanenbaum and van Steen: a node that does not acknowledge a message is skipped. Use twice the maximum delay plus a margin',
       ACK_WAIT_MS,
     ),
     time(
       'restartMs',
       on ? RESTART_MS : null,
-      'at least n x delay and a wait for each dead node; 25 nodes at 15 ms with slack',
+      'At least n × delay, plus one ACK timeout per crashed node. Two seconds is ample for 25 nodes with 15 ms delays',
       RESTART_MS,
     ),
   ];
@@ -57,7 +57,8 @@ export function paramsOf(closesUp: 'always' | 'can' | 'never'): readonly ParamSp
       shape: 'choice',
       choices: ['max', 'min'],
       default: 'max',
-      source: 'Chang and Roberts 1979: the highest; S. Merz, TLA+: the lowest',
+      source:
+        'Chang and Roberts 1979 elect the highest ID. The TLA+ specification by S. Merz elects the lowest',
       help: 'param.winner',
     },
     {
@@ -66,7 +67,7 @@ export function paramsOf(closesUp: 'always' | 'can' | 'never'): readonly ParamSp
       shape: 'choiceOrNodes',
       choices: ['all', 'detector'],
       default: 'all',
-      source: 'Chang and Roberts 1979: any number of nodes may begin',
+      source: 'Chang and Roberts 1979: any number of nodes may initiate an election',
       help: 'param.initiators',
     },
     {
@@ -75,7 +76,7 @@ export function paramsOf(closesUp: 'always' | 'can' | 'never'): readonly ParamSp
       shape: 'choice',
       choices: ['given', 'random'],
       default: 'given',
-      source: 'Chang and Roberts 1979: the average is over all orders of the ids',
+      source: 'Chang and Roberts 1979: the average case is taken over all arrangements of the IDs',
       help: 'param.placement',
     },
     ...(closesUp === 'never' ? [] : repair(closesUp === 'always')),

@@ -211,8 +211,8 @@ function acknowledged({ message }: Step, before: RingState): string {
   const token = before.unacked.find(
     (one) => one.token.origin === message?.['origin'] && one.token.number === message['number'],
   )?.token;
-  if (token?.type !== 'ELECTION') return 'the news of the leader';
-  return 'id' in token ? `id ${token.id}` : `the list of ${token.initiator}`;
+  if (token?.type !== 'ELECTION') return 'the election result';
+  return 'id' in token ? `ELECTION(${token.id})` : `the list started by ${token.initiator}`;
 }
 
 /** The node that did not acknowledge. */
@@ -220,6 +220,12 @@ function skipped({ event }: Step, before: RingState): NodeId {
   const key = event.timer?.key ?? '';
   return before.unacked.find(({ token }) => `${token.origin}/${token.number}` === key)?.to ?? '';
 }
+
+/** How captions describe a winning ID, for each value of the `winner` parameter. */
+const COMPARISON_WORDS = {
+  max: { better: 'higher', best: 'highest' },
+  min: { better: 'lower', best: 'lowest' },
+} as const;
 
 function sentence(rule: string): (step: Step) => Phrase | null {
   return (step) => {
@@ -230,7 +236,9 @@ function sentence(rule: string): (step: Step) => Phrase | null {
     const said = SAY[rule]?.({ step, node, before, after }) ?? null;
     if (said === null) return null;
     const own = step.world.node(node).priority;
-    return { key: said.key, values: { node, own, ...said.values } };
+    const type = step.message?.type ?? '';
+    const comparison = COMPARISON_WORDS[params(step).winner];
+    return { key: said.key, values: { node, own, type, ...comparison, ...said.values } };
   };
 }
 

@@ -4,71 +4,68 @@
  */
 
 const words = {
-  'role.idle': 'waiting for a message',
-  'role.running': 'wants to lead',
-  'role.outbid': 'passing on',
+  'role.idle': 'non-participant',
+  'role.running': 'candidate',
+  'role.outbid': 'relay',
   'role.follower': 'follower',
   'role.leader': 'leader',
   'word.election': 'Best so far',
-  'word.list': 'Who is there?',
-  'word.probe': 'Anyone better?',
-  'word.first': 'I stand for',
-  'word.second': 'Before me',
-  'word.reply': 'Go on',
+  'word.list': 'Nodes so far',
+  'word.probe': 'Who beats',
+  'word.first': 'I represent',
+  'word.second': 'Neighbor has',
+  'word.reply': 'Keep going',
   'word.elected': 'Leader is',
   'word.ack': 'Got it',
-  'word.ping': 'There?',
-  'word.pong': 'Here',
-  'wait.ping': 'next ping',
-  'wait.pingWait': 'wait for the leader to answer',
-  'wait.ackWait': 'wait for the next node to acknowledge',
-  'wait.restart': 'wait for a result',
-  'until.pingWait': 'time its leader has to answer',
-  'ring.id': 'its own id',
-  'ring.standsFor': 'id it stands for',
+  'word.ping': 'Alive?',
+  'word.pong': 'Alive',
+  'wait.ping': 'ping timer',
+  'wait.pingWait': 'ping timeout',
+  'wait.ackWait': 'ACK timeout',
+  'wait.restart': 'election timeout',
+  'until.pingWait': 'ping timeout',
+  'ring.id': 'node ID',
+  'ring.standsFor': 'temporary ID',
 };
 
 /** Why a role changed. */
 const why = {
-  'why.started': 'it started',
-  'why.returned': 'it is back and knows no leader',
-  'why.suspects': 'its leader seems dead',
-  'why.noResult': 'nobody was elected in time',
-  'why.asked': 'a message of an election reached it',
-  'why.better': 'a better id came by',
-  'why.passive': 'it did not begin, so it passes on',
-  'why.waits': 'it does not begin by itself',
-  'why.ownId': 'its own id came back',
-  'why.idReturned': 'the id it stood for came back',
-  'why.best': 'its id is the best on the list',
-  'why.counted': 'another id is the best on the list',
-  'why.announced': 'the leader was announced',
-  'why.alone': 'nobody else acknowledges',
-  'why.top.max': 'it has the highest id of all',
-  'why.top.min': 'it has the lowest id of all',
-  'why.won.max': 'it had the highest id of those that took part',
-  'why.won.min': 'it had the lowest id of those that took part',
-  'why.seated': 'the scenario begins so',
+  'why.started': 'it has just started',
+  'why.returned': 'it restarted and does not know the coordinator',
+  'why.suspects': 'it suspects that the coordinator has crashed',
+  'why.noResult': 'no coordinator was elected in time',
+  'why.asked': 'it received an election message',
+  'why.better': 'another ID outranks its own',
+  'why.passive': 'it is not an initiator, so it only forwards messages',
+  'why.waits': 'it is not an initiator',
+  'why.ownId': 'its own ID traveled all the way around the ring',
+  'why.idReturned': 'its temporary ID traveled all the way around the ring',
+  'why.best': 'it has the winning ID on the list',
+  'why.counted': 'another node has the winning ID on the list',
+  'why.announced': 'the election result was announced',
+  'why.alone': 'no other node acknowledged its message',
+  'why.top.max': 'it has the highest ID',
+  'why.top.min': 'it has the lowest ID',
+  'why.won.max': 'it had the highest ID among the candidates',
+  'why.won.min': 'it had the lowest ID among the candidates',
+  'why.seated': 'the scenario starts with a coordinator in place',
 };
 
 /** Why an election begins at a node, up to what it does. */
 const CAUSES = [
-  ['started', '{{node}} starts and'],
-  ['returned', '{{node}} is back and remembers no leader, so it begins an election and'],
-  [
-    'silent',
-    '{{leader}} has not answered {{node}} in time and counts as dead, so {{node}} begins an election and',
-  ],
-  ['suspects', '{{node}} takes {{leader}} for dead, so it begins an election and'],
-  ['madeTo', '{{node}} begins an election and'],
-  ['noResult', 'Nobody was elected in time, so {{node}} begins again and'],
+  ['started', '{{node}} starts up as an initiator. It'],
+  ['returned', '{{node}} restarts and initiates an election. It'],
+  ['silent', '{{node}} gets no PONG from {{leader}} in time and initiates an election. It'],
+  ['suspects', '{{node}} suspects that {{leader}} has crashed and initiates an election. It'],
+  ['madeTo', '{{node}} initiates an election. It'],
+  ['noResult', '{{node}} times out waiting for a result and initiates a new election. It'],
 ] as const;
 
 /** What a node does first, by what its protocol sends. */
 const FIRSTS = [
-  ['id', 'sends its id, {{own}}, to {{next}}.'],
-  ['list', 'sends {{next}} a list with only itself on it.'],
-  ['question', 'asks both its neighbours whether their ids are better than its own, {{own}}.'],
+  ['id', 'sends ELECTION({{own}}) to its successor, {{next}}.'],
+  ['list', 'sends ELECTION to {{next}}, with only itself on the list.'],
+  ['question', 'sends PROBE({{own}}) to both of its neighbors.'],
 ] as const;
 
 /** `say.begins.silent.list` and all the others. */
@@ -79,180 +76,188 @@ const beginning: { readonly [key: string]: string } = Object.fromEntries(
 );
 
 const starting = {
-  'say.waits': '{{node}} starts and waits: it does not begin an election by itself.',
-  'say.busy': '{{node}} takes part in an election already.',
-  'say.seatedLeader': '{{node}} already leads when this run begins.',
-  'say.seatedFollower': '{{node}} already follows {{leader}} when this run begins.',
+  'say.waits': '{{node}} starts up. It is not an initiator, so it waits for a message.',
+  'say.busy': '{{node}} is already a participant in an election.',
+  'say.seatedLeader': '{{node}} is already the coordinator when the run starts.',
+  'say.seatedFollower': '{{node}} is already following {{leader}} when the run starts.',
 };
 
 const passing = {
   'say.acked':
-    '{{node}} hears that {{what}} has reached {{from}}. Without this answer it would skip {{from}}.',
-  'say.ackedLate':
-    '{{node}} hears that {{from}} has got what it passed on, but no longer waited for that.',
+    '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
+  'say.ackedLate': '{{node}} ignores an ACK from {{from}} that it is no longer waiting for.',
   'say.skips':
-    '{{silent}} has not acknowledged for {{ackMs}} ms and counts as dead, so {{node}} skips it and sends to {{next}}.',
-  'say.again': '{{from}} sends {{node}} what it has had already, so {{node}} drops it.',
-  'say.alone': 'Nobody acknowledges anything to {{node}}: it is alone on the ring and leads.',
+    '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
+  'say.again': '{{node}} discards a duplicate message from {{from}}.',
+  'say.alone':
+    '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
   'say.ping':
-    '{{node}} asks its leader {{leader}} for a sign of life: without one it begins an election.',
-  'say.pong': '{{node}} tells {{from}} that it is alive, so that {{from}} begins no election.',
+    '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
+  'say.pong': '{{node}} replies to {{from}} with PONG to show that it is alive.',
   'say.noPong':
-    '{{node}} stays silent: {{from}} takes it for the leader, but it follows {{leader}} itself.',
-  'say.alive': '{{node}} hears from its leader {{from}}, so it goes on following.',
-  'say.latePong': '{{node}} no longer waits for this answer of {{from}}.',
+    '{{node}} ignores the PING from {{from}}, because it now follows {{leader}} and is not the coordinator.',
+  'say.alive': '{{node}} receives PONG from its coordinator, {{from}}, and remains a follower.',
+  'say.latePong': '{{node}} ignores a late PONG from {{from}}.',
 };
 
 /** Why some do not hear of the leader. */
 const stranded = {
   'stranded.gap':
-    'The ring is broken at {{gap}}. {{leader}} leads, but {{others}} can elect nobody until {{gap}} is back.',
+    'The ring is broken at {{gap}}. Although {{leader}} is the leader, {{others}} cannot complete an election until {{gap}} restarts.',
   'stranded.torn':
-    'The ring is torn. {{leader}} leads on its side, but {{others}} can elect nobody: it must be whole, and somebody must begin anew.',
+    'The ring is partitioned. Although {{leader}} is the leader, {{others}} cannot elect one until the ring heals and a new election starts.',
   'stranded.one':
-    '{{leader}} leads, but {{others}} does not know: its election died out, and it never begins again by itself.',
+    '{{leader}} is the leader, but {{others}} does not know that. Its election has stalled and will not be retried.',
   'stranded.many':
-    '{{leader}} leads, but {{others}} do not know: their election died out, and they never begin again by themselves.',
+    '{{leader}} is the leader, but {{others}} do not know that. Their election has stalled and will not be retried.',
 };
 
 const election = {
   'say.better':
-    '{{node}} has id {{own}}. Id {{id}} is better, so {{node}} passes it on to {{next}}.',
+    '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
   'say.replaces':
-    '{{node}} took no part yet, and its id {{own}} is better than {{id}}: it stops {{id}} and sends {{own}} to {{next}}.',
-  'say.swallows': '{{node}} swallows id {{id}}: its own, {{own}}, is better.',
+    '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
+  'say.swallows': '{{node}} discards {{type}}({{id}}), because its own ID, {{own}}, is {{better}}.',
   'say.leadsOn':
-    '{{node}} leads, and its id {{own}} is better than {{id}}: it swallows {{id}} and says again that it leads.',
+    '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
   'say.ownReturned':
-    'Id {{own}} has gone all the way round and nobody stopped it: {{node}} leads, and tells {{next}}.',
+    '{{node}} receives its own ID back in {{type}}({{own}}), so it becomes the coordinator. It sends ELECTED({{own}}) to {{next}}.',
   'say.idReturned':
-    'Id {{id}} has come back to {{node}}, which stood for it: {{holder}} leads. {{node}} tells {{next}}.',
-  'say.passesOn': '{{node}} does not stand, so it passes id {{id}} on to {{next}}.',
-  'say.learns': '{{node}} learns that {{holder}} has won, and tells {{next}}.',
-  'say.over': 'The announcement is back at {{node}}: the election is over.',
-  'say.joinsList': '{{node}} puts itself on the list of {{initiator}} and sends it to {{next}}.',
+    '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
+  'say.passesOn': '{{node}} is not a candidate, so it forwards ELECTION({{id}}) to {{next}}.',
+  'say.learns':
+    '{{node}} learns that {{holder}} is the coordinator and forwards ELECTED({{id}}) to {{next}}.',
+  'say.over': 'The {{type}} message returns to {{node}}, which completes the election.',
+  'say.joinsList':
+    '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}.',
   'say.joinsList.down':
-    '{{node}} puts itself on the list of {{initiator}} and sends it to {{next}}. {{node}} does not know yet that {{next}} is down.',
+    '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
   'say.reads':
-    'The list is back at {{node}} with {{list}} on it: {{leader}} is the best of them and leads. {{node}} tells {{next}}.',
+    'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
   'say.dropsList':
-    '{{node}} is on this list already: it has gone past {{initiator}}, who began it, so {{node}} drops it.',
-  'say.learnsList': '{{node}} learns that {{leader}} has won, and tells {{next}}.',
-  'say.probeOn': 'Id {{id}} beats the {{own}} of {{node}}, so the question goes on to {{next}}.',
+    '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
+  'say.learnsList':
+    '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
+  'say.probeOn':
+    '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
   'say.probeEnds':
-    'Id {{id}} beats the {{own}} of {{node}} and has come as far as it was to: {{node}} lets {{holder}} go on.',
-  'say.replyOn': '{{node}} hands the answer for {{holder}} on to {{next}}.',
-  'say.oneSide': '{{node}} has passed on one side. It waits for the other.',
+    'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
+  'say.replyOn': '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
+  'say.oneSide': '{{node}} has received a REPLY from one direction and is waiting for the other.',
   'say.farther':
-    'Nobody on either side beats {{node}}. It now asks twice as far: {{hops}} nodes both ways.',
-  'say.oldAnswer': '{{node}} does not wait for this and lets it be.',
+    '{{node}} has received a REPLY from both directions. It doubles the distance and sends PROBE {{hops}} hops each way.',
+  'say.oldAnswer': '{{node}} ignores the {{type}} message, which it was not expecting.',
   'say.first':
-    '{{node}} stands for id {{tid}} and learns that the one standing before it stands for {{id}}. It hands that on to {{next}}.',
+    '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
   'say.standsOn':
-    'Id {{ntid}} beats both {{tid}} and {{id}}, so {{node}} stands for {{ntid}} from now on and tells {{next}}.',
+    'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
   'say.standsDown':
-    'Id {{ntid}} does not beat both {{tid}} and {{id}}, so {{node}} stands no longer and only passes on.',
+    'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
 };
 
 const panel = {
   'variant.chang-roberts': 'Chang-Roberts',
-  'variant.passive': 'Chang-Roberts, passive',
+  'variant.passive': 'Chang-Roberts (passive)',
   'variant.list': 'Circulating list',
-  'variant.hirschberg-sinclair': 'Hirschberg-Sinclair, both ways',
+  'variant.hirschberg-sinclair': 'Hirschberg-Sinclair (bidirectional)',
   'variant.peterson': 'Peterson',
-  'param.winner': 'Which id wins: the highest or the lowest.',
-  'param.winner.max': 'the highest',
-  'param.winner.min': 'the lowest',
+  'param.winner': 'Whether the highest or the lowest ID wins the election.',
+  'param.winner.max': 'highest ID',
+  'param.winner.min': 'lowest ID',
   'param.initiators':
-    'Who begins an election at the start: all, nobody until a leader is missed, or only these nodes.',
+    'Which nodes initiate an election at startup: all nodes, only the selected nodes, or none until a coordinator failure is suspected.',
   'param.initiators.all': 'all nodes',
-  'param.initiators.detector': 'nobody at first',
+  'param.initiators.detector': 'none at startup',
   'param.placement':
-    'How the ids stand round the ring: as the nodes are listed, or in an order that the seed draws.',
+    'How the IDs are arranged around the ring: in the order the nodes are listed, or in a random order determined by the seed.',
   'param.placement.given': 'as listed',
-  'param.placement.random': 'drawn by the seed',
+  'param.placement.random': 'random',
   'param.ackWaitMs':
-    'How long the next node may take to acknowledge before it is skipped. Off: nothing is acknowledged, and a dead node breaks the ring.',
+    'How long a node waits for an ACK before it skips its successor. When this is off, messages are not acknowledged and a crashed node breaks the ring.',
   'param.restartMs':
-    'After so long without a result, who began begins again. Off: a message that is lost is never missed.',
-  'param.pingEveryMs': 'How often a follower asks its leader for a sign of life.',
-  'param.pingWaitMs': 'How long a leader may take to answer before it counts as dead.',
-  'var.id': 'Its own name. Nothing else has to survive a crash.',
+    'How long an initiator waits for a result before it starts a new election. When this is off, a lost message goes undetected.',
+  'param.pingEveryMs': 'How often each follower pings the coordinator.',
+  'param.pingWaitMs':
+    'How long a follower waits for a PONG before it suspects that the coordinator has crashed.',
+  'var.id': 'The node’s name. This is the only state that must survive a crash.',
   'var.status':
-    'idle: knows no leader and takes no part. running: its id is in the running. outbid: it only passes on. settled: it knows who leads.',
-  'var.leader': 'Whom it takes for the leader. None while it takes part in an election.',
-  'var.swallowed': 'The id it stopped last.',
-  'var.unacked': 'What it has passed on and what is not acknowledged yet.',
-  'var.awaitingPong': 'True while its leader owes it an answer.',
+    'idle: not a participant, and no coordinator is known. running: a candidate in the election. outbid: only relays messages. settled: knows the coordinator.',
+  'var.leader':
+    'The node that this node believes is the coordinator. Empty while it is a participant in an election.',
+  'var.swallowed': 'The last ID that this node discarded.',
+  'var.unacked': 'Messages that this node has sent and that have not been acknowledged yet.',
+  'var.awaitingPong': 'True while the node is waiting for the coordinator to reply to a PING.',
   'var.bids':
-    'How many elections it has begun since it started. The page counts with it; the algorithm does not know it.',
-  'var.members': 'Who stood on the list when the leader was named.',
-  'var.phase': 'How many rounds of questions it has survived. Each goes twice as far as the last.',
-  'var.answered': 'The sides from which an answer has come in this phase.',
-  'var.tid': 'The id it stands for: its own at first, later one that has beaten it.',
-  'var.ntid': 'The first id it received in this phase.',
+    'The number of elections this node has initiated since it last started up. Only the simulator uses this counter.',
+  'var.members': 'The nodes that were on the list when the coordinator was chosen.',
+  'var.phase':
+    'The number of phases this node has survived. Each phase probes twice as far as the previous one.',
+  'var.answered': 'The directions from which a REPLY has arrived in this phase.',
+  'var.tid':
+    'The node’s temporary ID. It starts as the node’s own ID and is later replaced by an ID that outranks it.',
+  'var.ntid': 'The first ID that this node received in the current phase.',
 };
 
 const presets = {
-  'preset.typical.title': 'Everybody begins',
+  'preset.typical.title': 'Chang-Roberts: all nodes as initiators',
   'preset.typical.watch':
-    'All five send their ids. Each node stops what is worse than its own, so after one round only 5 is still on its way. It comes back to n5: n5 leads and says so once round the ring.',
-  'preset.best.title': 'The best order: 2n - 1 messages',
+    'All five nodes send their IDs. Each node discards any ID lower than its own, so only ELECTION(5) travels all the way around the ring. When it returns, n5 becomes the coordinator and sends ELECTED around the ring.',
+  'preset.best.title': 'Best case: 2n - 1 messages',
   'preset.best.watch':
-    'The ids rise along the ring, so every id but the highest is stopped by the very next node: 9 messages for 5 nodes, and 5 to announce.',
-  'preset.worst.title': 'The worst order: n(n + 1) / 2 messages',
+    'The IDs increase around the ring, so every ID except the highest is discarded after one hop. With 5 nodes, the election takes 9 ELECTION messages and 5 ELECTED messages.',
+  'preset.worst.title': 'Worst case: n(n + 1) / 2 messages',
   'preset.worst.watch':
-    'The ids fall along the ring, so every id travels until it meets the highest: 15 messages for 5 nodes, and 5 to announce.',
-  'preset.lost-token.title': 'A crash breaks the ring',
+    'The IDs decrease around the ring, so every ID travels until it reaches the node with the highest ID. With 5 nodes, the election takes 15 ELECTION messages and 5 ELECTED messages.',
+  'preset.lost-token.title': 'Ring broken by a crash',
   'preset.lost-token.watch':
-    'The leader crashes and n1 notices. Its message runs into the gap where n5 was and is lost. Nobody ever leads again: without acknowledgements a broken ring cannot close. Compare with Bully, which would have two leaders rather than none.',
-  'preset.orphan.title': 'The winner dies before its id comes home',
+    'The coordinator, n5, crashes, and n1 starts an election. The ELECTION message is lost when it is forwarded to n5. Without acknowledgments, nodes cannot skip a crashed successor, so no coordinator is ever elected. Bully makes the opposite trade-off: it risks having two coordinators rather than none.',
+  'preset.orphan.title': 'Crash of the would-be winner',
   'preset.orphan.watch':
-    'With acknowledgements the ring closes over dead nodes. But n5 crashes while its id is on its way: everybody has been outbid by a dead node, and nobody can win any more. Two seconds later n1, which began, begins again.',
-  'preset.passive.title': 'Only two begin',
+    'With acknowledgments, the ring can skip crashed nodes. However, n5 crashes while its ID is still circulating. That ID eliminates every other candidate, so no node can win. Two seconds later the initiator, n1, times out and starts a new election.',
+  'preset.passive.title': 'Passive variant with two initiators',
   'preset.passive.watch':
-    'n2 and n4 begin, the others only pass on. The better of the two wins: n4, although n5 is alive. It wins that the others take no part.',
-  'preset.list.title': 'The list skips the dead',
+    'n2 and n4 initiate the election, and the other nodes only forward messages. The initiator with the higher ID, n4, wins. Although n5 is alive and has the highest ID, it is never a candidate.',
+  'preset.list.title': 'Circulating list with crashed nodes',
   'preset.list.watch':
-    'n5 and n4 are dead. n1 sends a list round; n3 finds no answer from n4 and then none from n5, waits 50 ms for each, and closes the ring to n1. Of n1, n2, n3 the last leads.',
-  'preset.two-lists.title': 'Two lists at once',
+    'n4 and n5 have crashed, and n1 sends a list around the ring. After waiting 50 ms for an ACK from n4 and another 50 ms for n5, n3 skips both and forwards the list to n1. The list contains n1, n2 and n3, so n3 becomes the coordinator.',
+  'preset.two-lists.title': 'Two concurrent elections',
   'preset.two-lists.watch':
-    'n1 and n3 notice at the same time that n5 is dead. Two lists go round and name the same leader: twice the messages, no harm.',
-  'preset.two-rings.title': 'The ring is cut in two',
+    'n1 and n3 detect at the same time that n5 has crashed. Two lists circulate and elect the same coordinator. This doubles the number of messages but does no harm.',
+  'preset.two-rings.title': 'Split brain in a partitioned ring',
   'preset.two-rings.watch':
-    'The network is torn. Each side skips the nodes it cannot reach, closes its own ring and elects its own best: two leaders, both in good faith.',
-  'preset.hirschberg-sinclair.title': 'Twice as far each time',
+    'The network is partitioned. The nodes that are cut off from the coordinator skip the unreachable nodes, form a smaller ring and elect a coordinator of their own. Each side now has a coordinator and is unaware of the other.',
+  'preset.hirschberg-sinclair.title': 'Hirschberg-Sinclair: doubling the probe distance',
   'preset.hirschberg-sinclair.watch':
-    'Everybody asks its two neighbours. Who is beaten only passes on from then on. Who is not asks two nodes away, then four: few are left when the ways grow long.',
-  'preset.peterson.title': 'One way only, and few messages',
+    'Every node probes its two neighbors. A node that sees a higher ID drops out and becomes a relay. The remaining candidates probe two hops away, then four, so only a few are left by the time probes travel a long way.',
+  'preset.peterson.title': 'Peterson: O(n log n) messages on a one-way ring',
   'preset.peterson.watch':
-    'Each node compares the id before it with its own and with the one before that. Only local winners go on. In the end one node sees the id it stands for come back, and it is not the node whose id it is.',
+    'Each candidate compares the previous candidate’s ID with its own ID and with the ID before that. Only local maxima advance to the next phase. Eventually one node receives its temporary ID back and announces the winner: the node that this ID originally belonged to.',
 };
 
 /** What it assumes, and where it differs from its source; the README says more. */
 const about = {
   'about.assumes.1':
-    'That messages arrive, whenever that is, and that no node crashes during an election. Time plays no part.',
-  'about.assumes.2': 'That no two nodes have the same id. Nobody needs to know how many there are.',
+    'Every message is eventually delivered, and no node crashes during an election. Message delays do not need to be bounded.',
+  'about.assumes.2': 'Every node has a unique ID. Nodes do not need to know the size of the ring.',
   'about.differs.1':
-    'How a dead leader is noticed is not part of the algorithms: here each follower pings its leader, across the ring, and suspects it after one silence.',
+    'The algorithms do not specify a failure detector. Here, each follower pings the coordinator directly and suspects it after one missed reply.',
   'about.differs.2':
-    'Acknowledgements and the skipping of dead nodes can be switched on for all (the list has them by default). Messages then bear a mark, and nobody passes on the same one twice: else each late acknowledgement would double it.',
+    'Chang-Roberts can optionally use acknowledgments to skip crashed nodes, and the circulating list does so by default. Each message then carries a unique tag, and no node forwards the same message twice. Otherwise, every late ACK would create a duplicate.',
   'about.differs.restart':
-    'A node that comes back begins an election at once: it knows no leader, and nobody would tell it.',
+    'A node that restarts initiates an election immediately, because it has no other way to find the coordinator.',
   'about.differs.passive':
-    'The specification ends when the winner knows. Here it tells the others, so that they believe in it, and tells them again when a worse id comes to it.',
+    'The specification ends as soon as the winner knows that it has won. Here, the winner also announces the result, and announces it again whenever it receives a losing ID.',
   'about.differs.list':
-    'A list that a node is on already, though another began it, is dropped: whoever began is gone, and it would circle for ever.',
+    'A node discards another initiator’s list if it is already on that list. The initiator has been skipped, so the list would otherwise circulate forever.',
   'about.differs.hirschberg-sinclair':
-    'Messages say which way they travel, so that a ring of two works. A node that took no part yet begins when a worse id asks it.',
+    'Messages carry their direction of travel so that a two-node ring works. A non-participant becomes a candidate when it receives a PROBE with an ID that it outranks.',
   'about.differs.peterson':
-    'It ends as the equal protocol of Dolev, Klawe and Rodeh does: who finds out that an id has won announces it; a node that took no part yet begins with the first message it gets.',
+    'The election ends as in the equivalent algorithm by Dolev, Klawe and Rodeh: the node that discovers the winning ID announces it. A non-participant joins the election when it receives its first message.',
 };
 
 /** The English texts of the ring elections by key. */
 export const en: { readonly [key: string]: string } = {
-  toWin: 'The winner is known once a message has been all the way round.',
+  toWin: 'The winner is known once a message has gone all the way around the ring.',
   ...words,
   ...why,
   ...beginning,

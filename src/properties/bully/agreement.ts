@@ -49,16 +49,17 @@ function isLeader(world: WorldView, id: NodeId): boolean {
 }
 
 function told(names: NodeId | null): string {
-  return names === null ? 'knows no leader' : `follows ${names}`;
+  return names === null ? 'has no coordinator' : `follows ${names}`;
 }
 
 /** Once a run has been quiet for as long as a dead leader can go unnoticed. */
 export const quietAgreement: Property = {
   id: 'B1',
   kind: 'IF',
-  claim: 'When all is quiet, all live nodes follow the highest of them.',
+  claim:
+    'Once the cluster is stable, all live nodes agree that the live node with the highest ID is the coordinator.',
   assumes: ASSUMES,
-  source: 'Garcia-Molina 1982; Coulouris et al., properties E1 and E2 of an election',
+  source: 'Garcia-Molina 1982; Coulouris et al., election properties E1 and E2',
   start: (run) => {
     const around = surroundings(run.params as Params);
     const changed = history<'us', Micros>();
@@ -73,9 +74,9 @@ export const quietAgreement: Property = {
       if (found === null || found.names === null) return '';
       const leaders = run.candidates.filter((id) => isLeader(world, id));
       if (leaders.length === 2) {
-        return `two leaders remain, ${leaders.join(' and ')}: neither notices the other`;
+        return `${leaders.join(' and ')} both remain coordinators, and neither is aware of the other`;
       }
-      return `${found.node} follows ${found.names}, though ${found.highest} is up and higher`;
+      return `${found.node} follows ${found.names}, even though ${found.highest} is up and has a higher ID`;
     };
     return remembering([...around.memory, changed, looked], {
       see: (step, facts) => {
@@ -123,7 +124,7 @@ export function settling(
     const found = firstDissent(world);
     if (found === null) return '';
     const { node, names, highest } = found;
-    return `${node} still ${told(names)} ${Math.round(waitedUs / 1000)} ms after the last fault, though ${highest} is up and higher`;
+    return `${node} still ${told(names)} ${Math.round(waitedUs / 1000)} ms after the last fault, even though ${highest} is up and has the highest ID`;
   };
   const see = (step: Step, facts: readonly Fact[]): Breach | null => {
     around.see(step);
@@ -163,9 +164,10 @@ export const timelyAgreement: Property = {
   id: 'B2',
   kind: 'IF',
   liveness: true,
-  claim: 'Soon after the last fault, all live nodes agree.',
+  claim: 'Soon after the last fault, all live nodes agree on a coordinator.',
   assumes: ASSUMES,
-  source: 'Coulouris et al., bully algorithm: T = 2 x delay + processing bounds every wait',
+  source:
+    'Coulouris et al., bully algorithm: every reply arrives within T = 2 × delay + processing time',
   start: (run) => {
     const { around, memory, see, judge } = settling(run, () => [run.candidates]);
     return remembering(memory, {
@@ -193,9 +195,9 @@ export const agreementPerSide: Property = {
   id: 'B5',
   kind: 'IF',
   liveness: true,
-  claim: 'While the network is cut, each side agrees on its own highest live node.',
-  assumes: 'The network stays cut in the same way, and inside each group nothing goes wrong.',
-  source: 'follows from the rules: a side cannot tell a cut from a crash',
+  claim: 'During a network partition, each side elects its own highest live node.',
+  assumes: 'The partition does not change, and there are no faults within any side.',
+  source: 'Follows from the rules, because a node cannot distinguish a partition from a crash',
   start: (run) => {
     const cuts = history<'changes' | 'now', number>();
     const sides = (world: WorldView): readonly (readonly NodeId[])[] => {
@@ -218,7 +220,7 @@ export const agreementPerSide: Property = {
         const why = failingInside(ledger, around);
         return { held: why === '', why };
       },
-      remark: () => (cuts.get('changes') === undefined ? 'the network was never cut' : ''),
+      remark: () => (cuts.get('changes') === undefined ? 'the network was never partitioned' : ''),
     });
   },
 };

@@ -11,7 +11,7 @@ import { isOfElection, isOriginal, stepped } from './view';
 import type { Params } from './view';
 
 export const ASSUMES =
-  'Every answer comes in time, no message is lost, the network is not cut, clocks run alike, and no node pauses for long.';
+  'Every reply arrives before its timeout, no messages are lost, the network is not partitioned, clocks run at the same rate, and no node pauses for long.';
 
 /**
  * What the ledger does not say: messages still on their way, waits that were ended or are held by hand,
@@ -85,7 +85,7 @@ export function surroundings(params: Params): Surroundings {
     const isOpen = stage !== null && stage !== 'asking';
     if (event.kind === 'timer' && event.timer?.name === 'callWait' && isOpen) {
       if (event.us < (dues.get(node) ?? 0))
-        early.set('why', `${node} was made to end a call early`);
+        early.set('why', `${node} was forced to time out a call early`);
     }
     for (const effect of step.effects) {
       if (effect.do !== 'setTimer' || effect.name !== 'callWait') continue;
@@ -100,7 +100,7 @@ export function surroundings(params: Params): Surroundings {
     if (event.kind === 'timer' && event.timer?.name === 'okWait') {
       const isEarly = event.us < (dues.get(node) ?? 0);
       if (isEarly && seen.before.status === 'electing') {
-        early.set('why', `${node} was made to end its wait for an answer early`);
+        early.set('why', `${node} was forced to stop waiting for an OK early`);
       }
     }
     if (event.kind === 'timer' && event.timer?.name === 'pingWait') {
@@ -109,7 +109,7 @@ export function surroundings(params: Params): Surroundings {
       // Without the shortcut a wrong suspicion only costs messages: the leader is asked once more.
       const isWrong = leader !== null && leader !== node && step.world.node(leader).up;
       if (shortcut && isWrong && (!awaitingPong || step.byHand)) {
-        early.set('why', `${node} was made to take its live leader for dead`);
+        early.set('why', `${node} was forced to suspect a coordinator that was still alive`);
       }
     }
     for (const effect of step.effects) {
@@ -130,7 +130,8 @@ export function surroundings(params: Params): Surroundings {
     },
     afloat: () => count.get('afloat') ?? 0,
     waits,
-    hastened: () => (holds.now ? 'a person holds back what falls due' : (early.get('why') ?? '')),
+    hastened: () =>
+      holds.now ? 'messages or timers are being held manually' : (early.get('why') ?? ''),
   };
 }
 
@@ -145,13 +146,13 @@ function tooSlow(params: Params, ledger: Ledger): string {
     waitUs * slowestPpm >= neededUs * fastestPpm;
   const ms = delayUs / 1000;
   if (!fits(okWaitUs, 2 * delayUs)) {
-    return `a message took ${ms} ms; the wait of ${okWaitUs / 1000} ms for an answer is shorter than two such delays`;
+    return `a message took ${ms} ms, so a round trip can exceed the ${okWaitUs / 1000} ms reply timeout`;
   }
   if (!fits(pingWaitUs, 2 * delayUs)) {
-    return `a message took ${ms} ms; the wait of ${pingWaitUs / 1000} ms for the answer to a ping is shorter than two such delays`;
+    return `a message took ${ms} ms, so a round trip can exceed the ${pingWaitUs / 1000} ms ping timeout`;
   }
   if (!isOriginal(params) && !fits(coordinatorWaitUs, okWaitUs + 2 * delayUs)) {
-    return 'the wait for an announcement is shorter than the election it waits for can take';
+    return 'an election can take longer than the COORDINATOR timeout';
   }
   // A node that does nothing for a while answers late, however fast the messages are.
   if (pauseUsMax > 0 && !fits(Math.min(okWaitUs, pingWaitUs), 2 * delayUs + pauseUsMax)) {
@@ -163,9 +164,9 @@ function tooSlow(params: Params, ledger: Ledger): string {
 /** Which assumption about a group of nodes failed first; empty if all held. */
 export function failingInside(ledger: Ledger, around: Surroundings): string {
   if (ledger.lost > 0) return 'a message was lost';
-  if (ledger.duplicated > 0) return 'a message arrived twice';
+  if (ledger.duplicated > 0) return 'a message was duplicated';
   if (ledger.blocked > 0) return 'messages were blocked';
-  if (ledger.byHand > 0) return 'a person decided when messages or timers happened';
+  if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
   const slow = around.waits
     .all()
     .map((params) => tooSlow(params, ledger))
@@ -176,6 +177,6 @@ export function failingInside(ledger: Ledger, around: Surroundings): string {
 /** Whether everything Bully assumes held so far. */
 export function assumedOf(ledger: Ledger, around: Surroundings): Assumed {
   const isCut = ledger.partitions > 0 || ledger.cut > 0;
-  const why = isCut ? 'the network was cut' : failingInside(ledger, around);
+  const why = isCut ? 'the network was partitioned' : failingInside(ledger, around);
   return { held: why === '', why };
 }

@@ -18,10 +18,11 @@ function declares(step: Step, seen: Stepped, answered: History<NodeId, NodeId>):
   const from = answered.get(node);
   const isNew = after.leader === node && before.leader !== node;
   if (!isNew || from === undefined) return null;
-  return breach(step, `${node} declares itself leader, though ${from} above it had answered`, [
-    node,
-    from,
-  ]);
+  return breach(
+    step,
+    `${node} declared itself coordinator even though ${from}, which has a higher ID, had replied OK`,
+    [node, from],
+  );
 }
 
 /** Remembers who answered in the window that is open. */
@@ -51,7 +52,7 @@ function waitsOut(step: Step, seen: Stepped, asked: History<NodeId, Question>): 
   if (!isNew || step.byHand || question === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - question.localUs;
   if (waitedUs >= question.waitUs) return null;
-  const why = `${node} declares itself leader after ${waitedUs / 1000} ms of silence; it must wait ${question.waitUs / 1000} ms`;
+  const why = `${node} declared itself coordinator after waiting only ${waitedUs / 1000} ms instead of ${question.waitUs / 1000} ms`;
   return breach(step, why, [node]);
 }
 
@@ -70,9 +71,9 @@ function noteQuestions(step: Step, seen: Stepped, asked: History<NodeId, Questio
 
 /** The timer that ends the wait a node is in, and what it waits for; null: it waits for nothing. */
 function waitOf({ after }: Stepped): { readonly timer: string; readonly what: string } | null {
-  if (after.status === 'electing') return { timer: 'okWait', what: 'an answer' };
-  if (after.status === 'waiting') return { timer: 'coordWait', what: 'an announcement' };
-  return after.awaitingPong ? { timer: 'pingWait', what: 'a sign of life' } : null;
+  if (after.status === 'electing') return { timer: 'okWait', what: 'an OK' };
+  if (after.status === 'waiting') return { timer: 'coordWait', what: 'a COORDINATOR message' };
+  return after.awaitingPong ? { timer: 'pingWait', what: 'a PONG' } : null;
 }
 
 /** Who waits has a timer that ends the wait. */
@@ -81,7 +82,7 @@ function waitsForEver(step: Step, seen: Stepped): Breach | null {
   const { node } = seen;
   if (wait === null) return null;
   if (step.world.node(node).timers.some(({ name }) => name === wait.timer)) return null;
-  return breach(step, `${node} waits for ${wait.what} without end`, [node]);
+  return breach(step, `${node} is waiting for ${wait.what} with no timeout`, [node]);
 }
 
 /** Who answers a question takes over, unless it has just been settled who leads. */
@@ -96,20 +97,28 @@ function shirks(step: Step, { node, before, after }: Stepped): Breach | null {
   const sinceUs = step.world.node(node).clock.localUs - (before.announcedUs ?? 0);
   const isSettled = before.announcedUs !== null && sinceUs >= 0 && sinceUs <= okWaitUs;
   if (isSettled) return null;
-  return breach(step, `${node} answers ${from} and does not take over`, [node, from]);
+  return breach(step, `${node} replied OK to ${from} but did not take over the election`, [
+    node,
+    from,
+  ]);
 }
 
 /** Answers and elections go up only: no question to a node below, no answer to one above. */
 function addresses(step: Step, { node }: Stepped, rank: Rank): Breach | null {
   const asked = receivers(step, 'ELECTION').find((to) => rank(to) < rank(node));
-  if (asked !== undefined) return breach(step, `${node} asks ${asked}, which is below it`, [node]);
+  if (asked !== undefined)
+    return breach(step, `${node} sent ELECTION to ${asked}, which has a lower ID`, [node]);
   const answered = receivers(step, 'OK');
   const wrong = answered.find((to) => rank(to) > rank(node));
   if (wrong !== undefined) {
-    return breach(step, `${node} answers the election of ${wrong}, which is above it`, [node]);
+    return breach(step, `${node} replied OK to ${wrong}, which has a higher ID`, [node]);
   }
   if (answered.length > 0 && !handled(step, 'ELECTION')) {
-    return breach(step, `${node} answers ${answered.join(', ')}, which did not ask`, [node]);
+    return breach(
+      step,
+      `${node} sent OK to ${answered.join(', ')} without having received ELECTION`,
+      [node],
+    );
   }
   return null;
 }
@@ -120,23 +129,28 @@ function claims(step: Step, seen: Stepped, rank: Rank): Breach | null {
   const { from } = step;
   if (!handled(step, 'COORDINATOR') || from === null || rank(from) > rank(node)) return null;
   if (after.leader === from) {
-    return breach(step, `${node} accepts ${from} as leader, which is below it`, [node, from]);
+    return breach(
+      step,
+      `${node} accepted ${from} as coordinator even though ${from} has a lower ID`,
+      [node, from],
+    );
   }
   const holdsElection = after.status !== 'normal';
   const wonAtOnce = after.leader === node && receivers(step, 'COORDINATOR').includes(from);
   if (holdsElection || wonAtOnce) return null;
-  const state = before.status === 'normal' ? 'starts no election' : 'drops its election';
-  return breach(step, `${node} hears the claim of ${from}, which is below it, and ${state}`, [
-    node,
-    from,
-  ]);
+  const state = before.status === 'normal' ? 'did not start an election' : 'abandoned its election';
+  return breach(
+    step,
+    `${node} received COORDINATOR from ${from}, which has a lower ID, but ${state}`,
+    [node, from],
+  );
 }
 
 export const conduct: Property = {
   id: 'B4',
   kind: 'MUST',
   claim:
-    'Nobody declares itself leader before it has waited for those above it, and nobody follows a node below itself.',
+    'No node declares itself coordinator without first waiting for the nodes with higher IDs, and no node follows a coordinator with a lower ID.',
   assumes: '',
   source: 'Garcia-Molina 1982; Coulouris et al., bully algorithm',
   start: ({ rank }) => {

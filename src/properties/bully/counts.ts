@@ -54,7 +54,7 @@ function compare(step: Step, count: Count, run: RunFacts): Breach | null {
   const wanted = expectedOf(run, count.lowest);
   for (const type of ['ELECTION', 'OK', 'COORDINATOR'] as const) {
     if (count[type] === wanted[type]) continue;
-    const why = `the election took ${count[type]} ${type} messages instead of ${wanted[type]}: ${count.began.join(', ')} each held one`;
+    const why = `the election took ${count[type]} ${type} messages instead of ${wanted[type]} (elections were held by ${count.began.join(', ')})`;
     return breach(step, why, count.began);
   }
   return null;
@@ -69,10 +69,10 @@ export const messageCounts: Property = {
   id: 'B6',
   kind: 'COUNT',
   claim:
-    'If the highest of n nodes dies and m are above the lowest that notices, the election takes m(m + 1)/2 ELECTION, m(m - 1)/2 OK and n - 2 COORDINATOR messages.',
-  assumes: 'Nothing else goes wrong, and every node holds at most one election.',
+    'If the highest of n nodes crashes and the lowest node to detect the crash has m nodes above it, the election takes m(m + 1)/2 ELECTION, m(m - 1)/2 OK and n - 2 COORDINATOR messages.',
+  assumes: 'There are no other faults, and every node holds at most one election.',
   source:
-    'derived from the rules; n² - n - 1 in all when the lowest notices: O(n²) as in Coulouris',
+    'Derived from the rules. The worst case is n² - n - 1 messages, which matches the O(n²) in Coulouris et al.',
   start: (run) => {
     const params = run.params as BullyParams;
     const around = surroundings(params);

@@ -25,7 +25,7 @@ function belongs({ s }: OriginalState): boolean {
 export const sameCoordinator: Property = onlyIn('original', {
   id: 'B7',
   kind: 'IF',
-  claim: 'All nodes that have a leader have the same one.',
+  claim: 'All nodes that have a coordinator agree on which node it is.',
   assumes: ASSUMES,
   source: `${SOURCE}, first assertion`,
   start: (run) => {
@@ -42,8 +42,8 @@ export const sameCoordinator: Property = onlyIn('original', {
           return step.world.node(id).up && belongs(state) && state.c !== after.c;
         });
         if (other === undefined) return null;
-        const theirs = stateOf(step.world, other).c ?? 'nobody';
-        const why = `${node} takes ${after.c ?? 'nobody'} for the leader, while ${other} takes ${theirs}`;
+        const theirs = stateOf(step.world, other).c ?? 'no node';
+        const why = `${node} recognizes ${after.c ?? 'no node'} as coordinator, but ${other} recognizes ${theirs}`;
         return breach(step, why, [node, other]);
       },
       assumed: (ledger) => assumedOf(ledger, around),
@@ -67,9 +67,10 @@ export const allNormal: Property = onlyIn('original', {
   id: 'B8',
   kind: 'IF',
   liveness: true,
-  claim: 'Soon after the last fault, all live nodes work under the highest of them.',
+  claim:
+    'Soon after the last fault, all live nodes are in the NORMAL state, with the highest live node as their coordinator.',
   assumes: ASSUMES,
-  source: `${SOURCE}, second assertion; the bound counts its calls`,
+  source: `${SOURCE}, second assertion; the time bound is derived from the number of calls`,
   start: (run) => {
     const { around, memory, see, judge } = settling(run, () => [run.candidates], idle);
     return remembering(memory, {
@@ -112,7 +113,7 @@ function added(count: Count, step: Step, second: NodeId): Count {
 function compare(step: Step, count: Count, wanted: number): Breach | null {
   for (const type of TYPES) {
     if (count[type] === wanted) continue;
-    return breach(step, `${count[type]} ${type} calls instead of ${wanted}`, []);
+    return breach(step, `the election took ${count[type]} ${type} calls instead of ${wanted}`, []);
   }
   return null;
 }
@@ -128,9 +129,9 @@ export const callCounts: Property = onlyIn('original', {
   id: 'B10',
   kind: 'COUNT',
   claim:
-    'If the highest of n nodes dies, the next one takes n - 2 calls each of Halt, NewCoordinator and Ready to replace it.',
-  assumes: 'Nothing else is wrong, and the next one holds one election.',
-  source: 'derived from the rules',
+    'If the highest of n nodes crashes, the second-highest replaces it using n - 2 calls each to Halt, NewCoordinator and Ready.',
+  assumes: 'There are no other faults, and the second-highest node holds only one election.',
+  source: 'Derived from the rules',
   start: (run) => {
     const around = surroundings(run.params as OriginalParams);
     const at = history<'phase', Phase>();

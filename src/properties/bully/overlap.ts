@@ -51,15 +51,16 @@ function longestOverlap(leading: readonly Leading[], step: Step): Overlap | null
 }
 
 function claimBroken({ pair, us }: Overlap, limitUs: Micros): string {
-  return `${pair[0]} and ${pair[1]} both led for ${us / 1000} ms, though a message takes at most ${limitUs / 1000} ms`;
+  return `${pair[0]} and ${pair[1]} were both coordinators for ${us / 1000} ms, longer than the ${limitUs / 1000} ms bound on message delay`;
 }
 
 export const shortOverlap: Property = {
   id: 'B3',
   kind: 'IF',
-  claim: 'Two nodes lead at the same time for no longer than one message takes.',
+  claim: 'Two coordinators never coexist for longer than one message delay.',
   assumes: ASSUMES,
-  source: 'Coulouris et al., bully algorithm: a node that returns announces itself at once',
+  source:
+    'Coulouris et al., bully algorithm: a restarted node with the highest ID announces itself immediately',
   start: (run) => {
     const params = run.params as Params;
     const allowedUs = delayAllowedUs(params);

@@ -44,23 +44,26 @@ function appoints(
   const isAnew = after.c === node && receivers(step, 'NewCoordinator').length > 0;
   if (!isNew && !(isAnew && before.stage === 'halting')) return null;
   if (after.h !== node)
-    return breach(step, `${node} leads and yields to ${after.h ?? 'nobody'}`, [node]);
+    return breach(
+      step,
+      `${node} became the coordinator without halting itself (h = ${after.h ?? 'none'})`,
+      [node],
+    );
   const met = called.get(node) ?? [];
   const missed = step.world.candidates.find((id) => id !== node && !met.includes(id));
   if (missed === undefined) return null;
-  return breach(step, `${node} makes itself coordinator and has not called ${missed}`, [
-    node,
-    missed,
-  ]);
+  return breach(step, `${node} became the coordinator without calling ${missed}`, [node, missed]);
 }
 
 /** Who is answered from above goes no further. */
 function goesOn(step: Step, { node, before, after }: Seen): Breach | null {
   const isTold = before.stage === 'higher' && isAnswer(step, before, 'AreYouThereReply');
   if (!isTold || (after.stage === null && after.s === before.s)) return null;
-  return breach(step, `${node} goes on with its election though ${step.from ?? ''} is there`, [
-    node,
-  ]);
+  return breach(
+    step,
+    `${node} continued its election even though ${step.from ?? ''} replied to AreYouThere`,
+    [node],
+  );
 }
 
 /** A coordinator is accepted only of the node that halted last, and a task only of the coordinator. */
@@ -70,14 +73,23 @@ function obeys(step: Step, { node, before, after }: Seen): Breach | null {
   const isNew = after.c !== before.c && after.c !== null && after.c !== node;
   const mayAccept = handled(step, 'NewCoordinator') && before.h === from && before.s === 'ELECTION';
   if (isNew && !(mayAccept && after.c === from)) {
-    return breach(step, `${node} accepts ${after.c ?? ''}, to which it does not yield`, [node]);
+    return breach(
+      step,
+      `${node} accepted ${after.c ?? ''} as coordinator without having been halted by that node`,
+      [node],
+    );
   }
   const works = after.s === 'NORMAL' && before.s !== 'NORMAL' && after.c !== node;
   const mayWork = handled(step, 'Ready') && before.c === from && before.s === 'REORGANIZATION';
-  if (works && !mayWork) return breach(step, `${node} works without a task`, [node]);
+  if (works && !mayWork)
+    return breach(step, `${node} entered the NORMAL state without a task from its coordinator`, [
+      node,
+    ]);
   if (!handled(step, 'Halt')) return null;
   const yields = after.s === 'ELECTION' && after.h === from && after.c === null;
-  return yields ? null : breach(step, `${node} is halted by ${from ?? ''} and goes on`, [node]);
+  return yields
+    ? null
+    : breach(step, `${node} received Halt from ${from ?? ''} but did not stop`, [node]);
 }
 
 /** The type of an answer is that of its call with this behind it. */
@@ -89,7 +101,7 @@ function answers(step: Step, { node, before }: Seen): Breach | null {
   const { from } = step;
   if (type === undefined || from === null) return null;
   if (!receivers(step, `${type}Reply`).includes(from)) {
-    return breach(step, `${node} does not answer ${from}`, [node, from]);
+    return breach(step, `${node} did not reply to ${from}`, [node, from]);
   }
   if (type !== 'AreYouNormal') return null;
   const lies = step.effects.some((effect) => {
@@ -98,18 +110,22 @@ function answers(step: Step, { node, before }: Seen): Breach | null {
     return normal !== (before.s === 'NORMAL');
   });
   return lies
-    ? breach(step, `${node} says that it is normal, or not, and is otherwise`, [node])
+    ? breach(step, `${node} misreported its state in reply to AreYouNormal`, [node])
     : null;
 }
 
 /** Halt goes down, and only those who stopped are told who coordinates and what to do. */
 function addresses(step: Step, { node, after }: Seen, rank: Rank): Breach | null {
   const up = receivers(step, 'Halt').find((to) => rank(to) > rank(node));
-  if (up !== undefined) return breach(step, `${node} halts ${up}, which is above it`, [node, up]);
+  if (up !== undefined)
+    return breach(step, `${node} sent Halt to ${up}, which has a higher ID`, [node, up]);
   const told = [...receivers(step, 'NewCoordinator'), ...receivers(step, 'Ready')];
   const stranger = told.find((to) => !after.up.includes(to));
   if (stranger === undefined) return null;
-  return breach(step, `${node} leads ${stranger}, which has not stopped for it`, [node, stranger]);
+  return breach(step, `${node} acted as coordinator of ${stranger} without halting it first`, [
+    node,
+    stranger,
+  ]);
 }
 
 /** The coordinator that hears that somebody is not normal holds an election. */
@@ -117,9 +133,11 @@ function cares(step: Step, { node, before }: Seen): Breach | null {
   if (!isAnswer(step, before, 'AreYouNormalReply')) return null;
   const { normal } = step.message as unknown as NormalAnswer;
   if (normal || step.effects.some((effect) => effect.do === 'attempt')) return null;
-  return breach(step, `${node} hears that ${step.from ?? ''} is not normal and does nothing`, [
-    node,
-  ]);
+  return breach(
+    step,
+    `${node} learned that ${step.from ?? ''} is not in the NORMAL state but did not start an election`,
+    [node],
+  );
 }
 
 /** The timer that a node must have: whatever it waits for ends. */
@@ -133,7 +151,9 @@ function waitsForEver(step: Step, { node, after }: Seen): Breach | null {
   const wanted = waitOf(after, node);
   if (wanted === 'check' && step.world.candidates.length === 1) return null;
   if (step.world.node(node).timers.some(({ name }) => name === wanted)) return null;
-  return breach(step, `${node} waits without end: no ${wanted} is running`, [node]);
+  return breach(step, `${node} will wait forever because its ${wanted} timer is not running`, [
+    node,
+  ]);
 }
 
 /** When a node called, by its own clock, and how long it must wait for the answer. */
@@ -155,7 +175,7 @@ function waitsOut(
   if (!isEnd || !isOpen || step.byHand || open === undefined) return null;
   const waitedUs = step.world.node(node).clock.localUs - open.localUs;
   if (waitedUs >= open.waitUs) return null;
-  const why = `${node} gives a call up after ${waitedUs / 1000} ms; it must wait ${open.waitUs / 1000} ms`;
+  const why = `${node} gave up on a call after only ${waitedUs / 1000} ms instead of ${open.waitUs / 1000} ms`;
   return breach(step, why, [node]);
 }
 
@@ -174,9 +194,9 @@ export const procedures: Property = onlyIn('original', {
   id: 'B9',
   kind: 'MUST',
   claim:
-    'Nobody becomes leader before it has asked everybody above it and stopped everybody below it.',
+    'No node becomes the coordinator until it has checked every higher node and halted every lower node.',
   assumes: '',
-  source: 'Garcia-Molina 1982, Bully algorithm, its procedures',
+  source: 'Garcia-Molina 1982, procedures of the Bully algorithm',
   start: ({ rank }) => {
     const called = history<NodeId, readonly NodeId[]>();
     const opened = history<NodeId, Opened>();

@@ -41,7 +41,7 @@ function announces(step: Step, seen: Stepped, rank: Rank): Breach | null {
   // Who leads may say so again.
   const leads = seen.before.leader === seen.node && seen.after.leader === seen.node;
   if (announced === undefined || leads || comesBack(step, seen, rank)) return null;
-  return breach(step, `${seen.node} announces a leader, though nothing of its own came back`, [
+  return breach(step, `${seen.node} announced a coordinator before its own message had returned`, [
     seen.node,
   ]);
 }
@@ -57,7 +57,11 @@ function namesBest(step: Step, { node }: Stepped, rank: Rank): Breach | null {
     winner === 'max' ? rank(one) > rank(leader) : rank(one) < rank(leader),
   );
   if (better === undefined) return null;
-  return breach(step, `${node} names ${leader}, though ${better} on the list is better`, [node]);
+  return breach(
+    step,
+    `${node} announced ${leader} as coordinator even though ${better} is on the list and outranks it`,
+    [node],
+  );
 }
 
 /** Who comes to lead has won, was announced, was named by the scenario, or found nobody else. */
@@ -73,13 +77,14 @@ function comesToLead(step: Step, seen: Stepped, rank: Rank): Breach | null {
   if (isNamed || isAlone || comesBack(step, seen, rank)) return null;
   // What is chosen by hand is told as the command; a timer that ran out has no message.
   if (step.event.kind === 'command' && message === null) return null;
-  return breach(step, `${node} leads, though its id has not come back`, [node]);
+  return breach(step, `${node} became the coordinator before its ID had returned`, [node]);
 }
 
 export const wonByReturn: Property = {
   id: 'G1',
   kind: 'MUST',
-  claim: 'Only who has won is announced: its id, or the list, has gone all the way round.',
+  claim:
+    'A coordinator is announced only after its ID, or the list, has traveled all the way around the ring.',
   assumes: '',
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
   start: ({ rank }) =>
@@ -104,7 +109,9 @@ function passesWorse(step: Step, { node, before }: Stepped, rank: Rank): Breach 
     const id = Number(message['id']);
     const isWorse = winner === 'max' ? id < own : id > own;
     if (message.type !== type || !isWorse) continue;
-    return breach(step, `${node} passes on id ${id}, though its own, ${own}, is better`, [node]);
+    return breach(step, `${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`, [
+      node,
+    ]);
   }
   return null;
 }
@@ -116,13 +123,16 @@ function multiplies(step: Step, { node, before, after }: Stepped): Breach | null
   const came = handled(step) !== null || isSentAgain ? 1 : 0;
   const went = sent(step).length;
   if (went <= came) return null;
-  return breach(step, `${node} sends ${went} messages round for ${came} that came`, [node]);
+  return breach(step, `${node} sent more ring messages (${went}) than it received (${came})`, [
+    node,
+  ]);
 }
 
 export const passesOn: Property = {
   id: 'G5',
   kind: 'MUST',
-  claim: 'Nobody passes on an id that it should stop, and messages do not multiply on their way.',
+  claim:
+    'No node forwards an ID that it should discard, and forwarding never creates extra messages.',
   assumes: '',
   source: 'Chang, Roberts 1979; Hirschberg, Sinclair 1980',
   start: ({ rank }) =>

@@ -24,16 +24,17 @@ function checkCounts(step: Step, n: number, began: readonly NodeId[], round: Rou
       outside(step, 'ELECTED messages', announced, [n, n])
     );
   }
-  return outside(step, 'messages in all', election + announced, [2 * n, 3 * n - 1]);
+  return outside(step, 'messages in total', election + announced, [2 * n, 3 * n - 1]);
 }
 
 export const messageCounts: Property = {
   id: 'G4',
   kind: 'COUNT',
   claim:
-    'On a ring of n nodes, an election that one node begins takes 2n to 3n - 1 messages; if all begin, it takes at most n(n + 1)/2 + n.',
-  assumes: `${ASSUMES} No message overtakes another.`,
-  source: 'Chang, Roberts 1979; Coulouris et al., ring-based election: 3n - 1 at worst',
+    'On a ring of n nodes, an election with one initiator takes 2n to 3n - 1 messages. If all nodes are initiators, it takes at most n(n + 1)/2 + n.',
+  assumes: `${ASSUMES} Messages are not reordered.`,
+  source:
+    'Chang, Roberts 1979; Coulouris et al., ring-based election: 3n - 1 messages in the worst case',
   start: (run) => {
     const { variant } = run.params as RingParams;
     const n = run.candidates.length;
@@ -58,7 +59,7 @@ export const messageCounts: Property = {
       assumed: (ledger, world) => {
         const assumed = assumedOf(run, ledger, world, round);
         if (!assumed.held || ledger.reordered === 0) return assumed;
-        return { held: false, why: 'a message overtook another' };
+        return { held: false, why: 'messages were reordered' };
       },
       occurred: () => done.get('counted') === true,
     });

@@ -26,11 +26,11 @@ function describeViolation(world: WorldView, run: RunFacts, contenders: readonly
   const leaderless = live.find((id) => getLeader(id) === null);
   const leader = getLeader(first);
   if (leader === null || leaderless !== undefined) {
-    return `${prefix}the election has died out: ${leaderless} knows no leader`;
+    return `${prefix}the election stalled, leaving ${leaderless} without a coordinator`;
   }
   const dissenter = live.find((id) => getLeader(id) !== leader);
   if (dissenter !== undefined) {
-    return `${prefix}the election ended without agreement: ${first} takes ${leader} for the leader, and ${dissenter} takes ${getLeader(dissenter)}`;
+    return `${prefix}the election ended without agreement: ${first} recognizes ${leader} as coordinator, but ${dissenter} recognizes ${getLeader(dissenter)}`;
   }
   // A winner that crashes while it is being announced has still won.
   const eligible = contenders.filter((id) => isUp(id) || id === leader);
@@ -41,7 +41,8 @@ function describeViolation(world: WorldView, run: RunFacts, contenders: readonly
 export const oneWinner: Property = {
   id: 'G2',
   kind: 'IF',
-  claim: 'An election ends with one winner, the best live node, and every live node learns it.',
+  claim:
+    'Every election has exactly one winner, the top-ranked live node, and every live node learns the result.',
   assumes: ASSUMES,
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
   start: (run) => {
@@ -65,7 +66,7 @@ export const oneWinner: Property = {
         return why === '' ? null : breach(step, why, run.candidates);
       },
       assumed: (ledger, world) => assumedOf(run, ledger, world, round),
-      remark: () => (round.lastBeginUs() === null ? 'nobody began an election' : ''),
+      remark: () => (round.lastBeginUs() === null ? 'no node started an election' : ''),
     });
   },
 };
@@ -84,7 +85,7 @@ export const soonOver: Property = {
   id: 'G3',
   kind: 'IF',
   liveness: true,
-  claim: 'An election is over after a few times round the ring.',
+  claim: 'Every election finishes within a few trips around the ring.',
   assumes: ASSUMES,
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Liveness',
   start: (run) => {
@@ -107,11 +108,11 @@ export const soonOver: Property = {
           return up && state !== null && takesPart(state as RingState);
         });
         if (busy === undefined) return null;
-        const why = `${busy} still knows no leader ${(world.us - since) / 1000} ms after somebody last began`;
+        const why = `${busy} still has no coordinator ${(world.us - since) / 1000} ms after the last election started`;
         return { event: world.events - 1, us: world.us, why, nodes: [busy] };
       },
       assumed: (ledger, world) => assumedOf(run, ledger, world, round),
-      remark: () => (round.lastBeginUs() === null ? 'nobody began an election' : ''),
+      remark: () => (round.lastBeginUs() === null ? 'no node started an election' : ''),
     });
   },
 };

@@ -10,7 +10,7 @@ import type { Assumed, Ledger, RunFacts } from '../types';
 import { began, handled, isToken, sent, stepped, takesPart } from './view';
 
 export const ASSUMES =
-  'No node crashes or pauses, and no message is lost, doubled or late. Overlapping elections need FIFO channels.';
+  'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
 
 /** What is on its way round, and who began. */
 export interface Round {
@@ -59,7 +59,8 @@ export function roundOf(candidates: readonly NodeId[]): Round {
       const state = step.world.node(id).state as RingState | null;
       return state !== null && id !== step.node && takesPart(state);
     });
-    spoilt.now = broken === undefined ? '' : `${broken} took part in an election before this one`;
+    spoilt.now =
+      broken === undefined ? '' : `${broken} was still a participant in an earlier election`;
   };
   return {
     memory: [afloat, began_, last, counted, spoilt, behind, overlap],
@@ -111,15 +112,16 @@ export function roundOf(candidates: readonly NodeId[]): Round {
 function failing(ledger: Ledger, { ackWaitUs }: RingParams): string {
   if (ledger.crashes > 0) return 'a node crashed';
   if (ledger.lost > 0) return 'a message was lost';
-  if (ledger.duplicated > 0) return 'a message was doubled';
-  if (ledger.cut > 0) return 'a message ended at a cut';
+  if (ledger.duplicated > 0) return 'a message was duplicated';
+  if (ledger.cut > 0) return 'a message was dropped because a network link was down';
   if (ledger.blocked > 0) return 'a message was blocked';
-  if (ledger.byHand > 0) return 'a person decided when something happens';
+  if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
   if (ackWaitUs === null) return '';
   if (ledger.pauseUsMax > 0) return 'a node paused';
   if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
   // A little is left for clocks that all run slow.
-  if (ledger.delayUsMax * 2 >= ackWaitUs) return 'an acknowledgement can come too late';
+  if (ledger.delayUsMax * 2 >= ackWaitUs)
+    return 'an acknowledgment can arrive after the ACK timeout';
   return '';
 }
 
@@ -138,8 +140,8 @@ export function assumedOf(
   const why =
     failing(ledger, params) ||
     (down === undefined ? '' : `${down} is down, so the ring is broken`) ||
-    (isWhole ? '' : 'a link is cut') ||
-    (world.holding.length > 0 ? 'a person holds back what falls due' : '') ||
+    (isWhole ? '' : 'a network link is down') ||
+    (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
     spoilt() ||
     // Its winner is the best of those who stand: who stands, the announcement has not been told.
     (params.variant === 'passive' ? behind() : '') ||

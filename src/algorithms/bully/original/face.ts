@@ -26,18 +26,18 @@ function look(
   return { word: `word.${word}`, initial, shape, colour };
 }
 
-const THERE = look('there', 'T?', 'request', 'ask');
+const THERE = look('there', 'AT', 'request', 'ask');
 /** An answer from above: neither yes nor no, but word that somebody higher is there. */
-const HERE = look('here', 'H', 'answer', 'quiet');
-const NORMAL = look('normal', 'N?', 'routine', 'quiet');
-const IS_NORMAL = look('isNormal', 'N', 'routine', 'quiet');
-const NOT_NORMAL = look('notNormal', '!', 'refusal', 'no');
+const HERE = look('here', 'ATR', 'answer', 'quiet');
+const NORMAL = look('normal', 'AN', 'routine', 'quiet');
+const IS_NORMAL = look('isNormal', 'ANR', 'routine', 'quiet');
+const NOT_NORMAL = look('notNormal', 'ANR', 'refusal', 'no');
 const HALT = look('halt', 'H', 'request', 'ask');
-const HALTED = look('halted', 'H', 'grant', 'yes');
-const COORDINATOR = look('coordinator', 'C', 'announce', 'lead');
-const AGREED = look('agreed', 'ok', 'answer', 'quiet');
+const HALTED = look('halted', 'HR', 'grant', 'yes');
+const COORDINATOR = look('coordinator', 'NC', 'announce', 'lead');
+const AGREED = look('agreed', 'NCR', 'answer', 'quiet');
 const READY = look('ready', 'R', 'announce', 'lead');
-const IS_READY = look('isReady', 'ok', 'answer', 'quiet');
+const IS_READY = look('isReady', 'RR', 'answer', 'quiet');
 
 /** Who stopped, who is asked still, who is silent: the calls to those below, in list order. */
 function halted(s: OriginalState, world: WorldView, node: NodeId): Ornament {

@@ -22,13 +22,15 @@ type S = OriginalState;
 
 function named(step: Step, isNamed: boolean): Guard {
   const found = step.effects.some((effect) => effect.do === 'becomes' && effect.why === 'seated');
-  const text = isNamed ? 'the scenario names a leader' : 'the scenario names no leader';
+  const text = isNamed
+    ? 'the scenario sets an initial leader'
+    : 'the scenario has no initial leader';
   return guard(text, '', found === isNamed);
 }
 
 function stageIs(s: S, ...wanted: readonly Stage[]): Guard {
-  const text = `i is at ${wanted.map((one) => one ?? 'no call').join(' or ')}`;
-  return guard(text, s.stage ?? 'no call', wanted.includes(s.stage));
+  const text = `the call stage is ${wanted.map((one) => one ?? 'idle').join(' or ')}`;
+  return guard(text, s.stage ?? 'idle', wanted.includes(s.stage));
 }
 
 function below(step: Step): number {
@@ -36,12 +38,12 @@ function below(step: Step): number {
 }
 
 function some(what: string, count: number, wanted: boolean): Guard {
-  return guard(`${wanted ? 'a' : 'no'} node is ${what}`, `${count}`, count > 0 === wanted);
+  return guard(`${wanted ? 'at least one' : 'no'} node ${what}`, `${count}`, count > 0 === wanted);
 }
 
 /** The call that is open was the last of its stage, or was not. */
 function last({ calling }: S, isLast: boolean): Guard {
-  const text = isLast ? 'that was the last to call' : 'there are more to call';
+  const text = isLast ? 'this was the last node to call' : 'there are more nodes to call';
   return guard(text, calling.join(', '), (calling.length === 1) === isLast);
 }
 
@@ -49,8 +51,8 @@ function last({ calling }: S, isLast: boolean): Guard {
 
 function awaits(s: S, m: Call, from: string, isAwaited: boolean): Guard {
   const found = s.stage !== null && m.call === s.call && s.calling[0] === from;
-  const text = isAwaited ? 'i waits for this answer' : 'i does not wait for this answer';
-  const value = `calls ${shown(s.calling[0])}, number ${s.call}; this is ${m.call} of ${from}`;
+  const text = isAwaited ? 'i is waiting for this reply' : 'i is not waiting for this reply';
+  const value = `expected call ${s.call} from ${shown(s.calling[0])}; received call ${m.call} from ${from}`;
   return guard(text, value, found === isAwaited);
 }
 
@@ -97,7 +99,8 @@ const elects = (step: Step): boolean =>
 
 /** Step 1 of an election that is called in this step. */
 const asks = (isSome: boolean): Ask => {
-  return (step) => (elects(step) ? [some('above i', higher(step).length, isSome)] : null);
+  return (step) =>
+    elects(step) ? [some('has a higher ID than i', higher(step).length, isSome)] : null;
 };
 
 const nobodyAbove = asks(false);
@@ -113,7 +116,7 @@ function stateOf(step: Step): S | null {
 
 /** Step 3: from step 2 that has nobody to call, or from its last call. */
 const appoints: Ask = (step) => {
-  if (applies(halts(step))) return [some('below i', below(step), false)];
+  if (applies(halts(step))) return [some('has a lower ID than i', below(step), false)];
   const s = stateOf(step);
   if (s === null || !(applies(haltAnswered(step)) || applies(haltSilent(step)))) return null;
   return [last(s, true)];
@@ -127,7 +130,7 @@ const handsOut: Ask = (step) => {
   if (s === null) return null;
   if (applies(appoints(step))) {
     const up = applies(haltAnswered(step)) ? 1 : applies(haltSilent(step)) ? s.up.length : 0;
-    return [some('in Up', up, false)];
+    return [some('is in Up', up, false)];
   }
   return applies(informed(step)) ? [last(s, true)] : null;
 };
@@ -138,7 +141,7 @@ const begins: Ask = (step) => {
   const s = stateOf(step);
   if (s === null) return null;
   if (applies(handsOut(step))) {
-    return [some('in Up', applies(informed(step)) ? s.up.length : 0, false)];
+    return [some('is in Up', applies(informed(step)) ? s.up.length : 0, false)];
   }
   return applies(ready(step)) ? [last(s, true)] : null;
 };
@@ -193,7 +196,7 @@ export const guards: Guards = {
     equals('s', s.s, ['NORMAL']),
     guard('c = i', shown(s.c), s.c === node),
     stageIs(s, null),
-    guard('there are others', `${world.candidates.length - 1}`, world.candidates.length > 1),
+    guard('there are other nodes', `${world.candidates.length - 1}`, world.candidates.length > 1),
   ]),
   CK2: normal(true),
   CK3: normal(false),

@@ -5,16 +5,16 @@
 import type { RuleText } from '../../../engine/protocol';
 
 const PAPER = 'Garcia-Molina 1982, Bully algorithm';
-const OURS = 'our choice, where the paper leaves it open';
+const OURS = 'Conclave’s choice (not specified in the paper)';
 
 const RECOVERY = 'Recovery';
-const ELECTION = 'Election(): is anyone above alive?';
-const HALTING = 'Election(): halt those below';
-const APPOINTING = 'Election(): the new coordinator';
-const TASK = 'Election(): the task';
-const CALLED = 'When called';
-const CHECK = 'Check: are all normal?';
-const TIMEOUT = 'Timeout: is the coordinator there?';
+const ELECTION = 'Election(): check the higher nodes';
+const HALTING = 'Election(): halt the lower nodes';
+const APPOINTING = 'Election(): announce the new coordinator';
+const TASK = 'Election(): distribute the task';
+const CALLED = 'Handling calls';
+const CHECK = 'Check: poll the other nodes';
+const TIMEOUT = 'Timeout: detect a failed coordinator';
 
 function rule(
   id: string,
@@ -27,65 +27,77 @@ function rule(
 
 export const rules: readonly RuleText[] = [
   rule('RC1', RECOVERY, ['on start or restart: s := ELECTION; h := none; Election()']),
-  rule('RC2', RECOVERY, ['if the scenario names a leader: c := leader; s := NORMAL'], 'scenario'),
+  rule(
+    'RC2',
+    RECOVERY,
+    ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
+    'Scenario setup',
+  ),
   rule('AS1', ELECTION, [
-    'if a node is above i:',
-    '  call AreYouThere of them, the next one first',
+    'if any node has a higher ID than i:',
+    '  call AreYouThere on each one, in ascending order',
   ]),
-  rule('AS2', ELECTION, ['on an answer: return, that node takes over']),
-  rule('AS3', ELECTION, ['on none within T: it is down, call the next']),
+  rule('AS2', ELECTION, ['on reply: return (that node takes over)']),
+  rule('AS3', ELECTION, ['on timeout T: assume the node is down; call the next node']),
   rule('HA1', HALTING, [
-    'if nobody above answers, or nobody is above i:',
+    'if no higher node replies, or i has the highest ID:',
     '  s := ELECTION; h := i; Up := {}',
-    '  call Halt of those below, the highest first',
+    '  call Halt on each lower node, in descending order',
   ]),
-  rule('HA2', HALTING, ['on an answer of j: add j to Up; call the next']),
-  rule('HA3', HALTING, ['on none within T: it is down, call the next']),
+  rule('HA2', HALTING, ['on reply from j: add j to Up; call the next node']),
+  rule('HA3', HALTING, ['on timeout T: assume the node is down; call the next node']),
   rule('NC1', APPOINTING, [
-    'when all below were called:',
+    'when all lower nodes have been called:',
     '  c := i; s := REORGANIZATION',
-    '  call NewCoordinator of those in Up',
+    '  call NewCoordinator on each node in Up',
   ]),
-  rule('NC2', APPOINTING, ['on an answer: call the next']),
-  rule('NC3', APPOINTING, ['on none within T, to this or to Ready: Election() anew']),
-  rule('RD1', TASK, ['when all in Up know:', '  d := the task', '  call Ready(d) of those in Up']),
-  rule('RD2', TASK, ['on an answer: call the next']),
-  rule('NO1', TASK, ['when all in Up are ready: s := NORMAL']),
-  rule('AN1', CALLED, ['AreYouThere of j: answer']),
-  rule('AN2', CALLED, ['AreYouNormal of j: answer whether s = NORMAL']),
-  rule('HL1', CALLED, ['Halt of j: s := ELECTION; h := j', '  stop any election of i; answer']),
+  rule('NC2', APPOINTING, ['on reply: call the next node']),
+  rule('NC3', APPOINTING, ['if NewCoordinator or Ready times out: restart Election()']),
+  rule('RD1', TASK, [
+    'when all nodes in Up have replied:',
+    '  d := the task',
+    '  call Ready(d) on each node in Up',
+  ]),
+  rule('RD2', TASK, ['on reply: call the next node']),
+  rule('NO1', TASK, ['when all nodes in Up are ready: s := NORMAL']),
+  rule('AN1', CALLED, ['on AreYouThere from j: reply']),
+  rule('AN2', CALLED, ['on AreYouNormal from j: reply yes if s = NORMAL, else no']),
+  rule('HL1', CALLED, [
+    'on Halt from j: s := ELECTION; h := j',
+    '  abandon any election in progress; reply',
+  ]),
   rule('NC4', CALLED, [
-    'NewCoordinator of j, if h = j and s = ELECTION:',
-    '  c := j; s := REORGANIZATION; answer',
+    'on NewCoordinator from j, if h = j and s = ELECTION:',
+    '  c := j; s := REORGANIZATION; reply',
   ]),
-  rule('NC5', CALLED, ['NewCoordinator of j, else: answer, no more']),
+  rule('NC5', CALLED, ['on any other NewCoordinator: reply without changing state']),
   rule('RD3', CALLED, [
-    'Ready(x) of j, if c = j and s = REORGANIZATION:',
-    '  d := x; s := NORMAL; answer',
+    'on Ready(x) from j, if c = j and s = REORGANIZATION:',
+    '  d := x; s := NORMAL; reply',
   ]),
-  rule('RD4', CALLED, ['Ready(x) of j, else: answer, no more']),
-  rule('LA1', CALLED, ['an answer that i no longer waits for: nothing'], OURS),
+  rule('RD4', CALLED, ['on any other Ready(x): reply without changing state']),
+  rule('LA1', CALLED, ['on a late reply: ignore it'], OURS),
   rule(
     'DL2',
-    'At the deadline of any wait',
+    'When any timeout is reached',
     ['handle the messages that arrive at this instant, then time out'],
     `${PAPER}: the timeout T is an upper bound, so a reply may take exactly T`,
   ),
   rule('CK1', CHECK, [
     'every period, if s = NORMAL and c = i:',
-    '  call AreYouNormal of all others',
+    '  call AreYouNormal on every other node',
   ]),
-  rule('CK2', CHECK, ['on the answer yes: call the next']),
-  rule('CK3', CHECK, ['on the answer no: Election()']),
-  rule('CK4', CHECK, ['on none within T: it is down, call the next']),
+  rule('CK2', CHECK, ['if the reply is yes: call the next node']),
+  rule('CK3', CHECK, ['if the reply is no: Election()']),
+  rule('CK4', CHECK, ['on timeout T: assume the node is down; call the next node']),
   rule('TO1', TIMEOUT, [
-    'nothing heard of c for a period, s = NORMAL or REORGANIZATION:',
-    '  call AreYouThere of c',
+    'if c is silent for one period and s = NORMAL or REORGANIZATION:',
+    '  call AreYouThere on c',
   ]),
-  rule('TO2', TIMEOUT, ['on an answer: nothing']),
-  rule('TO3', TIMEOUT, ['on none: Election()']),
+  rule('TO2', TIMEOUT, ['on reply: do nothing']),
+  rule('TO3', TIMEOUT, ['on timeout: Election()']),
   rule('TO4', TIMEOUT, [
-    'nothing happened for long, s = ELECTION: Election()',
-    '(or c = i, s = REORGANIZATION, and a node above was alive)',
+    'if coordWait expires and s = ELECTION: Election()',
+    '(also if c = i, s = REORGANIZATION and a higher node was alive)',
   ]),
 ];

@@ -8,62 +8,62 @@ const words = {
   'role.leader': 'coordinator',
   'role.appointing': 'reorganizing',
   'role.follower': 'normal',
-  'role.preparing': 'knows the new leader',
-  'role.asking': 'asks those above it',
-  'role.halting': 'makes the others yield',
-  'role.halted': 'yields',
-  'word.there': 'There?',
-  'word.here': 'Here',
-  'word.normal': 'Normal?',
-  'word.isNormal': 'Normal',
-  'word.notNormal': 'Not normal',
-  'word.halt': 'Halt',
-  'word.halted': 'Halted',
-  'word.coordinator': 'I coordinate',
-  'word.agreed': 'Heard',
+  'role.preparing': 'awaiting task',
+  'role.asking': 'checking higher nodes',
+  'role.halting': 'halting lower nodes',
+  'role.halted': 'halted',
+  'word.there': 'Alive?',
+  'word.here': 'Alive',
+  'word.normal': 'Working?',
+  'word.isNormal': 'Working',
+  'word.notNormal': 'Not working',
+  'word.halt': 'Stop',
+  'word.halted': 'Stopped',
+  'word.coordinator': 'I’m the leader',
+  'word.agreed': 'Noted',
   'word.ready': 'Your task',
   'word.isReady': 'Got it',
-  'wait.check': 'next look at the others',
-  'wait.silence': 'patience with a silent coordinator',
-  'wait.pingWait': 'wait for the coordinator to answer',
-  'wait.callWait': 'wait for an answer',
-  'wait.coordWait': 'wait for the election to end',
-  'until.check': 'time until it checks on the others',
-  'until.silence': 'time until it asks its leader',
-  'until.callWait': 'time those above have to answer',
-  'until.pingWait': 'time its leader has to answer',
-  'until.coordWait': 'time until it begins an election itself',
-  'original.halted': 'yielded to it',
-  'original.yields': 'yields to',
+  'wait.check': 'check timer',
+  'wait.silence': 'coordinator inactivity timeout',
+  'wait.pingWait': 'coordinator reply timeout',
+  'wait.callWait': 'call timeout',
+  'wait.coordWait': 'election timeout',
+  'until.check': 'time until the next status check',
+  'until.silence': 'time until it checks on the coordinator',
+  'until.callWait': 'time left for a higher node to reply',
+  'until.pingWait': 'time left for the coordinator to reply',
+  'until.coordWait': 'election timeout',
+  'original.halted': 'nodes halted',
+  'original.yields': 'halted by',
 };
 
 /** Why a role changed. */
 const why = {
-  'why.recovered': 'it started',
-  'why.silence': 'nobody above it answered',
-  'why.suspects': 'its coordinator seems dead',
-  'why.notNormal': 'a node is not normal',
-  'why.lostOne': 'a node it counted on does not answer',
-  'why.standstill': 'nothing came of the election',
-  'why.answered': 'a node above it is there',
-  'why.haltedAll': 'all below it have stopped',
-  'why.allReady': 'all have answered',
-  'why.halted': 'a node above it halted it',
-  'why.appointed': 'who halted it coordinates',
-  'why.ready': 'it has its task',
-  'why.seated': 'the scenario begins so',
+  'why.recovered': 'it has just started',
+  'why.silence': 'no node with a higher ID replied',
+  'why.suspects': 'it suspects that the coordinator has crashed',
+  'why.notNormal': 'another node is not in the NORMAL state',
+  'why.lostOne': 'a node that it had halted stopped replying',
+  'why.standstill': 'the election did not finish in time',
+  'why.answered': 'a node with a higher ID is alive',
+  'why.haltedAll': 'it has halted all live nodes with lower IDs',
+  'why.allReady': 'all the halted nodes have replied to Ready',
+  'why.halted': 'it was halted by a node with a higher ID',
+  'why.appointed': 'the node that halted it became the coordinator',
+  'why.ready': 'it has received its task',
+  'why.seated': 'the scenario starts with a coordinator in place',
 };
 
 /** What brought an election about, by key. */
 const CAUSES: readonly (readonly [cause: string, because: string])[] = [
-  ['first', '{{node}} starts.'],
-  ['again', '{{node}} is back and remembers nothing.'],
-  ['silentCoordinator', '{{c}} has not told {{node}} that it is there and counts as dead.'],
-  ['doubts', '{{node}} takes {{c}} for dead.'],
-  ['made', '{{node}} is made to hold an election.'],
-  ['notNormal', '{{from}} is not normal, so {{node}} begins an election.'],
-  ['lostOne', '{{down}} has not answered {{node}}, which begins anew.'],
-  ['standstill', 'Nothing has come of the election that {{node}} waited for.'],
+  ['first', '{{node}} starts up.'],
+  ['again', '{{node}} restarts with no saved state.'],
+  ['silentCoordinator', '{{node}} gets no reply from {{c}} and suspects a crash.'],
+  ['doubts', '{{node}} suspects that {{c}} has crashed.'],
+  ['made', '{{node}} is forced to start an election.'],
+  ['notNormal', '{{node}} learns that {{from}} is not in the NORMAL state.'],
+  ['lostOne', '{{node}} gets no reply from {{down}} and starts over.'],
+  ['standstill', '{{node}} times out waiting for the election to finish.'],
 ];
 
 /** One text for each cause: the cause, then what is done. `never`: what cannot bring that about. */
@@ -81,15 +81,17 @@ function after(
 }
 
 const election = {
-  ...after('asks', '{{node}} asks whether anyone above it is there, {{to}} first.'),
+  ...after('asks', 'It sends AreYouThere to each higher node, starting with {{to}}.'),
   // Nobody halts the highest, so that it never stands still.
-  ...after('halts', 'Nobody is above {{node}}, so it halts those below it, {{to}} first.', [
-    'standstill',
-  ]),
+  ...after(
+    'halts',
+    'It has the highest ID, so it sends Halt to each lower node, starting with {{to}}.',
+    ['standstill'],
+  ),
   'say.halts.silence':
-    'Nobody above {{node}} has answered, so it halts those below it, {{to}} first.',
+    '{{node}} gets no reply from any higher node, so it sends Halt to each lower node, starting with {{to}}.',
   // The only node has nobody to miss, to hear of or to wait for.
-  ...after('alone', '{{node}} is the only node and leads.', [
+  ...after('alone', 'It is the only node, so it becomes the coordinator.', [
     'silentCoordinator',
     'doubts',
     'notNormal',
@@ -97,95 +99,107 @@ const election = {
     'standstill',
   ]),
   'say.alone.silence':
-    'Nobody above {{node}} has answered and nobody is below it, so it leads alone.',
-  'say.seatedLeader': '{{node}} already leads when this run begins.',
-  'say.seatedFollower': '{{node}} already follows {{c}} when this run begins.',
+    '{{node}} gets no reply from any higher node and has the lowest ID. It becomes the coordinator with no followers.',
+  'say.seatedLeader': '{{node}} is already the coordinator when the run starts.',
+  'say.seatedFollower': '{{node}} is already following {{c}} when the run starts.',
   'say.higherThere':
-    '{{from}} answers: its number is higher, so {{node}} leaves the election to {{from}}.',
-  'say.higherSilent': '{{down}} does not answer {{node}} and counts as down. {{node}} asks {{to}}.',
-  'say.stopped': '{{from}} has stopped and yields to {{node}}, which halts {{to}} next.',
-  'say.lowerSilent': '{{down}} does not answer {{node}} and counts as down. {{node}} halts {{to}}.',
+    '{{from}} replies and has a higher ID, so {{node}} leaves the election to {{from}}.',
+  'say.higherSilent':
+    '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
+  'say.stopped': '{{from}} confirms that it has halted, so {{node}} sends Halt to {{to}} next.',
+  'say.lowerSilent':
+    '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
   'say.appoints':
-    '{{from}} is the last to yield: {{node}} has won and tells those that yielded, {{to}} first.',
+    '{{from}} is the last node to halt, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
   'say.appointsAfterSilence':
-    '{{down}} does not answer and counts as down: {{node}} has won and tells those that yielded, {{to}} first.',
-  'say.allBelowSilent': 'Nobody below {{node}} has answered, so it leads alone.',
-  'say.agrees': '{{from}} has answered {{node}}, the new coordinator, which tells {{to}} next.',
+    '{{down}} is the last node and does not reply, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
+  'say.allBelowSilent':
+    '{{node}} gets no reply from any lower node. It becomes the coordinator with no followers.',
+  'say.agrees':
+    '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
   'say.handsOut':
-    '{{from}} has answered as the last: all that stopped know who coordinates. {{node}} hands out the task, to {{to}} first.',
-  'say.isReady': '{{from}} has answered. {{node}} hands {{to}} its share of the work next.',
-  'say.begins': '{{from}} has answered as the last: the work under {{node}} begins.',
+    '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
+  'say.isReady': '{{from}} acknowledges the task, so {{node}} sends Ready to {{to}} next.',
+  'say.begins':
+    '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
 };
 
 const called = {
-  'say.here': '{{node}} tells {{from}} that it is there.',
+  'say.here': '{{node}} replies to AreYouThere from {{from}} to show that it is alive.',
   'say.normal':
-    '{{node}} tells {{from}} that it is normal. {{from}} would hold an election otherwise.',
-  'say.notNormal': '{{node}} tells {{from}} that it is not normal: it is in {{s}}.',
-  'say.halted': '{{node}} stops and yields to {{from}}.',
-  'say.halted.leader': '{{node}} stops, leads no longer and yields to {{from}}.',
-  'say.halted.candidate': '{{node}} stops its own election and yields to {{from}}.',
-  'say.accepts': '{{node}} accepts {{from}}, which halted it, as its coordinator.',
+    '{{node}} reports to {{from}} that it is in the NORMAL state. Any other state would trigger an election.',
+  'say.notNormal':
+    '{{node}} reports to {{from}} that it is not in the NORMAL state. Its current state is {{s}}.',
+  'say.halted': '{{node}} receives Halt from {{from}} and stops work.',
+  'say.halted.leader': '{{node}} receives Halt from {{from}} and steps down as coordinator.',
+  'say.halted.candidate': '{{node}} receives Halt from {{from}} and abandons its own election.',
+  'say.accepts': '{{node}} accepts {{from}}, the node that halted it, as its coordinator.',
   'say.refuses':
-    '{{node}} does not accept {{from}} as its coordinator: it does not wait for {{from}}.',
+    '{{node}} does not accept {{from}} as its coordinator, because it is not waiting for NewCoordinator from {{from}}.',
   'say.refuses.nobody':
-    '{{node}} does not accept {{from}} as its coordinator: nobody has halted it since it started.',
-  'say.works': '{{node}} has its task from {{from}} and works.',
-  'say.noTask': '{{node}} takes no task from {{from}}, which is not its coordinator.',
-  'say.late': '{{node}} no longer waits for this answer of {{from}}.',
+    '{{node}} does not accept {{from}} as its coordinator, because it has not been halted since it started up.',
+  'say.works': '{{node}} receives its task from {{from}} and enters the NORMAL state.',
+  'say.noTask': '{{node}} ignores the task from {{from}}, which is not its coordinator.',
+  'say.late': '{{node}} ignores a late reply from {{from}}.',
 };
 
 const watching = {
-  'say.checks': '{{node}} looks after the others: it asks {{to}} first whether it is normal.',
-  'say.isNormal': '{{from}} is normal. {{node}} asks {{to}} next.',
-  'say.allNormal': '{{from}} is normal, and {{node}} has asked everybody: no election is needed.',
+  'say.checks':
+    '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
+  'say.isNormal': '{{from}} reports NORMAL, so {{node}} sends AreYouNormal to {{to}} next.',
+  'say.allNormal':
+    '{{from}} reports NORMAL, and {{node}} has now checked every node. No election is needed.',
   'say.checkSilent':
-    '{{down}} does not answer and counts as down, which is no reason for an election. {{node}} asks {{to}} next.',
+    '{{node}} gets no reply from {{down}} and assumes it is down. No election is needed, so it sends AreYouNormal to {{to}} next.',
   'say.checkEnds':
-    '{{down}} does not answer and counts as down, which is no reason for an election. {{node}} has asked everybody.',
+    '{{node}} gets no reply from {{down}} and assumes it is down. It has now checked every node, and no election is needed.',
   'say.deadline':
     '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
-  'say.misses': '{{node}} misses its coordinator {{c}} and asks whether it is there.',
-  'say.there': '{{from}} is there, so {{node}} has nothing to do.',
+  'say.misses':
+    '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
+  'say.there': '{{from}} confirms that it is alive, so {{node}} keeps it as coordinator.',
 };
 
 const panel = {
   'param.okWaitMs':
-    'How long a call may stay unanswered before the called node counts as down. Safe only if it is at least two message delays: a request and its reply.',
+    'How long a node waits for a reply before it assumes that the other node is down. To be safe, this must be at least one round trip (two message delays).',
   'param.coordinatorWaitMs':
-    'How long a node may stand still in ELECTION before it begins an election itself.',
+    'How long a node waits in the ELECTION state before it starts an election of its own.',
   'param.pingEveryMs':
-    'How often the coordinator asks all others whether they are normal. Who hears nothing of it for so long, and one okWait, asks it.',
-  'param.pingWaitMs': 'How long the coordinator may take to say that it is there.',
-  'var.id': 'Its own id. Nothing else has to survive a crash.',
+    'How often the coordinator sends AreYouNormal to the other nodes. A follower that hears nothing for this long plus okWaitMs sends AreYouThere to the coordinator.',
+  'param.pingWaitMs': 'How long a follower waits for the coordinator to reply to AreYouThere.',
+  'var.id': 'The node’s ID. This is the only state that must survive a crash.',
   'var.s':
-    'Its state. NORMAL: it works. ELECTION: it has stopped. REORGANIZATION: it has a coordinator and no task yet. A crashed node is DOWN.',
-  'var.c': 'Its coordinator. None while it has stopped.',
-  'var.h': 'Who halted it last. It accepts that one as coordinator and nobody else.',
-  'var.d': 'The task it got from its coordinator: here, the nodes that the coordinator counts on.',
-  'var.Up': 'A candidate: the nodes that stopped for it.',
-  'var.calls': 'What it calls others for, and whom it has still to call. One call at a time.',
+    'The node’s state. NORMAL: working on its task. ELECTION: halted. REORGANIZATION: has a coordinator but no task yet. DOWN: crashed.',
+  'var.c': 'The node’s coordinator. Empty while the node is halted.',
+  'var.h':
+    'The node that most recently halted this one. No other node will be accepted as coordinator.',
+  'var.d':
+    'The task assigned by the coordinator. In this simulation, it is the list of nodes that the coordinator believes are up.',
+  'var.Up': 'The nodes that this node has halted as a candidate.',
+  'var.calls':
+    'The current stage and the nodes that remain to be called. Calls are made one at a time.',
   'var.bids':
-    'How many elections it has begun since it started. The page counts with it; the algorithm does not know it.',
+    'The number of elections this node has initiated since it last started up. Only the simulator uses this counter.',
 };
 
 /** What it assumes, and where it differs from its source; the README says more. */
 const about = {
   'about.assumes.1':
-    'That every message arrives within a known time, and that nodes answer within a known time: silence is taken for proof of death.',
+    'The system is synchronous: message delays and processing times have known upper bounds, so a timeout proves that a node has crashed.',
   'about.assumes.2':
-    'That no message is lost, doubled or overtaken, the network is never cut, no node pauses, and everybody knows every id.',
+    'No messages are lost, duplicated or reordered, the network is never partitioned, no node pauses, and every node knows the IDs of all the others.',
   'about.differs.1':
-    'The paper leaves the periods open: here the coordinator looks at the others once a period, and who hears nothing for a period and one call asks it.',
+    'The paper does not specify the check intervals. Here, the coordinator checks the other nodes once per period, and a follower calls the coordinator if it hears nothing for one period plus one call timeout.',
   'about.differs.2':
-    'A node whose own reorganization ended because a node above was alive begins anew after a while (rule TO4): the paper would have it ask itself for ever.',
+    'If a node abandons its reorganization because a higher node is alive, it starts a new election after a timeout (rule TO4). In the paper, the node would keep sending AreYouThere to itself forever.',
   'about.differs.3':
-    'The paper has no terms; the numbers of attempts in the summary are only for the records of this page.',
+    'The algorithm has no terms. The attempt numbers in the summary are assigned by the simulator.',
 };
 
 /** The English texts of the paper's variant by key. */
 export const en: { readonly [key: string]: string } = {
-  toWin: 'A node wins once all below it have yielded or are silent.',
+  toWin: 'A node wins once every lower node has halted or timed out.',
   ...words,
   ...why,
   ...electedTexts,

@@ -29,8 +29,8 @@ const CRASH: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
 
 const torn = cell({
   id: 'bully/partition',
-  what: 'Two leaders, each right for its side (B5).',
-  fault: 'the network is cut in two',
+  what: 'Each side of the partition elects its own coordinator (B5).',
+  fault: 'the network is partitioned',
   properties: ['B4', 'B5'],
   unbroken: ['B4', 'B5'],
   scenario: (seed, isFaulty) =>
@@ -44,8 +44,8 @@ const torn = cell({
 
 const slow = cell({
   id: 'bully/delay-over-wait',
-  what: 'Two leaders for longer than a message takes to arrive (B3).',
-  fault: 'an answer takes longer than it is waited for',
+  what: 'Two coordinators coexist for longer than one message delay (B3).',
+  fault: 'replies take longer than the timeout',
   properties: ['B3', 'B4'],
   scenario: (seed, isFaulty) => ({
     ...five(seed, 2000, [CRASH]),
@@ -56,8 +56,8 @@ const slow = cell({
 
 const shortWait = cell({
   id: 'bully/short-wait',
-  what: 'Two nodes announce themselves: the answer comes after the wait is over.',
-  fault: 'the wait for an answer is 20 ms, messages take 12 to 15; on the other side it is 50',
+  what: 'Two nodes declare themselves coordinator because the OK arrives after the timeout.',
+  fault: 'the OK timeout is 20 ms and messages take 12 to 15 ms (control: a 50 ms timeout)',
   scenario: (seed, isFaulty) => ({
     ...five(seed, 1500, [CRASH]),
     network: { delayMs: [12, 15] },
@@ -68,8 +68,8 @@ const shortWait = cell({
 
 const paused = cell({
   id: 'bully/pause',
-  what: 'Two leaders for longer than a message takes (B3): the paused one was replaced and is not told.',
-  fault: 'the leader pauses for 0.6 s',
+  what: 'The paused coordinator is replaced without knowing it, so two coordinators coexist for longer than one message delay (B3).',
+  fault: 'the coordinator pauses for 0.6 s',
   properties: ['B3', 'B4'],
   scenario: (seed, isFaulty) =>
     five(seed, 1500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 600 }] : []),
@@ -78,8 +78,8 @@ const paused = cell({
 
 const unheard = cell({
   id: 'bully/announcement-lost',
-  what: 'A node never learns who leads, though another has declared itself.',
-  fault: 'announcements to n1 do not arrive',
+  what: 'A new coordinator is elected, but one node never finds out.',
+  fault: 'COORDINATOR messages to n1 are dropped',
   scenario: (seed, isFaulty) =>
     five(seed, 1500, [
       ...(isFaulty ? [{ atMs: 100, do: 'block', types: ['COORDINATOR'], to: 'n1' } as const] : []),
@@ -95,8 +95,8 @@ const unheard = cell({
 
 const oneWay = cell({
   id: 'bully/one-way-cut',
-  what: 'Elections without end: who does not hear the leader asks again and again.',
-  fault: 'nothing from n5 reaches n1, all else is whole',
+  what: 'A node that cannot hear from the coordinator keeps starting new elections.',
+  fault: 'the network link from n5 to n1 is down, and all other links are up',
   scenario: (seed, isFaulty) =>
     five(
       seed,
@@ -108,8 +108,8 @@ const oneWay = cell({
 
 const returns = cell({
   id: 'bully/highest-loops',
-  what: 'A healthy leader has to go at every return of the highest.',
-  fault: 'n5 comes back twice; on the other side it stays away',
+  what: 'A healthy coordinator is replaced every time the highest node restarts.',
+  fault: 'n5 restarts twice (control: it stays down)',
   scenario: (seed, isFaulty) =>
     five(seed, 2500, [
       CRASH,
@@ -131,8 +131,8 @@ function hasty(ppm: number): NonNullable<Scenario['clocks']> {
 
 const drift = cell({
   id: 'bully/clocks-apart',
-  what: 'Two nodes announce themselves: on a fast clock the wait is too short.',
-  fault: 'some clocks run half as fast again; on the other side 0.1 %',
+  what: 'Two nodes declare themselves coordinator because a fast clock makes the timeout expire early.',
+  fault: 'some clocks run 50% fast (control: 0.1% fast)',
   scenario: (seed, isFaulty) => ({
     ...five(seed, 1500, [CRASH]),
     network: { delayMs: [12, 22] },
@@ -143,8 +143,8 @@ const drift = cell({
 
 const lossy = cell({
   id: 'bully/loss',
-  what: 'A lost answer is taken for silence: two lead at once.',
-  fault: 'one message in ten is lost',
+  what: 'A lost reply is mistaken for a crash, which results in two coordinators.',
+  fault: '10% of messages are lost',
   scenario: (seed, isFaulty) => ({
     ...five(seed, 3000, []),
     params: { pingEveryMs: 60 },

@@ -27,8 +27,8 @@ const CRASH: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
 
 const torn = cell({
   id: 'bully/original-partition',
-  what: 'Two coordinators, each right for its side (B5).',
-  fault: 'the network is cut in two',
+  what: 'Each side of the partition elects its own coordinator (B5).',
+  fault: 'the network is partitioned',
   properties: ['B5', 'B9'],
   unbroken: ['B5', 'B9'],
   scenario: (seed, isFaulty) =>
@@ -42,8 +42,8 @@ const torn = cell({
 
 const slow = cell({
   id: 'bully/original-delay-over-wait',
-  what: 'Two have a coordinator each, and not the same (B7): a live node counted as down.',
-  fault: 'an answer takes longer than a call may',
+  what: 'A live node is assumed to be down, so two nodes disagree about the coordinator (B7).',
+  fault: 'replies take longer than the call timeout',
   properties: ['B7', 'B9'],
   scenario: (seed, isFaulty) => ({
     ...five(seed, 3000, [CRASH]),
@@ -54,8 +54,8 @@ const slow = cell({
 
 const paused = cell({
   id: 'bully/original-pause',
-  what: 'Two lead: nobody could halt the one that paused.',
-  fault: 'the coordinator pauses for a second',
+  what: 'The paused coordinator cannot be halted, which results in two coordinators.',
+  fault: 'the coordinator pauses for one second',
   scenario: (seed, isFaulty) =>
     five(seed, 2500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 1000 }] : []),
   isSeen: (run) => ledTogether(run),
@@ -63,8 +63,8 @@ const paused = cell({
 
 const lossy = cell({
   id: 'bully/original-loss',
-  what: 'A lost Halt leaves a node under its old coordinator while a new one leads (B7).',
-  fault: 'one message in ten is lost, and n5 crashes; on the other side it only crashes',
+  what: 'A lost Halt leaves a node following its old coordinator after a new one has taken over (B7).',
+  fault: 'n5 crashes and 10% of messages are lost (control: the crash alone)',
   properties: ['B7', 'B9'],
   scenario: (seed, isFaulty) => ({
     ...five(seed, 3000, [CRASH]),
@@ -75,8 +75,8 @@ const lossy = cell({
 
 const drift = cell({
   id: 'bully/original-clocks-apart',
-  what: 'On a fast clock a call ends before its answer: two coordinators (B7).',
-  fault: 'some clocks run half as fast again; on the other side 0.1 %',
+  what: 'A fast clock makes a call time out before the reply arrives, which results in two coordinators (B7).',
+  fault: 'some clocks run 50% fast (control: 0.1% fast)',
   properties: ['B7', 'B9'],
   scenario: (seed, isFaulty) => {
     const ppm = isFaulty ? 500_000 : 1_000;
@@ -91,8 +91,8 @@ const drift = cell({
 
 const oneWay = cell({
   id: 'bully/original-one-way-cut',
-  what: 'Elections without end: one that does not hear its coordinator asks again and again.',
-  fault: 'nothing from n5 reaches n1, all else is whole',
+  what: 'A node that cannot hear from the coordinator keeps starting new elections.',
+  fault: 'the network link from n5 to n1 is down, and all other links are up',
   scenario: (seed, isFaulty) =>
     five(
       seed,
@@ -104,8 +104,8 @@ const oneWay = cell({
 
 const returns = cell({
   id: 'bully/original-highest-loops',
-  what: 'A healthy coordinator has to stop at every return of the highest.',
-  fault: 'n5 comes back twice; on the other side it stays away',
+  what: 'A healthy coordinator is halted every time the highest node restarts.',
+  fault: 'n5 restarts twice (control: it stays down)',
   scenario: (seed, isFaulty) =>
     five(seed, 4000, [
       CRASH,

@@ -12,6 +12,6 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'bully textbook',
     row: 'duplicate',
-    why: 'Possible and rare: an announcement must be overtaken just as a higher node returns (the example “An announcement that comes too late”).',
+    why: 'A violation is possible but rare. It requires a COORDINATOR message to be overtaken just as a higher node restarts (see the scenario “Late COORDINATOR message”).',
   },
 ];

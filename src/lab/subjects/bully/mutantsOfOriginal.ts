@@ -73,53 +73,63 @@ const leadsTooSoon = onMessage('HaltReply', (handle) => (state, message, ctx) =>
 const neverSuspects = onTimer('silence', () => () => undefined);
 
 export const originalMutants: readonly Mutant[] = [
-  mutant('halts-nobody', 'A candidate halts nobody before it leads.', ['B7', 'B9'], never('Halt')),
+  mutant(
+    'halts-nobody',
+    'A candidate becomes the coordinator without sending Halt.',
+    ['B7', 'B9'],
+    never('Halt'),
+  ),
   mutant(
     'answer-ignored',
-    'A node that hears that one above it is there goes on with its election.',
+    'A node continues its election after a higher node has replied.',
     ['B7', 'B9'],
     answerIgnored,
   ),
   mutant(
     'accepts-anybody',
-    'A node accepts as coordinator whoever says so, not only the one it yields to.',
+    'A node accepts NewCoordinator from any node, not just the one that halted it.',
     ['B7', 'B9'],
     acceptsAnybody,
   ),
   mutant(
     'leader-goes-on',
-    'A coordinator that is halted answers and goes on.',
+    'A coordinator acknowledges Halt but does not stop.',
     ['B7', 'B9'],
     leaderGoesOn,
   ),
   mutant(
     'leads-too-soon',
-    'A candidate leads as soon as one node has stopped for it.',
+    'A candidate becomes the coordinator after halting only one node.',
     ['B7'],
     leadsTooSoon,
   ),
   mutant(
     'hardly-waits',
-    'A node gives a call up after an eighth of the time.',
+    'A node gives up on a call after an eighth of the timeout.',
     ['B3', 'B7'],
     timing('callWait', (us) => Math.floor(us / 8)),
   ),
   mutant(
     'stands-still',
-    'A node that was halted waits for its coordinator without end.',
+    'A halted node waits forever for a coordinator.',
     ['B2', 'B8', 'B9', 'liveness'],
     timing('coordWait', () => null),
   ),
-  mutant('no-task', 'A coordinator never hands out the task.', ['B8', 'liveness'], never('Ready')),
+  mutant(
+    'no-task',
+    'A coordinator never distributes the task.',
+    ['B8', 'liveness'],
+    never('Ready'),
+  ),
   mutant(
     'blind-check',
-    'A coordinator hears that a node is not normal and does nothing.',
+    'A coordinator ignores a report that a node is not in the NORMAL state.',
     ['B2', 'B8', 'B9', 'liveness'],
     blindCheck,
   ),
   mutant(
     'never-suspects',
-    'Nobody ever asks a silent coordinator whether it is there.',
+    'Followers never send AreYouThere to a silent coordinator.',
     ['B1', 'B2', 'B8', 'B9', 'liveness'],
     neverSuspects,
   ),

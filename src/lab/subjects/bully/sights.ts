@@ -27,8 +27,8 @@ export const sights: Sights = {
   lookouts: [together, ofBully],
   own: [
     sight('elections-at-once', 'Two nodes hold elections at the same time'),
-    sight('highest-returns', 'The highest node comes back while another leads'),
-    sight('answer-too-late', 'An answer reaches a node that has declared itself leader'),
-    sight('two-leaders', 'Two leaders at once'),
+    sight('highest-returns', 'The highest node restarts while another node is the coordinator'),
+    sight('answer-too-late', 'An OK reaches a node that has already declared itself coordinator'),
+    sight('two-leaders', 'Two leaders at the same time'),
   ],
 };

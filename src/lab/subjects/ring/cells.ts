@@ -38,15 +38,15 @@ const REPAIR: Params = { ackWaitMs: 50, restartMs: 600 };
 
 const broken = cell({
   id: 'ring/broken',
-  what: 'Stuck for ever: nobody leads again, and nobody thinks it does.',
-  fault: 'the ring cannot close over the dead leader; on the other side sends are acknowledged',
+  what: 'The election stalls forever, and no node believes it is the coordinator.',
+  fault: 'the crashed coordinator cannot be skipped (control: acknowledgments are enabled)',
   scenario: (seed, isFaulty) => five(seed, 4000, isFaulty ? {} : REPAIR, LOST),
   isSeen: (run) => isLeaderless(run) && !ledTogether(run),
 });
 
 const lost = cell({
   id: 'ring/loss',
-  what: 'A lost message is never missed: the election does not end.',
+  what: 'A lost message goes undetected, so the election never finishes.',
   fault: 'half of all messages are lost',
   scenario: (seed, isFaulty) => ({
     v: 2,
@@ -61,8 +61,8 @@ const lost = cell({
 
 const torn = cell({
   id: 'ring/partition',
-  what: 'Two rings, two leaders: each side skips whom it cannot reach.',
-  fault: 'the network is cut in two',
+  what: 'Each side skips the nodes it cannot reach, which results in two rings with two coordinators.',
+  fault: 'the network is partitioned',
   scenario: (seed, isFaulty) =>
     five(
       seed,
@@ -75,8 +75,8 @@ const torn = cell({
 
 const orphan = cell({
   id: 'ring/winner-dies',
-  what: 'Nobody can win any more: all have been outbid by a node that died before its id came home.',
-  fault: 'n5 dies with its id on the way; on the other side it lives',
+  what: 'No node can win, because the node whose ID eliminated all the others crashed before that ID returned.',
+  fault: 'n5 crashes while its ID is circulating (control: no crash)',
   scenario: (seed, isFaulty) => ({
     v: 2,
     algorithm: 'ring',
@@ -93,8 +93,8 @@ const orphan = cell({
 
 const hasty = cell({
   id: 'ring/slow-acknowledgement',
-  what: 'A live node closes the ring over all others and leads alone beside the leader.',
-  fault: 'acknowledgements need twice as long as they are waited for',
+  what: 'A node skips all the other nodes and becomes a second coordinator.',
+  fault: 'acknowledgments take twice as long as the ACK timeout',
   scenario: (seed, isFaulty) => ({
     ...five(seed, 4000, { variant: 'list', pingEveryMs: 10_000 }, [
       { atMs: [400, 500], do: 'timeout', node: 'n2' },

@@ -12,46 +12,46 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'ring',
     row: 'crash-restart',
-    why: 'The node that comes back makes the ring whole and begins an election at once.',
+    why: 'The restarted node closes the gap in the ring and immediately starts an election.',
   },
   {
     columns: 'ring',
     row: 'disk-lost',
-    why: 'The leader stays down and the ring broken. What was on the disks plays no part.',
+    why: 'The coordinator stays down, so the ring remains broken. The contents of the disks are irrelevant.',
   },
   {
     columns: 'ring',
     row: 'duplicate',
-    why: 'Possible and rare: an id that nobody stops any more needs its maker to die while two of it travel.',
+    why: 'A violation is possible but rare. For an ID to circulate forever, its owner must crash while two copies are in flight.',
   },
   {
     columns: 'ring',
     row: 'delay',
-    why: 'Late, not wrong: an election takes so many delays that it does not end while it is watched.',
+    why: 'The election is slow but correct. It takes so many message delays that it does not finish before the run ends.',
   },
   {
     columns: 'ring',
     row: 'partition',
-    why: 'The old leader keeps the one node that is with it; the others get none.',
+    why: 'The old coordinator keeps the one follower on its side, and the other nodes cannot elect a coordinator.',
   },
   {
     columns: 'ring',
     row: 'drift-beyond',
-    why: 'Who pings by a fast clock takes the leader for dead again and again; each time the same one is elected.',
+    why: 'A node with a fast clock repeatedly suspects the coordinator, and the same coordinator is reelected each time.',
   },
   {
     columns: 'ring passive',
     row: 'loss',
-    why: 'A lost id ends an election that need not have been; the leader it doubted is there all the time.',
+    why: 'A lost message stalls an election that was unnecessary, because the suspected coordinator is still alive.',
   },
   {
     columns: 'ring passive',
     row: 'one-way',
-    why: 'As with a loss: the elections come to nothing, and the leader is followed by those it reaches.',
+    why: 'As with message loss, the elections stall, and the nodes that the coordinator can reach keep following it.',
   },
   {
     columns: 'ring list',
     row: 'one-way',
-    why: 'The others skip whom they cannot reach, and it hears of no election that it could win.',
+    why: 'The other nodes skip the node they cannot reach, so that node never learns of an election that it could win.',
   },
 ];

@@ -97,31 +97,37 @@ const comparesWrongly = onMessage('ELECTION', (handle) => (s, m, ctx) => {
 });
 
 export const mutants: readonly Mutant[] = [
-  mutant('passes-all', 'A node passes on an id that is worse than its own.', ['G5'], passesAll),
+  mutant('passes-all', 'A node forwards an ID that its own ID outranks.', ['G5'], passesAll),
   mutant(
     'swallows-better',
-    'A node stops an id that is better than its own.',
+    'A node discards an ID that outranks its own.',
     ['G2', 'G3'],
     swallowsBetter,
   ),
-  mutant('wins-at-once', 'A node takes any id that comes for its own.', ['G1'], winsAtOnce),
-  mutant('wins-in-silence', 'Who has won tells nobody.', ['G2', 'G3'], winsInSilence),
-  mutant('keeps-the-news', 'Who learns of the leader tells nobody.', ['G2', 'G3'], keepsTheNews),
-  mutant('doubles', 'A node passes everything on twice.', ['G5'], doubles),
-  mutant('names-itself', 'Who began announces itself.', ['G1'], namesItself, ['list']),
+  mutant('wins-at-once', 'A node treats every ID it receives as its own.', ['G1'], winsAtOnce),
+  mutant('wins-in-silence', 'The winner does not send ELECTED.', ['G2', 'G3'], winsInSilence),
+  mutant('keeps-the-news', 'A node does not forward ELECTED.', ['G2', 'G3'], keepsTheNews),
+  mutant('doubles', 'A node forwards every ELECTION message twice.', ['G5'], doubles),
+  mutant(
+    'names-itself',
+    'The initiator always announces itself as coordinator.',
+    ['G1'],
+    namesItself,
+    ['list'],
+  ),
   mutant(
     'forgets-list',
-    'Who began looks only at itself when its list is back.',
+    'The initiator ignores the other nodes on the list when it returns.',
     ['G2'],
     forgetsList,
     ['list'],
   ),
-  mutant('lets-worse-go-on', 'A node lets a question of a worse id go on.', ['G5'], probesAll, [
+  mutant('lets-worse-go-on', 'A node forwards a PROBE that it should discard.', ['G5'], probesAll, [
     'hirschberg-sinclair',
   ]),
   mutant(
     'compares-wrongly',
-    'A node goes on with the smaller id though the larger should win.',
+    'A node keeps the lower ID when the higher ID should win.',
     ['G2', 'G3'],
     comparesWrongly,
     ['peterson'],

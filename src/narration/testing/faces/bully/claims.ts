@@ -36,16 +36,16 @@ const asking: readonly Claim[] = [
       step.effects.some((effect) => effect.do === 'setTimer' && effect.us === 0),
   },
   {
-    words: rx(`asks everyone above (?:it|itself) \\(${L}\\)`),
+    words: rx(`sends ELECTION to every (?:node with a higher ID|higher node) \\(${L}\\)`),
     holds: (court, list = '') =>
       lists(list, above(court, self(court))) && lists(list, sentTo(court, 'ELECTION')),
   },
   {
-    words: rx(`holds an election and asks ${L}`),
+    words: rx(`sends ELECTION to ${L}`),
     holds: (court, list = '') => lists(list, sentTo(court, 'ELECTION')),
   },
   {
-    words: rx('waits (\\d+(?:\\.\\d+)?) ms for an answer'),
+    words: rx('waits (\\d+(?:\\.\\d+)?) ms for an OK'),
     holds: ({ step }, ms) =>
       (step?.effects ?? []).some(
         (effect) =>
@@ -55,7 +55,7 @@ const asking: readonly Claim[] = [
       ),
   },
   {
-    words: rx('waits (\\d+(?:\\.\\d+)?) ms to hear who leads'),
+    words: rx('waits (\\d+(?:\\.\\d+)?) ms for a COORDINATOR message'),
     holds: ({ step }, ms) =>
       (step?.effects ?? []).some(
         (effect) =>
@@ -65,90 +65,90 @@ const asking: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^${N} (?:starts and knows no leader|is back and remembers no leader)`),
+    words: rx(`^${N} (?:starts up|restarts) and sends ELECTION`),
     holds: (court, node = '') => nodeIn(court.now, node).leader === null,
   },
   {
-    words: rx('holds an election already'),
+    words: rx('is already holding an election'),
     holds: (court) => ['electing', 'waiting'].includes(before(court).status),
   },
   {
-    words: rx(`${N}, which is above ${N}, has answered`),
-    holds: (court, high = '', low = '') =>
+    words: rx(`^${N} receives OK from ${N}, which has a higher ID`),
+    holds: (court, low = '', high = '') =>
       court.rank(high) > court.rank(low) &&
       from(court) === high &&
       court.step?.message?.type === 'OK' &&
       after(court).status === 'waiting',
   },
   {
-    words: rx(`${N} answers ${N} too, which has stopped asking already`),
-    holds: (court, high) => from(court) === high && before(court).status === 'waiting',
+    words: rx(`^${N} receives another OK, from ${N}, and keeps waiting`),
+    holds: (court, _node, high) => from(court) === high && before(court).status === 'waiting',
   },
   {
-    words: rx(`^${N} answers ${N}[.:]`),
+    words: rx(`^${N} replies OK to ${N}`),
     holds: (court, node, whom = '') => self(court) === node && sentTo(court, 'OK').includes(whom),
   },
   {
-    words: rx(`^${N} answers ${N} that it leads`),
+    words: rx(`^${N} is already the coordinator, so it replies to ${N} with COORDINATOR`),
     holds: (court, node = '', whom = '') =>
       believes(court.now, node) && sentTo(court, 'COORDINATOR').includes(whom),
   },
   {
-    words: rx('starts no election'),
+    words: rx('does not start an election'),
     holds: (court) => sentTo(court, 'ELECTION').length === 0,
   },
 ];
 
 const leading: readonly Claim[] = [
   {
-    words: rx(`declares itself leader`),
+    words: rx('declares itself coordinator|(?:so it|skips the election and) sends COORDINATOR'),
     holds: (court) => believes(court.now, self(court)),
   },
   {
-    words: rx(`(?:and tells|so again to) ${L}\\.`),
+    words: rx(`sends COORDINATOR to ${L}\\.`),
     holds: (court, list = '') => lists(list, sentTo(court, 'COORDINATOR')),
   },
   {
-    words: rx(`Nobody is above (?:it|${N})|is above it and above all|is the highest`),
+    words: rx('has the highest ID'),
     holds: (court) => above(court, self(court)).length === 0,
   },
   {
-    words: rx('It has nobody to tell: all others are above it'),
+    words: rx('There is no node with a lower ID to notify'),
     holds: (court) => above(court, self(court)).length === court.ids.length - 1,
   },
   { words: rx('is the only node'), holds: ({ ids }) => ids.length === 1 },
   {
-    words: rx('got no answer from anyone above it for (\\d+(?:\\.\\d+)?) ms'),
+    words: rx('receives no OK within (\\d+(?:\\.\\d+)?) ms'),
     holds: (court, ms) => before(court).status === 'electing' && waitedFor(court, Number(ms)),
   },
   {
-    words: rx(`was answered, but no leader was announced within (\\d+(?:\\.\\d+)?) ms`),
+    words: rx(`received an OK but no COORDINATOR message within (\\d+(?:\\.\\d+)?) ms`),
     holds: (court, ms) => before(court).status === 'waiting' && waitedFor(court, Number(ms)),
   },
   {
-    words: rx(`^${N} is made to stop waiting`),
+    words: rx(`^${N} is forced to stop waiting`),
     holds: ({ step }) => step?.byHand === true,
   },
   {
-    words: rx(`^Only ${N} is above ${N}`),
-    holds: (court, high = '', low = '') => lists(high, above(court, low)),
+    words: rx(`^${N} suspects ${N}, the only node with a higher ID`),
+    holds: (court, low = '', high = '') => lists(high, above(court, low)),
   },
   {
-    words: rx(`The OK of ${N} comes (\\d+(?:\\.\\d+)?) ms too late: (?:both )?${N}`),
+    words: rx(`The OK from ${N} arrives (\\d+(?:\\.\\d+)?) ms (?:after|too late\\. Both) ${N}`),
     holds: (court, sender, _late, node = '') => from(court) === sender && believes(court.now, node),
   },
   {
-    words: rx(`both ${N} and ${N} have declared themselves`),
+    words: rx(`Both ${N} and ${N} have declared themselves`),
     holds: ({ now }, a = '', b = '') => believes(now, a) && believes(now, b),
   },
   {
-    words: rx(`^The answer of ${N} changes nothing: ${N} knows who leads`),
-    holds: (court, sender, node = '') =>
+    words: rx(`^${N} ignores the OK from ${N}, because it already has a coordinator`),
+    holds: (court, node = '', sender) =>
       from(court) === sender && nodeIn(court.now, node).leader !== null,
   },
   {
-    words: rx(`^${N} claims to lead, but ${N} is above it`),
-    holds: (court, low = '', high = '') =>
+    words: rx(`^${N} rejects ${N} as coordinator`),
+    holds: (court, high = '', low = '') =>
       from(court) === low && court.rank(high) > court.rank(low),
   },
 ];
@@ -156,7 +156,7 @@ const leading: readonly Claim[] = [
 const following: readonly Claim[] = [
   {
     words: rx(
-      `^${N} (?:accepts ${N} as leader|hears once more that ${N} leads|switches from n\\d+ to ${N})`,
+      `^${N} (?:accepts ${N} as coordinator|receives COORDINATOR from ${N}, which it already follows|switches from n\\d+ to ${N})`,
     ),
     holds: (court, node = '', a = '', b = '', c = '') =>
       nodeIn(court.now, node).leader === (a || b || c),
@@ -166,62 +166,62 @@ const following: readonly Claim[] = [
     holds: (court, node = '', old) => nodeIn(court.was, node).leader === old,
   },
   {
-    words: rx(`because ${N} (?:claims to lead and )?has a higher ID than ${N}`),
+    words: rx(`because ${N} (?:sent COORDINATOR and )?has a higher ID than ${N}`),
     holds: (court, high = '', low = '') => court.rank(high) > court.rank(low),
   },
   {
-    words: rx(`^${N} hears from ${N}, which has a higher number, and stops leading`),
+    words: rx(`^${N} receives COORDINATOR from ${N}, which has a higher ID, and steps down`),
     holds: (court, node = '', whom = '') =>
       believes(court.was, node) && nodeIn(court.now, node).leader === whom,
   },
   {
-    words: rx(`^${N} already (?:leads|follows ${N}) when`),
+    words: rx(`^${N} is already (?:the coordinator|following ${N}) when`),
     holds: (court, node = '', leader = '') =>
       nodeIn(court.now, node).leader === (leader === '' ? node : leader),
   },
   {
-    words: rx(`^${N} asks its leader ${N} for a sign of life and waits`),
+    words: rx(`^${N} sends PING to its coordinator, ${N}`),
     holds: (court, node = '', leader = '') =>
       nodeIn(court.now, node).leader === leader && sentTo(court, 'PING').includes(leader),
   },
   {
-    words: rx(`^${N} tells ${N} that it is alive`),
+    words: rx(`^${N} replies to ${N} with PONG`),
     holds: (court, _node, whom = '') => sentTo(court, 'PONG').includes(whom),
   },
   {
-    words: rx(`^${N} stays silent: ${N} still takes it for the leader, but it follows ${N}`),
+    words: rx(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
     holds: (court, node = '', whom, leader) =>
       from(court) === whom &&
       nodeIn(court.now, node).leader === leader &&
       sentTo(court, 'PONG').length === 0,
   },
   {
-    words: rx(`^${N} hears from its leader ${N}`),
+    words: rx(`^${N} receives PONG from its coordinator, ${N}`),
     holds: (court, node = '', leader) => nodeIn(court.now, node).leader === leader,
   },
   {
-    words: rx(`^${N} no longer waits for this answer of ${N}`),
+    words: rx(`^${N} ignores a late PONG from ${N}`),
     holds: (court, _node, whom) => from(court) === whom,
   },
   {
-    words: rx(`${N} has not answered ${N} for (\\d+(?:\\.\\d+)?) ms`),
-    holds: (court, leader, node = '', ms) =>
+    words: rx(`^${N} gets no PONG from ${N} within (\\d+(?:\\.\\d+)?) ms`),
+    holds: (court, node = '', leader, ms) =>
       nodeIn(court.was, node).leader === leader && waitedOut(court, Number(ms)),
   },
   {
-    words: rx(`^${N} takes ${N} for dead`),
+    words: rx(`^${N} suspects that ${N} has crashed`),
     holds: (court, node = '', leader) => nodeIn(court.was, node).leader === leader,
   },
   {
-    words: rx(`^${N} leads(?:, but holds an election anew| and is the only)`),
+    words: rx(`^${N} (?:gives up its role as|.* and remains the) coordinator`),
     holds: (court, node = '') => believes(court.was, node),
   },
   {
-    words: rx(`\\. ${N} has only just been announced`),
+    words: rx(`because ${N} has just been announced`),
     holds: (court, leader) => nodeIn(court.now, self(court)).leader === leader,
   },
   {
-    words: rx('It has only just announced itself'),
+    words: rx('it has just announced itself'),
     holds: (court) => believes(court.now, self(court)),
   },
 ];

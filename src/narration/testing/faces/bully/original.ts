@@ -36,154 +36,158 @@ function isCoordinator(court: Court, node: string): boolean {
 
 const electing: readonly Claim[] = [
   {
-    words: rx(`${N} asks whether anyone above it is there, ${N} first`),
+    words: rx(`^${N} .* It sends AreYouThere to each higher node, starting with ${N}`),
     holds: (court, node = '', to = '') =>
       self(court) === node && court.rank(to) > court.rank(node) && calls(court, 'AreYouThere', to),
   },
   {
-    words: rx(`halts those below it, ${N} first`),
+    words: rx(`sends Halt to each lower node, starting with ${N}`),
     holds: (court, to = '') => court.rank(to) < court.rank(self(court)) && calls(court, 'Halt', to),
   },
   {
     words: rx(
-      `${N} does not answer ${N} and counts as down|${N} does not answer and counts as down`,
+      `gets no reply from ${N} and assumes it is down|^${N} is the last node and does not reply`,
     ),
-    holds: (court, a = '', _node, b = '') => wasSilent(court, a || b),
+    holds: (court, a = '', b = '') => wasSilent(court, a || b),
   },
   {
-    words: rx(`counts as down\\. ${N} (asks|halts) ${N}\\.`),
-    holds: (court, _node, what, to = '') =>
-      calls(court, what === 'asks' ? 'AreYouThere' : 'Halt', to),
+    words: rx(`is down\\. It sends (AreYouThere|Halt) to ${N} next`),
+    holds: (court, type = '', to = '') => calls(court, type, to),
   },
   {
-    words: rx(`${N} answers: its number is higher, so ${N} leaves the election to`),
+    words: rx(`${N} replies and has a higher ID, so ${N} leaves the election to`),
     holds: (court, high = '', low = '') =>
       came(court, 'AreYouThereReply', high) &&
       court.rank(high) > court.rank(low) &&
       after(court).stage === null,
   },
   {
-    words: rx(`^${N} has stopped and yields to ${N}, which halts ${N} next`),
+    words: rx(`^${N} confirms that it has halted, so ${N} sends Halt to ${N} next`),
     holds: (court, whom = '', _node, to = '') =>
       came(court, 'HaltReply', whom) && after(court).up.includes(whom) && calls(court, 'Halt', to),
   },
   {
-    words: rx(`${N} has won and tells those that yielded, ${N} first`),
+    words: rx(`${N} wins\\. It sends NewCoordinator to each halted node, starting with ${N}`),
     holds: (court, node = '', to = '') =>
       isCoordinator(court, node) && after(court).up[0] === to && calls(court, 'NewCoordinator', to),
   },
   {
-    words: rx(`^${N} has (?:answered|stopped) as the last`),
+    words: rx(`^${N} is the last node to (?:halt|acknowledge)`),
     holds: (court, whom = '') => from(court) === whom && before(court).calling.length === 1,
   },
   {
-    words: rx(`^${N} has answered ${N}, the new coordinator, which tells ${N} next`),
+    words: rx(`^${N} acknowledges the announcement, so ${N} sends NewCoordinator to ${N} next`),
     holds: (court, whom = '', node = '', to = '') =>
       came(court, 'NewCoordinatorReply', whom) &&
       isCoordinator(court, node) &&
       calls(court, 'NewCoordinator', to),
   },
   {
-    words: rx(`hands out the task, to ${N} first|hands ${N} its share of the work next`),
+    words: rx(`in a Ready message, starting with ${N}|sends Ready to ${N} next`),
     holds: (court, a = '', b = '') => calls(court, 'Ready', a || b),
   },
   {
-    words: rx(`the work under ${N} begins`),
+    words: rx(`Normal operation begins with ${N} as coordinator`),
     holds: (court, node = '') => isCoordinator(court, node) && after(court).s === 'NORMAL',
   },
   {
-    words: rx('it leads alone\\.|the only node and leads\\.'),
+    words: rx('the coordinator with no followers|the only node, so it becomes the coordinator'),
     holds: (court) => isCoordinator(court, self(court)) && after(court).up.length === 0,
   },
   {
-    words: rx(`Nobody (above|below) ${N} has answered`),
-    holds: (court, where, node = '') => {
+    words: rx(`^${N} gets no reply from any (higher|lower) node`),
+    holds: (court, node = '', where) => {
       const isLast = before(court).calling.length === 1;
-      return isLast && (where === 'above' ? above(court, node).length > 0 : court.ids.length > 1);
+      return isLast && (where === 'higher' ? above(court, node).length > 0 : court.ids.length > 1);
     },
   },
   {
-    words: rx('nobody is below it'),
+    words: rx('has the lowest ID'),
     holds: (court) => above(court, self(court)).length === court.ids.length - 1,
   },
 ];
 
 const causes: readonly Claim[] = [
   {
-    words: rx(`^${N} (?:starts|is back and remembers nothing)\\.`),
+    words: rx(`^${N} (?:starts up|restarts with no saved state)\\.`),
     holds: ({ step, now }, node = '') =>
       (step?.event.kind === 'start' || step?.event.kind === 'restart') && nodeIn(now, node).up,
   },
   {
-    words: rx(`^${N} has not told ${N} that it is there and counts as dead`),
+    words: rx(`gets no reply from ${N} and suspects a crash`),
     holds: (court, coordinator = '') =>
       before(court).c === coordinator &&
       before(court).stage === 'asking' &&
       wasSilent(court, coordinator),
   },
-  { words: rx('is made to hold an election'), holds: ({ step }) => step?.event.kind === 'timer' },
   {
-    words: rx(`^${N} is not normal, so`),
+    words: rx('is forced to start an election'),
+    holds: ({ step }) => step?.event.kind === 'timer',
+  },
+  {
+    words: rx(`learns that ${N} is not in the NORMAL state`),
     holds: (court, whom = '') =>
       came(court, 'AreYouNormalReply', whom) &&
       !(court.step!.message as unknown as NormalAnswer).normal,
   },
   {
-    words: rx(`^${N} has not answered ${N}, which begins anew`),
+    words: rx(`gets no reply from ${N} and starts over`),
     holds: (court, whom = '') => wasSilent(court, whom) && before(court).up.includes(whom),
   },
   {
-    words: rx(`^Nothing has come of the election that ${N} waited for`),
+    words: rx(`^${N} times out waiting for the election to finish`),
     holds: (court) => before(court).stage === null && before(court).s !== 'NORMAL',
   },
 ];
 
 const called: readonly Claim[] = [
   {
-    words: rx(`^${N} tells ${N} that it is there\\.`),
+    words: rx(`^${N} replies to AreYouThere from ${N}`),
     holds: (court, _node, whom = '') => calls(court, 'AreYouThereReply', whom),
   },
   {
-    words: rx(`^${N} tells ${N} that it is (not )?normal(?:\\.|: it is in (\\w+))`),
+    words: rx(
+      `^${N} reports to ${N} that it is (not )?in the NORMAL state\\.(?: Its current state is (\\w+))?`,
+    ),
     holds: (court, _node, whom = '', not = '', s = '') =>
       calls(court, 'AreYouNormalReply', whom) &&
       (not === '' ? after(court).s === 'NORMAL' : after(court).s === s && s !== 'NORMAL'),
   },
   {
-    words: rx(`^${N} stops.* yields to ${N}`),
+    words: rx(`^${N} receives Halt from ${N}`),
     holds: (court, node = '', whom) =>
       after(court).h === whom &&
       after(court).s === 'ELECTION' &&
       nodeIn(court.now, node).leader === null,
   },
-  { words: rx('leads no longer'), holds: (court) => believes(court.was, self(court)) },
-  { words: rx('stops its own election'), holds: (court) => before(court).stage !== null },
+  { words: rx('steps down as coordinator'), holds: (court) => believes(court.was, self(court)) },
+  { words: rx('abandons its own election'), holds: (court) => before(court).stage !== null },
   {
-    words: rx(`^${N} accepts ${N}, which halted it, as its coordinator`),
+    words: rx(`^${N} accepts ${N}, the node that halted it, as its coordinator`),
     holds: (court, node = '', whom = '') =>
       before(court).h === whom && nodeIn(court.now, node).leader === whom,
   },
   {
-    words: rx(`^${N} does not accept ${N} as its coordinator: it does not wait for`),
+    words: rx(`^${N} does not accept ${N} as its coordinator, because it is not waiting for`),
     holds: (court, _node, whom) =>
       !(before(court).s === 'ELECTION' && before(court).h === whom) &&
       after(court).s === before(court).s,
   },
   {
-    words: rx('nobody has halted it since it started'),
+    words: rx('it has not been halted since it started up'),
     holds: (court) => before(court).h === null,
   },
   {
-    words: rx(`^${N} has its task from ${N} and works`),
+    words: rx(`^${N} receives its task from ${N} and enters the NORMAL state`),
     holds: (court, _node, whom = '') => after(court).c === whom && after(court).s === 'NORMAL',
   },
   {
-    words: rx(`^${N} takes no task from ${N}, which is not its coordinator`),
+    words: rx(`^${N} ignores the task from ${N}, which is not its coordinator`),
     holds: (court, _node, whom = '') =>
       before(court).c !== whom && after(court).s === before(court).s,
   },
   {
-    words: rx(`^${N} no longer waits for this answer of ${N}`),
+    words: rx(`^${N} ignores a late reply from ${N}`),
     holds: (court, _node, whom) =>
       from(court) === whom && after(court).stage === before(court).stage,
   },
@@ -191,33 +195,31 @@ const called: readonly Claim[] = [
 
 const watching: readonly Claim[] = [
   {
-    words: rx(
-      `asks ${N} first whether it is normal|^n\\d+ is normal\\. n\\d+ asks ${N} next|election\\. n\\d+ asks ${N} next`,
-    ),
-    holds: (court, a = '', b = '', c = '') => calls(court, 'AreYouNormal', a || b || c),
+    words: rx(`sends AreYouNormal to (?:each node, starting with )?${N}`),
+    holds: (court, to = '') => calls(court, 'AreYouNormal', to),
   },
   {
-    words: rx(`^${N} is normal[.,]`),
+    words: rx(`^${N} reports NORMAL`),
     holds: (court, whom = '') =>
       came(court, 'AreYouNormalReply', whom) &&
       (court.step!.message as unknown as NormalAnswer).normal,
   },
   {
-    words: rx('has asked everybody'),
+    words: rx('has now checked every node'),
     holds: (court) => before(court).calling.length === 1 && after(court).stage === null,
   },
   {
-    words: rx(`^${N} misses its coordinator ${N} and asks whether it is there`),
+    words: rx(`^${N} has not heard from its coordinator recently, so it sends AreYouThere to ${N}`),
     holds: (court, node = '', whom = '') =>
       nodeIn(court.was, node).leader === whom && calls(court, 'AreYouThere', whom),
   },
   {
-    words: rx(`^${N} is there, so ${N} has nothing to do`),
+    words: rx(`^${N} confirms that it is alive, so ${N} keeps it as coordinator`),
     holds: (court, whom = '', node = '') =>
       came(court, 'AreYouThereReply', whom) && nodeIn(court.now, node).leader === whom,
   },
   {
-    words: rx(`^${N} already follows ${N} when`),
+    words: rx(`^${N} is already following ${N} when`),
     holds: (court, node = '', whom) => nodeIn(court.now, node).leader === whom,
   },
 ];
