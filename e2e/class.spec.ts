@@ -34,17 +34,17 @@ const SCENES: readonly Wanted[] = [
     notes: 'Who has ever been charged twice? Two minutes, no more.',
   },
   {
-    ...{ find: 'bully', title: 'Is anyone above me?', of: 'Bully: Who will lead' },
+    ...{ find: 'bully', title: 'Electing a coordinator', of: 'Bully: Which node will' },
     notes: 'Let three of them play n2, n3 and n4 with name tags.',
   },
   {
-    ...{ find: 'bully cut', title: 'The network is cut and heals', of: 'Bully, beginner' },
+    ...{ find: 'bully partition', title: 'Split brain after a partition', of: 'Bully, beginner' },
     say: 'Now the network between these five is cut, and later it heals.',
     notes: 'Take a show of hands. Most believe that healing helps.',
     ask: 'Will two nodes claim to be the leader at the same time?',
   },
   {
-    ...{ find: 'ring', title: 'One number sets out', of: 'Ring: Who will lead' },
+    ...{ find: 'ring', title: 'A single initiator', of: 'Ring: Which node will' },
     notes: 'Draw the ring on the board and pass the number on by hand.',
   },
   {

@@ -10,7 +10,7 @@ import { momentOf } from './support/moments';
 
 const PRESET = presets.find(({ id }) => id === 'short-wait');
 const scenario = PRESET?.scenario as unknown as Scenario;
-const TITLE = 'A wait that is too short';
+const TITLE = 'Timeout shorter than a round trip';
 
 test('the library has it and says what to watch', SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
@@ -18,7 +18,7 @@ test('the library has it and says what to watch', SLOW, async ({ page }) => {
   await conclave.button('Scenarios').click();
   await conclave.dialog.getByRole('searchbox').fill(TITLE);
   await conclave.dialog.getByRole('button', { name: TITLE }).click();
-  await expect(conclave.notices).toContainText('Two announcements and two leaders');
+  await expect(conclave.notices).toContainText('The result is two coordinators');
   await expect.poll(() => conclave.address()?.document['name']).toBe(TITLE);
 });
 
@@ -33,9 +33,9 @@ test('both lead for a while, and the checks say which wait was too short', async
   await page.getByRole('tab', { name: 'Checks' }).click();
   const overlap = conclave.details.getByRole('listitem').filter({ hasText: /B3/ });
   await expect(conclave.details).toContainText(/Safety: \d+ expected violation/);
-  await expect(overlap).toContainText('n3 and n4 both led for 30 ms');
+  await expect(overlap).toContainText('n3 and n4 were both coordinators for 30 ms');
   await expect(overlap).toContainText(
-    'a message took 30 ms; the wait of 40 ms for an answer is shorter than two such delays',
+    'a message took 30 ms, so a round trip can exceed the 40 ms reply timeout',
   );
 });
 
@@ -50,7 +50,7 @@ test(
     await conclave.open(first.fragment);
     await conclave.expectMs(540_000);
     await expect(conclave.caption).toContainText(
-      'n3 got no answer from anyone above it for 40 ms, so it declares itself leader',
+      'n3 receives no OK within 40 ms, so it declares itself coordinator',
     );
 
     const late = await momentOf(scenario, ({ us, flights }) => {
@@ -60,17 +60,17 @@ test(
     await conclave.openAfresh(late.fragment);
     await conclave.expectMs(560_000);
     await expect(conclave.caption).toContainText(
-      'The OK of n4 comes 20 ms too late: n3 has declared itself leader.',
+      'The OK from n4 arrives 20 ms after n3 declared itself coordinator.',
     );
     await conclave.button('Why').click();
-    await expect(conclave.details).toContainText('both announce themselves');
+    await expect(conclave.details).toContainText('it will do the same');
 
     const second = await momentOf(scenario, ({ us, world }) => {
       return us > 560_000 && world.node('n4').role === 'leader';
     });
     await conclave.openAfresh(second.fragment);
     await conclave.expectMs(570_000);
-    await expect(conclave.caption).toContainText('n4 got no answer from anyone above it for 40 ms');
+    await expect(conclave.caption).toContainText('n4 receives no OK within 40 ms');
     for (const id of ['n3', 'n4']) {
       await expect(conclave.node(id)).toHaveAccessibleName(/leader/);
     }

@@ -222,6 +222,6 @@ it('Bully compares a new leader with the follower, not with the previous leader'
     say(stepSentence(run, event), plainly(bully.face.texts.en)),
   );
   expect(captions).toContain(
-    'n1 switches from n8 to n7, because n7 claims to lead and has a higher ID than n1.',
+    'n1 switches from n8 to n7, because n7 sent COORDINATOR and has a higher ID than n1.',
   );
 });

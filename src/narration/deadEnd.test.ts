@@ -79,13 +79,13 @@ describe('deadEnd', () => {
     };
     const torn = told('chang-roberts');
     expect(words(torn)).toBe(
-      'The ring is torn. n5 leads on its side, but n1, n2, n3 can elect nobody: it must be whole, and somebody must begin anew.',
+      'The ring is partitioned. Although n5 is the leader, n1, n2, n3 cannot elect one until the ring heals and a new election starts.',
     );
     expect(deadEnd(torn)).toMatchObject({ wayOn: 'heal' });
     const heal: Command = { atMs: 5000, do: 'heal' };
     for (const variant of ['chang-roberts', 'passive', 'hirschberg-sinclair']) {
       const healed = told(variant, heal);
-      expect(words(healed)).toMatch(/^n5 leads, but n1, n2, n3 do not know: their election died/);
+      expect(words(healed)).toMatch(/^n5 is the leader, but n1, n2, n3 do not know that\. Their election has stalled/);
       expect(deadEnd(healed)).toMatchObject({ wayOn: 'timeout', node: 'n5' });
       const again = told(variant, heal, { atMs: 6000, do: 'timeout', node: 'n5' });
       expect(deadEnd(again)).toBeNull();
@@ -211,7 +211,7 @@ describe('deadEnd without votes', () => {
       `${begins} n1, n2, n3 all believe that they lead.`,
     );
     expect(told(2, [{ atMs: 2000, do: 'crash', node: 'n1' }])).toBe(
-      `${begins} n2 leads, because it has the highest number of all.`,
+      `${begins} n2 leads, because it has the highest ID.`,
     );
   });
 

@@ -35,7 +35,7 @@ const torn: Scenario = {
 it('says why somebody leads from the start', () => {
   const crash = examplesOf(bully).find(({ id }) => id === 'leader-crashes');
   const session = open(bully, crash?.scenario as unknown as Scenario, 100);
-  expect(words(session, 400)).toBe('n5 leads from the start: it has the highest number of all.');
+  expect(words(session, 400)).toBe('n5 leads from the start: it has the highest ID.');
 });
 
 describe('the caption of a paused run with two believed leaders', () => {

@@ -164,13 +164,13 @@ describe('sentences', () => {
     const said = run.steps.map(spoken);
 
     expect(said).toContain(
-      'n1 takes n5 for dead, so it asks everyone above it (n2, n3, n4, n5) and waits 50 ms for an answer.',
+      'n1 suspects that n5 has crashed. It sends ELECTION to every higher node (n2, n3, n4, n5) and waits 50 ms for an OK.',
     );
     expect(said).toContain(
-      'n4 got no answer from anyone above it for 50 ms, so it declares itself leader and tells n1, n2, n3.',
+      'n4 receives no OK within 50 ms, so it declares itself coordinator and sends COORDINATOR to n1, n2, n3.',
     );
     expect(
-      said.filter((text) => text?.startsWith('n4, which is above n3, has answered')),
+      said.filter((text) => text?.startsWith('n3 receives OK from n4, which has a higher ID')),
     ).toHaveLength(1);
   });
 

@@ -25,10 +25,10 @@ it('says of a node that found its leader dead who is above it', () => {
   expect(said(step, 'SU1')).toEqual([]);
   expect(said(step, 'SU2')).toEqual([
     '- shortcut = true | false',
-    '+ only the dead leader is above i | above: n3; leader n3',
+    '+ only the suspected leader has a higher ID | higher IDs: n3; leader n3',
   ]);
-  expect(said(step, 'EL2')).toEqual(['+ status = NORMAL | ', '+ a node is above i | n3']);
-  expect(said(step, 'EL3')).toEqual(['+ status = NORMAL | ', '- no node is above i | n3']);
+  expect(said(step, 'EL2')).toEqual(['+ status = NORMAL | ', '+ some node has a higher ID than i | n3']);
+  expect(said(step, 'EL3')).toEqual(['+ status = NORMAL | ', '- i has the highest ID | n3']);
 });
 
 it('says of silence that the answer was still waited for', () => {
@@ -44,14 +44,14 @@ it('compares ranks when somebody announces itself', () => {
     driver.steps.find(
       (one) => one.message?.type === 'COORDINATOR' && one.from === from && one.node === to,
     );
-  expect(said(news('n2', 'n1'), 'CO1')).toEqual(['+ rank of j >= rank of i | 2 > 1']);
-  expect(said(news('n3', 'n2'), 'CO2')).toEqual(['- rank of j < rank of i | 3 > 2']);
+  expect(said(news('n2', 'n1'), 'CO1')).toEqual(['+ ID of j >= ID of i | 2 > 1']);
+  expect(said(news('n3', 'n2'), 'CO2')).toEqual(['- ID of j < ID of i | 3 > 2']);
 });
 
 it('asks whether nobody is above a node that comes back', () => {
   const step = driver.steps.find(({ event }) => event.kind === 'restart');
   expect(said(step, 'ST1')).toEqual([
-    '+ the scenario names no leader | ',
-    '+ no node is above i | none',
+    '+ the scenario has no initial leader | ',
+    '+ i has the highest ID | none',
   ]);
 });

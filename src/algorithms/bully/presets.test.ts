@@ -135,7 +135,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
     expect(run.finding('B1')).toMatchObject({ verdict: 'holds', assumed: false });
     expect(run.finding('B3')?.why).toBe(
-      'n3 and n4 both led for 30 ms, though a message takes at most 20 ms; a message took 30 ms; the wait of 40 ms for an answer is shorter than two such delays',
+      'n3 and n4 were both coordinators for 30 ms, longer than the 20 ms bound on message delay; a message took 30 ms, so a round trip can exceed the 40 ms reply timeout',
     );
   });
 

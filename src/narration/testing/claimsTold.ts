@@ -328,7 +328,7 @@ const standing: readonly Claim[] = [
   },
   {
     words: rx(
-      `${N} leads(?: from the start)?[:,] [^.]*it has the (highest|lowest) (?:number|id) of all`,
+      `${N} leads(?: from the start)?[:,] [^.]*it has the (highest|lowest) ID(?! among)`,
     ),
     holds: ({ ids, rank }, node = '', end) =>
       ids.every((id) => (end === 'highest' ? rank(id) <= rank(node) : rank(id) >= rank(node))),
@@ -585,15 +585,19 @@ const ends: readonly Claim[] = [
   },
   { words: rx('and links are cut'), holds: ({ now }) => now.cuts.size > 0 },
   {
-    words: rx(`^The (?:ring|network) is torn\\. ${N} leads`),
+    words: rx(`^The ring is partitioned\\. Although ${N} is the leader`),
     holds: ({ now }, node = '') => now.cuts.size > 0 && seated(now, node),
   },
   {
-    words: rx(`^The ring is broken at ${N}\\. ${N} leads`),
+    words: rx(`^The network is torn\\. ${N} leads`),
+    holds: ({ now }, node = '') => now.cuts.size > 0 && seated(now, node),
+  },
+  {
+    words: rx(`^The ring is broken at ${N}\\. Although ${N} is the leader`),
     holds: ({ now }, down = '', node = '') => !nodeIn(now, down).up && seated(now, node),
   },
   {
-    words: rx(`leads[^.:]*, but ${L} (?:can elect nobody|do not know|does not know):? `),
+    words: rx(`is the leader, (?:but )?${L} (?:cannot (?:elect one|complete an election) until|do(?:es)? not know that\\.) `),
     holds: (court, list = '') =>
       lists(
         list,

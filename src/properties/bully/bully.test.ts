@@ -95,7 +95,7 @@ describe('without them', () => {
     expect(run.finding('B1')).toMatchObject({
       verdict: 'lesson',
       why: expect.stringMatching(
-        /^Two leaders remain, n4 and n5: neither notices the other;/,
+        /^n4 and n5 both remain coordinators, and neither is aware of the other;/,
       ) as unknown,
     });
     expect(run.finding('B5')).toMatchObject({ verdict: 'holds', assumed: true });
@@ -153,7 +153,7 @@ describe('without them', () => {
 
     expect(run.finding('B3')).toMatchObject({
       assumed: false,
-      why: 'n3 was made to end its wait for an answer early',
+      why: 'n3 was forced to stop waiting for an OK early',
     });
   });
 });
@@ -179,7 +179,7 @@ describe('waits that are changed during the run', () => {
     expect(run.finding('B7')).toMatchObject({
       verdict: 'lesson',
       why: expect.stringMatching(
-        /for the leader, while .* the wait of 20 ms for an answer/,
+        /as coordinator, but .* the 20 ms reply timeout/,
       ) as unknown,
     });
   });
@@ -267,7 +267,7 @@ describe('every checker can fail', () => {
     ).to(5000);
 
     expect(broken(run)).toContain('B5 stalled');
-    expect(run.finding('B5')?.why).toMatch(/n1 still follows n5 .*, though n2 is up and higher/);
+    expect(run.finding('B5')?.why).toMatch(/n1 still follows n5 .*, even though n2 is up and has the highest ID/);
   });
 
   it('B6: an answer sent twice spoils the count', () => {

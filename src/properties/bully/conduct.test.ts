@@ -13,7 +13,7 @@ describe('every rule of B4 can be broken', () => {
 
     expect(broken(run)).toContain('B4 bug');
     expect(run.finding('B4')?.why).toMatch(
-      /declares itself leader, though n\d above it had answered/,
+      /declared itself coordinator even though n\d, which has a higher ID, had replied OK/,
     );
   });
 
@@ -38,7 +38,7 @@ describe('every rule of B4 can be broken', () => {
 
     expect(run.finding('B4')).toMatchObject({
       verdict: 'bug',
-      why: expect.stringMatching(/accepts n\d as leader, which is below it/) as unknown,
+      why: expect.stringMatching(/accepted n\d as coordinator even though n\d has a lower ID/) as unknown,
     });
   });
 
@@ -47,7 +47,7 @@ describe('every rule of B4 can be broken', () => {
     const run = playScenario(crashHighest, short).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(
-      /n\d declares itself leader after 25 ms of silence; it must wait 50 ms/,
+      /n\d declared itself coordinator after waiting only 25 ms instead of 50 ms/,
     );
   });
 
@@ -65,10 +65,10 @@ describe('every rule of B4 can be broken', () => {
     const commands: readonly Command[] = [{ atMs: 300, do: 'timeout', node: 'n3' }];
     const run = playScenario({ ...base, initial: { leader: 'n5' }, commands }, lazy).to(3000);
 
-    expect(run.finding('B4')?.why).toMatch(/n\d answers n3 and does not take over/);
+    expect(run.finding('B4')?.why).toMatch(/n\d replied OK to n3 but did not take over/);
   });
 
-  it('B4: a node that pings and sets no timer waits for a sign of life without end', () => {
+  it('B4: a node that pings and sets no timer is waiting for a PONG with no timeout', () => {
     const trusting = withHandlers(
       {},
       {
@@ -80,7 +80,7 @@ describe('every rule of B4 can be broken', () => {
     );
     const run = playScenario({ ...base, initial: { leader: 'n5' } }, trusting).to(3000);
 
-    expect(run.finding('B4')?.why).toMatch(/waits for a sign of life without end/);
+    expect(run.finding('B4')?.why).toMatch(/is waiting for a PONG with no timeout/);
   });
 
   it('B4: a node that asks everybody asks below itself and answers above', () => {
@@ -96,7 +96,7 @@ describe('every rule of B4 can be broken', () => {
     );
     const run = playScenario(crashHighest, loud).to(3000);
 
-    expect(run.finding('B4')?.why).toMatch(/asks n\d, which is below it/);
+    expect(run.finding('B4')?.why).toMatch(/sent ELECTION to n\d, which has a lower ID/);
   });
 
   it('B4: a node that shrugs at a lower claim starts no election', () => {
@@ -117,7 +117,7 @@ describe('every rule of B4 can be broken', () => {
     ).to(170);
 
     expect(run.finding('B4')?.why).toMatch(
-      /hears the claim of n3, which is below it, and starts no/,
+      /received COORDINATOR from n3, which has a lower ID, but did not start/,
     );
   });
 });

@@ -104,7 +104,7 @@ describe('a ring with crashed nodes', () => {
     const commands = [timeout(100, 'n1'), crash(115, 'n1'), timeout(900, 'n2')];
     const scenario = createIdleRing(3, {}, commands);
     expect(listViolations(scenario)).toEqual([
-      'G2: The election has died out: n2 knows no leader',
+      'G2: The election stalled, leaving n2 without a coordinator',
       expect.stringContaining('G3: n2 still knows no leader'),
     ]);
   });
@@ -116,7 +116,7 @@ describe('a ring with crashed nodes', () => {
       timeout(100, 'n3'),
     ]);
     expect(found(scenario).get('G2')?.breach?.why).toContain(
-      'n1 takes n2 for the leader, and n3 takes n4',
+      'n1 recognizes n2 as coordinator, but n3 recognizes n4',
     );
   });
 });
@@ -169,6 +169,6 @@ describe('each checker finds its mistake', () => {
     const hasty = changed('ELECTION', ({ on }) => (s, m, ctx) => {
       on['ELECTION']?.(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
     });
-    expect(found(ring({}), hasty).get('G1')?.breach?.why).toContain('nothing of its own came back');
+    expect(found(ring({}), hasty).get('G1')?.breach?.why).toContain('before its own message had returned');
   });
 });
