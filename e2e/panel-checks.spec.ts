@@ -53,9 +53,9 @@ test('what broke stands first, with why, and leads to the event that broke it', 
   const body = page.getByRole('tabpanel');
   const broken = section(page, /^Safety: \d+ expected violation/);
   await expect(broken).toBeVisible();
-  await expect(broken).toContainText('neither notices the other');
+  await expect(broken).toContainText('neither is aware of the other');
   await expect(body.getByRole('heading').first()).toHaveText(/^Safety: \d+ expected violation/);
-  await expect(broken).toContainText('the network was cut');
+  await expect(broken).toContainText('the network was partitioned');
   const go = broken.getByRole('button', { name: /^Go to the violation at / }).first();
   const ms = Number(/([\d,.]+) ms/.exec((await go.textContent()) ?? '')?.[1]?.replaceAll(',', ''));
   await go.focus();

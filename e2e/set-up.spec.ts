@@ -26,11 +26,11 @@ test('resizing the worst-case ring keeps its order and says what changed', async
   const conclave = new Conclave(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
-  await conclave.dialog.getByRole('searchbox').fill('The worst order');
-  await conclave.dialog.getByRole('button', { name: 'The worst order' }).click();
+  await conclave.dialog.getByRole('searchbox').fill('Worst case: n(n + 1)');
+  await conclave.dialog.getByRole('button', { name: 'Worst case: n(n + 1)' }).click();
   await expect.poll(() => conclave.address()?.algorithm).toBe('ring');
   await page.getByRole('combobox', { name: 'Nodes' }).selectOption('8');
-  await expect(conclave.notices).toContainText('You left the scenario “The worst order');
+  await expect(conclave.notices).toContainText('You left the scenario “Worst case: n(n + 1)');
   await expect(conclave.notices).toContainText('FIFO channels');
   await expect
     .poll(() => conclave.address()?.document)

@@ -79,13 +79,15 @@ describe('deadEnd', () => {
     };
     const torn = told('chang-roberts');
     expect(words(torn)).toBe(
-      'The ring is partitioned. Although n5 is the leader, n1, n2, n3 cannot elect one until the ring heals and a new election starts.',
+      'n5 is the leader, but the ring is partitioned. Until it heals and a new election starts, n1, n2, n3 will have no leader.',
     );
     expect(deadEnd(torn)).toMatchObject({ wayOn: 'heal' });
     const heal: Command = { atMs: 5000, do: 'heal' };
     for (const variant of ['chang-roberts', 'passive', 'hirschberg-sinclair']) {
       const healed = told(variant, heal);
-      expect(words(healed)).toMatch(/^n5 is the leader, but n1, n2, n3 do not know that\. Their election has stalled/);
+      expect(words(healed)).toMatch(
+        /^n5 is the leader, but n1, n2, n3 do not know that\. Their election has stalled/,
+      );
       expect(deadEnd(healed)).toMatchObject({ wayOn: 'timeout', node: 'n5' });
       const again = told(variant, heal, { atMs: 6000, do: 'timeout', node: 'n5' });
       expect(deadEnd(again)).toBeNull();

@@ -74,6 +74,12 @@ type Claim = readonly [words: RegExp, holds: Holds];
 /** How things stand: as long as it is told, it must be so. Nodes stand in brackets. */
 const STATES: readonly Claim[] = [
   [/(n\d)(?:, which)?(?: alone)? (?:leads|is (?:still )?the (?:leader|master))/g, isCrowned],
+  [/(n\d)(?: [^.\d]*?)? (?:becomes|is) the coordinator/g, isCrowned],
+  [
+    /(?:[Bb]oth )?(n\d) and (n\d) (?:are acting as|both remain) coordinator/g,
+    (seen, one, other) => isCrowned(seen, one) && isCrowned(seen, other),
+  ],
+  [/(n\d) (?:has crashed|is down)/g, (seen, node) => nodeIn(seen, node)?.up === false],
   [/(n\d) alone leads/g, (seen) => crownsOf(seen) === 1],
   [/(n\d) still believes that it leads/g, isCrowned],
   [
@@ -92,8 +98,11 @@ const EVENTS: readonly Claim[] = [
   [/(n\d) (?:takes the lead|becomes the leader)/g, isCrowned],
   [/takes the lead beside it/g, (seen) => crownsOf(seen) === 2],
   [/(n\d)[^.:,]* (?:steps down|stops leading)/g, (seen, node) => !isCrowned(seen, node)],
-  [/(n\d) was in good health and has to go/g, (seen, node) => !isCrowned(seen, node)],
-  [/(n\d) turns to (n\d)/g, (seen, node, leader) => nodeIn(seen, node)?.belief === leader],
+  [/takes over from (n\d)/g, (seen, node) => !isCrowned(seen, node)],
+  [
+    /(n\d) (?:turns|switches) to (n\d)/g,
+    (seen, node, leader) => nodeIn(seen, node)?.belief === leader,
+  ],
   [/refuse[sd]?\b|rejects?\b/g, ({ refusals }) => refusals.length > 0],
 ];
 
@@ -233,7 +242,10 @@ describe('what holds them to it can fail', () => {
       'n1 still believes that it leads',
       'n1 and n3 both lead',
       'n3 steps down',
-      'n3 was in good health and has to go',
+      'takes over from n3',
+      'n1 becomes the coordinator',
+      'n1 and n3 are acting as coordinator',
+      'n4 has crashed',
       'Nobody leads',
       'n4 is dead',
       'n4 is paused',

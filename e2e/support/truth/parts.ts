@@ -27,7 +27,8 @@ const STANDS = new RegExp(
     // Beside a cut: who leads, and what the others can do without it.
     String.raw`^${NODE} leads(?: in \w+ \d+)?\.$`,
     String.raw`^(?:${NODE}, )*${NODE} cannot talk with `,
-    String.raw`^Links are cut, but every|^The ring is (?:torn|broken)`,
+    String.raw`^Links are cut, but every`,
+    String.raw`^${NODE} is the leader, but (?:the ring is|.* not know that\.)|^Until (?:that node restarts|it heals and)|^(?:Its|Their) election has stalled`,
     String.raw`^${NODE} leads(?: on its side, but|, but| all the same:) (?:${NODE}, )*${NODE} (?:can|do)`,
   ].join('|'),
 );

@@ -27,7 +27,10 @@ it('says of a node that found its leader dead who is above it', () => {
     '- shortcut = true | false',
     '+ only the suspected leader has a higher ID | higher IDs: n3; leader n3',
   ]);
-  expect(said(step, 'EL2')).toEqual(['+ status = NORMAL | ', '+ some node has a higher ID than i | n3']);
+  expect(said(step, 'EL2')).toEqual([
+    '+ status = NORMAL | ',
+    '+ some node has a higher ID than i | n3',
+  ]);
   expect(said(step, 'EL3')).toEqual(['+ status = NORMAL | ', '- i has the highest ID | n3']);
 });
 

@@ -28,7 +28,7 @@ export const points: Points = {
   'short-wait': {
     when: 'rivals',
     node: 'n4',
-    say: 'n3 did not wait long enough for an OK. Now both n3 and n4 claim to be the coordinator.',
+    say: 'n3 did not wait long enough for an OK, so both n3 and n4 have declared themselves coordinator.',
   },
   'two-leaders': {
     when: 'applies',
@@ -67,7 +67,7 @@ export const points: Points = {
     when: 'unseated',
     node: 'n4',
     afterMs: 2000,
-    say: 'After restarting, n5 halts n4 first. The old coordinator steps down before the new one takes over.',
+    say: 'After restarting, n5 halts n4 first. As a result, n4 steps down before a new coordinator takes over.',
   },
   'original-joins': {
     when: 'applies',
@@ -85,12 +85,12 @@ export const points: Points = {
     when: 'applies',
     rule: 'TO4',
     node: 'n3',
-    say: 'n4 crashed and left the nodes it had halted waiting. Now n3 times out and starts a new election.',
+    say: 'n4 has crashed and left the nodes it had halted waiting. Now n3 times out and starts a new election.',
   },
   'original-slow': {
     when: 'rivals',
     node: 'n4',
-    say: 'The Halt message from n4 has not reached n3 yet, so both nodes are acting as coordinator.',
+    say: 'The Halt message from n4 is still in flight, so both n3 and n4 are acting as coordinator.',
   },
   'original-split': {
     when: 'applies',

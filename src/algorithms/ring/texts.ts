@@ -103,9 +103,9 @@ const passing = {
 /** Why some do not hear of the leader. */
 const stranded = {
   'stranded.gap':
-    'The ring is broken at {{gap}}. Although {{leader}} is the leader, {{others}} cannot complete an election until {{gap}} restarts.',
+    '{{leader}} is the leader, but the ring is broken at {{gap}}. Until that node restarts, {{others}} cannot complete an election.',
   'stranded.torn':
-    'The ring is partitioned. Although {{leader}} is the leader, {{others}} cannot elect one until the ring heals and a new election starts.',
+    '{{leader}} is the leader, but the ring is partitioned. Until it heals and a new election starts, {{others}} will have no leader.',
   'stranded.one':
     '{{leader}} is the leader, but {{others}} does not know that. Its election has stalled and will not be retried.',
   'stranded.many':

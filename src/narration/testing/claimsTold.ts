@@ -327,9 +327,7 @@ const standing: readonly Claim[] = [
       seated(now, node) && witness.after[(witness.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
   },
   {
-    words: rx(
-      `${N} leads(?: from the start)?[:,] [^.]*it has the (highest|lowest) ID(?! among)`,
-    ),
+    words: rx(`${N} leads(?: from the start)?[:,] [^.]*it has the (highest|lowest) ID(?! among)`),
     holds: ({ ids, rank }, node = '', end) =>
       ids.every((id) => (end === 'highest' ? rank(id) <= rank(node) : rank(id) >= rank(node))),
   },
@@ -585,7 +583,7 @@ const ends: readonly Claim[] = [
   },
   { words: rx('and links are cut'), holds: ({ now }) => now.cuts.size > 0 },
   {
-    words: rx(`^The ring is partitioned\\. Although ${N} is the leader`),
+    words: rx(`^${N} is the leader, but the ring is partitioned`),
     holds: ({ now }, node = '') => now.cuts.size > 0 && seated(now, node),
   },
   {
@@ -593,11 +591,13 @@ const ends: readonly Claim[] = [
     holds: ({ now }, node = '') => now.cuts.size > 0 && seated(now, node),
   },
   {
-    words: rx(`^The ring is broken at ${N}\\. Although ${N} is the leader`),
-    holds: ({ now }, down = '', node = '') => !nodeIn(now, down).up && seated(now, node),
+    words: rx(`^${N} is the leader, but the ring is broken at ${N}`),
+    holds: ({ now }, node = '', down = '') => !nodeIn(now, down).up && seated(now, node),
   },
   {
-    words: rx(`is the leader, (?:but )?${L} (?:cannot (?:elect one|complete an election) until|do(?:es)? not know that\\.) `),
+    words: rx(
+      `(?:restarts,|starts,|is the leader, but) ${L} (?:cannot complete an election|will have no leader|do(?:es)? not know that)\\.`,
+    ),
     holds: (court, list = '') =>
       lists(
         list,

@@ -178,9 +178,7 @@ describe('waits that are changed during the run', () => {
 
     expect(run.finding('B7')).toMatchObject({
       verdict: 'lesson',
-      why: expect.stringMatching(
-        /as coordinator, but .* the 20 ms reply timeout/,
-      ) as unknown,
+      why: expect.stringMatching(/as coordinator, but .* the 20 ms reply timeout/) as unknown,
     });
   });
 
@@ -219,7 +217,9 @@ describe('every checker can fail', () => {
     ).to(4000);
 
     expect(broken(judged)).toContain('B1 bug');
-    expect(judged.finding('B1')?.why).toBe('n1 follows n5, though n4 is up and higher');
+    expect(judged.finding('B1')?.why).toBe(
+      'n1 follows n5, even though n4 is up and has a higher ID',
+    );
   });
 
   it('B2: a node that never ends its wait for an answer keeps all without a leader', () => {
@@ -230,7 +230,7 @@ describe('every checker can fail', () => {
     ).to(5000);
 
     expect(broken(run)).toContain('B2 stalled');
-    expect(run.finding('B2')?.why).toMatch(/knows no leader/);
+    expect(run.finding('B2')?.why).toMatch(/has no coordinator/);
   });
 
   it('B3: a leader that ignores the announcement from above leads on', () => {
@@ -267,7 +267,9 @@ describe('every checker can fail', () => {
     ).to(5000);
 
     expect(broken(run)).toContain('B5 stalled');
-    expect(run.finding('B5')?.why).toMatch(/n1 still follows n5 .*, even though n2 is up and has the highest ID/);
+    expect(run.finding('B5')?.why).toMatch(
+      /n1 still follows n5 .*, even though n2 is up and has the highest ID/,
+    );
   });
 
   it('B6: an answer sent twice spoils the count', () => {
@@ -388,7 +390,7 @@ describe('the paper’s own form', () => {
     ).to(4000);
     expect(run.finding('B10')).toMatchObject({
       verdict: 'bug',
-      why: '4 Halt calls instead of 3',
+      why: 'The election took 4 Halt calls instead of 3',
     });
   });
 });

@@ -38,7 +38,9 @@ describe('every rule of B4 can be broken', () => {
 
     expect(run.finding('B4')).toMatchObject({
       verdict: 'bug',
-      why: expect.stringMatching(/accepted n\d as coordinator even though n\d has a lower ID/) as unknown,
+      why: expect.stringMatching(
+        /accepted n\d as coordinator even though n\d has a lower ID/,
+      ) as unknown,
     });
   });
 
@@ -55,7 +57,7 @@ describe('every rule of B4 can be broken', () => {
     const patient = withTimers((name, us) => (name === 'coordWait' ? null : us));
     const run = playScenario(crashHighest, patient).to(3000);
 
-    expect(run.finding('B4')?.why).toMatch(/waits for an announcement without end/);
+    expect(run.finding('B4')?.why).toMatch(/is waiting for a COORDINATOR message with no timeout/);
   });
 
   it('B4: a node that answers and goes back to sleep does not take over', () => {

@@ -105,7 +105,7 @@ describe('a ring with crashed nodes', () => {
     const scenario = createIdleRing(3, {}, commands);
     expect(listViolations(scenario)).toEqual([
       'G2: The election stalled, leaving n2 without a coordinator',
-      expect.stringContaining('G3: n2 still knows no leader'),
+      expect.stringContaining('G3: n2 still has no coordinator'),
     ]);
   });
 
@@ -154,7 +154,7 @@ describe('each checker finds its mistake', () => {
     expect(findings.get('G4')?.breach?.why).toBe(
       'The election took 1 ELECTED messages instead of 5',
     );
-    expect(findings.get('G2')?.breach?.why).toContain('knows no leader');
+    expect(findings.get('G2')?.breach?.why).toContain('without a coordinator');
   });
 
   it('G3: a message of an election goes round for ever', () => {
@@ -162,13 +162,15 @@ describe('each checker finds its mistake', () => {
       const next = ctx.all[(ctx.all.indexOf(ctx.self) + 1) % ctx.all.length] ?? ctx.self;
       ctx.send(next, { type: 'ELECTION', ...m });
     });
-    expect(found(ring({}), endless).get('G3')?.breach?.why).toContain('still knows no leader');
+    expect(found(ring({}), endless).get('G3')?.breach?.why).toContain('still has no coordinator');
   });
 
   it('G1: a node takes the first id that comes for its own', () => {
     const hasty = changed('ELECTION', ({ on }) => (s, m, ctx) => {
       on['ELECTION']?.(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
     });
-    expect(found(ring({}), hasty).get('G1')?.breach?.why).toContain('before its own message had returned');
+    expect(found(ring({}), hasty).get('G1')?.breach?.why).toContain(
+      'before its own message had returned',
+    );
   });
 });
