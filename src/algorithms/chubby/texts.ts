@@ -148,7 +148,7 @@ export const en: { readonly [key: string]: string } = {
     '{{node}} renews {{from}}’s master lease and will not elect a different master for {{leaseMs}} ms.',
   'say.extended': 'A majority has renewed {{node}}’s lease, so it remains the master.',
   'say.cannotWrite':
-    'Too many replicas have promised a higher ballot for {{node}} to commit writes, so it starts a new election.',
+    '{{node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
   'say.leaseOver':
     '{{node}}’s master lease has expired by its own clock, so it steps down immediately.',
   'say.stores': '{{node}} stores the session and lock state from {{from}}’s WRITE.',

@@ -138,7 +138,7 @@ const mastering: readonly Claim[] = [
       acted(court, node) && (after(court).leaseEnd ?? 0) > (before(court).leaseEnd ?? 0),
   },
   {
-    words: rx(`Too many replicas have promised a higher ballot for ${N} to commit writes`),
+    words: rx(`^${N} cannot commit writes because too many replicas`),
     holds: (court, node = '') =>
       acted(court, node) && sentTo(court, 'VOTE_REQ').length === court.ids.length - 1,
   },
