@@ -32,29 +32,33 @@ function look(
   return { word: `word.${word}`, initial, shape, colour };
 }
 
-const written = ({ done }: AnyMessage): MessageFace =>
-  done === true ? look('written', 'Y', 'grant', 'yes') : look('refused', 'N', 'refusal', 'no');
+const written =
+  (initial: string) =>
+  ({ done }: AnyMessage): MessageFace =>
+    done === true
+      ? look('written', initial, 'grant', 'yes')
+      : look('refused', initial, 'refusal', 'no');
 
 const leased = ({ found, holder }: AnyMessage): MessageFace => {
-  if (found !== true) return look('GetReply.none', 'N', 'answer', 'quiet');
-  if (typeof holder !== 'string') return look('GetReply.free', 'F', 'answer', 'lead');
-  return { ...look('GetReply', 'H', 'answer', 'quiet'), carries: nodeOf(holder) };
+  if (found !== true) return look('GetReply.none', 'GR', 'answer', 'quiet');
+  if (typeof holder !== 'string') return look('GetReply.free', 'GR', 'answer', 'lead');
+  return { ...look('GetReply', 'GR', 'answer', 'quiet'), carries: nodeOf(holder) };
 };
 
 const messages: Face['messages'] = {
   Get: () => look('Get', 'G', 'request', 'quiet'),
   GetReply: leased,
-  Create: () => look('Create', 'L', 'request', 'ask'),
-  CreateReply: written,
+  Create: () => look('Create', 'C', 'request', 'ask'),
+  CreateReply: written('CR'),
   Update: ({ holder, acquireTime, renewTime }) => {
-    if (holder === null) return look('Update.free', 'F', 'announce', 'ask');
+    if (holder === null) return look('Update.free', 'U', 'announce', 'ask');
     // Who takes the lease over writes both times at once.
     const isTaken = acquireTime === renewTime;
-    return isTaken ? look('Create', 'L', 'request', 'ask') : look('Update', 'R', 'request', 'ask');
+    return isTaken ? look('Create', 'U', 'request', 'ask') : look('Update', 'U', 'request', 'ask');
   },
-  UpdateReply: written,
+  UpdateReply: written('UR'),
   Reset: ({ number }) =>
-    look(number === undefined ? 'Reset' : 'Reset.refused', 'X', 'refusal', 'no'),
+    look(number === undefined ? 'Reset' : 'Reset.refused', 'RST', 'refusal', 'no'),
 };
 
 // -------------------------------------------------------------------------------- ornaments

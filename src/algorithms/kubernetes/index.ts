@@ -15,7 +15,7 @@ import { rules, table } from './rules';
 export const algorithm: Algorithm = {
   id: 'kubernetes',
   version: 4,
-  idea: 'One record, written only by who has read it last; who sees it unchanged for a lease takes it over. As in Kubernetes 1.27 and later.',
+  idea: 'The leader keeps renewing a Lease object, and another candidate takes over if the renewals stop. Based on Kubernetes 1.27 and later.',
   mandate: 'granted',
   variantNames: [],
   params,

@@ -18,7 +18,8 @@ export const params: readonly ParamSpec[] = [
   time('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
   {
     ...{ name: 'careful', unit: 'flag', shape: 'flag', default: false, help: 'param.careful' },
-    source: 'client-go, ReleaseOnCancel: finish what the lease guards before you cancel',
+    source:
+      'client-go, ReleaseOnCancel: work guarded by the lease must finish before the context is canceled',
   },
 ];
 

@@ -34,48 +34,48 @@ const onAnswer = { group: 'On GetReply', source: TRY };
 const onWritten = { group: 'On CreateReply, UpdateReply', source: LOOP };
 
 const RELEASE = 'client-go, leaderelection.go: release, before OnStoppedLeading is called';
-const onRelease = { group: 'Asked to let go', source: RELEASE };
+const onRelease = { group: 'On release', source: RELEASE };
 
 const candidate = {
   CA0: {
-    group: 'A candidate starts',
+    group: 'On candidate start',
     source: LOOP,
-    do: 'a new identity; try at once',
-    say: '{{node}} starts and asks who holds the lease.',
+    do: 'generate a new identity; call tryAcquireOrRenew',
+    say: '{{node}} starts and sends Get to read the Lease object.',
   },
   TR1: {
-    group: 'A try',
+    group: 'tryAcquireOrRenew',
     source: TRY,
-    if: ['observedRecord is mine', 'now < observedTime + leaseDurationMs'],
-    do: ['Update{renewTime := now}, without reading first'],
-    say: '{{node}} renews its lease, so that nobody else may take it.',
+    if: ['observedRecord names me as holder', 'now < observedTime + leaseDurationMs'],
+    do: ['send Update{renewTime := now} without reading first'],
+    say: '{{node}} sends Update to renew its lease, so that no other candidate can take over.',
   },
   TR2: {
-    group: 'A try',
+    group: 'tryAcquireOrRenew',
     source: TRY,
-    do: 'else, or if that Update failed: Get',
-    say: '{{node}} asks who holds the lease.',
+    do: 'else, or if that Update failed: send Get',
+    say: '{{node}} sends Get to check who holds the lease.',
   },
   TR3: {
     ...onAnswer,
-    if: 'there is no record',
-    do: 'Create{holder := me}',
-    say: 'Nobody holds the lease yet: {{node}} asks for it.',
+    if: 'the Lease does not exist',
+    do: 'send Create{holder := me}',
+    say: 'The Lease object does not exist yet, so {{node}} sends Create to acquire the lease.',
   },
   TR4: {
     ...onAnswer,
-    if: ['it names another', 'the try < observedTime + leaseDurationMs'],
+    if: ['another process is the holder', 'attempt start < observedTime + leaseDurationMs'],
     lines: [
-      '(a record that changed: observedTime := now)',
-      'if it names another and the try began before observedTime + leaseDurationMs:',
-      '  the try failed',
+      'if the record has changed: observedTime := now',
+      'if another process is the holder and attempt start < observedTime + leaseDurationMs:',
+      '  the attempt fails',
     ],
     say: {
       by: 'leading',
       false:
-        '{{node}} hears from {{from}} that {{holder}} holds the lease, so it does not ask for it.',
-      true: '{{node}} hears that {{holder}} holds the lease now. It still leads until its own time is up.',
-      own: '{{node}} finds its old name from before its restart. As a new process it has to wait until that lease is over.',
+        '{{node}} learns from {{from}} that {{holder}} holds the lease, so it remains on standby.',
+      true: '{{node}} learns that {{holder}} now holds the lease, but keeps acting as leader until its own renew deadline.',
+      own: '{{node}} finds that the lease is held by its identity from before the restart. It must wait for that lease to expire.',
     },
     tell: (told) => {
       const { leading } = told.after;
@@ -85,112 +85,112 @@ const candidate = {
   },
   TR5: {
     ...onAnswer,
-    if: 'it names me',
-    do: 'Update{renewTime := now}',
-    say: '{{node}} hears that it still holds the lease, and renews it.',
+    if: 'this process is the holder',
+    do: 'send Update{renewTime := now}',
+    say: '{{node}} learns that it still holds the lease and sends Update to renew it.',
   },
   TR6: {
     ...onAnswer,
     do: [
-      'else (it names nobody, or its lease is over):',
-      '  Update{holder := me, leaderTransitions + 1}',
+      'else (there is no holder, or the lease has expired):',
+      '  send Update{holder := me, leaderTransitions + 1}',
     ],
     say: {
       by: 'holder',
-      null: 'Nobody holds the lease: {{node}} asks for it.',
+      null: 'The lease has no holder, so {{node}} sends Update to acquire it.',
       other:
-        '{{holder}} has not renewed its lease for {{leaseMs}} ms, as {{node}} sees it: {{node}} asks for the lease.',
+        '{{node}} has seen no renewal from {{holder}} for {{leaseMs}} ms, so it sends Update to take over the lease.',
     },
     tell: (told) => ({ ...holderOf(told), leaseMs: ms(told.params.leaseUs) }),
   },
   TR7: {
     ...onWritten,
     source: TRY,
-    if: 'it was refused',
-    do: 'another was first',
-    say: '{{node}} does not get the lease: another has written to the lease since it looked.',
+    if: 'the write was rejected with a conflict',
+    do: 'the write fails',
+    say: '{{node}}’s write fails with a conflict, because the Lease object has changed since {{node}} last read it.',
   },
   TR8: {
-    group: 'No answer',
+    group: 'On request timeout',
     source: TRY,
-    do: 'if half of renewDeadlineMs has passed: the request failed',
-    say: '{{node}} gives up a request that was not answered for {{callMs}} ms.',
+    do: 'if half of renewDeadlineMs has passed: the request fails',
+    say: '{{node}}’s request times out after {{callMs}} ms without a reply.',
     tell: ({ params }) => ({ callMs: ms(params.callUs) }),
   },
   TR9: {
     group: 'On Reset',
     source: TRY,
-    if: 'it is for the pending request',
-    do: 'the request failed',
-    say: 'The request of {{node}} fails at once, because the process on {{from}} crashed.',
+    if: 'the reset applies to the pending request',
+    do: 'the request fails',
+    say: '{{node}}’s request fails immediately, because the API server process on {{from}} has crashed.',
   },
   LE1: {
     ...onWritten,
-    if: ['now < tSend + retryPeriodMs + renewDeadlineMs', 'I do not lead'],
+    if: ['now < tSend + retryPeriodMs + renewDeadlineMs', 'not the leader'],
     lines: [
-      'if it is written and I do not lead: lead',
+      'if the write succeeded and not the leader: become the leader',
       '  deadline := tSend + retryPeriodMs + renewDeadlineMs',
     ],
-    say: '{{node}} has the lease, so it leads. Unless it renews, it stops in {{left}}.',
+    say: '{{node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left}}.',
     tell: left,
   },
   LE2: {
     ...onWritten,
-    do: 'if it is written and I lead: deadline := tSend + retryPeriodMs + renewDeadlineMs',
-    say: '{{node}} has renewed its lease. Unless it renews again, it stops leading in {{left}}.',
+    do: 'if the write succeeded and already the leader: deadline := tSend + retryPeriodMs + renewDeadlineMs',
+    say: '{{node}} has renewed its lease. Unless it renews again, it will step down in {{left}}.',
     tell: left,
   },
   RD1: {
     group: 'Before every step',
     source: LOOP,
     if: ['leading', 'now >= deadline'],
-    lines: ['leading and now >= deadline: lead no more'],
-    say: '{{node}} could not renew its lease for {{actMs}} ms by its own clock: it stops leading.',
+    lines: ['if leading and now >= deadline: step down'],
+    say: '{{node}} has been unable to renew its lease for {{actMs}} ms by its own clock, so it steps down.',
     tell: ({ params }) => ({ actMs: ms(params.actUs) }),
   },
   RC1: {
     ...onRelease,
-    if: ['leading', 'the record is mine', 'careful'],
+    if: ['leading', 'this process is the holder', 'careful'],
     lines: [
-      'leading, and the record is mine:',
-      '  if careful: lead no more; Update{holder := none}',
+      'if leading and this process is the holder:',
+      '  if careful: step down; send Update{holder := none}',
     ],
-    say: '{{node}} stops leading and gives the lease back.',
+    say: '{{node}} steps down and then releases the lease.',
   },
   RC2: {
     ...onRelease,
-    do: '  else: Update{holder := none}, and lead until that is answered',
-    say: '{{node}} gives the lease back, but leads on until that is answered.',
+    do: '  else: send Update{holder := none}; remain the leader until the reply arrives',
+    say: '{{node}} releases the lease but keeps acting as leader until the API server replies.',
   },
   RC3: {
     ...onWritten,
     source: RELEASE,
-    if: 'it cleared my name',
-    do: 'lead no more',
-    say: '{{node}} hears that it has given the lease back, and only now stops leading.',
+    if: 'the write was a release',
+    do: 'step down',
+    say: '{{node}} receives the reply to its release request and only now steps down.',
   },
 } satisfies Rules<CandidateState, KubernetesParams>;
 
 const onUpdate = { group: 'On Update', source: STORE };
 const onCreate = { group: 'On Create', source: STORE };
-const STORED = '{{node}} stores that {{holder}} holds the lease.';
+const STORED = '{{node}} records {{holder}} as the lease holder.';
 
 const server = {
   AS0: {
-    group: 'The API server starts',
+    group: 'On API server start',
     source: STORE,
-    do: 'what was stored is there',
-    say: '{{node}} is up, with all that it had stored.',
+    do: 'load the stored Lease, if any',
+    say: 'The API server {{node}} starts with its stored data intact.',
   },
   AS1: {
     group: 'On Get',
     source: STORE,
-    do: 'GetReply{record, resourceVersion}',
+    do: 'reply GetReply{record, resourceVersion}',
     say: {
       by: 'record',
-      held: '{{node}} tells {{from}} that {{holder}} holds the lease.',
-      free: '{{node}} tells {{from}} that nobody holds the lease.',
-      none: '{{node}} tells {{from}} that nobody has held the lease yet.',
+      held: '{{node}} replies to {{from}} that {{holder}} holds the lease.',
+      free: '{{node}} replies to {{from}} that the lease has no holder.',
+      none: '{{node}} replies to {{from}} that the Lease object does not exist yet.',
     },
     tell: ({ after }) => {
       const { record } = after.stable;
@@ -200,27 +200,31 @@ const server = {
   },
   AS2: {
     ...onCreate,
-    if: 'there is no record',
-    do: 'store it; resourceVersion + 1',
+    if: 'the Lease does not exist',
+    do: 'store the record; increment resourceVersion',
     say: STORED,
     tell: holderOf,
   },
   AS3: {
     ...onCreate,
-    do: 'else: refuse',
-    say: '{{node}} refuses {{from}}: another was faster.',
+    do: 'else: reject with a conflict',
+    say: '{{node}} rejects {{from}}’s Create, because the Lease object already exists.',
   },
   AS4: {
     ...onUpdate,
-    if: 'its resourceVersion is that of the record',
-    do: 'store it; resourceVersion + 1',
-    say: { by: 'holder', null: '{{node}} stores that nobody holds the lease.', other: STORED },
+    if: 'the request’s resourceVersion matches the stored one',
+    do: 'store the record; increment resourceVersion',
+    say: {
+      by: 'holder',
+      null: '{{node}} records that the lease has been released.',
+      other: STORED,
+    },
     tell: holderOf,
   },
   AS5: {
     ...onUpdate,
-    do: 'else: refuse',
-    say: '{{node}} refuses {{from}}: another has written to the lease since {{from}} looked.',
+    do: 'else: reject with a conflict',
+    say: '{{node}} rejects {{from}}’s Update, because its resourceVersion is out of date.',
   },
 } satisfies Rules<ServerState, KubernetesParams>;
 

@@ -4,116 +4,119 @@ export const en: { readonly [key: string]: string } = {
   'kind.candidate': 'candidate',
 
   'role.server': 'API server',
-  'role.standby': 'standing by',
+  'role.standby': 'standby',
   'role.leader': 'leader',
 
-  'word.Get': 'Who has it?',
+  'word.Get': 'Who holds it?',
   'word.GetReply': 'Held by',
   'word.GetReply.free': 'Free',
-  'word.GetReply.none': 'Nobody yet',
-  'word.Create': 'The lease?',
+  'word.GetReply.none': 'Not found',
+  'word.Create': 'Acquire',
   'word.Update': 'Renew',
-  'word.Update.free': 'I give it back',
+  'word.Update.free': 'Release',
   'word.written': 'Written',
-  'word.refused': 'Refused',
+  'word.refused': 'Conflict',
   'word.Reset': 'Connection reset',
   'word.Reset.refused': 'Connection refused',
 
   'wait.retry': 'retry timer',
-  'wait.call': 'answer timer',
+  'wait.call': 'request timer',
   'wait.renewDeadline': 'renew deadline',
 
   'attempt.transition': 'transition',
   'held.lease': 'lease',
 
-  'mark.leader': 'leads: it holds the lease',
-  'mark.claims': 'believes it leads: the lease is not its own',
-  'mark.spent': 'has lost the lease, does not know yet',
-  'mark.lease': 'lease runs out: outer ring for the others, inner for the leader',
-  'mark.observed': 'time until it may take the lease',
-  'mark.transitions': 'how often the leader has changed',
-  'mark.tie': 'the API server it talks to',
+  'mark.leader': 'leader (holds the lease)',
+  'mark.claims': 'stale leader (no longer holds the lease)',
+  'mark.spent': 'does not know it has lost the lease',
+  'mark.lease': 'lease time left (outer ring: other candidates, inner ring: leader)',
+  'mark.observed': 'time until the lease can be taken over',
+  'mark.transitions': 'number of leader transitions',
+  'mark.tie': 'connection to the API server',
 
   'param.leaseDurationMs':
-    'A candidate takes the record over when it has not seen it change for this long. The record holds whole seconds.',
+    'How long a candidate must see the Lease object unchanged before taking it over. The Lease stores this value in whole seconds.',
   'param.renewDeadlineMs':
-    'A leader retries a renewal for this long, then stops leading. Each round of retries starts one retry period after the last successful renewal.',
+    'How long the leader keeps retrying a renewal before it steps down. Each round of retries starts one retry period after the last successful renewal.',
   'param.retryPeriodMs':
-    'A leader renews this often; a candidate looks after one to 2.2 times as long.',
+    'How often the leader renews the lease. The other candidates poll at random intervals of 1 to 2.2 times this period.',
   'param.careful':
-    'Asked to end, a leader stops its work before it lets go of the record, as the documentation asks. Without it the library tells the program to stop only afterwards.',
+    'When on, a leader that is shutting down stops its work before releasing the lease, as the client-go documentation requires. When off, it keeps working until the release completes.',
 
   'doubt.lease':
-    'client-go refuses these times: leaseDurationMs must be longer than renewDeadlineMs, or another takes over while the leader still leads.',
+    'client-go rejects these settings. leaseDurationMs must be longer than renewDeadlineMs, or another candidate can take over while the leader is still active.',
   'doubt.seconds':
-    'The record holds whole seconds, so this lease is no longer than renewDeadlineMs: another can take over while the leader still leads.',
+    'The Lease object stores whole seconds, so this lease duration is rounded down to renewDeadlineMs or less. Another candidate can take over while the leader is still active.',
   'doubt.round':
-    'client-go accepts these times, but a leader can act for renewDeadlineMs + retryPeriodMs after its last renewal. The lease is no longer than that, so another candidate can take over first.',
+    'client-go accepts these settings, but a leader can keep acting for renewDeadlineMs + retryPeriodMs after its last renewal. The lease does not outlast that period, so another candidate can take over before the leader steps down.',
   'doubt.retry':
-    'client-go refuses these times: renewDeadlineMs must be longer than 1.2 times retryPeriodMs, or one lost renewal ends the lead.',
+    'client-go rejects these settings. renewDeadlineMs must be more than 1.2 times retryPeriodMs, or a single lost renewal makes the leader step down.',
 
   'about.assumes.1':
-    'The API server is one store that never forgets. It must be reachable for anybody to lead.',
+    'The API server never loses data. A candidate must be able to reach it to become or remain the leader.',
   'about.assumes.2':
-    'Clocks may show anything. Their rates must not differ by more than leaseDurationMs / (renewDeadlineMs + retryPeriodMs), or two may believe that they lead.',
+    'Clocks do not need to be synchronized, but the ratio between their rates must not exceed leaseDurationMs / (renewDeadlineMs + retryPeriodMs). Otherwise, split brain is possible.',
   'about.assumes.3':
-    'Nothing stops a leader that is paused, and the record is no fence: what is done as leader needs a fence of its own.',
+    'A paused leader cannot step down, and the Lease object provides no fencing. Any resource that the leader modifies needs its own fencing mechanism.',
   'about.differs.1':
-    'A leader stops retryPeriodMs + renewDeadlineMs after it sent its last successful renewal. client-go counts from the reply, so it stops one round trip later, and later still if the process is paused between two rounds.',
+    'A leader steps down retryPeriodMs + renewDeadlineMs after sending its last successful renewal. client-go measures from the reply, so a real leader steps down one round trip later, or later still if the process is paused between two rounds.',
   'about.differs.2':
-    'Here a process that loses leadership remains a candidate and can lead again. Real Kubernetes components exit, and are restarted under a new identity.',
+    'In this simulation, a process that loses leadership remains a candidate and can become the leader again. Real Kubernetes components exit and are restarted with a new identity.',
   'about.differs.3':
-    'The store behind the API server is one server here, not a replicated etcd, and nobody watches the record.',
+    'The API server is modeled as a single server rather than being backed by a replicated etcd cluster. Candidates poll the Lease object instead of watching it.',
 
-  'action.release': 'End the program and release',
+  'action.release': 'Shut down and release the lease',
 
   'why.started': 'it started',
   'why.acquired': 'it holds the lease',
   'why.deadline': 'it could not renew in time',
-  'why.released': 'it gave the lease back',
+  'why.released': 'it released the lease',
 
-  'var.identity': 'The name of this process, drawn when it started.',
-  'var.leading': 'It takes itself for the leader.',
-  'var.holder': 'The process that the record names.',
-  'var.leaderTransitions': 'How often the holder has changed.',
-  'var.renewTime': 'What the holder’s clock showed at its last renewal. Nobody compares it.',
-  'var.acquireTime': 'What the holder’s clock showed when it acquired. Nobody compares it.',
-  'var.leaseDuration': 'How long the lease is, as the record says.',
-  'var.resourceVersion': 'Raised by every write; a write must name the one it has read.',
-  'var.observedHolder': 'The process named by the record it saw last.',
-  'var.observedTime': 'On its own clock: when it saw the record change.',
-  'var.observedVersion': 'The version of the record it saw last.',
-  'var.deadline': 'On its own clock: until then it leads without renewing.',
-  'var.request': 'The request it waits for.',
+  'var.identity': 'This process’s identity, generated randomly at startup.',
+  'var.leading': 'Whether this process believes it is the leader.',
+  'var.holder': 'The identity of the process that holds the lease.',
+  'var.leaderTransitions': 'The number of times the lease has changed holders.',
+  'var.renewTime':
+    'The time of the last renewal on the holder’s clock. Candidates never compare it with their own clocks.',
+  'var.acquireTime':
+    'The time the lease was acquired, on the holder’s clock. Candidates never compare it with their own clocks.',
+  'var.leaseDuration': 'The lease duration stored in the Lease object.',
+  'var.resourceVersion':
+    'The version of the Lease object, incremented by every write. An update succeeds only if it specifies the current version.',
+  'var.observedHolder': 'The lease holder when this candidate last saw the Lease object.',
+  'var.observedTime': 'The local time at which this candidate last saw the Lease object change.',
+  'var.observedVersion': 'The last resourceVersion that this candidate saw.',
+  'var.deadline': 'The local time at which this leader must step down unless it renews the lease.',
+  'var.request': 'The request that is waiting for a reply.',
 
-  'preset.typical.title': 'The leader crashes',
+  'preset.typical.title': 'Leader crash',
   'preset.typical.watch':
-    'Nobody is told. Each candidate waits until it has not seen the record change for a whole lease, and looks only now and then.',
-  'preset.best.title': 'The leader lets go',
+    'The other candidates are not notified of the crash. They keep polling the Lease object, and one of them takes over after seeing it unchanged for a full lease duration.',
+  'preset.best.title': 'Graceful release',
   'preset.best.watch':
-    'A program that ends in good order stops its work and clears its name: the next candidate that looks has the lease.',
-  'preset.let-go.title': 'Let go too early',
+    'During a graceful shutdown, the leader stops its work and clears the holder field in the Lease object. The next candidate to poll acquires the lease.',
+  'preset.let-go.title': 'Premature release',
   'preset.let-go.watch':
-    'The leader clears its name from the record and works on until it hears that this is done. Here that takes a while, and another leads already. Switch on “careful”, and it stops its work first: never two.',
-  'preset.worst.title': 'Crash, and back at once',
+    'The leader releases the lease but keeps working until the API server replies. The reply is slow, and another candidate takes over in the meantime. Turn on “careful” to make the leader stop its work first, which prevents the split brain.',
+  'preset.worst.title': 'Crash and immediate restart',
   'preset.worst.watch':
-    'The leader is back within a moment, as a new process: the record names the old one, and it has to wait out its own lease like all others.',
-  'preset.cut-off.title': 'The leader is cut off',
+    'The leader restarts almost immediately, but with a new identity. The Lease object still names the old process, so the new one must wait for the lease to expire like any other candidate.',
+  'preset.cut-off.title': 'Partitioned leader',
   'preset.cut-off.watch':
-    'It cannot renew, and stops at its deadline. The others wait longer than that: never two.',
-  'preset.pause.title': 'A long pause',
+    'The leader cannot renew its lease and steps down at the renew deadline. The other candidates wait longer than that, so there are never two leaders.',
+  'preset.pause.title': 'Long pause',
   'preset.pause.watch':
-    'The leader stands still for longer than the lease. Another takes over, and the first one still believes when it goes on.',
-  'preset.drift.title': 'A slow clock',
+    'The leader is paused for longer than the lease duration. Another candidate takes over, but the old leader still believes it holds the lease until it resumes.',
+  'preset.drift.title': 'Slow clock',
   'preset.drift.watch':
-    'The clock of the leader runs at half the rate. It is cut off, and by its own clock there is time left when another has taken over.',
-  'preset.no-server.title': 'The API server is down',
+    'The leader’s clock runs at half speed. After the leader is partitioned, another candidate takes over before the slow clock reaches the renew deadline.',
+  'preset.no-server.title': 'API server outage',
   'preset.no-server.watch':
-    'Nobody can renew. The leader stops at its deadline though no other can take over; once the server is back, the first that looks has the lease.',
-  'preset.lost-answer.title': 'Written, or not?',
+    'The leader cannot renew its lease and steps down at the renew deadline, even though no other candidate can take over. When the API server restarts, the first candidate to poll acquires the lease.',
+  'preset.lost-answer.title': 'Lost renewal replies',
   'preset.lost-answer.watch':
-    'The answers to renewals are lost. The leader cannot know whether it has renewed, so it reads: the record names it, and it leads on.',
-  'preset.race.title': 'Two want it at once',
+    'The replies to the leader’s renewals are lost, so it cannot tell whether they succeeded. It reads the Lease object, finds that it is still the holder, and remains the leader.',
+  'preset.race.title': 'Race for the lease',
   'preset.race.watch':
-    'Both have read the same version. The first write makes the second one too old: it is refused.',
+    'Two candidates read the same resourceVersion and both try to acquire the lease. The first update changes the version, so the API server rejects the second with a conflict.',
 };

@@ -18,20 +18,20 @@ const connecting = {
     ...onInfo,
     source: LEARNER,
     if: 'not LEADING',
-    do: 'nobody listens here, CLOSE',
-    say: '{{from}} asks whether it may join, but {{node}} is not elected, and closes the connection.',
+    do: 'refuse the connection with CLOSE',
+    say: '{{from}} sends FOLLOWERINFO, but {{node}} has not been elected and closes the connection.',
   },
   FI2: {
     ...onInfo,
     do: [
-      'if LEADING: the sender is connected',
-      '  if an epoch has been proposed: answer with LEADERINFO(epoch)',
+      'if LEADING: add the sender to learners',
+      '  if an epoch has been proposed: reply LEADERINFO(epoch)',
     ],
     say: {
       by: 'who',
-      itself: '{{node}} counts itself among those that have joined it.',
-      early: '{{from}} has connected to {{node}}, which waits for a quorum.',
-      late: '{{from}} has connected to {{node}} and is told of epoch {{epoch}}.',
+      itself: '{{node}} counts itself toward the quorum it needs.',
+      early: '{{from}} has connected to {{node}}, which is still waiting for a quorum.',
+      late: '{{from}} has connected to {{node}}, which replies with LEADERINFO for epoch {{epoch}}.',
     },
     tell: ({ after, step }) => ({
       who: step.from === step.node ? 'itself' : after.epoch > 0 ? 'late' : 'early',
@@ -39,71 +39,72 @@ const connecting = {
   },
   FI3: {
     ...onInfo,
-    if: ['I am connected', 'connected >= a quorum'],
+    if: ['learners includes this server', 'learners >= quorum'],
     lines: [
-      '  if none has, and a quorum is connected, I among them:',
-      '    epoch := the newest acceptedEpoch among them + 1',
-      '    acceptedEpoch := epoch, on disk; send LEADERINFO(epoch) to all',
-      '    wait for initLimit anew',
+      '  else if learners is a quorum that includes this server:',
+      '    epoch := the highest acceptedEpoch among learners + 1',
+      '    acceptedEpoch := epoch; persist; send LEADERINFO(epoch) to all learners',
+      '    restart the initLimit timer',
     ],
-    say: '{{node}} is joined by {{majority}} of {{voters}} servers, itself included, and proposes epoch {{epoch}}: one more than any of them has accepted.',
+    say: 'With {{majority}} of {{voters}} servers connected, {{node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
   },
   LI2: {
     ...onLeaderInfo,
     source: LEARNER,
-    if: 'its epoch = acceptedEpoch',
-    do: 'answer with an ACKEPOCH that does not count',
-    say: '{{node}} has accepted epoch {{epoch}} before: its answer to {{from}} does not count a second time.',
+    if: 'epoch = acceptedEpoch',
+    do: 'reply with an ACKEPOCH that does not count toward the quorum',
+    say: '{{node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from}} does not count toward the quorum.',
   },
   LI1: {
     ...onLeaderInfo,
     source: INTERNALS,
     do: [
-      'if its epoch > acceptedEpoch: acceptedEpoch := its epoch, on disk',
-      '  answer with ACKEPOCH(currentEpoch, last transaction); wait for initLimit anew',
+      'if epoch > acceptedEpoch: acceptedEpoch := epoch; persist',
+      '  reply ACKEPOCH(currentEpoch, last zxid); restart the initLimit timer',
     ],
-    say: '{{node}} accepts epoch {{epoch}} from {{from}}, and from nobody else.',
+    say: '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
   },
 } satisfies Rules<FleState, FleParams>;
 
-const onAckEpoch = { group: 'On ACKEPOCH of one who is connected', source: INTERNALS };
+const onAckEpoch = { group: 'On ACKEPOCH from a connected server', source: INTERNALS };
 
 const agreeing = {
   AE2: {
     ...onAckEpoch,
     source: LEADER,
     if: [
-      'NEWLEADER is not out yet',
-      'its answer counts',
-      'its log > mine (epoch, last transaction)',
+      'NEWLEADER has not been sent',
+      'the ACKEPOCH counts toward the quorum',
+      'sender’s log > my log (epoch, last zxid)',
     ],
-    do: 'CLOSE',
-    say: '{{from}} is ahead of {{node}}, which should not have been elected: {{node}} closes the connection.',
+    do: 'reply CLOSE',
+    say: '{{from}}’s log is ahead of {{node}}’s, so {{node}} should not have been elected. It closes the connection.',
   },
   AE1: {
     ...onAckEpoch,
-    do: 'else: remember its last transaction; the answer counts unless it says it does not',
+    do: 'else: record the sender’s last zxid; count the ACKEPOCH unless it is a repeat',
     say: {
       by: 'counts',
-      true: '{{from}} has accepted epoch {{epoch}} of {{node}}.',
-      false: '{{from}} knows epoch {{epoch}} of {{node}}; its answer does not count.',
+      true: '{{from}} has accepted epoch {{epoch}} from {{node}}.',
+      false:
+        '{{from}} had already accepted epoch {{epoch}}, so {{node}} does not count its ACKEPOCH.',
     },
     tell: ({ message }) => ({ counts: message['currentEpoch'] !== null }),
   },
   AE4: {
     ...onAckEpoch,
-    if: 'NEWLEADER is out already',
-    do: 'send it to this one too',
-    say: '{{node}} sends {{from}} what it lacks of the log in epoch {{epoch}}.',
+    if: 'NEWLEADER has already been sent',
+    do: 'send NEWLEADER to this follower too',
+    say: '{{node}} sends NEWLEADER to {{from}} to synchronize its log for epoch {{epoch}}.',
   },
   AE3: {
     ...onAckEpoch,
-    if: ['mine counts', 'answers that count >= a quorum'],
+    if: ['my own ACKEPOCH has been counted', 'counted ACKEPOCHs >= quorum'],
     do: [
-      'currentEpoch := epoch, on disk',
-      'send NEWLEADER with what it lacks to each of them; wait for initLimit anew',
+      'currentEpoch := epoch; persist',
+      'send each follower NEWLEADER with its missing transactions; restart the initLimit timer',
     ],
-    say: '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}: {{node}} sends each of them what it lacks.',
+    say: '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
   },
 } satisfies Rules<FleState, FleParams>;
 
@@ -111,18 +112,18 @@ const onAck = { group: 'On ACK', source: LEADER };
 
 const synchronizing = {
   NL1: {
-    group: 'On NEWLEADER of the epoch accepted',
+    group: 'On NEWLEADER for the accepted epoch',
     source: INTERNALS,
     do: [
-      'log := the leader’s log; currentEpoch := its epoch, on disk',
-      '  answer with ACK; wait for initLimit anew',
+      'log := the leader’s log; currentEpoch := epoch; persist',
+      '  reply ACK; restart the initLimit timer',
     ],
     say: {
       by: 'what',
       entries_one:
-        '{{node}} takes over the log of {{from}}, with {{count}} new entry, and enters epoch {{epoch}}.',
+        '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transaction, and enters epoch {{epoch}}.',
       entries_other:
-        '{{node}} takes over the log of {{from}}, with {{count}} new entries, and enters epoch {{epoch}}.',
+        '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transactions, and enters epoch {{epoch}}.',
     },
     tell: ({ message }) => ({
       ...{ what: 'entries', count: (message['entries'] as readonly unknown[]).length },
@@ -130,12 +131,12 @@ const synchronizing = {
   },
   AK1: {
     ...onAck,
-    do: 'remember how far the sender has stored my log',
+    do: 'record the last zxid that the sender has stored',
     say: {
       by: 'whose',
-      own: '{{node}} has its own log on disk, in epoch {{epoch}}, up to transaction {{stored}}.',
+      own: '{{node}} has written its own log to disk in epoch {{epoch}} (last zxid: {{stored}}).',
       other:
-        '{{from}} has stored the log of {{node}}, in epoch {{epoch}}, up to transaction {{stored}}.',
+        '{{from}} acknowledges that it has stored {{node}}’s log in epoch {{epoch}} (last zxid: {{stored}}).',
     },
     tell: ({ step, message }) => ({
       whose: step.from === step.node ? 'own' : 'other',
@@ -145,21 +146,21 @@ const synchronizing = {
   AK2: {
     ...onAck,
     source: INTERNALS,
-    if: 'acknowledgements of NEWLEADER >= a quorum',
-    do: 'serve; send them UPTODATE',
-    say: '{{majority}} of {{voters}} servers have the log of {{node}}: it leads in epoch {{epoch}} and serves.',
+    if: 'ACKs for NEWLEADER >= quorum',
+    do: 'start serving; send UPTODATE to those followers',
+    say: '{{majority}} of {{voters}} servers have synchronized, so {{node}} becomes the leader in epoch {{epoch}} and starts serving.',
   },
   AK3: {
     ...onAck,
-    if: 'I serve, and it is the first of another',
-    do: 'send it UPTODATE',
+    if: 'this is a follower’s first ACK while serving',
+    do: 'reply UPTODATE',
     news: 1,
     say: '{{from}} has joined {{node}} in epoch {{epoch}}.',
   },
   UD1: {
     group: 'On UPTODATE from the leader',
     source: INTERNALS,
-    do: 'serve; LOOKING again if the leader is silent for syncLimit',
+    do: 'start serving; become LOOKING if the leader is silent for syncLimit',
     say: '{{node}} has caught up with {{from}} and follows it in epoch {{epoch}}.',
   },
 } satisfies Rules<FleState, FleParams>;

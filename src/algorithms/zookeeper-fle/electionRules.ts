@@ -23,25 +23,25 @@ const starting = {
     group: 'On start',
     source: RUN,
     do: 'acceptedEpoch, currentEpoch := 0; become LOOKING',
-    say: '{{node}} starts and looks for a leader: in round {{round}} it votes for itself.',
+    say: '{{node}} starts in the LOOKING state and votes for itself in round {{round}}.',
   },
   ST2: {
     group: 'On start',
     source: 'scenario',
     lines: [
-      'if the scenario lays down logs or a leader:',
-      '  log := as given; acceptedEpoch := the newest epoch in any log',
-      '  a server that lacks at most proposals of the leader’s epoch follows it',
-      '  any other server is connected to the leader and waits for NEWLEADER',
-      '  the leader sends what is missing before its first broadcast',
+      'if the scenario specifies initial logs or a leader:',
+      '  log := the given log; acceptedEpoch := the highest epoch in any log',
+      '  a server missing only proposals from the leader’s epoch starts as a follower',
+      '  any other server starts connected to the leader and waits for NEWLEADER',
+      '  the leader sends the missing transactions before its first broadcast',
     ],
     say: {
       by: 'as',
       looking:
-        '{{node}} has its log and looks for a leader: in round {{round}} it votes for itself.',
-      leading: '{{node}} leads in epoch {{epoch}} from the start.',
-      following: '{{node}} follows {{leader}} in epoch {{epoch}} from the start.',
-      joining: '{{node}} is connected to {{leader}} and waits for its log.',
+        '{{node}} starts with its initial log in the LOOKING state and votes for itself in round {{round}}.',
+      leading: '{{node}} starts as the leader in epoch {{epoch}}.',
+      following: '{{node}} starts as a follower of {{leader}} in epoch {{epoch}}.',
+      joining: '{{node}} is connected to {{leader}} and is waiting to synchronize its log.',
     },
     tell: ({ after }) => {
       if (after.state === 'FOLLOWING') return { as: after.synced ? 'following' : 'joining' };
@@ -51,8 +51,8 @@ const starting = {
   RS1: {
     group: 'On restart',
     source: RUN,
-    do: ['acceptedEpoch, currentEpoch, log := as on disk', 'become LOOKING'],
-    say: '{{node}} restarts and looks for a leader: in round {{round}} it votes for itself. The last transaction on its disk: {{zxid}}.',
+    do: ['load acceptedEpoch, currentEpoch and log from disk', 'become LOOKING'],
+    say: '{{node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
   },
   LK1: {
     group: 'On becoming LOOKING',
@@ -60,65 +60,65 @@ const starting = {
     do: [
       'close all connections',
       'round := round + 1; recvset, outofelection := empty',
-      'vote := (currentEpoch, last transaction, myself)',
-      'send NOTIFICATION to all, myself included',
+      'vote := (currentEpoch, last zxid, my ID)',
+      'send NOTIFICATION to all servers, including self',
     ],
   },
   LK2: {
-    group: 'When nothing was heard for notTimeout',
+    group: 'When no notification arrives within notTimeout',
     source: FLE,
     do: [
       'if LOOKING and not finalizing:',
-      '  notTimeout := min(2 notTimeout, 60 s)',
-      '  send NOTIFICATION to all, myself included',
+      '  notTimeout := min(2 x notTimeout, 60 s)',
+      '  send NOTIFICATION to all servers, including self',
     ],
-    say: '{{node}} has heard nothing for a while and says again that it votes for {{leader}}; the next time it waits up to {{silenceMs}} ms.',
+    say: '{{node}} times out waiting for notifications and resends its vote for {{leader}}. The next timeout is {{silenceMs}} ms.',
   },
   LK3: {
     group: 'On a new connection',
     source: 'QuorumCnxManager.java, SendWorker.run',
     if: 'LOOKING',
-    do: 'send my vote again: it may have been lost with the old one',
+    do: 'resend my vote, in case it was lost with the old connection',
   },
 } satisfies Rules<FleState, FleParams>;
 
-const onAny = { group: 'On NOTIFICATION, in any state', source: WORKER };
-const onFinalizing = { group: 'On NOTIFICATION, while finalizing', source: FLE };
+const onAny = { group: 'On NOTIFICATION n, in any state', source: WORKER };
+const onFinalizing = { group: 'On NOTIFICATION n, while finalizing', source: FLE };
 
 const waiting = {
   WR1: {
     ...onAny,
-    if: ['I am not LOOKING', 'the sender is'],
-    do: 'answer with my vote and state',
+    if: ['state is not LOOKING', 'the sender is LOOKING'],
+    do: 'reply with my vote and state',
     say: {
       by: 'as',
-      LEADING: '{{node}} tells {{from}}, which looks for a leader, that it leads.',
-      other: '{{node}} tells {{from}}, which looks for a leader, that it follows {{leader}}.',
+      LEADING: '{{from}} is LOOKING, so {{node}} replies that it is the leader.',
+      other: '{{from}} is LOOKING, so {{node}} replies that it follows {{leader}}.',
     },
     tell: ({ after }) => ({ as: after.state }),
   },
   WR2: {
     ...onAny,
-    if: ['both are LOOKING', 'its round < round'],
-    do: 'answer with my vote',
+    if: ['both servers are LOOKING', 'n.round < round'],
+    do: 'reply with my vote',
   },
   FW1: {
     ...onFinalizing,
-    if: 'its vote <= mine (epoch, transaction, id)',
-    do: ['drop it', 'wait for finalizeWait anew'],
+    if: 'n.vote <= vote (epoch, zxid, ID)',
+    do: ['discard the notification', 'restart the finalizeWait timer'],
     say: {
       by: 'whose',
-      own: '{{node}} hears its own vote, for {{named}}, and waits another {{finalizeMs}} ms.',
-      same: 'Enough servers vote for {{named}}, {{from}} too. {{node}} waits another {{finalizeMs}} ms, in case one with a newer log or a higher number turns up.',
+      own: '{{node}} receives its own vote for {{named}} and waits another {{finalizeMs}} ms.',
+      same: '{{from}} also votes for {{named}}, which already has a quorum, so {{node}} waits another {{finalizeMs}} ms for a better vote.',
       worse:
-        '{{from}} votes for {{named}}, but {{node}} stays with {{leader}}: the newer log counts, then the higher number. It waits another {{finalizeMs}} ms.',
+        '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}} and waits another {{finalizeMs}} ms for a better one.',
     },
     tell: (told) => ({ whose: counted(told)['vote'] ?? '' }),
   },
-  FW2: { ...onFinalizing, do: 'else: go on, and read it as below' },
+  FW2: { ...onFinalizing, do: 'else: stop finalizing and process the notification as below' },
 } satisfies Rules<FleState, FleParams>;
 
-const onLooking = { group: 'On NOTIFICATION of a LOOKING server, while LOOKING', source: FLE };
+const onLooking = { group: 'On NOTIFICATION n from a LOOKING server, while LOOKING', source: FLE };
 
 /** Whose vote it was, and whether it is that of the server. */
 function counted(told: Step): Values {
@@ -129,57 +129,58 @@ function counted(told: Step): Values {
 const reading = {
   NO3: {
     ...onLooking,
-    if: 'its round < round',
-    do: 'ignore it',
+    if: 'n.round < round',
+    do: 'ignore the vote',
     say: {
       by: 'while',
-      looking: '{{from}} is still in round {{its}}: {{node}} tells it of round {{round}}.',
+      looking:
+        '{{from}} is still in round {{its}}, so {{node}} replies with its own vote from round {{round}}.',
       finalizing:
-        '{{from}} names a better vote, but is still in round {{its}}: {{node}} tells it of round {{round}} and stops waiting.',
+        '{{from}} has a better vote but is still in round {{its}}, so {{node}} replies with its own vote from round {{round}} and stops waiting.',
     },
     tell: ({ before }) => ({ while: before.finalizing ? 'finalizing' : 'looking' }),
   },
   NO1: {
     ...onLooking,
-    if: 'its round > round',
+    if: 'n.round > round',
     do: [
-      'round := its round; recvset := empty',
-      'vote := the better of its vote and my first one; send it to all',
+      'round := n.round; recvset := empty',
+      'vote := the better of n.vote and my initial vote; broadcast vote',
     ],
-    say: '{{from}} is in round {{round}} already: {{node}} drops the votes of its own round and votes for {{leader}}.',
+    say: '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{leader}}.',
   },
   NO2: {
     ...onLooking,
-    if: 'its vote > mine (epoch, transaction, id)',
+    if: 'n.vote > vote (epoch, zxid, ID)',
     lines: [
-      'if its round = round and its vote > mine (epoch, transaction, id):',
-      '  vote := its vote; send it to all',
+      'if n.round = round and n.vote > vote (epoch, zxid, ID):',
+      '  vote := n.vote; broadcast vote',
     ],
-    say: '{{from}} has a better vote than {{node}}, which now votes for {{leader}} too: the newer log counts, then the higher number.',
+    say: '{{from}} sends a better vote, so {{node}} now votes for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
   },
   NO4: {
     ...onLooking,
-    do: 'recvset[sender] := its vote',
+    do: 'recvset[sender] := n.vote',
     news: -1,
     say: {
       by: 'vote',
-      own: '{{node}} counts its own vote, for {{named}}, the best it knows of: the newer log counts, then the higher number.',
-      same: '{{from}} votes for {{named}}, as {{node}} does.',
+      own: '{{node}} counts its own vote for {{named}}. Votes are ranked by epoch, then zxid, then server ID.',
+      same: '{{from}} votes for {{named}}, which matches {{node}}’s vote.',
       worse:
-        '{{from}} votes for {{named}}, but {{node}} stays with {{leader}}: the newer log counts, then the higher number.',
+        '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
     },
     tell: counted,
   },
   NO5: {
     ...onLooking,
-    if: 'votes like mine in recvset >= a quorum',
-    do: 'wait for finalizeWait',
-    say: '{{count}} of {{voters}} servers vote for {{leader}}: a quorum. {{node}} waits {{finalizeMs}} ms, in case one with a newer log or a higher number turns up.',
+    if: 'matching votes in recvset >= quorum',
+    do: 'start the finalizeWait timer',
+    say: '{{count}} of {{voters}} servers vote for {{leader}}, which is a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
   },
 } satisfies Rules<FleState, FleParams>;
 
 const onSettled = {
-  group: 'On NOTIFICATION of one who follows or leads, while LOOKING',
+  group: 'On NOTIFICATION n from a FOLLOWING or LEADING server, while LOOKING',
   source: FLE,
 };
 
@@ -187,62 +188,65 @@ const deciding = {
   NO6: {
     ...onSettled,
     if: [
-      'its round = round',
-      'votes like its in recvset >= a quorum',
-      'checkLeader: whom it names says itself that it leads',
+      'n.round = round',
+      'votes matching n.vote in recvset >= quorum',
+      'the proposed leader reports LEADING (checkLeader)',
     ],
     lines: [
-      'if its round = round: recvset[sender] := its vote',
-      '  if a quorum of recvset agrees and checkLeader: decide for it',
+      'if n.round = round: recvset[sender] := n.vote',
+      '  if a quorum in recvset agrees and checkLeader passes: decide on n.vote',
     ],
     say: {
       by: 'whom',
-      self: 'A quorum of this round names {{leader}}: it is elected, but leads only once a quorum has joined.',
+      self: 'A quorum votes for {{leader}} in this round. It is elected, but becomes the leader only after a quorum joins it.',
       other:
-        'A quorum of this round has elected {{leader}}, which says so too: {{node}} asks {{leader}} whether it may join.',
+        'A quorum has elected {{leader}} in this round and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
     },
     tell: forWhom,
   },
   NO7: {
     ...onSettled,
-    do: 'else outofelection[sender] := its vote',
+    do: 'else: outofelection[sender] := n.vote',
     say: {
       by: 'state',
-      LEADING: '{{from}} says that it leads; {{node}} has not yet heard so from a quorum.',
-      other: '{{from}} says that it follows {{named}}; that is not enough for {{node}}.',
+      LEADING:
+        '{{from}} reports that it is the leader, but {{node}} still needs confirmation from a quorum.',
+      other:
+        '{{from}} reports that it follows {{named}}, but {{node}} needs more confirmation before joining.',
     },
     tell: ({ message }) => ({ state: message['state'] as string }),
   },
   NO8: {
     ...onSettled,
     if: [
-      'votes like its in outofelection >= a quorum',
-      'checkLeader: whom it names says itself that it leads',
+      'votes matching n.vote in outofelection >= quorum',
+      'the proposed leader reports LEADING (checkLeader)',
     ],
     lines: [
-      '  if a quorum of outofelection agrees and checkLeader:',
-      '    round := its round; decide for it',
+      '  if a quorum in outofelection agrees and checkLeader passes:',
+      '    round := n.round; decide on n.vote',
     ],
     say: {
       by: 'whom',
-      self: 'A quorum follows {{leader}}: it is elected, but leads only once a quorum has joined.',
+      self: 'A quorum already follows {{leader}}. It is elected, but becomes the leader only after a quorum joins it.',
       other:
-        'A quorum has elected {{leader}}, which says so too: {{node}} asks {{leader}} whether it may join.',
+        'A quorum has elected {{leader}} and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
     },
     tell: forWhom,
   },
   FW3: {
-    group: 'When finalizeWait is over',
+    group: 'When finalizeWait expires',
     source: FLE,
-    do: 'if still finalizing: decide for my vote',
+    do: 'if still finalizing: decide on my vote',
     say: {
       by: 'how',
       other:
-        '{{node}} has heard of no better vote for long enough: it picks {{leader}} and asks to join it.',
-      self: '{{node}} has heard of no better vote for long enough: it is elected, but leads only once a quorum has joined.',
-      'other, by hand': '{{node}} is made to decide: it picks {{leader}} and asks to join it.',
+        'No better vote arrived in time, so {{node}} settles on {{leader}} and sends it FOLLOWERINFO.',
+      self: 'No better vote arrived in time, so {{node}} is elected, but becomes the leader only after a quorum joins it.',
+      'other, by hand':
+        '{{node}} is forced to decide early. It settles on {{leader}} and sends it FOLLOWERINFO.',
       'self, by hand':
-        '{{node}} is made to decide: it is elected, but leads only once a quorum has joined.',
+        '{{node}} is forced to decide early. It is elected, but becomes the leader only after a quorum joins it.',
     },
     tell: (told) => {
       const { whom = '' } = forWhom(told);
@@ -250,20 +254,20 @@ const deciding = {
     },
   },
   DE1: {
-    group: 'On a decision',
+    group: 'On deciding',
     source: FLE,
-    if: 'the vote is for me',
+    if: 'the vote is for this server',
     do: [
-      'LEADING; I connect to myself',
-      'LOOKING again if the next answer takes longer than initLimit',
+      'become LEADING; send FOLLOWERINFO to self',
+      'become LOOKING if no reply arrives within initLimit',
     ],
   },
   DE2: {
-    group: 'On a decision',
+    group: 'On deciding',
     source: FLE,
     do: [
-      'if the vote is for another: FOLLOWING; send it FOLLOWERINFO(acceptedEpoch)',
-      '  LOOKING again if the next answer takes longer than initLimit',
+      'else: become FOLLOWING; send FOLLOWERINFO(acceptedEpoch) to the leader',
+      '  become LOOKING if no reply arrives within initLimit',
     ],
   },
 } satisfies Rules<FleState, FleParams>;

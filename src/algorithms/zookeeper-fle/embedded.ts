@@ -19,7 +19,6 @@ import type {
   WorldView,
 } from '../../engine/protocol';
 import { slice } from '../../lib/list';
-import { ofServers } from '../shared/headOfServers';
 import { guardsOf } from '../shared/ruleTable';
 import { face } from './face';
 import { fle } from './part';
@@ -178,6 +177,11 @@ export function embeddedGuards(embedding: Embedding, without: readonly string[])
   return found;
 }
 
+/** In a host, "the leader" is the elected client, so captions call the servers' own leader "the ensemble leader". */
+function nameEnsembleLeader(text: string, key: string): string {
+  return key.startsWith('say.') ? text.replaceAll('the leader', 'the ensemble leader') : text;
+}
+
 /** Of its face: what a host adds to its own. Texts keep their keys, after `fle.`. */
 export function embeddedFace(embedding: Embedding, without: readonly string[]) {
   const key = (text: string): string => `fle.${text}`;
@@ -200,7 +204,7 @@ export function embeddedFace(embedding: Embedding, without: readonly string[]) {
         return { ...looks, word: key(looks.word) };
       },
     ),
-    texts: renamed(face.texts.en, key, (text, name) => ofServers(name, text)),
+    texts: renamed(face.texts.en, key, nameEnsembleLeader),
     waits: renamed(
       face.waits,
       (timer) => timer,

@@ -39,21 +39,21 @@ function look(
 }
 
 const VOTES: { readonly [state: string]: MessageFace } = {
-  LOOKING: look('looking', 'V', 'request', 'ask'),
-  FOLLOWING: look('following', 'F', 'answer', 'quiet'),
-  LEADING: look('leading', 'L', 'announce', 'lead'),
+  LOOKING: look('looking', 'N', 'request', 'ask'),
+  FOLLOWING: look('following', 'N', 'answer', 'quiet'),
+  LEADING: look('leading', 'N', 'announce', 'lead'),
 };
-const JOIN = look('followerInfo', 'J', 'request', 'ask');
-const EPOCH = look('leaderInfo', 'E', 'announce', 'lead');
-const AGREED = look('ackEpoch', 'Y', 'grant', 'yes');
-const KNOWN = look('ackEpochAgain', 'K', 'answer', 'quiet');
-const NEW_LEADER = look('newLeader', 'N', 'announce', 'lead');
-const STORED = look('ack', 'S', 'grant', 'yes');
-const UP_TO_DATE = look('upToDate', 'U', 'announce', 'lead');
-const PROPOSAL = look('proposal', 'P', 'announce', 'lead');
-const COMMIT = look('commit', 'C', 'announce', 'lead');
-const PING = look('ping', 'p', 'routine', 'quiet');
-const CLOSED = look('close', 'X', 'refusal', 'no');
+const JOIN = look('followerInfo', 'FI', 'request', 'ask');
+const EPOCH = look('leaderInfo', 'LI', 'announce', 'lead');
+const AGREED = look('ackEpoch', 'AE', 'grant', 'yes');
+const KNOWN = look('ackEpochAgain', 'AE', 'answer', 'quiet');
+const NEW_LEADER = look('newLeader', 'NL', 'announce', 'lead');
+const STORED = look('ack', 'A', 'grant', 'yes');
+const UP_TO_DATE = look('upToDate', 'UTD', 'announce', 'lead');
+const PROPOSAL = look('proposal', 'PR', 'announce', 'lead');
+const COMMIT = look('commit', 'CM', 'announce', 'lead');
+const PING = look('ping', 'P', 'routine', 'quiet');
+const CLOSED = look('close', 'CL', 'refusal', 'no');
 
 /** A vote shows whom it names; the panel has its epoch and transaction. */
 function vote(message: AnyMessage): MessageFace {
@@ -119,7 +119,7 @@ function ornaments(state: PartState, world: WorldView): readonly Ornament[] {
 }
 
 function requestText(command: string | null): string {
-  if (command === null) return 'from before';
+  if (command === null) return 'initial entry';
   const op = JSON.parse(command) as { put?: readonly [string, string]; get?: string };
   if (op.put !== undefined) return `${op.put[0]} = ${op.put[1]}`;
   return op.get === undefined ? command : `read ${op.get}`;
@@ -137,7 +137,7 @@ function listed(log: Log): Json {
 
 /** A vote as one line: whom, in which epoch, with which last transaction. */
 function voteText({ leader, peerEpoch, zxid }: FleState['vote']): string {
-  return `${leader} (epoch ${peerEpoch}, transaction ${shownZxid(zxid)})`;
+  return `${leader} (epoch ${peerEpoch}, zxid ${shownZxid(zxid)})`;
 }
 
 function votesText(votes: FleState['recvset'], world: readonly NodeId[]): Json {

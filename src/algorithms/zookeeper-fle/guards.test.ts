@@ -22,22 +22,20 @@ const first = play({ nodes: 3 }).to(500);
 
 it('says which of two votes is better, by epoch, transaction and name', () => {
   const step = first.steps.find(({ node, from }) => node === 'n1' && from === 'n2');
-  expect(said(step, 'NO2')).toEqual([
-    '+ its vote > mine (epoch, transaction, id) | (0, 0, 2) > (0, 0, 1)',
-  ]);
-  expect(said(step, 'NO1')).toEqual(['- its round > round | 1 = 1']);
-  expect(said(step, 'NO5')).toEqual(['- votes like mine in recvset >= a quorum | 1 < 2']);
+  expect(said(step, 'NO2')).toEqual(['+ n.vote > vote (epoch, zxid, ID) | (0, 0, 2) > (0, 0, 1)']);
+  expect(said(step, 'NO1')).toEqual(['- n.round > round | 1 = 1']);
+  expect(said(step, 'NO5')).toEqual(['- matching votes in recvset >= quorum | 1 < 2']);
 });
 
 it('says how many agree when a quorum does', () => {
   const step = first.steps.find((one) => one.node === 'n1' && applied(one, 'NO5'));
-  expect(said(step, 'NO5')).toEqual(['+ votes like mine in recvset >= a quorum | 2 = 2']);
+  expect(said(step, 'NO5')).toEqual(['+ matching votes in recvset >= quorum | 2 = 2']);
   expect(said(step, 'FW3')).toBeNull();
 });
 
 it('says of a decision whom it is for', () => {
   const step = first.steps.find((one) => one.node === 'n3' && applied(one, 'FW3'));
-  expect(said(step, 'DE1')).toEqual(['+ the vote is for me | n3']);
+  expect(said(step, 'DE1')).toEqual(['+ the vote is for this server | n3']);
   expect(said(step, 'DE2')).toBeNull();
 });
 
@@ -45,9 +43,9 @@ it('says of an elected server who is ahead of it', () => {
   const { steps } = playPreset('hasty').to(1000);
   const step = steps.find((one) => one.node === 'n3' && applied(one, 'AE2'));
   expect(said(step, 'AE2')).toEqual([
-    '+ NEWLEADER is not out yet | ',
-    '+ its answer counts | ',
-    '+ its log > mine (epoch, last transaction) | (1, 1.3) > (1, 1.2)',
+    '+ NEWLEADER has not been sent | ',
+    '+ the ACKEPOCH counts toward the quorum | ',
+    '+ sender’s log > my log (epoch, last zxid) | (1, 1.3) > (1, 1.2)',
   ]);
   expect(said(step, 'AE1')).toBeNull();
 });
@@ -55,6 +53,6 @@ it('says of an elected server who is ahead of it', () => {
 it('says what a leader misses that gives up', () => {
   const { steps } = playPreset('cut-off').to(1500);
   const step = steps.find((one) => one.node === 'n5' && applied(one, 'PI2'));
-  expect(said(step, 'PI2')).toEqual(['+ servers heard from in time < a quorum | 2 < 3']);
+  expect(said(step, 'PI2')).toEqual(['+ responsive servers < quorum | 2 < 3']);
   expect(said(step, 'PI1')).toBeNull();
 });

@@ -16,7 +16,7 @@ import { written } from './zxid';
 export const algorithm: Algorithm = {
   id: 'zookeeper-fle',
   version: 3,
-  idea: 'Servers exchange votes until a quorum names the fullest log; it leads once a quorum has it. As in ZooKeeper 3.9.3 and later.',
+  idea: 'Servers exchange votes until a quorum agrees on the server with the most recent log. Based on ZooKeeper 3.9.3 and later.',
   mandate: 'majority',
   variantNames: [],
   params,

@@ -33,12 +33,12 @@ export const params: readonly ParamSpec[] = [
   time(
     'pingEveryMs',
     100,
-    'Leader.java: half of tickTime; our tick is 200 ms, a tenth of that in zoo_sample.cfg',
+    'Leader.java: half of tickTime; a tick here is 200 ms, one tenth of the value in zoo_sample.cfg',
   ),
   time(
     'initLimitMs',
     2000,
-    'zoo_sample.cfg: initLimit, 10 ticks, for each stage of the activation (Leader.java)',
+    'zoo_sample.cfg: initLimit, 10 ticks for each phase of leader activation (Leader.java)',
   ),
   time('syncLimitMs', 1000, 'zoo_sample.cfg: syncLimit, 5 ticks'),
 ];

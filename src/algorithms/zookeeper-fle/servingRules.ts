@@ -6,60 +6,63 @@ const MESSAGING = 'ZooKeeper Internals, Active Messaging';
 const LEADER = 'Leader.java';
 const LEARNER = 'Learner.java';
 
-const onRequest = { group: 'On a request' };
+const onRequest = { group: 'On a client request' };
 const onPingDue = { group: 'When a ping is due, while serving', source: LEADER };
 
 const broadcasting = {
   RQ2: {
     ...onRequest,
-    source: 'ours',
-    if: 'I do not lead and serve',
-    do: 'refuse it, and name the leader if I know one',
+    source: 'added for this simulation',
+    if: 'not the active leader',
+    do: 'reject the request and name the leader, if known',
     say: {
       by: 'knows',
-      true: '{{node}} does not lead, so it refuses the request and names {{leader}}.',
-      false: '{{node}} does not serve, so it refuses the request.',
+      true: '{{node}} is not the leader, so it rejects the request and refers the client to {{leader}}.',
+      false: '{{node}} is not serving yet, so it rejects the request.',
     },
     tell: ({ before }) => ({ knows: before.state === 'FOLLOWING' && before.synced }),
   },
   RQ1: {
     ...onRequest,
     source: MESSAGING,
-    do: ['else: append it to the log, on disk', '  send PROPOSAL to all who were told NEWLEADER'],
-    say: '{{node}} makes the request transaction {{zxid}} and proposes it.',
+    do: [
+      'else: append the request to the log; persist',
+      '  send PROPOSAL to every follower that has been sent NEWLEADER',
+    ],
+    say: '{{node}} logs the request as transaction {{zxid}} and proposes it to its followers.',
   },
   PR1: {
     group: 'On PROPOSAL from the leader',
     source: MESSAGING,
-    do: 'if it is the next one: append it to the log, on disk; answer with ACK',
-    say: '{{node}} stores transaction {{zxid}} of {{from}}.',
+    do: 'if its zxid is the next in sequence: append it to the log; persist; reply ACK',
+    say: '{{node}} appends transaction {{zxid}} from {{from}} to its log.',
   },
   CO1: {
-    group: 'On ACK or the answer to a ping',
+    group: 'On ACK or a reply to PING',
     source: MESSAGING,
-    if: 'stored by a quorum > committed',
-    do: 'it is committed: send COMMIT',
-    say: '{{majority}} of {{voters}} servers have stored transaction {{committed}}: {{node}} commits it, so the change is final.',
+    if: 'zxid stored by a quorum > committed',
+    do: 'commit up to that zxid; send COMMIT',
+    say: '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node}} commits it.',
   },
   CM1: {
     group: 'On COMMIT from the leader',
     source: LEARNER,
-    do: 'it is committed here, too',
-    say: '{{node}} hears from {{from}} that transaction {{committed}} is committed.',
+    do: 'commit the transaction locally',
+    say: '{{node}} learns from {{from}} that transaction {{committed}} is committed.',
   },
   PI2: {
     ...onPingDue,
-    if: 'servers heard from in time < a quorum',
+    if: 'responsive servers < quorum',
     lines: [
-      'in time: within syncLimit; who has not acknowledged NEWLEADER yet, within initLimit',
-      'if servers heard from in time < a quorum: LOOKING',
+      'responsive = heard from within syncLimit (initLimit until it acknowledges NEWLEADER)',
+      'if responsive servers < quorum: become LOOKING',
     ],
-    say: '{{node}} leads no more: it has not heard from {{majority}} of {{voters}} servers lately, itself included, and looks for a leader in round {{round}}.',
+    say: '{{node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
   },
   PI1: {
     ...onPingDue,
-    do: 'else: send PING to all who have acknowledged NEWLEADER',
-    say: '{{node}} tells its followers that it is alive, so that none of them looks for another leader.',
+    do: 'else: send PING to every follower that has acknowledged NEWLEADER',
+    say: '{{node}} sends PING to its followers so that they do not start a new election.',
   },
 } satisfies Rules<FleState, FleParams>;
 
@@ -69,26 +72,26 @@ const contact = {
   PG1: {
     group: 'On PING from the leader',
     source: LEARNER,
-    do: 'answer with PING; wait for syncLimit anew',
-    say: '{{node}} hears that {{from}} is alive, and answers that it still follows.',
+    do: 'reply PING; restart the syncLimit timer',
+    say: '{{node}} receives PING from {{from}} and replies to confirm that it is still following.',
   },
   PO1: {
     group: 'On PING from a follower',
     source: LEADER,
-    do: 'it is alive, and has stored my log so far',
-    say: '{{node}} hears that {{from}} still follows it.',
+    do: 'mark the follower as responsive; record the last zxid it has stored',
+    say: '{{node}} receives a reply to its PING, which confirms that {{from}} is still following.',
   },
   BR1: {
-    group: 'On anything from the leader',
-    source: 'Learner.java; a gap: ours',
-    if: 'its epoch is older than the one I accepted, or something before it is missing',
-    do: ['LOOKING'],
+    group: 'On any message from the leader',
+    source: 'Learner.java; gap detection added for this simulation',
+    if: 'its epoch is older than acceptedEpoch or an earlier message is missing',
+    do: ['become LOOKING'],
     say: {
       by: 'what',
       LEADERINFO:
-        '{{from}} proposes epoch {{proposed}}, but {{node}} has accepted epoch {{accepted}}: it looks for a leader in round {{round}}.',
+        '{{from}} proposes epoch {{proposed}}, but {{node}} has already accepted epoch {{accepted}}, so it returns to LOOKING in round {{round}}.',
       other:
-        'Something that {{from}} sent before is missing at {{node}}: the connection has broken, and {{node}} looks for a leader in round {{round}}.',
+        'An earlier message from {{from}} never reached {{node}}, so {{node}} drops the connection and returns to LOOKING in round {{round}}.',
     },
     tell: ({ step, message, before }) => ({
       what: step.message?.type ?? '',
@@ -97,55 +100,55 @@ const contact = {
     }),
   },
   SL1: {
-    group: 'When the leader was silent for syncLimit',
+    group: 'When the leader is silent for syncLimit',
     source: LEARNER,
-    do: 'if FOLLOWING: LOOKING',
+    do: 'if FOLLOWING: become LOOKING',
     say: {
       by: 'isSilent',
-      true: '{{node}} has not heard from {{lost}} before its time was up, and looks for a leader in round {{round}}.',
-      false: '{{node}} gives up {{lost}} and looks for a leader in round {{round}}.',
+      true: '{{node}} times out waiting to hear from {{lost}} and returns to LOOKING in round {{round}}.',
+      false: '{{node}} stops following {{lost}} and returns to LOOKING in round {{round}}.',
     },
     tell: ({ step }) => ({ isSilent: step.event.kind === 'timer' && !step.byHand }),
   },
   IL1: {
-    group: 'When initLimit is over',
+    group: 'When initLimit expires',
     source: LEADER,
-    do: 'if I do not serve yet: LOOKING',
+    do: 'if not yet serving: become LOOKING',
     say: {
       by: 'was',
       LEADING:
-        '{{node}} was elected, but too few have answered it in time: it looks for a leader in round {{round}}.',
+        '{{node}} was elected, but too few servers responded in time, so it returns to LOOKING in round {{round}}.',
       other:
-        '{{node}} has waited too long for an answer of {{lost}}, which it wanted to join, and looks for a leader in round {{round}}.',
+        '{{node}} times out while trying to join {{lost}} and returns to LOOKING in round {{round}}.',
     },
     tell: ({ before }) => ({ was: before.state }),
   },
   CL1: {
     ...onClose,
     source: LEADER,
-    if: 'I lead, and the sender is connected',
-    do: 'it is not connected any more',
-    say: '{{from}} does not follow {{node}} any more.',
+    if: 'LEADING and the sender is in learners',
+    do: 'remove the sender from learners',
+    say: '{{from}} is no longer following {{node}}.',
   },
   CL2: {
     ...onClose,
-    if: ['it answers FOLLOWERINFO', 'tries < 5'],
+    if: ['this is the reply to FOLLOWERINFO', 'attempts < 5'],
     lines: [
-      'if it comes from the leader, in answer to FOLLOWERINFO:',
-      '  try again in a while, five times in all',
+      'if the leader sent it in reply to FOLLOWERINFO:',
+      '  retry after a delay, up to five attempts in total',
     ],
-    say: '{{from}} refuses the connection: {{node}} tries again in {{connectMs}} ms.',
+    say: '{{from}} refuses the connection, so {{node}} will retry in {{connectMs}} ms.',
   },
   CL3: {
     ...onClose,
-    do: 'if it comes from the leader, at any other time: LOOKING',
-    say: '{{from}} has closed the connection: {{node}} looks for a leader in round {{round}}.',
+    do: 'if the leader sent it at any other time: become LOOKING',
+    say: '{{from}} has closed the connection, so {{node}} returns to LOOKING in round {{round}}.',
   },
   CN1: {
-    group: 'When the pause before another try is over',
+    group: 'When the connection retry timer fires',
     source: LEARNER,
     do: 'send FOLLOWERINFO again',
-    say: '{{node}} asks {{leader}} again whether it may join.',
+    say: '{{node}} tries again to join {{leader}} by resending FOLLOWERINFO.',
   },
 } satisfies Rules<FleState, FleParams>;
 

@@ -7,21 +7,21 @@ const roles = {
   'role.elected': 'elected',
   'role.leading': 'leading',
   'badge.epoch': 'epoch',
-  'fle.votes': 'votes as it does (hatched: otherwise)',
-  'fle.joined': 'joined it',
-  'wait.finalize': 'waits for better votes',
-  'wait.resend': 'until it says its vote again',
-  'wait.connect': 'until it tries to connect again',
-  'wait.initLimit': 'until it gives up joining',
-  'wait.syncLimit': 'until it gives its leader up',
-  'wait.ping': 'until it pings',
-  'mark.looking': 'looks for a leader',
+  'fle.votes': 'matching votes (hatched: different vote)',
+  'fle.joined': 'followers that have joined',
+  'wait.finalize': 'finalizeWait timer',
+  'wait.resend': 'vote resend timer',
+  'wait.connect': 'connection retry timer',
+  'wait.initLimit': 'initLimit timer',
+  'wait.syncLimit': 'syncLimit timer',
+  'wait.ping': 'ping timer',
+  'mark.looking': 'looking for a leader',
   'awaits.joined':
-    'Nobody leads yet: {{node}} is elected, but leads only once enough have joined it. Among those in reach, the newest log wins, then the highest number.',
-  'mark.elected': 'elected: leads once enough have joined',
-  'until.syncLimit': 'time until it gives its leader up',
-  'until.finalize': 'enough agree: waits for better votes',
-  'mark.cells': 'log: epoch of each entry; solid: committed',
+    'There is no leader yet. {{node}} has the best vote among the reachable servers, but a quorum must still join it.',
+  'mark.elected': 'elected, waiting for a quorum to join',
+  'until.syncLimit': 'leader timeout (syncLimit)',
+  'until.finalize': 'quorum reached, waiting for better votes',
+  'mark.cells': 'log entries by epoch (solid: committed)',
 };
 
 const messages = {
@@ -29,9 +29,9 @@ const messages = {
   'word.following': 'Following',
   'word.leading': 'Leading',
   'word.followerInfo': 'May I join?',
-  'word.leaderInfo': 'Epoch?',
-  'word.ackEpoch': 'Epoch agreed',
-  'word.ackEpochAgain': 'Epoch known',
+  'word.leaderInfo': 'New epoch',
+  'word.ackEpoch': 'Epoch accepted',
+  'word.ackEpochAgain': 'Already accepted',
   'word.newLeader': 'New leader',
   'word.ack': 'Stored',
   'word.upToDate': 'Up to date',
@@ -42,96 +42,98 @@ const messages = {
 };
 
 const why = {
-  start: 'it starts',
-  restart: 'it restarts',
-  seated: 'the scenario says so',
-  silence: 'it did not hear from its leader',
+  start: 'it started',
+  restart: 'it restarted',
+  seated: 'the scenario starts that way',
+  silence: 'it timed out waiting for its leader',
   closed: 'its leader closed the connection',
-  noQuorum: 'it did not hear from a quorum',
-  tooLate: 'joining took too long',
-  oldEpoch: 'the epoch it was offered is too old',
-  gap: 'something was lost on the way',
-  decided: 'the election is decided',
-  quorum: 'a quorum has its log and its epoch',
-  upToDate: 'its leader serves',
+  noQuorum: 'it lost contact with a quorum',
+  tooLate: 'synchronization timed out',
+  oldEpoch: 'the proposed epoch is out of date',
+  gap: 'a message was lost',
+  decided: 'the election has ended',
+  quorum: 'a quorum has acknowledged its epoch and log',
+  upToDate: 'it has caught up with its leader',
 };
 
 const panel = {
   'param.finalizeWaitMs':
-    'How long a server goes on waiting for better votes once a quorum agrees with its own.',
+    'How long a server waits for a better vote after a quorum agrees with its current vote.',
   'param.resendMs':
-    'The silence after which a server says its vote again; it doubles each time, up to a minute.',
-  'param.connectMs': 'The pause before a follower tries again to connect to the leader.',
+    'How long a LOOKING server waits for a notification before resending its vote. The interval doubles each time, up to one minute.',
+  'param.connectMs': 'How long a follower waits before retrying its connection to the leader.',
   'param.pingEveryMs': 'How often a leader pings its followers.',
   'param.initLimitMs':
-    'How long each stage of joining a leader, or of being joined, may take before it is given up: connecting, agreeing on the epoch, taking over the log.',
-  'param.syncLimitMs': 'The silence after which a leader or a follower is given up.',
-  'var.acceptedEpoch': 'The newest epoch that a leader has proposed to it. It never goes back.',
-  'var.currentEpoch': 'The epoch of the last leader whose log it has taken over.',
-  'var.log': 'Its transactions: epoch, number within it, request.',
-  'var.state': 'LOOKING, FOLLOWING or LEADING.',
-  'var.zab':
-    'How far it has come with a leader: election, agreeing on the epoch, on the log, serving.',
-  'var.round': 'The round of elections it is in, or was in last.',
-  'var.vote': 'For whom it votes: the epoch, the last transaction and the name of that server.',
-  'var.recvset': 'The votes of this round that it knows.',
-  'var.outofelection': 'What servers say that follow or lead already.',
-  'var.epoch': 'The epoch it proposes as a leader.',
-  'var.learners': 'Who has connected to it, and how far each has come.',
-  'var.committed': 'The last transaction it knows to be committed.',
+    'The timeout for each phase of leader activation: connecting, agreeing on the epoch, and synchronizing the log.',
+  'param.syncLimitMs':
+    'How long a leader or follower can be silent before the other side considers it failed.',
+  'var.acceptedEpoch':
+    'The highest epoch this server has accepted from a prospective leader. It never decreases.',
+  'var.currentEpoch': 'The epoch of the last leader this server synchronized with.',
+  'var.log': 'The transaction log. Each entry shows its zxid (epoch.counter) and its request.',
+  'var.state': 'The server’s state: LOOKING, FOLLOWING or LEADING.',
+  'var.zab': 'The current Zab phase: election, discovery, synchronization or broadcast.',
+  'var.round': 'The current or most recent election round.',
+  'var.vote': 'The server this one votes for, with that server’s epoch and last zxid.',
+  'var.recvset': 'The votes received in this round.',
+  'var.outofelection': 'The votes received from servers that are already FOLLOWING or LEADING.',
+  'var.epoch': 'The epoch this server proposes as leader.',
+  'var.learners': 'The servers that have connected to this leader.',
+  'var.committed': 'The zxid of the last transaction known to be committed.',
 };
 
 const presets = {
-  'preset.typical.title': 'The leader crashes',
+  'preset.typical.title': 'Leader crash',
   'preset.typical.watch':
-    'Its process closes its connections: the followers hear of it at once and vote. Votes spread until all name n4: the same epoch and log, the highest id. Each waits 200 ms for better votes before it decides. Then n4 proposes epoch 2, gives its log to a quorum, and only then leads.',
-  'preset.best.title': 'All start at once',
+    'The crash closes the leader’s connections, so the followers start an election immediately. Their epochs and logs are equal, so the votes converge on n4, which has the highest ID. Each server waits 200 ms for a better vote before deciding. Then n4 proposes epoch 2 and becomes the leader once a quorum has synchronized with its log.',
+  'preset.best.title': 'Simultaneous start',
   'preset.best.watch':
-    'Five servers without any history. After two messages everybody votes for n5, and 200 ms later it is elected. Five messages, each waiting for the one before, make it the leader of epoch 1.',
-  'preset.longest-log.title': 'The log decides',
+    'Five servers start with empty logs. After two message delays they all vote for n5, which is elected 200 ms later. A handshake of five consecutive messages then makes n5 the leader of epoch 1.',
+  'preset.longest-log.title': 'Most recent log wins',
   'preset.longest-log.watch':
-    'n1 and n2 have a transaction of epoch 3 that the others lack. n2 wins over the higher ids, and gives the others what they lack before it serves.',
-  'preset.late-joiner.title': 'A server comes late',
+    'Only n1 and n2 have a transaction from epoch 3, so n2 beats the servers with higher IDs. It sends them the missing transactions before it starts serving.',
+  'preset.late-joiner.title': 'Late joiner',
   'preset.late-joiner.watch':
-    'n5 restarts while n4 leads. It has the highest id and votes for itself, but a quorum follows n4 and n4 says itself that it leads: n5 joins, and nobody votes again.',
-  'preset.elected-dies.title': 'Elected, and already dead',
+    'n5 restarts while n4 is the leader. It has the highest ID and votes for itself, but a quorum already follows n4, and n4 confirms that it is the leader. As a result, n5 becomes a follower without a new election.',
+  'preset.elected-dies.title': 'Election of a crashed server',
   'preset.elected-dies.watch':
-    'n5 crashes while the others still wait for better votes. Its votes still count: they all decide for it, and its host refuses their connections. After five attempts they start another election.',
-  'preset.hasty.title': 'No time for better votes',
+    'n5 crashes while the other servers are waiting for better votes. The votes for n5 still count, so they all elect it, but its host refuses their connections. After five attempts, they start a new election.',
+  'preset.hasty.title': 'Premature decision',
   'preset.hasty.watch':
-    'The wait is 1 ms instead of 200, and the messages of n1, whose log is the longest, are slow. The others elect n3 before they hear of it. The activation finds out: when n1 joins, it is ahead of n3, and n3 closes the connection.',
-  'preset.cut-off.title': 'The leader is cut off',
+    'The servers wait only 1 ms for better votes instead of 200 ms. Messages from n1, which has the longest log, are slow, so the others elect n3 before its vote arrives. Leader activation catches the mistake: n3 sees that n1’s log is ahead of its own and closes the connection.',
+  'preset.cut-off.title': 'Leader in a minority partition',
   'preset.cut-off.watch':
-    'n5 keeps one follower. It goes on leading until it has not heard from a quorum for 1000 ms; its last transaction stays uncommitted. The other side elects n4 for epoch 2. When the network heals, n5 and n1 join it, as soon as they say their vote again, and what they alone had is cut off.',
-  'preset.forgetful.title': 'A disk that forgets',
+    'A partition leaves n5 with one follower, so its last transaction cannot be committed. It steps down after 1000 ms without a quorum, and the majority elects n4 for epoch 2. After the partition heals, n5 and n1 resend their votes, join n4, and discard the uncommitted transaction.',
+  'preset.forgetful.title': 'Data loss after a disk wipe',
   'preset.forgetful.watch':
-    'n2 and n3 have committed a transaction with n1. n3 loses its disk, n2 stays down: n3 and n1, which lacked it, are a quorum, and the transaction is gone.',
-  'preset.majority-lost.title': 'The majority is lost',
+    'n2 and n3 commit a transaction while n1 is down. Then both crash, and n3’s disk is wiped. When n1 and n3 restart, they form a quorum in which no server has the transaction, so it is lost.',
+  'preset.majority-lost.title': 'Loss of quorum',
   'preset.majority-lost.watch':
-    'Two of five are left. They agree on a vote, but never have a quorum; the pauses between their messages double. As soon as a third is back, there is a leader.',
+    'Only two of the five servers are still up. They agree on a vote but cannot form a quorum, so they keep resending it, doubling the interval each time. A leader is elected as soon as a third server restarts.',
 };
 
 /** What it assumes, and where it differs from its source; the README says more. */
 const about = {
   'about.assumes.1':
-    'For safety, nothing about time: servers may crash and come back, connections may break, messages may be late; what is on disk survives.',
+    'Safety does not depend on timing. Servers may crash and restart, connections may break, and messages may be delayed, as long as data on disk survives.',
   'about.assumes.2':
-    'For progress, that a majority is up and linked both ways, and that messages are much faster than the limits.',
+    'Liveness requires that a majority of the servers are up and can reach each other, and that message delays are much shorter than the timeouts.',
   'about.differs.disk':
-    'Here a server that waits for its disk neither sends nor answers pings, so it can be suspected. ZooKeeper writes its log on a separate thread: a server with a stuck disk keeps answering pings.',
+    'In this simulation, a server that is waiting for its disk neither sends nor answers pings, so other servers may suspect it. ZooKeeper writes its log on a separate thread, so a real server with a stalled disk keeps answering pings.',
   'about.differs.1':
-    'A follower whose last transaction the leader does not know is sent the whole log; ZooKeeper can cut it back instead. What is sent travels in one message with NEWLEADER.',
+    'If the leader does not have a follower’s last transaction, it sends its entire log, whereas ZooKeeper can truncate the follower’s log instead. The transactions are carried in the NEWLEADER message itself.',
   'about.differs.2':
-    'CLOSE stands for a connection that is closed or refused. A gap in the received messages stands for a broken connection.',
+    'CLOSE represents a closed or refused connection. A gap in the sequence of received messages represents a broken connection.',
   'about.differs.3':
-    'A tick is 200 ms instead of 2 s, so that a silent leader is given up after 1 s instead of 10. Pings also carry how far the log is committed or stored.',
+    'A tick is 200 ms instead of 2 s, so followers time out on a silent leader after 1 s instead of 10 s. Pings also report how much of the log has been stored or committed.',
   'about.differs.4':
-    'Left out: observers, weights and groups of servers, sessions, snapshots, changes of membership; followers do not pass requests on, and reads go through the log.',
+    'Observers, weighted and hierarchical quorums, sessions, snapshots and reconfiguration are not modeled. Followers do not forward requests, and reads go through the log.',
 };
 
 /** The English texts by key. */
 export const en: { readonly [key: string]: string } = {
-  toWin: 'A majority must agree on one: the newest log wins, then the highest number.',
+  toWin:
+    'A quorum must vote for the same server. The most recent log wins, and the highest ID breaks ties.',
   ...roles,
   ...messages,
   'why.joined': 'a majority of the servers joined it',

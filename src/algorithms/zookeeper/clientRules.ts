@@ -33,34 +33,34 @@ function whyOver({ step, params }: OfClient): Values {
 }
 
 const onReply = { group: 'On ConnectReply', source: CLIENT };
-const onOver = { group: 'Disconnected' };
+const onOver = { group: 'On disconnect' };
 
 const connecting = {
   CC0: {
-    group: 'A candidate starts',
+    group: 'On candidate start',
     source: CLIENT,
-    do: 'no session: begin with a random server',
+    do: 'session := none; pick a random server',
     news: 1,
-    say: '{{node}} starts and asks {{server}} for a session.',
+    say: '{{node}} starts and sends Connect to {{server}} to open a session.',
     tell: asks,
   },
   CC1: {
     group: 'Connect',
     source: CLIENT,
-    do: 'Connect{my session, or none} to the server',
-    say: '{{node}} asks {{server}} to be connected.',
+    do: 'send Connect{session} to the server',
+    say: '{{node}} sends Connect to {{server}}.',
     tell: asks,
   },
   CC6: {
     group: 'Connect',
     source: CLIENT,
-    do: 'refused, or no answer in time: pause a little, then the next server',
+    do: 'if refused or timed out: back off briefly, then try the next server',
     say: {
       by: 'how',
-      refused: '{{from}} does not serve: {{node}} will try the next server.',
-      silent: '{{node}} gets no answer and will try another server.',
-      'refused, no other': '{{from}} does not serve: {{node}} will try it again.',
-      'silent, no other': '{{node}} gets no answer and will try again.',
+      refused: '{{from}} is not accepting connections, so {{node}} will try the next server.',
+      silent: '{{node}}’s connection attempt times out, so it will try another server.',
+      'refused, no other': '{{from}} is not accepting connections, so {{node}} will try again.',
+      'silent, no other': '{{node}}’s connection attempt times out, so it will try again.',
     },
     tell: ({ step: { message, world } }) => {
       const isOnly = world.ids.filter((id) => isServer(world.node(id))).length === 1;
@@ -70,27 +70,30 @@ const connecting = {
   },
   CC4: {
     ...onReply,
-    if: 'there is no session',
-    do: ['mine has expired, and my node is gone', 'connect anew'],
+    if: 'the reply contains no session',
+    do: ['discard the expired session and its znode', 'connect with a new session'],
     news: 1,
-    say: 'The session of {{node}} has expired, and its place in the queue is gone. It starts anew.',
+    say: '{{node}} learns that its session has expired and its znode is gone. It requests a new session.',
   },
-  CC2: { ...onReply, if: 'I had no session', do: 'this is mine; volunteer' },
+  CC2: { ...onReply, if: 'this is a new session', do: 'store the session ID; volunteer' },
   CC3: {
     ...onReply,
-    do: 'else: the session I had, I am connected again; read the queue',
-    say: '{{node}} is connected again and still has its session. It looks who is first in the queue.',
+    do: 'else: resume the existing session; read the queue',
+    say: '{{node}} reconnects with its session intact and sends GetChildren to read the queue.',
   },
   CC9: {
-    group: 'No server heard for 4/3 of the session timeout',
+    group: 'After 4/3 of the session timeout without a server',
     source: `${CLIENT}, since 3.9.3`,
-    do: ['my session has expired, and nobody need tell me', 'connect anew'],
+    do: [
+      'treat the session as expired without waiting for confirmation',
+      'connect with a new session',
+    ],
     news: 1,
     say: {
       by: 'byHand',
-      true: '{{node}} is made to give its session up: it asks for a new one.',
+      true: '{{node}} is forced to abandon its session and requests a new one.',
       false:
-        '{{node}} has heard no server for {{expiryMs}} ms, so its session must be over: it asks for a new one.',
+        '{{node}} has not heard from any server for {{expiryMs}} ms. It treats its session as expired and requests a new one.',
     },
     tell: ({ step, params }) => ({ byHand: step.byHand, expiryMs: ms(params.expiryUs) }),
   },
@@ -98,83 +101,83 @@ const connecting = {
     ...onOver,
     source: CLIENT,
     do: [
-      'nothing heard, or no answer, for 2/3 of the session timeout,',
-      'or closed, or a packet missing: the connection is over',
+      'if the server is silent or a request is unanswered for 2/3 of the session timeout,',
+      'or the connection is closed, or a packet is missing: disconnect',
     ],
     say: {
       by: 'how',
-      silence: '{{node}} has heard nothing for {{silentMs}} ms and gives its connection up.',
-      'by hand': '{{node}} is made to give its connection up.',
-      'no answer': '{{node}} misses an answer and gives its connection up.',
+      silence: '{{node}} has not heard from its server for {{silentMs}} ms, so it disconnects.',
+      'by hand': '{{node}} is forced to disconnect from its server.',
+      'no answer': '{{node}}’s request times out, so it disconnects from its server.',
       closed: '{{from}} has closed its connection to {{node}}.',
       gone: '{{from}} has crashed, and {{node}} has lost its connection.',
-      gap: 'A message of {{from}} to {{node}} was lost, so the connection is over.',
+      gap: 'A message from {{from}} to {{node}} was lost, which breaks the connection.',
     },
     tell: whyOver,
   },
   EL5: {
     ...onOver,
     source: RECIPE,
-    if: ['I lead', 'careful'],
+    if: ['acting as leader', 'careful'],
     do: 'stop acting as leader',
-    say: '{{node}} is disconnected and cannot know whether it still leads: it stops acting as leader.',
+    say: '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
   },
 } satisfies Rules<ClientState, ZooKeeperParams>;
 
-const onIdle = { group: 'Idle for 1/3 of the session timeout' };
+const onIdle = { group: 'When idle for 1/3 of the session timeout' };
 const onQueue = { group: 'On GetChildrenReply', source: RECIPE };
 const onExists = { group: 'On ExistsReply', source: RECIPE };
 
 const queueing = {
   LI2: {
     ...onIdle,
-    source: 'our addition',
-    if: 'I am in the queue, and nothing is asked',
-    do: 'GetChildren, to know who is first',
+    source: 'added for this simulation',
+    if: 'waiting in the queue with no request pending',
+    do: 'send GetChildren to poll for the leader',
     news: -1,
-    say: '{{node}} asks {{server}} who is first in the queue, which also keeps its session alive.',
+    say: '{{node}} sends GetChildren to {{server}} to see who is first in the queue. This also keeps its session alive.',
     tell: ({ step }) => ({ server: sentTo(step, 'GetChildren') }),
   },
   CC7: {
     ...onIdle,
     source: CLIENT,
-    do: 'else: Ping; at the latest after 10 s',
+    do: 'else: send Ping (at least every 10 s)',
     news: -1,
-    say: '{{node}} tells {{server}} that it is alive, so that its session lasts.',
+    say: '{{node}} sends Ping to {{server}} to keep its session alive.',
     tell: ({ step }) => ({ server: sentTo(step, 'Ping') }),
   },
   CC8: {
     group: 'On PingReply',
     source: CLIENT,
-    do: 'the server is there',
+    do: 'reset the read timer',
     news: -1,
-    say: '{{node}} hears from {{from}}, so it knows that it is still connected.',
+    say: '{{node}} receives PingReply from {{from}}, which confirms that it is still connected.',
   },
   VO1: {
-    group: 'Volunteer',
+    group: 'To volunteer',
     source: RECIPE,
-    do: 'Create(/election/guid-n_, ephemeral, sequential)',
-    say: '{{node}} has a session and asks for a place in the queue.',
+    do: 'send Create(/election/guid-n_, ephemeral, sequential)',
+    say: '{{node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
   },
   VO2: {
     group: 'On CreateReply',
     source: RECIPE,
-    do: 'this is my node; read the queue',
-    say: '{{node}} has a place in the queue and looks who is first.',
+    do: 'record my znode; read the queue',
+    say: '{{node}} now has a znode and sends GetChildren to see who is first in the queue.',
   },
-  LI1: { group: 'Read the queue', source: RECIPE, do: 'GetChildren(/election)' },
+  LI1: { group: 'To read the queue', source: RECIPE, do: 'send GetChildren(/election)' },
   LI3: {
     ...onQueue,
-    source: 'our addition',
-    if: 'asked only to know',
-    do: 'believe in the first',
+    source: 'added for this simulation',
+    if: 'the request was only a poll',
+    do: 'follow the owner of the lowest znode',
     news: -1,
     say: {
       by: 'who',
-      self: '{{node}} hears from {{from}} that it is first in the queue itself.',
-      nobody: '{{node}} hears from {{from}} that nobody is in the queue.',
+      self: '{{node}} learns from {{from}} that it owns the first znode in the queue.',
+      nobody: '{{node}} learns from {{from}} that the queue is empty.',
       other:
-        '{{node}} hears from {{from}} that {{first}} is first in the queue, so it follows {{first}}.',
+        '{{node}} learns from {{from}} that {{first}} is first in the queue, so it follows {{first}}.',
     },
     tell: ({ step, message }) => {
       const { children } = message as unknown as GetChildrenReply;
@@ -185,29 +188,32 @@ const queueing = {
   },
   VO4: {
     ...onQueue,
-    if: 'none has my guid',
+    if: 'no znode has my GUID',
     do: 'volunteer',
     news: 1,
-    say: '{{node}} does not find itself in the queue and asks for a place.',
+    say: '{{node}} cannot find its znode in the queue, so it sends Create.',
   },
   VO3: {
     ...onQueue,
-    if: 'one has my guid, and I knew of no node',
-    do: 'the create was done after all',
+    if: 'a znode has my GUID but no CreateReply arrived',
+    do: 'adopt that znode',
     news: 1,
-    say: '{{node}} finds itself in the queue: it had got a place after all.',
+    say: '{{node}} finds its GUID in the queue, so its earlier Create succeeded after all.',
   },
   EL1: {
     ...onQueue,
-    if: 'mine is the smallest',
-    do: 'I lead',
+    if: 'my znode has the lowest sequence number',
+    do: 'become the leader',
     news: 2,
-    say: '{{node}} is first in the queue, so it leads.',
+    say: '{{node}}’s znode has the lowest sequence number, so {{node}} becomes the leader.',
   },
   EL2: {
     ...onQueue,
-    do: ['else Exists(the largest below mine, watch)', '  herd: Exists(the smallest, watch)'],
-    say: '{{node}} is not first in the queue. It watches {{other}}, which is before it.',
+    do: [
+      'else: send Exists(preceding znode, watch)',
+      '  herd variant: send Exists(lowest znode, watch)',
+    ],
+    say: '{{node}} is not first in the queue, so it sets a watch on {{other}}’s znode, which is ahead of its own.',
     tell: ({ message, after: { target } }) => {
       const { children } = message as unknown as GetChildrenReply;
       return { other: children.find(({ node }) => node === target)?.owner ?? '' };
@@ -215,33 +221,33 @@ const queueing = {
   },
   EL6: {
     ...onExists,
-    if: 'it is there',
-    do: 'wait for its end',
-    say: '{{node}} waits until the one it watches leaves the queue.',
+    if: 'the znode exists',
+    do: 'wait for the watch to fire',
+    say: '{{node}}’s watch is set. It now waits for the watched znode to be deleted.',
   },
   EL3: {
     ...onExists,
-    do: 'else: it is gone already; read the queue',
-    say: 'The one before {{node}} has left the queue already: {{node}} looks again who is first.',
+    do: 'else: read the queue again',
+    say: 'The znode that {{node}} tried to watch is already gone, so {{node}} reads the queue again.',
   },
   EL4: {
     group: 'On NodeDeleted',
     source: RECIPE,
-    do: 'the one I watch: read the queue; this alone is no lead',
-    say: 'The one before {{node}} has left the queue. {{node}} looks whether it is first now.',
+    do: 'if it is the watched znode: read the queue (do not assume leadership)',
+    say: '{{node}}’s watch fires. It reads the queue again to see whether it is now first.',
   },
   RS1: {
-    group: 'Resign',
+    group: 'To resign',
     source: RECIPE,
-    do: 'I stop acting as leader; Delete(my node)',
-    say: '{{node}} gives up its place in the queue.',
+    do: 'stop acting as leader; send Delete(my znode)',
+    say: '{{node}} resigns and sends Delete to remove its znode from the queue.',
   },
   RS2: {
     group: 'On DeleteReply',
     source: RECIPE,
-    do: 'my node is gone: to the back of the queue',
+    do: 'forget my znode; volunteer again',
     news: 1,
-    say: '{{node}} has left the queue. It asks for a new place, at the back.',
+    say: '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },
 } satisfies Rules<ClientState, ZooKeeperParams>;
 

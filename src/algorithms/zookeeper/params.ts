@@ -15,7 +15,7 @@ export const params: readonly ParamSpec[] = [
     default: 600,
     min: 0.001,
     max: LONGEST_MS,
-    source: 'a tenth of 6 s, as Kafka asked for by default; ZooKeeper 3.9.3 grants 2 to 20 ticks',
+    source: 'one tenth of Kafka’s former default of 6 s; ZooKeeper 3.9.3 allows 2 to 20 ticks',
     help: 'param.sessionTimeoutMs',
   },
   {
@@ -25,7 +25,8 @@ export const params: readonly ParamSpec[] = [
     default: 200,
     min: 0.001,
     max: LONGEST_MS,
-    source: 'a tenth of tickTime in zoo_sample.cfg of ZooKeeper 3.9.3, as in our ZooKeeper FLE',
+    source:
+      'one tenth of tickTime in ZooKeeper 3.9.3’s zoo_sample.cfg, as in the ZooKeeper FLE simulation',
     help: 'param.tickMs',
   },
   {
@@ -34,7 +35,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'flag',
     default: false,
     source:
-      'off as in the library, ZooKeeper 3.9.3: with it the client does what its documentation asks (recipes, error handling)',
+      'off matches the ZooKeeper 3.9.3 client library; on follows its documentation (recipes, error handling)',
     help: 'param.careful',
   },
   {
@@ -43,7 +44,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'flag',
     default: false,
     source:
-      'on as before ZooKeeper 3.5.1 (ZOOKEEPER-1366); since then ExpiryQueue.java reads a monotonic clock',
+      'on matches ZooKeeper before 3.5.1 (ZOOKEEPER-1366); later versions of ExpiryQueue.java use a monotonic clock',
     help: 'param.wallClock',
   },
   {
@@ -54,7 +55,7 @@ export const params: readonly ParamSpec[] = [
     min: 1,
     max: REPLICAS_MAX,
     typical: 3,
-    source: 'our choice: one server to begin with; real ensembles have 3 or 5',
+    source: 'one server for simplicity; real ensembles have 3 or 5',
     help: 'param.replicas',
   },
 ];

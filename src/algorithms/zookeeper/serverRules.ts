@@ -36,59 +36,66 @@ const howMany = ({ params }: OfServer): Values => ({
 });
 
 const onConnect = { group: 'On Connect', source: SERVER };
-const letIn = { group: 'Let in', source: SERVER };
+const letIn = { group: 'To admit a client', source: SERVER };
 
 const connections = {
   ST1: {
-    group: 'A server starts',
+    group: 'On server start',
     source: SERVER,
-    do: ['alone: serve', '  else: find a leader'],
+    do: ['if standalone: serve clients', 'else: start an ensemble election'],
     say: {
       by: 'servers',
-      one: '{{node}} starts and serves.',
-      several: '{{node}} starts. First the servers need a head of their own.',
+      one: '{{node}} starts and accepts client connections.',
+      several: '{{node}} starts. It cannot serve clients until an ensemble leader is elected.',
     },
     tell: howMany,
   },
   ST2: {
-    group: 'A server restarts',
+    group: 'On server restart',
     source: SERVER,
-    do: 'read the disk; begin as ever',
+    do: 'load the state from disk; start as usual',
     say: {
       by: 'servers',
-      one: '{{node}} is back and serves. Every session has its whole time again.',
-      several: '{{node}} is back and looks for the head of the servers.',
+      one: '{{node}} restarts and accepts client connections. Every session timeout is reset.',
+      several: '{{node}} restarts and looks for the ensemble leader.',
     },
     tell: howMany,
   },
   CN3: {
     ...onConnect,
-    if: 'I do not serve',
-    do: 'Closed',
-    say: '{{node}} turns {{from}} away: it serves only once a head of the servers has taken over.',
+    if: 'not serving',
+    do: 'reply Closed',
+    say: '{{node}} rejects {{from}}’s connection. It cannot serve clients until it has an active ensemble leader.',
   },
   CN1: {
     ...onConnect,
-    if: 'it has no session',
+    if: 'the client has no session',
     do: 'write(open session)',
     say: '{{node}} opens a session for {{from}}.',
   },
   CN2: {
     ...onConnect,
     source: LEARNER,
-    do: ['else: its session now speaks over this connection', '  a follower asks its leader'],
+    do: [
+      'else: move the session to this connection',
+      '  on a follower: send Revalidate to the ensemble leader',
+    ],
     say: {
       by: 'isAsking',
-      true: '{{from}} comes back with its session: {{node}} asks the head of the servers about it.',
-      false: '{{from}} comes back with its session: {{node}} first ends what it has begun.',
+      true: '{{from}} reconnects with its existing session, so {{node}} asks the ensemble leader to revalidate it.',
+      false:
+        '{{from}} reconnects with its existing session, but {{node}} must first apply its pending transactions.',
     },
     tell: ({ step }) => ({ isAsking: sentTo(step, 'Revalidate') !== '' }),
   },
   RV1: {
     group: 'On Revalidate',
     source: LEARNER,
-    do: ['the session speaks over that server now', '  RevalidateReply{all I have begun}'],
-    say: '{{node}} notes that {{client}} is {{known}} connected to {{from}}.',
+    do: [
+      'move the session to the sending server',
+      'reply RevalidateReply{last proposed transaction}',
+    ],
+    say: '{{node}} records that {{client}} is {{known}} connected to {{from}}.',
     tell: ({ step, message, after }) => {
       const { client, session } = message;
       const isOwned = after.tracked.some((one) => one.session === session && one.via === step.from);
@@ -97,46 +104,46 @@ const connections = {
   },
   CN4: {
     ...letIn,
-    if: 'its session is there, and all that it waits for is applied',
-    do: 'ConnectReply{session}',
-    say: '{{client}} has a session at {{node}}. It lasts until {{client}} is silent for {{timeoutMs}} ms.',
+    if: 'the session exists once all pending transactions are applied',
+    do: 'send ConnectReply{session}',
+    say: '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs}} ms.',
     tell: (told) => ({ ...timeout(told), client: greeted(told.step, true) }),
   },
   CN5: {
     ...letIn,
-    do: 'else: there is no such session, ConnectReply{none}',
-    say: '{{node}} tells {{client}} that its session has expired.',
+    do: 'else: send ConnectReply{none} (session expired)',
+    say: '{{node}} notifies {{client}} that its session has expired.',
     tell: ({ step }) => ({ client: greeted(step, false) }),
   },
 } satisfies Rules<ServerState, ZooKeeperParams>;
 
 const onExists = { group: 'On Exists', source: SERVER };
-const onWrite = { group: 'Write' };
+const onWrite = { group: 'To write' };
 
 const requests = {
   CX1: {
-    group: 'On a packet',
+    group: 'On any client packet',
     source: SERVER,
-    if: 'it is of no connection, or one is missing before it',
-    do: 'Closed',
-    say: 'A message of {{from}} was lost or is too old: {{node}} closes the connection.',
+    if: 'the connection is unknown or an earlier packet is missing',
+    do: 'reply Closed',
+    say: 'A message from {{from}} was lost or is out of date, so {{node}} closes the connection.',
   },
   CX2: {
     group: 'On Gone',
     source: SERVER,
-    do: 'the process of a client has ended: forget its connection; its session runs on',
-    say: '{{from}} has crashed: {{node}} closes the connection, but the session has yet to run out.',
+    do: 'drop the crashed client’s connection, but keep its session',
+    say: '{{from}} has crashed, so {{node}} closes the connection. The session stays open until it times out.',
   },
   PG1: {
     group: 'On Ping',
     source: SERVER,
-    do: 'PingReply',
+    do: 'send PingReply',
     news: -1,
     say: {
       by: 'isHead',
-      true: '{{node}} hears that {{from}} is alive, so the session of {{from}} lasts.',
+      true: '{{node}} receives Ping from {{from}} and extends its session.',
       other:
-        '{{node}} hears that {{from}} is alive. So must {{leader}}, the head of the servers, or the session of {{from}} runs out.',
+        '{{node}} receives Ping from {{from}} and must report it to the ensemble leader, {{leader}}, to keep the session alive.',
     },
     tell: ({ after, step }) => ({
       isHead: after.leader === null || after.leader === step.node,
@@ -146,46 +153,46 @@ const requests = {
   RD1: {
     group: 'On GetChildren',
     source: SERVER,
-    do: 'GetChildrenReply{the queue as applied here}',
+    do: 'send GetChildrenReply{local copy of the queue}',
     news: -1,
-    say: '{{node}} tells {{from}} who is in the queue, and so who leads.',
+    say: '{{node}} sends {{from}} the list of znodes in the queue, which shows who the leader is.',
   },
   RD2: {
     ...onExists,
-    if: 'it is there',
-    do: 'keep the watch, once',
-    say: '{{node}} will tell {{from}} when the one it watches leaves the queue.',
+    if: 'the znode exists',
+    do: 'register a one-time watch',
+    say: '{{node}} registers {{from}}’s watch and will notify {{from}} when the znode is deleted.',
   },
   RD3: {
     ...onExists,
-    do: 'else: say so',
-    say: '{{node}} tells {{from}} that the one it wants to watch has left the queue.',
+    do: 'else: reply that the znode does not exist',
+    say: '{{node}} replies that the znode {{from}} wants to watch no longer exists.',
   },
   WR1: {
     ...onWrite,
     source: LEARNER,
-    do: 'I follow: Request to my leader',
+    do: 'on a follower: forward a Request to the ensemble leader',
     say: {
       by: 'asked',
       // Of a session that is opened its own rule tells.
-      Create: '{{node}} passes what {{from}} asks for on to {{server}}.',
-      Delete: '{{node}} passes what {{from}} asks for on to {{server}}.',
+      Create: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
+      Delete: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
     },
     tell: ({ step }) => ({ asked: step.message?.type ?? '', server: sentTo(step, 'Request') }),
   },
   WR3: {
     ...onWrite,
     source: PREP,
-    if: 'another connection speaks for the session, or it is over',
-    do: 'drop it',
-    say: '{{node}} drops an old request: who sent it is connected elsewhere by now.',
+    if: 'the session has moved to another connection or expired',
+    do: 'drop the request',
+    say: '{{node}} drops a stale request, because its session has moved to another connection or expired.',
   },
-  WR2: { ...onWrite, source: PREP, do: 'else: make a transaction of it' },
+  WR2: { ...onWrite, source: PREP, do: 'else: propose the write as a transaction' },
 } satisfies Rules<ServerState, ZooKeeperParams>;
 
 /** Whose session this is. */
 function clientOf(state: ServerState, session: number): NodeId {
-  return treeOf(state).sessions.find((one) => one.session === session)?.client ?? 'somebody';
+  return treeOf(state).sessions.find((one) => one.session === session)?.client ?? 'a client';
 }
 
 /** Sessions that were closed, or are being closed, by a step. */
@@ -199,15 +206,15 @@ function closedIn({ before, after }: OfServer): readonly number[] {
     );
 }
 
-const onCommitted = { group: 'Committed', source: SERVER };
-const onStanding = { group: 'The ensemble' };
+const onCommitted = { group: 'On commit', source: SERVER };
+const onStanding = { group: 'On a role change in the ensemble' };
 
 const writing = {
-  TX1: { ...onCommitted, do: 'apply it' },
+  TX1: { ...onCommitted, do: 'apply the transaction' },
   TX2: {
     ...onCommitted,
-    do: 'my client asked for it: answer',
-    say: { by: 'what', node: '{{node}} gives {{client}} a place in the queue.' },
+    do: 'if a local client requested the write: reply to that client',
+    say: { by: 'what', node: '{{node}} creates {{client}}’s znode at the back of the queue.' },
     tell: ({ step }) => {
       const client = sentTo(step, 'CreateReply');
       return { client, what: client === '' ? 'none' : 'node' };
@@ -215,42 +222,42 @@ const writing = {
   },
   NT1: {
     ...onCommitted,
-    if: 'a node that somebody watches is gone',
-    do: 'NodeDeleted to each who watched it',
-    say: 'Somebody has left the queue: {{node}} tells {{clients}}.',
+    if: 'a watched znode was deleted',
+    do: 'send NodeDeleted to each watcher',
+    say: 'A watched znode has been deleted, so {{node}} sends NodeDeleted to {{clients}}.',
     tell: ({ step }) => ({ clients: toldOf(step) }),
   },
   TO1: {
     group: 'Every half tick',
     source: LEARNER,
-    if: 'I follow, and sessions heard > none',
-    do: 'Touch{sessions heard}',
+    if: 'number of active sessions on this follower > 0',
+    do: 'send Touch{active sessions}',
     news: -1,
-    say: '{{node}} tells {{server}}, the head of the servers, which candidates are alive, so that their sessions last.',
+    say: '{{node}} sends Touch to the ensemble leader, {{server}}, to keep its clients’ sessions alive.',
     tell: ({ step }) => ({ server: sentTo(step, 'Touch') }),
   },
   TO2: {
     group: 'On Touch',
     source: LEARNER,
-    do: 'those sessions live on',
+    do: 'extend the listed sessions',
     news: -1,
-    say: '{{node}} hears from {{from}} which candidates are alive, so their sessions last.',
+    say: '{{node}} receives Touch from {{from}} and extends the sessions it lists.',
   },
   EX1: {
     group: 'Every tick',
     source: TRACKER,
-    if: 'a session is over',
+    if: 'a session has expired',
     lines: [
-      'for sessions not heard since (floor((t + timeout)/tick) + 1) x tick:',
-      '  write(close session and delete its nodes)',
+      'for each session last active at t, once now >= (floor((t + timeout)/tick) + 1) x tick:',
+      '  write(close the session and delete its ephemeral znodes)',
     ],
     news: 1,
     say: {
       by: 'what',
       sessions_one:
-        '{{node}} has not heard from {{clients}} for {{timeoutMs}} ms: it ends the session, and the place in the queue is free.',
+        '{{node}} has not heard from {{clients}} for {{timeoutMs}} ms. The session expires, and its ephemeral znode is deleted.',
       sessions_other:
-        '{{node}} has not heard from {{clients}} for {{timeoutMs}} ms: it ends their sessions, and their places in the queue are free.',
+        '{{node}} has not heard from {{clients}} for {{timeoutMs}} ms. Their sessions expire, and their ephemeral znodes are deleted.',
     },
     tell: (told) => {
       const sessions = closedIn(told);
@@ -262,25 +269,25 @@ const writing = {
   LE1: {
     ...onStanding,
     source: TRACKER,
-    if: 'I lead now',
-    do: 'every session has its whole timeout again',
-    say: '{{node}} is the head of the servers now. Every session has its whole {{timeoutMs}} ms again.',
+    if: 'now the ensemble leader',
+    do: 'reset every session timeout',
+    say: '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs}} ms.',
     tell: timeout,
   },
   LE2: {
     ...onStanding,
     source: LEARNER,
-    if: 'I follow now',
-    do: 'serve',
-    say: '{{node}} follows {{leader}}, the head of the servers, and serves.',
+    if: 'now a follower',
+    do: 'serve clients',
+    say: '{{node}} follows the ensemble leader, {{leader}}, and starts serving clients.',
     tell: ({ after }) => ({ leader: after.leader }),
   },
   LE3: {
     ...onStanding,
     source: LEARNER,
-    if: 'I served, and there is no leader now',
-    do: 'close all connections',
-    say: '{{node}} has lost the head of the servers and closes all its connections.',
+    if: 'previously serving and now without an ensemble leader',
+    do: 'close all client connections',
+    say: '{{node}} no longer has an ensemble leader, so it closes all client connections.',
   },
 } satisfies Rules<ServerState, ZooKeeperParams>;
 

@@ -32,7 +32,7 @@ function written(m: GetReply): string {
 export const waitsForLease: Property = {
   id: 'K2',
   kind: 'MUST',
-  claim: 'Nobody takes the lease from another that has renewed it in time.',
+  claim: 'A candidate never takes over a lease that its holder has renewed in time.',
   assumes: '',
   source: 'client-go, leaderelection.go: isLeaseValid, from the locally observed time',
   start: () => {
@@ -56,7 +56,7 @@ export const waitsForLease: Property = {
         if (!takes || read.holder === null || read.holder === after.identity) return null;
         const waitedUs = now - first.us;
         if (waitedUs >= paramsOf(step).leaseUs) return null;
-        const why = `${node} takes over from ${read.holder} after ${waitedUs / 1000} ms`;
+        const why = `${node} took over the lease from ${read.holder} after only ${waitedUs / 1000} ms`;
         return breach(step, why, [node]);
       },
     });
@@ -93,10 +93,15 @@ export const stopsInTime: Property = {
         }
         if (!after.leading) return null;
         const last = accepted.get(node);
-        if (last === undefined) return breach(step, `${node} leads without a write`, [node]);
+        if (last === undefined)
+          return breach(
+            step,
+            `${node} is acting as leader without having written to the Lease object`,
+            [node],
+          );
         const { retryUs, deadlineUs } = paramsOf(step);
         if (now - last < retryUs + deadlineUs) return null;
-        const why = `${node} still leads ${(now - last) / 1000} ms after its last renewal`;
+        const why = `${node} is still acting as leader ${(now - last) / 1000} ms after its last renewal`;
         return breach(step, why, [node]);
       },
     });
@@ -108,25 +113,25 @@ export const stopsInTime: Property = {
 /** Why two may believe that they lead; empty if they may not. */
 function overlaps(ledger: Ledger, { leaseUs, actUs }: KubernetesParams): string {
   if (leaseUs <= actUs) {
-    return 'by these settings a leader may hold on as long as the others wait: the lease in the record must be longer than renewDeadlineMs + retryPeriodMs';
+    return 'these settings let a leader keep acting until another candidate takes over, because the stored lease duration does not exceed renewDeadlineMs + retryPeriodMs';
   }
-  if (ledger.byHand > 0) return 'a person decided when messages or timers happened';
+  if (ledger.byHand > 0) return 'messages or timers were controlled manually';
   const heldUs = (actUs * 1_000_000) / ledger.slowestPpm;
   const waitedUs = (leaseUs * 1_000_000) / ledger.fastestPpm;
   if (heldUs >= waitedUs) {
-    return 'clocks ran at rates further apart than leaseDurationMs / (renewDeadlineMs + retryPeriodMs)';
+    return 'the ratio between clock rates exceeded leaseDurationMs / (renewDeadlineMs + retryPeriodMs)';
   }
   if (heldUs + ledger.pauseUsMax >= waitedUs)
-    return 'a node was paused, or its disk stuck, for too long';
+    return 'a node was paused or its disk stalled for too long';
   return forgotten(ledger);
 }
 
 export const oneLeader: Property = {
   id: 'K7',
   kind: 'IF',
-  claim: 'Two nodes never believe at the same time that they lead.',
+  claim: 'At most one candidate believes it is the leader at any time.',
   assumes:
-    'The lease is longer than the renew deadline plus one retry period, a leader never pauses for long, and clocks run at nearly the same speed.',
+    'The lease duration exceeds the renew deadline plus one retry period, the leader never pauses for long, and clocks run at nearly the same rate.',
   source: 'client-go, leaderelection.go, package comment: tolerance of clock skew rate',
   start: (run) => {
     const leaders = cell<readonly NodeId[]>([]);
@@ -147,12 +152,12 @@ export const oneLeader: Property = {
         if (!seen.after.leading || others.length === 0) return null;
         return breach(
           step,
-          `${leaders.now.join(' and ')} both believe that they lead`,
+          `${leaders.now.join(' and ')} both believe they are the leader`,
           leaders.now,
         );
       },
       assumed: (ledger) => {
-        const early = letGo.now ? 'a leader let go of the record before it had stopped' : '';
+        const early = letGo.now ? 'a leader released the lease before stopping its work' : '';
         const why = early || overlaps(ledger, run.params as KubernetesParams);
         return { held: why === '', why };
       },
@@ -167,7 +172,7 @@ const SERVER = 's1';
 /** Why no leader can be expected; empty if one can. */
 function unfit(world: WorldView, candidates: readonly NodeId[]): string {
   const { up, paused } = world.node(SERVER);
-  if (!up || paused) return 'the API server is not up';
+  if (!up || paused) return 'the API server is unavailable';
   const isFit = candidates.some(
     (id) =>
       world.node(id).up &&
@@ -175,7 +180,7 @@ function unfit(world: WorldView, candidates: readonly NodeId[]): string {
       world.linked(id, SERVER) &&
       world.linked(SERVER, id),
   );
-  return isFit ? '' : 'no candidate reaches the API server';
+  return isFit ? '' : 'no candidate can reach the API server';
 }
 
 /** Twice the longest time that a take-over can need: a lease, two looks, and their messages. */
@@ -196,9 +201,9 @@ export const leadsInTime: Property = {
   id: 'K6',
   kind: 'IF',
   liveness: true,
-  claim: 'Soon after the last fault there is a leader again.',
+  claim: 'A leader is elected soon after the last fault.',
   assumes:
-    'The API server is up and can be reached, nothing is lost or held back, and answers are quick.',
+    'The API server is up and reachable, no messages are lost or held back, and replies arrive promptly.',
   source: 'client-go, leaderelection.go: acquire',
   start: (run) => {
     const lost = cell<number>(0);
@@ -212,14 +217,15 @@ export const leadsInTime: Property = {
         const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
         if (world.seats.length > 0 || unfit(world, run.candidates) !== '') return null;
         if (waitedUs <= patience(params, ledger)) return null;
-        const why = `nobody leads for ${waitedUs / 1000} ms though the record can be reached`;
+        const why = `there was no leader for ${waitedUs / 1000} ms although the API server was reachable`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
       assumed: (ledger, world) => {
         const tripUs = 2 * ledger.delayUsMax + 2 * ledger.writeUsMax;
-        const slow = 3 * tripUs >= params.callUs ? 'answers take too long for the deadlines' : '';
-        const held = world.holding.length > 0 ? 'a person holds back what falls due' : '';
-        const hand = ledger.byHand > 0 ? 'a person decided when messages or timers happened' : '';
+        const slow =
+          3 * tripUs >= params.callUs ? 'replies are too slow for the configured deadlines' : '';
+        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
+        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const why = unfit(world, run.candidates) || held || hand || slow;
         return { held: why === '', why };
       },

@@ -65,7 +65,7 @@ describe('what it promises', () => {
     const params = { leaseDurationMs: 2000, renewDeadlineMs: 4000, retryPeriodMs: 200 };
     const finding = found(three(AWAY, { params })).get('K7');
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(finding?.why).toMatch(/both believe that they lead; by these settings/);
+    expect(finding?.why).toMatch(/both believe they are the leader.* these settings let/);
   });
 
   it('K7: a lease between the deadline and the deadline plus a retry period is no bug', () => {

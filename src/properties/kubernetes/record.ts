@@ -13,21 +13,24 @@ function wrongly(step: Step): string {
   const is = seen.after.stable;
   if (was.record === is.record && was.resourceVersion === is.resourceVersion) return '';
   if (is.resourceVersion !== was.resourceVersion + 1) {
-    return `version ${was.resourceVersion} is followed by ${is.resourceVersion}`;
+    return `resourceVersion went from ${was.resourceVersion} to ${is.resourceVersion}`;
   }
-  if (step.event.kind !== 'deliver') return `the record changes at a ${step.event.kind}`;
+  if (step.event.kind !== 'deliver')
+    return `the Lease object changed during an event of type ${step.event.kind}`;
   const type = step.message?.type;
-  if (type === 'Create') return was.record === null ? '' : 'a record is created over another';
-  if (type !== 'Update') return `the record changes by a ${type ?? 'message'}`;
+  if (type === 'Create')
+    return was.record === null ? '' : 'a Create overwrote the existing Lease object';
+  if (type !== 'Update')
+    return `the Lease object was changed by a message of type ${type ?? 'unknown'}`;
   const { resourceVersion } = step.message as unknown as UpdateMessage;
   if (resourceVersion === was.resourceVersion && was.record !== null) return '';
-  return `a write that read version ${resourceVersion} replaces version ${was.resourceVersion}`;
+  return `an update based on resourceVersion ${resourceVersion} overwrote version ${was.resourceVersion}`;
 }
 
 export const comparedAndSwapped: Property = {
   id: 'K1',
   kind: 'MUST',
-  claim: 'Nobody overwrites a change that it has not seen.',
+  claim: 'A write to the Lease object succeeds only if it is based on the latest resourceVersion.',
   assumes: '',
   source: 'Kubernetes API: writes are conditional on resourceVersion',
   start: () =>
@@ -40,7 +43,7 @@ export const comparedAndSwapped: Property = {
 export const countedTransitions: Property = {
   id: 'K4',
   kind: 'MUST',
-  claim: 'Every new leader has a higher number.',
+  claim: 'Each new leader has a higher leaderTransitions count.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'client-go, leaderelection.go: tryAcquireOrRenew, step 4',
@@ -59,23 +62,23 @@ export const countedTransitions: Property = {
       if (seen === null || seen.before.stable.record === seen.after.stable.record) return null;
       const was = seen.before.stable.record;
       const is = seen.after.stable.record;
-      if (is === null) return breach(step, 'the record is gone', [seen.node]);
+      if (is === null) return breach(step, 'the Lease object has disappeared', [seen.node]);
       const count = is.leaderTransitions;
       const same = was === null || was.holder === is.holder || is.holder === null;
       const wanted = was === null ? 0 : was.leaderTransitions + (same ? 0 : 1);
       const nodes = [seen.node, ...(step.from === null ? [] : [step.from])];
       if (count !== wanted) {
-        const why = `${String(is.holder)} is stored with transition ${count}, not ${wanted}`;
+        const why = `${String(is.holder)} was stored with leaderTransitions ${count} instead of ${wanted}`;
         return breach(step, why, nodes);
       }
-      if (count < least.now) return breach(step, `transition ${count} comes after a later`, nodes);
+      if (count < least.now) return breach(step, `leaderTransitions decreased to ${count}`, nodes);
       least.now = count;
       if (is.holder === null) return null;
       const first = count < free.now ? holderOf.get(count) : undefined;
       if (first === undefined) holderOf.set(count, is.holder);
       if (count >= free.now) free.now = count + 1;
       if (first === undefined || first === is.holder) return null;
-      const why = `transition ${count} belongs to ${is.holder} and to ${first}`;
+      const why = `${is.holder} and ${first} both held the lease with leaderTransitions ${count}`;
       return breach(step, why, nodes);
     };
     return remembering([holderOf, least, free], { see: look });

@@ -41,9 +41,9 @@ export function nowOf({ world }: Step, node: NodeId): Micros {
   return world.node(node).clock.localUs;
 }
 
-export const DURABLE = 'No disk is emptied: the record survives every crash.';
+export const DURABLE = 'No disk is wiped, so the Lease object survives every crash.';
 
 /** Why the record is worth nothing in this run; empty if it is. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied, and with it the record' : '';
+  return wiped > 0 ? 'a disk was wiped, which erased the Lease object' : '';
 }

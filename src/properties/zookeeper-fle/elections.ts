@@ -38,24 +38,24 @@ function notBest(step: Step, seen: Stepped, all: readonly NodeId[], rank: Rank):
     return one.zxid === vote.zxid && one.peerEpoch === vote.peerEpoch;
   }).length;
   if (after.vote.leader !== vote.leader) {
-    return breach(step, `${node} votes for ${vote.leader} and decides for ${after.vote.leader}`, [
+    return breach(step, `${node} voted for ${vote.leader} but decided on ${after.vote.leader}`, [
       node,
     ]);
   }
   if (count < majorityOf(all)) {
-    const why = `${node} decides for ${vote.leader} with ${count} of ${all.length} votes`;
+    const why = `${node} decided on ${vote.leader} with only ${count} of ${all.length} votes`;
     return breach(step, why, [node]);
   }
   const better = [...known, firstVote(seen)].find((one) => beats(one, vote, rank));
   if (better === undefined) return null;
-  const why = `${node} decides for ${vote.leader}, though it knows of a better vote, for ${better.leader}`;
+  const why = `${node} decided on ${vote.leader} despite knowing of a better vote for ${better.leader}`;
   return breach(step, why, [node]);
 }
 
 export const bestOfQuorum: Property = {
   id: 'F5',
   kind: 'MUST',
-  claim: 'Nobody is elected without the votes of a quorum.',
+  claim: 'A server is elected only with votes from a quorum.',
   assumes: '',
   source: 'FastLeaderElection.java, lookForLeader and totalOrderPredicate',
   start: ({ candidates, rank }) =>
@@ -66,7 +66,7 @@ export const bestOfQuorum: Property = {
       if (after.state === 'LOOKING') {
         const old = looking(after.recvset, candidates).find(({ round }) => round !== after.round);
         if (old === undefined) return null;
-        const why = `${node} counts a vote of round ${old.round} in round ${after.round}`;
+        const why = `${node} counted a vote from round ${old.round} in round ${after.round}`;
         return breach(step, why, [node]);
       }
       const decided = deciding(step);
@@ -78,7 +78,8 @@ export const bestOfQuorum: Property = {
 export const leaderWasHeard: Property = {
   id: 'F6',
   kind: 'MUST',
-  claim: 'Who joins a leader late has heard of it from a quorum, and from the leader itself.',
+  claim:
+    'A server joins an existing leader only after both a quorum and the leader itself have confirmed the leadership.',
   assumes: '',
   source: 'FastLeaderElection.java, checkLeader',
   start: ({ candidates }) => {
@@ -92,16 +93,20 @@ export const leaderWasHeard: Property = {
       if (leader === node) {
         const round = notification(step)?.round ?? 0;
         if (round === before.round) return null;
-        const why = `${node} takes itself for the leader by a vote of round ${round}`;
+        const why = `${node} considers itself elected based on a vote from round ${round}`;
         return breach(step, why, [node]);
       }
       if (told.get(key(node, `${leader} leads`)) !== true) {
-        const why = `${node} takes ${leader} for the leader, which has not said that it leads`;
+        const why = `${node} follows ${leader}, which has not confirmed that it is the leader`;
         return breach(step, why, [node]);
       }
       const named = candidates.filter((id) => told.get(key(node, `${id} for ${leader}`))).length;
       if (named >= majorityOf(candidates)) return null;
-      return breach(step, `${node} follows ${leader}, which ${named} servers have named`, [node]);
+      return breach(
+        step,
+        `${node} follows ${leader}, which was named by only ${named} of the servers`,
+        [node],
+      );
     };
     return remembering([begun, told], {
       see: (step) => {
@@ -126,7 +131,7 @@ export const leaderWasHeard: Property = {
 export const waitedForBetter: Property = {
   id: 'F7',
   kind: 'MUST',
-  claim: 'Nobody decides before it has waited for better votes.',
+  claim: 'A server waits for better votes before it decides.',
   assumes: '',
   source: 'FastLeaderElection.java, finalizeWait',
   start: () =>
@@ -141,11 +146,11 @@ export const waitedForBetter: Property = {
           (effect) => effect.do === 'setTimer' && effect.name === 'finalize' && effect.us >= waits,
         );
         if (isSet) return null;
-        return breach(step, `${node} does not wait ${waits / 1000} ms for better votes`, [node]);
+        return breach(step, `${node} did not wait ${waits / 1000} ms for better votes`, [node]);
       }
       if (deciding(step) === null || !isOwnCount(step, seen)) return null;
       const rang = step.event.kind === 'timer' && step.event.timer?.name === 'finalize';
       if (before.finalizing && (rang || step.byHand || step.event.kind === 'command')) return null;
-      return breach(step, `${node} decides without waiting for better votes`, [node]);
+      return breach(step, `${node} decided without waiting for better votes`, [node]);
     }),
 };

@@ -21,7 +21,7 @@ export const oneLeaderPerEpoch: Property = {
         const first = leaders.get(after.epoch);
         if (first === undefined) leaders.set(after.epoch, node);
         if (first === undefined || first === node) return null;
-        const why = `${node} leads in epoch ${after.epoch}, in which ${first} led`;
+        const why = `${node} became the leader in epoch ${after.epoch}, in which ${first} was already the leader`;
         return breach(step, why, [first, node]);
       },
     });
@@ -31,7 +31,7 @@ export const oneLeaderPerEpoch: Property = {
 export const risingEpochs: Property = {
   id: 'F2',
   kind: 'MUST',
-  claim: 'No server ever goes back to an older epoch.',
+  claim: 'A server’s epoch never decreases.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'QuorumPeer.java, acceptedEpoch and currentEpoch',
@@ -59,7 +59,7 @@ export const risingEpochs: Property = {
 export const oneAckPerEpoch: Property = {
   id: 'F3',
   kind: 'MUST',
-  claim: 'A server accepts each epoch from one leader only.',
+  claim: 'A server accepts each epoch from at most one leader.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'ZooKeeper Internals, Leader Activation: a follower acknowledges one server per epoch',
@@ -78,11 +78,11 @@ export const oneAckPerEpoch: Property = {
           const first = acked.get(key);
           acked.set(key, effect.to);
           if (first !== undefined) {
-            const why = `${node} acknowledges epoch ${epoch} to ${effect.to}, and did so to ${first}`;
+            const why = `${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
             return breach(step, why, [node]);
           }
           if (onDisk(step.world, node).acceptedEpoch < epoch) {
-            const why = `${node} acknowledges epoch ${epoch}, which is not on its disk`;
+            const why = `${node} acknowledged epoch ${epoch} before writing it to disk`;
             return breach(step, why, [node]);
           }
         }
@@ -109,7 +109,7 @@ export const activatedByQuorum: Property = {
         (id) => onDisk(step.world, id).currentEpoch >= after.epoch,
       ).length;
       if (have >= majorityOf(candidates)) return null;
-      const why = `${node} serves in epoch ${after.epoch}, which ${have} of ${candidates.length} have on disk`;
+      const why = `${node} started serving in epoch ${after.epoch}, which is on disk on only ${have} of ${candidates.length} servers`;
       return breach(step, why, [node]);
     }),
 };

@@ -29,15 +29,17 @@ function largestCore(world: WorldView): readonly NodeId[] {
 /** Why no group can be expected to keep a leader; empty if one can. */
 function unfit(world: WorldView, voters: readonly NodeId[]): string {
   const core = largestCore(world);
-  if (core.length < majorityOf(voters)) return 'no majority is up and linked both ways';
+  if (core.length < majorityOf(voters))
+    return 'there is no majority of running servers that can reach each other';
   for (const id of voters) {
     if (!world.node(id).up || world.node(id).paused) continue;
     const isInside = core.includes(id);
     for (const other of core) {
       if (id === other) continue;
       const [there, back] = [world.linked(id, other), world.linked(other, id)];
-      if (isInside && !(there && back)) return 'the majority is not fully linked';
-      if (!isInside && (there || back)) return 'a server outside the majority can still disturb it';
+      if (isInside && !(there && back))
+        return 'some servers in the majority cannot reach each other';
+      if (!isInside && (there || back)) return 'a server outside the majority can still disrupt it';
     }
   }
   return '';
@@ -47,10 +49,10 @@ function unfit(world: WorldView, voters: readonly NodeId[]): string {
 function tooSlow({ finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams, ledger: Ledger): string {
   const shortest = Math.min(finalizeWaitUs, syncLimitUs, initLimitUs);
   if (ledger.delayUsMax * MARGIN > shortest) {
-    return 'a message took longer than a tenth of the shortest wait';
+    return 'a message took longer than one tenth of the shortest timeout';
   }
   if (ledger.writeUsMax * MARGIN > shortest) {
-    return 'a disk write took longer than a tenth of the shortest wait';
+    return 'a disk write took longer than one tenth of the shortest timeout';
   }
   if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
   return '';
@@ -78,9 +80,9 @@ export const liveness: Property = {
   id: 'F12',
   kind: 'IF',
   liveness: true,
-  claim: 'A leader is elected, begins to serve, and stays.',
+  claim: 'A leader is eventually elected, starts serving, and remains the leader.',
   assumes:
-    'A majority is up and fully linked, nothing is lost or held back, and messages are quick.',
+    'A majority of the servers are up and can reach each other, no messages are lost or held back, and message delays are short.',
   source: 'ZooKeeper Internals, Leader Activation',
   start: (run) => {
     const quietSince = cell<Micros>(0);
@@ -101,7 +103,7 @@ export const liveness: Property = {
           const isQuiet = quietSince.now < from && us > from;
           if (deposed.now !== null || !isQuiet || unfit(step.world, run.candidates) !== '')
             continue;
-          const why = `${fact.node} gives up epoch ${fact.attempt} after ${(us - from) / 1000} undisturbed ms`;
+          const why = `${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
           deposed.now = breach(step, why, [fact.node]);
         }
         return null;
@@ -114,13 +116,13 @@ export const liveness: Property = {
           ...versions.now.map((params) => patience(params, world, run.candidates)),
         );
         if (waitedUs <= longest) return null;
-        const why = `no leader for ${waitedUs / 1000} ms though a majority is up and linked`;
+        const why = `there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
       assumed: (ledger, world) => {
         const hand =
           world.holding.length > 0 || ledger.byHand > 0
-            ? 'a person decided when things happened'
+            ? 'messages or timers were controlled manually'
             : '';
         const slow = versions.now
           .map((params) => tooSlow(params, ledger))

@@ -33,14 +33,14 @@ interface Led extends Leadership {
 function lacks(step: Step, led: Led, committed: Committed, isStillLeading: boolean): Breach | null {
   const { zxid, by } = committed;
   if (!isAfterCommit(led, committed, isStillLeading) || lengthTo(led.log, zxid) >= 0) return null;
-  const why = `${led.node} leads in epoch ${led.term} without transaction ${named(zxid)}, which was committed in epoch ${by.term}`;
+  const why = `${led.node} became the leader in epoch ${led.term} without transaction ${named(zxid)}, which was committed in epoch ${by.term}`;
   return breach(step, why, [led.node]);
 }
 
 export const leaderCompleteness: Property = {
   id: 'F8',
   kind: 'MUST',
-  claim: 'No committed transaction is ever lost: every later leader has it.',
+  claim: 'Leader Completeness: every committed transaction is in the log of every later leader.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions',
@@ -105,7 +105,7 @@ interface Place {
 export const oneOrder: Property = {
   id: 'F9',
   kind: 'MUST',
-  claim: 'All logs hold the same transactions in the same order.',
+  claim: 'Total order: all logs contain the same transactions in the same order.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: total order',
@@ -118,7 +118,7 @@ export const oneOrder: Property = {
         const first = places.get(zxid);
         if (first === undefined) places.set(zxid, { command, after, node });
         else if (first.command !== command || first.after !== after) {
-          const why = `transaction ${named(zxid)} is another one in the log of ${node} than in that of ${first.node}`;
+          const why = `transaction ${named(zxid)} differs between the logs of ${node} and ${first.node}`;
           return breach(step, why, [first.node, node]);
         }
       }
@@ -144,7 +144,7 @@ export const oneOrder: Property = {
 export const sameCommits: Property = {
   id: 'F10',
   kind: 'MUST',
-  claim: 'What is committed is never taken back.',
+  claim: 'A committed transaction is never rolled back.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: reliable delivery',
@@ -160,7 +160,7 @@ export const sameCommits: Property = {
         const length = lengthTo(log, after.committed);
         const isBack = step.event.kind !== 'restart' && after.committed < before.committed;
         if (length < 0 || isBack) {
-          const why = `${node} has committed ${named(Math.max(before.committed, after.committed))} and lacks it`;
+          const why = `${node} committed transaction ${named(Math.max(before.committed, after.committed))}, but it is missing from the log`;
           return breach(step, why, [node]);
         }
         const known = Math.max(0, lengthTo(log, before.committed));
@@ -169,7 +169,7 @@ export const sameCommits: Property = {
           const first = committed.get(index);
           if (first === undefined) committed.set(index, { zxid, node });
           else if (first.zxid !== zxid) {
-            const why = `${node} commits ${named(zxid)} at place ${index}, where ${first.node} committed ${named(first.zxid)}`;
+            const why = `${node} committed transaction ${named(zxid)} at index ${index}, where ${first.node} committed ${named(first.zxid)}`;
             return breach(step, why, [first.node, node]);
           }
         }
@@ -182,7 +182,7 @@ export const sameCommits: Property = {
 export const storedByQuorum: Property = {
   id: 'F11',
   kind: 'MUST',
-  claim: 'A leader commits a transaction only when a quorum has it on disk.',
+  claim: 'A leader commits a transaction only after a quorum has written it to disk.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'ZooKeeper Internals, Active Messaging: a leader commits once a quorum has acknowledged',
@@ -197,7 +197,7 @@ export const storedByQuorum: Property = {
         (id) => lengthTo(onDisk(step.world, id).log, after.committed) >= 0,
       ).length;
       if (have >= majorityOf(candidates)) return null;
-      const why = `${node} commits ${named(after.committed)}, which ${have} of ${candidates.length} have on disk`;
+      const why = `${node} committed transaction ${named(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
       return breach(step, why, [node]);
     }),
 };

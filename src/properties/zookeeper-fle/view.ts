@@ -18,11 +18,11 @@ import { getOwn } from '../../lib/getOwn';
 import { at } from '../../lib/list';
 import type { Ledger } from '../types';
 
-export const DURABLE = 'What was written to a disk is not lost.';
+export const DURABLE = 'Data written to disk is never lost.';
 
 /** What no server can make good. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied' : '';
+  return wiped > 0 ? 'a disk was wiped' : '';
 }
 
 /** A server that has just made a step. */

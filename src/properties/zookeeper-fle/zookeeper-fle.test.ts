@@ -98,7 +98,7 @@ describe('each checker finds its mistake', () => {
     const boastful = onceServing((s) => {
       s.committed += 1;
     });
-    expect(found(five('1'), boastful).get('F10')?.breach?.why).toContain('lacks it');
+    expect(found(five('1'), boastful).get('F10')?.breach?.why).toContain('missing from the log');
   });
 
   it('F12: nobody answers, and nobody ever leads', () => {
@@ -151,7 +151,7 @@ describe('F8 after every disk was wiped, so that epochs start over', () => {
 
   it('blames the new leader for a lost transaction, although its epoch is lower', () => {
     expect(judge(put(100))?.breach?.why).toMatch(
-      /leads in epoch 1 without .* committed in epoch 3$/,
+      /became the leader in epoch 1 without .* committed in epoch 3$/,
     );
   });
 });

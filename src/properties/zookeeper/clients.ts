@@ -22,7 +22,7 @@ function readItsOwn(step: Step, node: NodeId): boolean {
 export const readBefore: Property = {
   id: 'Z2',
   kind: 'MUST',
-  claim: 'Nobody leads before it has seen that it is first in the queue.',
+  claim: 'A candidate becomes the leader only after reading that its znode is first in the queue.',
   assumes: '',
   source: 'ZooKeeper recipes, Leader Election',
   start: () =>
@@ -32,9 +32,11 @@ export const readBefore: Property = {
       const { node, before, after } = seen;
       const begins = becomesLeader(step) || (after.leads && !before.leads);
       if (!begins || readItsOwn(step, node)) return null;
-      return breach(step, `${node} leads without having read that its node is the smallest`, [
-        node,
-      ]);
+      return breach(
+        step,
+        `${node} became the leader without reading that its znode is first in the queue`,
+        [node],
+      );
     }),
 };
 
@@ -45,7 +47,7 @@ export const stopsBlind: Property = {
   id: 'Z3',
   kind: 'MUST',
   claim:
-    'A careful leader stops when it loses its connection; every leader stops when its session has expired.',
+    'Every leader steps down when its session expires. With “careful” on, it also steps down when it is disconnected.',
   assumes: '',
   source: 'ZooKeeper recipes, error handling: Disconnected and Expired',
   start: () =>
@@ -54,9 +56,10 @@ export const stopsBlind: Property = {
       if (seen === null) return null;
       const { node, after } = seen;
       if (!after.leads && !believesItself(step, node)) return null;
-      if (after.session === null) return breach(step, `${node} leads without a session`, [node]);
+      if (after.session === null)
+        return breach(step, `${node} is acting as leader without a session`, [node]);
       if (after.link === 'connected' || !paramsOf(step).careful) return null;
-      return breach(step, `${node} leads while it is ${after.link}`, [node]);
+      return breach(step, `${node} is acting as leader while disconnected`, [node]);
     }),
 };
 
@@ -74,18 +77,20 @@ const MILLION = 1_000_000;
 function tooLate(params: ZooKeeperParams, ledger: Ledger): string {
   const { sessionTimeoutUs, silenceUs, replicas, careful } = params;
   const { delayUsMax, writeUsMax, slowestPpm, fastestPpm } = ledger;
-  if (!careful) return 'candidates are not careful: they lead on while they are disconnected';
-  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stuck';
+  if (!careful) return '“careful” is off, so a disconnected leader keeps acting as leader';
+  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
   if (ledger.jumpUsMax > 0) return 'a clock jumped';
-  if (ledger.byHand > 0) return 'a person decided when messages or timers happened';
-  if (forgets(ledger)) return 'a disk was emptied';
+  if (ledger.byHand > 0) return 'messages or timers were controlled manually';
+  if (forgets(ledger)) return 'a disk was wiped';
   if (replicas > 1 && ledger.lost + ledger.cut + ledger.blocked + ledger.crashes > 0) {
-    return 'a server may answer whose leader does not hear it';
+    return 'a server that cannot reach the ensemble leader may still answer its clients';
   }
   // slowestPpm and fastestPpm are rates in parts of a million of nominal.
   const stopsUs = (silenceUs * MILLION) / slowestPpm;
   const keepsUs = (sessionTimeoutUs * MILLION) / fastestPpm - 2 * (delayUsMax + writeUsMax);
-  return stopsUs < keepsUs ? '' : 'messages or clocks eat up the third that is left';
+  return stopsUs < keepsUs
+    ? ''
+    : 'message delays or clock drift exceeded the safety margin of one third of the session timeout';
 }
 
 const forgets = ({ wiped }: Ledger): boolean => wiped > 0;
@@ -93,9 +98,9 @@ const forgets = ({ wiped }: Ledger): boolean => wiped > 0;
 export const oneBeliever: Property = {
   id: 'Z8',
   kind: 'IF',
-  claim: 'Two nodes never believe at the same time that they lead.',
+  claim: 'At most one candidate believes it is the leader at any time.',
   assumes:
-    'Leaders are careful and never pause, clocks run at nearly the same speed, messages are quick, and the servers hear each other.',
+    '“careful” is on, no leader pauses, clocks run at nearly the same rate, message delays are short, and the servers can reach each other.',
   source: 'ZooKeeper recipes, Leader Election; ClientCnxn.java: two thirds of the timeout',
   start: (run) =>
     remembering([], {
@@ -103,7 +108,7 @@ export const oneBeliever: Property = {
         if (!facts.some(({ fact }) => fact === 'belief')) return null;
         const both = believers(step.world);
         if (both.length < 2) return null;
-        return breach(step, `${both.join(' and ')} both believe that they lead`, both);
+        return breach(step, `${both.join(' and ')} both believe they are the leader`, both);
       },
       assumed: (ledger) => {
         const why = tooLate(run.params as ZooKeeperParams, ledger);

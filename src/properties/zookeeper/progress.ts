@@ -20,26 +20,26 @@ const linked = (world: WorldView, a: NodeId, b: NodeId): boolean =>
 function unfit(world: WorldView, candidates: readonly NodeId[]): string {
   const servers = serversIn(world);
   const live = servers.filter((id) => isLive(world, id));
-  if (live.length * 2 <= servers.length) return 'no majority of servers is up';
+  if (live.length * 2 <= servers.length) return 'fewer than a majority of the servers are up';
   const isWhole = live.every((a) => live.every((b) => a === b || linked(world, a, b)));
-  if (!isWhole) return 'the servers are not fully linked';
+  if (!isWhole) return 'some servers cannot reach each other';
   const up = candidates.filter((id) => isLive(world, id));
   if (up.length === 0) return 'no candidate is up';
   const reach = up.every((id) => {
     const count = live.filter((server) => linked(world, id, server)).length;
     return count === 0 || count === live.length;
   });
-  if (!reach) return 'a candidate reaches some servers and not others';
+  if (!reach) return 'a candidate can reach only some of the servers';
   const isReached = up.some((id) => live.every((server) => linked(world, id, server)));
-  return isReached ? '' : 'no candidate reaches the servers';
+  return isReached ? '' : 'no candidate can reach the servers';
 }
 
 /** Why messages, disks or clocks were not quick enough; empty if they were. */
 function tooSlow({ silenceUs, tickUs, idleUs }: ZooKeeperParams, ledger: Ledger): string {
   const tripUs = ledger.delayUsMax + ledger.writeUsMax;
   if (12 * tripUs > Math.min(silenceUs, idleUs, tickUs))
-    return 'messages take too long for the session';
-  if (ledger.fastestPpm > 1.25 * ledger.slowestPpm) return 'clocks run too far apart';
+    return 'message delays are too long for the session timeout';
+  if (ledger.fastestPpm > 1.25 * ledger.slowestPpm) return 'clock rates differ too much';
   return '';
 }
 
@@ -53,9 +53,9 @@ export const leaderInTime: Property = {
   id: 'Z7',
   kind: 'IF',
   liveness: true,
-  claim: 'After a fault there is a leader again as soon as old sessions have run out.',
+  claim: 'After a fault, a new leader is elected once the old sessions have expired.',
   assumes:
-    'A majority of servers is up and can be reached, nothing is lost or held back, and messages are quick.',
+    'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'ZooKeeper recipes, Leader Election; SessionTrackerImpl.java',
   start: (run) => {
     const lost = cell<number>(0);
@@ -71,12 +71,12 @@ export const leaderInTime: Property = {
         if (world.seats.length > 0 || unfit(world, run.candidates) !== '') return null;
         const electUs = replicas > 1 ? 20 * (syncLimitUs + initLimitUs) : 0;
         if (waitedUs <= SESSIONS * (sessionTimeoutUs + tickUs) + electUs) return null;
-        const why = `no leader for ${waitedUs / 1000} ms though the service is there`;
+        const why = `there was no leader for ${waitedUs / 1000} ms although ZooKeeper was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
       assumed: (ledger, world) => {
-        const held = world.holding.length > 0 ? 'a person holds back what falls due' : '';
-        const hand = ledger.byHand > 0 ? 'a person decided when messages or timers happened' : '';
+        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
+        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const why =
           unfit(world, run.candidates) ||
           held ||

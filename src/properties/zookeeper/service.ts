@@ -21,10 +21,11 @@ import {
 function flaw({ nodes, sessions, counter }: Tree): string {
   let last = -1;
   for (const { node, session } of nodes) {
-    if (node <= last) return `node ${node} stands behind node ${last}`;
-    if (node >= counter) return `node ${node} is not below the next number, ${counter}`;
+    if (node <= last) return `znode ${node} comes after znode ${last}`;
+    if (node >= counter)
+      return `znode ${node} is not lower than the next sequence number, ${counter}`;
     if (!sessions.some((one) => one.session === session)) {
-      return `node ${node} belongs to session ${session}, which is closed`;
+      return `znode ${node} belongs to session ${session}, which is closed`;
     }
     last = node;
   }
@@ -39,7 +40,7 @@ function written({ nodes }: Tree): string {
 export const oneQueue: Property = {
   id: 'Z1',
   kind: 'MUST',
-  claim: 'All servers that have got equally far see the same queue.',
+  claim: 'Servers that have applied the same number of transactions have the same queue.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'ZooKeeper, Programmer’s Guide: ephemeral and sequence nodes',
@@ -51,13 +52,13 @@ export const oneQueue: Property = {
         if (seen === null || seen.before.tree === seen.after.tree) return null;
         const { node, after } = seen;
         const wrong = flaw(after.tree);
-        if (wrong !== '') return breach(step, `At ${node} ${wrong}`, [node]);
+        if (wrong !== '') return breach(step, `On ${node}, ${wrong}`, [node]);
         const { zxid } = after.tree;
         const queue = written(after.tree);
         const known = queues.get(zxid);
         if (known === undefined) queues.set(zxid, queue);
         if (known === undefined || known === queue) return null;
-        const why = `After ${zxid} transactions ${node} has the queue (${queue}), another had (${known})`;
+        const why = `After ${zxid} transactions, ${node} has the queue (${queue}), but another server had (${known})`;
         return breach(step, why, [node]);
       },
     });
@@ -67,7 +68,7 @@ export const oneQueue: Property = {
 export const oneNode: Property = {
   id: 'Z5',
   kind: 'MUST',
-  claim: 'No session ever has two places in the queue.',
+  claim: 'A session never owns more than one znode in the queue.',
   assumes: '',
   source: 'ZooKeeper recipes, recoverable errors and the GUID',
   start: () =>
@@ -79,7 +80,7 @@ export const oneNode: Property = {
         for (const [place, { session, node, owner }] of nodes.entries()) {
           const other = nodes.findIndex((one) => one.session === session);
           if (other === place) continue;
-          const why = `Session ${session} of ${owner} has nodes ${nodes[other]?.node ?? ''} and ${node}`;
+          const why = `${owner}’s session ${session} owns both znode ${nodes[other]?.node ?? ''} and znode ${node}`;
           return breach(step, why, [owner]);
         }
         return null;
@@ -90,7 +91,8 @@ export const oneNode: Property = {
 export const risingTokens: Property = {
   id: 'Z6',
   kind: 'MUST',
-  claim: 'Every new leader has a higher number, so that a bank can tell it from the old one.',
+  claim:
+    'Each new leader has a higher fencing token (czxid), so a resource can reject a stale leader.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'ZooKeeper, Programmer’s Guide: czxid; fencing',
@@ -106,7 +108,7 @@ export const risingTokens: Property = {
         if (first === null || tree.zxid < zxid) return null;
         newest.now = [tree.zxid, Math.max(token, first.czxid)];
         if (first.czxid >= token) return null;
-        const why = `${first.owner} is first with token ${first.czxid}, after token ${token}`;
+        const why = `${first.owner} is first in the queue with token ${first.czxid}, which is lower than the earlier token ${token}`;
         return breach(step, why, [first.owner]);
       },
     });
@@ -129,17 +131,18 @@ function woken(step: Step, node: number): readonly string[] {
 function disturbed(ledger: Ledger): string {
   const { lost, cut, blocked, pauseUsMax, byHand, timersForced, restarts } = ledger;
   if (lost + cut + blocked > 0) return 'messages were lost';
-  if (restarts > 0) return 'a node came back';
-  if (pauseUsMax > 0) return 'a node was paused or its disk stuck';
-  if (byHand + timersForced > 0) return 'a person decided when something happened';
+  if (restarts > 0) return 'a node restarted';
+  if (pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  if (byHand + timersForced > 0) return 'messages or timers were controlled manually';
   return '';
 }
 
 export const oneWoken: Property = {
   id: 'Z4',
   kind: 'IF',
-  claim: 'When somebody leaves the queue, only the next one is woken; in a herd, all are.',
-  assumes: 'There is one server, and nothing happens to it or to connections.',
+  claim:
+    'Deleting a znode notifies only the next candidate in the queue. In the herd variant, every watcher is notified.',
+  assumes: 'There is a single server, and neither the server nor any connection fails.',
   source: 'ZooKeeper recipes, Leader Election: the herd effect',
   start: () =>
     remembering([], {
@@ -152,7 +155,7 @@ export const oneWoken: Property = {
           if (isHerd || told.length <= 1) continue;
           return breach(
             step,
-            `Node ${node} of ${owner} went, and ${told.join(', ')} were told`,
+            `Deleting ${owner}’s znode ${node} notified several candidates (${told.join(', ')})`,
             told,
           );
         }

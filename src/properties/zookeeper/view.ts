@@ -71,9 +71,9 @@ export function lostIn(before: Tree, after: Tree): readonly Child[] {
   return before.nodes.filter(({ node }) => !after.nodes.some((one) => one.node === node));
 }
 
-export const DURABLE = 'No disk is emptied: what the service has written survives every crash.';
+export const DURABLE = 'No disk is wiped, so everything ZooKeeper has written survives a crash.';
 
 /** Why what the service promised is worth nothing in this run; empty if it is. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied, so the service forgot what it had written' : '';
+  return wiped > 0 ? 'a disk was wiped, so ZooKeeper lost data it had written' : '';
 }

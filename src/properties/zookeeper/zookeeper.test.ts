@@ -57,9 +57,9 @@ describe('the checkers', () => {
     const orphan = withTree((tree) => ({ ...tree, sessions: [] }));
     expect(breaches(oneQueue, orphan)[0]).toMatch(/belongs to session \d+, which is closed/);
     const twice = withTree((tree) => ({ ...tree, nodes: [...tree.nodes, ...tree.nodes] }));
-    expect(breaches(oneQueue, twice)[0]).toMatch(/stands behind/);
+    expect(breaches(oneQueue, twice)[0]).toMatch(/comes after/);
     const stuck = withTree((tree) => ({ ...tree, zxid: 1 }));
-    expect(breaches(oneQueue, stuck)[0]).toMatch(/another had/);
+    expect(breaches(oneQueue, stuck)[0]).toMatch(/another server had/);
   });
 
   it('Z2: a candidate that leads without having read that it is first', () => {
@@ -67,7 +67,7 @@ describe('the checkers', () => {
       step.message?.type === 'GetChildrenReply'
         ? { ...step, message: { ...step.message, children: [] } }
         : null;
-    expect(breaches(readBefore, blind)[0]).toMatch(/leads without having read/);
+    expect(breaches(readBefore, blind)[0]).toMatch(/became the leader without reading/);
   });
 
   it('Z3: a leader that is not connected, and one that has no session', () => {
@@ -78,8 +78,12 @@ describe('the checkers', () => {
         if (!isClient || !(step.after as unknown as { leads: boolean }).leads) return null;
         return { ...step, after: { ...step.after, ...more } as PartState };
       };
-    expect(breaches(stopsBlind, spoil({ link: 'apart' }))[0]).toMatch(/leads while it is apart/);
-    expect(breaches(stopsBlind, spoil({ session: null }))[0]).toMatch(/leads without a session/);
+    expect(breaches(stopsBlind, spoil({ link: 'apart' }))[0]).toMatch(
+      /as leader while disconnected/,
+    );
+    expect(breaches(stopsBlind, spoil({ session: null }))[0]).toMatch(
+      /as leader without a session/,
+    );
   });
 
   it('Z4: two that are told of the end of one node', () => {
@@ -100,7 +104,7 @@ describe('the checkers', () => {
         world: { ...step.world, ids: step.world.ids, params: run.params, node },
       };
     };
-    expect(breaches(oneWoken, watching)[0]).toMatch(/were told/);
+    expect(breaches(oneWoken, watching)[0]).toMatch(/notified several candidates/);
   });
 
   it('Z5: two nodes of one session', () => {
@@ -108,7 +112,7 @@ describe('the checkers', () => {
       ...tree,
       nodes: tree.nodes.map((node) => ({ ...node, session: tree.nodes[0]?.session ?? 0 })),
     }));
-    expect(breaches(oneNode, doubled)[0]).toMatch(/has nodes/);
+    expect(breaches(oneNode, doubled)[0]).toMatch(/owns both znode/);
   });
 
   it('Z6: a token that falls', () => {
@@ -116,7 +120,7 @@ describe('the checkers', () => {
       ...tree,
       nodes: tree.nodes.map((child) => ({ ...child, czxid: 100 - tree.zxid })),
     }));
-    expect(breaches(risingTokens, older)[0]).toMatch(/after token/);
+    expect(breaches(risingTokens, older)[0]).toMatch(/lower than the earlier token/);
   });
 });
 

@@ -22,8 +22,8 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
 
 const pause = cell({
   id: 'kubernetes/pause',
-  what: 'Two believe that they lead: the old one has stood still and does not know of it.',
-  fault: 'the leader is paused for twice the lease; on the other side for a fifth of it',
+  what: 'Split brain occurs because the old leader is paused and does not notice that its lease has expired.',
+  fault: 'the leader is paused for twice the lease duration (control: for one fifth of it)',
   properties: [...SAFE, 'K7'],
   scenario: (seed, isFaulty) =>
     three(seed, 10_000, [
@@ -34,8 +34,8 @@ const pause = cell({
 
 const drift = cell({
   id: 'kubernetes/drift',
-  what: 'Two believe that they lead: by the clock of the old one there is time left.',
-  fault: 'the clock of a leader that is cut off runs at half the rate; on the other side 10 % slow',
+  what: 'Split brain occurs because the old leader’s slow clock has not reached the renew deadline.',
+  fault: 'the partitioned leader’s clock runs at half speed (control: 10% slow)',
   properties: [...SAFE, 'K7'],
   scenario: (seed, isFaulty) =>
     three(seed, 6000, [
@@ -47,8 +47,8 @@ const drift = cell({
 
 const alone = cell({
   id: 'kubernetes/no-server',
-  what: 'Nobody leads: who cannot renew stops, and nobody can take over.',
-  fault: 'the API server stays down; on the other side it is back within a third of the deadline',
+  what: 'There is no leader, because the old leader cannot renew and no other candidate can take over.',
+  fault: 'the API server stays down (control: it restarts within one third of the renew deadline)',
   scenario: (seed, isFaulty) =>
     three(seed, 5000, [
       { atMs: 1500, do: 'crash', node: 's1' },

@@ -10,6 +10,6 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'kubernetes',
     row: 'drift-beyond',
-    why: 'The leader is cut off from the other candidates, to whom it never talks: it goes on renewing at the API server. Cut off from that as well, two lead (the example “A slow clock”).',
+    why: 'The leader is partitioned only from the other candidates, which it never talks to, so it keeps renewing its lease. If it also loses the API server, split brain occurs (see the scenario “Slow clock”).',
   },
 ];

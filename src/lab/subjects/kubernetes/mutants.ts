@@ -103,21 +103,46 @@ const givesUp = onTimer('retry', (handle) => (state, ctx, key) => {
 });
 
 export const mutants: readonly Mutant[] = [
-  serverMutant('kubernetes-blind', 'A write replaces what it has not read', ['K1'], blind),
+  serverMutant(
+    'kubernetes-blind',
+    'The API server ignores the resourceVersion of an update',
+    ['K1'],
+    blind,
+  ),
   mutant(
     'kubernetes-stored-time',
-    'A candidate compares the time in the record with its own clock',
+    'A candidate compares the stored renewTime with its own clock',
     ['K2', 'liveness'],
     storedTime,
   ),
-  mutant('kubernetes-impatient', 'A candidate waits for half the lease', ['K2'], impatient),
-  mutant('kubernetes-same-count', 'Who takes over keeps the count', ['K4'], sameCount),
-  mutant('kubernetes-never-stops', 'A leader goes on without renewing', ['K5'], neverStops),
+  mutant(
+    'kubernetes-impatient',
+    'A candidate waits for only half the lease duration',
+    ['K2'],
+    impatient,
+  ),
+  mutant(
+    'kubernetes-same-count',
+    'A new holder does not increment leaderTransitions',
+    ['K4'],
+    sameCount,
+  ),
+  mutant(
+    'kubernetes-never-stops',
+    'A leader keeps acting without renewing its lease',
+    ['K5'],
+    neverStops,
+  ),
   mutant(
     'kubernetes-counts-late',
-    'The deadline counts from when a renewal is answered',
+    'The renew deadline is measured from the reply instead of the request',
     ['K5'],
     countsLate,
   ),
-  mutant('kubernetes-gives-up', 'Who has seen a record looks no more', ['liveness'], givesUp),
+  mutant(
+    'kubernetes-gives-up',
+    'A candidate stops polling once it has seen the Lease object',
+    ['liveness'],
+    givesUp,
+  ),
 ];

@@ -2,6 +2,9 @@
 import type { Oracle } from '../../oracles/list';
 
 export const oracles: readonly Oracle[] = [
-  { id: 'O-L25', what: 'Kubernetes: 15, 10 and 2 s, and what follows from them' },
-  { id: 'C-K10', what: 'Kubernetes: what a candidate makes of the record' },
+  {
+    id: 'O-L25',
+    what: 'Kubernetes: the default timeouts of 15, 10 and 2 s, and the bounds they imply',
+  },
+  { id: 'C-K10', what: 'Kubernetes: how a candidate interprets the Lease object' },
 ];

@@ -62,7 +62,7 @@ function followedTheDead(run: ObservedRun): boolean {
 
 const electedDies = cell({
   id: 'zookeeper-fle/elected-dies',
-  what: 'The election decides for a server that is dead already; the activation never comes.',
+  what: 'The servers elect a server that has already crashed, so leader activation never completes.',
   fault: 'n5 crashes while the others wait for better votes',
   scenario: (seed, isFaulty) =>
     five(seed, 1500, isFaulty ? [{ atMs: [60, 180], do: 'crash', node: 'n5' }] : []),
@@ -85,8 +85,8 @@ const UNEVEN: NonNullable<Scenario['network']> = {
 
 const twoElected = cell({
   id: 'zookeeper-fle/two-elected',
-  what: 'Two servers are elected at once; only one of them can gather a quorum for its epoch.',
-  fault: 'better votes are waited for 1 ms; on the other side 200 ms',
+  what: 'Two servers are elected at the same time, but only one can gather a quorum for its epoch.',
+  fault: 'servers wait 1 ms for better votes (control: 200 ms)',
   scenario: (seed, isFaulty) =>
     five(seed, 1500, [], { params: { finalizeWaitMs: isFaulty ? 1 : 200 }, network: UNEVEN }),
   isSeen: elected,
@@ -111,16 +111,16 @@ export function aheadOfElected(seed: string, finalizeWaitMs = 1): Scenario {
 
 const worseElected = cell({
   id: 'zookeeper-fle/worse-elected',
-  what: 'A server is elected whose log is not the longest, and the activation finds it out.',
-  fault: 'better votes are waited for 1 ms; on the other side 200 ms',
+  what: 'The elected server does not have the most recent log, which leader activation detects.',
+  fault: 'servers wait 1 ms for better votes (control: 200 ms)',
   scenario: (seed, isFaulty) => aheadOfElected(seed, isFaulty ? 1 : 200),
   isSeen: (run) => run.rules.has('AE2'),
 });
 
 const diskLost = cell({
   id: 'zookeeper-fle/disk-lost',
-  what: 'A server that lost its disk helps elect a leader that lacks what was committed (F8).',
-  fault: 'its disk is emptied before it restarts',
+  what: 'A server with a wiped disk helps elect a leader that is missing a committed transaction (F8).',
+  fault: 'a server’s disk is wiped before it restarts',
   properties: ['F8'],
   unbroken: [],
   scenario: (seed, isFaulty) =>
@@ -141,8 +141,8 @@ const diskLost = cell({
 
 const majorityDown = cell({
   id: 'zookeeper-fle/majority-down',
-  what: 'Nobody leads: no quorum is left to vote.',
-  fault: 'three of five crash; on the other side two',
+  what: 'There is no leader, because too few servers remain to form a quorum.',
+  fault: 'three of five servers crash (control: two)',
   scenario: (seed, isFaulty) =>
     led(seed, 4500, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n5', 'n4', 'n3'] : ['n5', 'n4'] },
@@ -152,8 +152,8 @@ const majorityDown = cell({
 
 const minorityWaits = cell({
   id: 'zookeeper-fle/minority-waits',
-  what: 'What a leader without a quorum is asked is never committed, and lost.',
-  fault: 'the leader that is asked is cut off with one follower',
+  what: 'A request sent to a leader without a quorum is never committed and is lost.',
+  fault: 'the leader is partitioned with one follower before it receives the request',
   scenario: (seed, isFaulty) =>
     led(seed, 3000, [
       ...(isFaulty
@@ -175,15 +175,15 @@ export function oldLeaderIsSlow(seed: string, ppm = -500_000): Scenario {
 
 const slowClock = cell({
   id: 'zookeeper-fle/slow-clock',
-  what: 'Two servers lead at once, in different epochs: the old one does not notice in time.',
-  fault: 'the clock of the leader that is cut off runs at half the true rate',
+  what: 'Two servers act as leader in different epochs, because the old leader times out too late.',
+  fault: 'the partitioned leader’s clock runs at half speed',
   scenario: (seed, isFaulty) => oldLeaderIsSlow(seed, isFaulty ? -500_000 : 0),
   isSeen: (run) => ledTogether(run),
 });
 
 const pausedLeader = cell({
   id: 'zookeeper-fle/paused-leader',
-  what: 'The leader that paused wakes up and still believes that it leads, beside its successor.',
+  what: 'The paused leader resumes and still believes it is the leader, although it has been replaced.',
   fault: 'the leader pauses for two seconds',
   scenario: (seed, isFaulty) =>
     led(seed, 3000, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : []),
@@ -192,8 +192,8 @@ const pausedLeader = cell({
 
 const slowMessages = cell({
   id: 'zookeeper-fle/slow-messages',
-  what: 'A healthy leader is given up: its pings come too late.',
-  fault: 'messages begin to take one to two seconds; a leader may be silent for one',
+  what: 'Followers abandon a healthy leader because its pings arrive too late.',
+  fault: 'message delays rise to between one and two seconds, while syncLimit is one second',
   scenario: (seed, isFaulty) =>
     led(seed, 4000, [
       ...(isFaulty ? [{ atMs: 500, do: 'set', network: { delayMs: [1000, 2000] } } as const] : []),

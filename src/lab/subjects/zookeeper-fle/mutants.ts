@@ -112,25 +112,25 @@ const commitsAlone = onMessage('ACK', (handle) => (state, m, ctx) => {
 });
 
 export const mutants: readonly Mutant[] = [
-  mutant('hardly-settles', 'A server waits a microsecond for better votes.', ['F7'], hardlyWaits),
+  mutant(
+    'hardly-settles',
+    'A server waits only one microsecond for better votes.',
+    ['F7'],
+    hardlyWaits,
+  ),
   mutant(
     'no-check-leader',
-    'A server follows whom others follow, without a word of that one.',
+    'A server joins a leader without confirmation from that leader.',
     ['F6'],
     noCheckLeader,
   ),
   mutant(
     'keeps-old-votes',
-    'A server that hears of a newer round keeps the votes of the old one.',
+    'A server keeps the votes from its old round after moving to a newer one.',
     ['F5'],
     keepsOldVotes,
   ),
-  mutant(
-    'ignores-zxid',
-    'A server compares votes as if all logs went equally far.',
-    ['F5'],
-    ignoresZxid,
-  ),
+  mutant('ignores-zxid', 'A server ignores the zxid when comparing votes.', ['F5'], ignoresZxid),
   mutant(
     'acknowledges-twice',
     'A server acknowledges an epoch to a second leader.',
@@ -139,31 +139,31 @@ export const mutants: readonly Mutant[] = [
   ),
   mutant(
     'epoch-not-written',
-    'A server acknowledges an epoch that is not on its disk.',
+    'A server acknowledges an epoch without writing it to disk.',
     ['F1', 'F2', 'F3'],
     epochNotWritten,
   ),
   mutant(
     'serves-at-once',
-    'An elected server serves before a quorum has its log.',
+    'An elected server starts serving before a quorum has synchronized with its log.',
     ['F4'],
     servesAtOnce,
   ),
   mutant(
     'cuts-nothing',
-    'A follower keeps what its new leader does not have.',
+    'A follower keeps transactions that its new leader does not have.',
     ['F9', 'F10'],
     cutsNothing,
   ),
   mutant(
     'answers-nobody',
-    'A server that follows or leads does not answer those who look for a leader.',
+    'A FOLLOWING or LEADING server does not reply to LOOKING servers.',
     ['F12', 'liveness'],
     answersNobody,
   ),
   mutant(
     'commits-alone',
-    'A leader commits what one server has stored.',
+    'A leader commits a transaction that only one server has stored.',
     ['F8', 'F11'],
     commitsAlone,
   ),

@@ -6,7 +6,7 @@ import { aheadOfElected, oldLeaderIsSlow } from './cells';
 export const sights: Sights = {
   lookouts: [together],
   own: [
-    sight('two-leaders', 'Two leaders of different epochs at once, when a clock is slow', {
+    sight('two-leaders', 'Two simultaneous leaders in different epochs, caused by a slow clock', {
       where: oldLeaderIsSlow,
     }),
   ],

@@ -28,8 +28,8 @@ const CUT: Command = { atMs: [1000, 1200], do: 'partition', groups: [['leader'],
 
 const paused = cell({
   id: 'zookeeper/pause',
-  what: 'Two candidates believe that they lead: the old one slept through the end of its session.',
-  fault: 'the leader pauses for two seconds; on the other side for a fifth of its session timeout',
+  what: 'Split brain occurs because the old leader’s session expires while it is paused.',
+  fault: 'the leader pauses for two seconds (control: for one fifth of its session timeout)',
   scenario: (seed, isFaulty) =>
     service(seed, 4000, [
       { atMs: [1000, 1500], do: 'pause', node: 'leader', forMs: isFaulty ? 2000 : 120 },
@@ -39,17 +39,16 @@ const paused = cell({
 
 const stubborn = cell({
   id: 'zookeeper/stubborn',
-  what: 'Two candidates believe that they lead: the one that is cut off goes on until its session ends.',
-  fault: 'the leader is cut off; on the other side it is careful',
+  what: 'Split brain occurs because the partitioned leader keeps acting until its own session timer expires.',
+  fault: 'the leader is partitioned (control: with “careful” on)',
   scenario: (seed, isFaulty) => service(seed, 4000, [CUT], { careful: !isFaulty, tickMs: 50 }),
   isSeen: (run) => ledTogether(run),
 });
 
 const drift = cell({
   id: 'zookeeper/drift',
-  what: 'Two candidates believe that they lead: the one that is cut off counts too slowly.',
-  fault:
-    'the clock of the leader that is cut off runs at half the true rate; there at the true rate',
+  what: 'Split brain occurs because the partitioned leader’s clock runs too slowly.',
+  fault: 'the partitioned leader’s clock runs at half speed (control: at normal speed)',
   scenario: (seed, isFaulty) =>
     service(
       seed,
@@ -62,8 +61,8 @@ const drift = cell({
 
 const alone = cell({
   id: 'zookeeper/no-majority',
-  what: 'Nobody leads, and nobody believes to: without a majority of servers nothing can be granted.',
-  fault: 'two of three servers are down; on the other side one',
+  what: 'No candidate is or claims to be the leader, because ZooKeeper needs a majority of its servers.',
+  fault: 'two of three servers are down (control: one)',
   scenario: (seed, isFaulty) =>
     service(
       seed,
@@ -77,9 +76,9 @@ const alone = cell({
 /** All candidates are driven to s1, which then loses its ensemble, and all of them but the leader. */
 const cutServer = cell({
   id: 'zookeeper/cut-off-server',
-  what: 'Two candidates believe that they lead: one is connected to a server that is cut off and answers.',
+  what: 'Split brain occurs because the old leader is connected to a partitioned server that still responds.',
   fault:
-    'the server of the leader is cut off from the other servers; on the other side only the others lose it',
+    'the leader’s server is partitioned from the other servers (control: only from the other candidates)',
   scenario: (seed, isFaulty) =>
     service(
       seed,

@@ -12,6 +12,6 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'zookeeper',
     row: 'drift-beyond',
-    why: 'Ticks are a third of the session timeout: the service waits for the next whole one, which covers what the slow clock takes too long. With shorter ticks it does not (the example “A slow clock”).',
+    why: 'A tick is one third of the session timeout, and sessions expire only on a tick boundary. That extra wait is enough to cover the slow clock. With shorter ticks it is not (see the scenario “Slow clock”).',
   },
 ];

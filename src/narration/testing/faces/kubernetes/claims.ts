@@ -42,32 +42,32 @@ function isLeft(court: Court, span: string, unit: string): boolean {
 
 const candidates: readonly Claim[] = [
   {
-    words: rx(`^${N} starts and asks who holds the lease`),
+    words: rx(`^${N} starts and sends Get`),
     holds: (court, node = '') =>
       acted(court, node) &&
       ['start', 'restart'].includes(court.step?.event.kind ?? '') &&
       sentTo(court, 'Get').length === 1,
   },
   {
-    words: rx(`^${N} renews its lease, so`),
+    words: rx(`^${N} sends Update to renew its lease, so`),
     holds: (court, node = '') =>
       acted(court, node) &&
       before(court).observed?.holder === before(court).identity &&
       sentTo(court, 'Update', (m) => m['holder'] === before(court).identity).length === 1,
   },
   {
-    words: rx(`^${N} asks who holds the lease`),
+    words: rx(`^${N} sends Get to check who holds the lease`),
     holds: (court, node = '') => acted(court, node) && sentTo(court, 'Get').length === 1,
   },
   {
-    words: rx(`^Nobody holds the lease yet: ${N} asks`),
+    words: rx(`^The Lease object does not exist yet, so ${N} sends Create`),
     holds: (court, node = '') =>
       acted(court, node) &&
       field(court, 'found') === false &&
       sentTo(court, 'Create', (m) => m['holder'] === after(court).identity).length === 1,
   },
   {
-    words: rx(`^${N} hears from ${S} that ${N} holds the lease, so it does not`),
+    words: rx(`^${N} learns from ${S} that ${N} holds the lease, so it remains on standby`),
     holds: (court, node = '', from = '', holder = '') =>
       acted(court, node, from) &&
       nodeOf(field(court, 'holder')) === holder &&
@@ -75,7 +75,7 @@ const candidates: readonly Claim[] = [
         (after(court).observedTime ?? 0) + params(court).leaseUs,
   },
   {
-    words: rx(`^${N} finds its old name from before its restart`),
+    words: rx(`^${N} finds that the lease is held by its identity from before the restart`),
     holds: (court, node = '') =>
       acted(court, node) &&
       nodeOf(field(court, 'holder')) === node &&
@@ -83,7 +83,7 @@ const candidates: readonly Claim[] = [
       nodeIn(court.now, node).leader === null,
   },
   {
-    words: rx(`^${N} hears that ${N} holds the lease now\\. It still leads`),
+    words: rx(`^${N} learns that ${N} now holds the lease, but keeps acting as leader`),
     holds: (court, node = '', holder = '') =>
       acted(court, node) &&
       nodeOf(field(court, 'holder')) === holder &&
@@ -91,40 +91,40 @@ const candidates: readonly Claim[] = [
       (after(court).deadline ?? 0) > now(court),
   },
   {
-    words: rx(`^${N} hears that it still holds the lease, and renews`),
+    words: rx(`^${N} learns that it still holds the lease and sends Update`),
     holds: (court, node = '') =>
       acted(court, node) &&
       field(court, 'holder') === after(court).identity &&
       sentTo(court, 'Update').length === 1,
   },
   {
-    words: rx(`^Nobody holds the lease: ${N} asks`),
+    words: rx(`^The lease has no holder, so ${N} sends Update`),
     holds: (court, node = '') =>
       acted(court, node) && field(court, 'holder') === null && takes(court),
   },
   {
-    words: rx(
-      `^${N} has not renewed its lease for ${MS}, as ${N} sees it: ${N} asks for the lease`,
-    ),
-    holds: (court, holder = '', ms = '', node = '') =>
+    words: rx(`^${N} has seen no renewal from ${N} for ${MS}, so it sends Update`),
+    holds: (court, node = '', holder = '', ms = '') =>
       acted(court, node) &&
       nodeOf(field(court, 'holder')) === holder &&
       now(court) - (before(court).observedTime ?? Infinity) >= usOf(ms) &&
       takes(court),
   },
   {
-    words: rx(`^${N} does not get the lease: another has written to the lease`),
+    words: rx(`^${N}’s write fails with a conflict`),
     holds: (court, node = '') => acted(court, node) && field(court, 'done') === false,
   },
   {
-    words: rx(`^${N} gives up a request that was not answered for ${MS}`),
+    words: rx(`^${N}’s request times out after ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       court.step?.event.timer?.name === 'call' &&
       params(court).callUs === usOf(ms),
   },
   {
-    words: rx(`^The request of ${N} fails at once, because the process on ${S} crashed`),
+    words: rx(
+      `^${N}’s request fails immediately, because the API server process on ${S} has crashed`,
+    ),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       came(court)?.type === 'Reset' &&
@@ -132,17 +132,23 @@ const candidates: readonly Claim[] = [
       after(court).pending?.number !== before(court).pending?.number,
   },
   {
-    words: rx(`^${N} has the lease, so it leads\\. Unless it renews, it stops in ${SPAN}`),
+    words: rx(
+      `^${N} acquires the lease and becomes the leader\\. Unless .*, it will step down in ${SPAN}`,
+    ),
     holds: (court, node = '', span = '', unit = '') =>
       believes(court.now, node) && field(court, 'done') === true && isLeft(court, span, unit),
   },
   {
-    words: rx(`^${N} has renewed its lease\\. Unless it renews again, it stops leading in ${SPAN}`),
+    words: rx(
+      `^${N} has renewed its lease\\. Unless it renews again, it will step down in ${SPAN}`,
+    ),
     holds: (court, node = '', span = '', unit = '') =>
       believes(court.now, node) && believes(court.was, node) && isLeft(court, span, unit),
   },
   {
-    words: rx(`^${N} could not renew its lease for ${MS} by its own clock: it stops leading`),
+    words: rx(
+      `^${N} has been unable to renew its lease for ${MS} by its own clock, so it steps down`,
+    ),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       params(court).retryUs + params(court).deadlineUs === usOf(ms) &&
@@ -150,21 +156,21 @@ const candidates: readonly Claim[] = [
       nodeIn(court.now, node).leader === null,
   },
   {
-    words: rx(`^${N} stops leading and gives the lease back`),
+    words: rx(`^${N} steps down and then releases the lease`),
     holds: (court, node = '') =>
       acted(court, node) &&
       nodeIn(court.now, node).leader === null &&
       sentTo(court, 'Update', (m) => m['holder'] === null).length === 1,
   },
   {
-    words: rx(`^${N} gives the lease back, but leads on until`),
+    words: rx(`^${N} releases the lease but keeps acting as leader`),
     holds: (court, node = '') =>
       acted(court, node) &&
       believes(court.now, node) &&
       sentTo(court, 'Update', (m) => m['holder'] === null).length === 1,
   },
   {
-    words: rx(`^${N} hears that it has given the lease back, and only now stops leading`),
+    words: rx(`^${N} receives the reply to its release request and only now steps down`),
     holds: (court, node = '') =>
       acted(court, node) &&
       before(court).pending?.what === 'release' &&
@@ -175,41 +181,41 @@ const candidates: readonly Claim[] = [
 
 const servers: readonly Claim[] = [
   {
-    words: rx(`^${S} is up, with all that it had stored`),
+    words: rx(`^The API server ${S} starts with its stored data intact`),
     holds: (court, node = '') => acted(court, node),
   },
   {
-    words: rx(`^${S} tells ${N} that (\\w+) holds the lease`),
+    words: rx(`^${S} replies to ${N} that (?:${N} holds the lease|the lease has no holder)`),
     holds: (court, node = '', from = '', holder = '') =>
       acted(court, node, from) &&
-      (holder === 'nobody'
+      (holder === ''
         ? stored(court).record?.holder === null
         : nodeOf(stored(court).record?.holder) === holder) &&
       sentTo(court, 'GetReply').includes(from),
   },
   {
-    words: rx(`^${S} tells ${N} that nobody has held the lease yet`),
+    words: rx(`^${S} replies to ${N} that the Lease object does not exist yet`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && stored(court).record === null,
   },
   {
-    words: rx(`^${S} stores that ${N} holds the lease`),
+    words: rx(`^${S} records ${N} as the lease holder`),
     holds: (court, node = '', holder = '') =>
       acted(court, node) && nodeOf(stored(court).record?.holder) === holder,
   },
   {
-    words: rx(`^${S} stores that nobody holds the lease`),
+    words: rx(`^${S} records that the lease has been released`),
     holds: (court, node = '') => acted(court, node) && stored(court).record?.holder === null,
   },
   {
-    words: rx(`^${S} refuses ${N}: another was faster`),
+    words: rx(`^${S} rejects ${N}’s Create, because the Lease object already exists`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       stored(court).record !== null &&
       sentTo(court, 'CreateReply', (m) => m['done'] === false).includes(from),
   },
   {
-    words: rx(`^${S} refuses ${N}: another has written to the lease since ${N} looked`),
+    words: rx(`^${S} rejects ${N}’s Update, because its resourceVersion is out of date`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       field(court, 'resourceVersion') !== stored(court).resourceVersion &&

@@ -57,36 +57,36 @@ const isElected = (court: Court, node: string): boolean =>
 
 const looking: readonly Claim[] = [
   {
-    words: rx(`^${N} (starts|restarts) and looks`),
+    words: rx(`^${N} (starts|restarts) in the LOOKING state`),
     holds: (court, node, how) =>
       self(court) === node && court.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
   },
   {
-    words: rx(`looks for a leader: in round ${NUMBER} it votes for itself`),
+    words: rx(`in the LOOKING state and votes for itself in round ${NUMBER}`),
     holds: (court, round = '') => looksIn(court, round),
   },
   {
-    words: rx(`looks for a leader in round ${NUMBER}\\.`),
+    words: rx(`returns to LOOKING in round ${NUMBER}\\.`),
     holds: (court, round = '') => looksIn(court, round),
   },
   {
-    words: rx(`last transaction on its disk: ${ZXID}\\.$`),
+    words: rx(`last zxid on disk: ${ZXID}\\)\\.$`),
     holds: (court, zxid) => last(after(court)) === zxid,
   },
   {
-    words: rx(`^${N} has not heard from ${N} before its time was up`),
+    words: rx(`^${N} times out waiting to hear from ${N}`),
     holds: (court, node = '', leader) =>
       before(court).vote.leader === leader &&
       nodeIn(court.was, node).role !== 'looking' &&
       court.step?.event.timer?.name === 'syncLimit',
   },
   {
-    words: rx(`^${N} gives up ${N} and`),
+    words: rx(`^${N} stops following ${N} and`),
     holds: (court, _node, leader) =>
       before(court).state === 'FOLLOWING' && before(court).vote.leader === leader,
   },
   {
-    words: rx(`^${N} has waited too long for an answer of ${N}, which`),
+    words: rx(`^${N} times out while trying to join ${N}`),
     holds: (court, node = '', leader) =>
       nodeIn(court.was, node).role === 'joining' && before(court).vote.leader === leader,
   },
@@ -95,19 +95,21 @@ const looking: readonly Claim[] = [
     holds: (court, node = '') => nodeIn(court.was, node).role === 'elected',
   },
   {
-    words: rx(`^${N} has closed the connection: ${N}`),
+    words: rx(`^${N} has closed the connection, so ${N}`),
     holds: (court, leader, node) =>
       isCome(court, 'CLOSE') && from(court) === leader && self(court) === node,
   },
   {
-    words: rx(`leads no more: it has not heard from ${NUMBER} of ${NUMBER} servers`),
+    words: rx(
+      `has lost contact with a quorum \\(${NUMBER} of ${NUMBER} servers\\), so it steps down`,
+    ),
     holds: (court, needed, voters) =>
       nodeIn(court.was, self(court)).role === 'leading' &&
       majority(court) === Number(needed) &&
       court.ids.length === Number(voters),
   },
   {
-    words: rx(`^${N} proposes epoch ${NUMBER}, but ${N} has accepted epoch ${NUMBER}`),
+    words: rx(`^${N} proposes epoch ${NUMBER}, but ${N} has already accepted epoch ${NUMBER}`),
     holds: (court, leader, epoch, _node, accepted) =>
       from(court) === leader &&
       came(court)?.['epoch'] === Number(epoch) &&
@@ -115,21 +117,21 @@ const looking: readonly Claim[] = [
       Number(epoch) < Number(accepted),
   },
   {
-    words: rx(`^Something that ${N} sent before is missing at ${N}`),
+    words: rx(`^An earlier message from ${N} never reached ${N}`),
     holds: (court, leader, node) => from(court) === leader && self(court) === node,
   },
 ];
 
 const votes: readonly Claim[] = [
   {
-    words: rx(`is in round ${NUMBER} already: ${N} drops .* votes for ${N}\\.$`),
+    words: rx(`is already in round ${NUMBER}, so ${N} discards .* votes for ${N}\\.$`),
     holds: (court, round, _node, leader) =>
       before(court).round < Number(round) &&
       after(court).round === Number(round) &&
       after(court).vote.leader === leader,
   },
   {
-    words: rx(`^${N} has a better vote than ${N}, which now votes for ${N} too`),
+    words: rx(`^${N} sends a better vote, so ${N} now votes for ${N}`),
     holds: (court, sender, node = '', leader = '') =>
       from(court) === sender &&
       after(court).vote.leader === leader &&
@@ -138,18 +140,18 @@ const votes: readonly Claim[] = [
         court.ids.filter((id) => id !== node).length,
   },
   {
-    words: rx(`^${N} counts its own vote, for ${N}`),
+    words: rx(`^${N} counts its own vote for ${N}`),
     holds: (court, node, leader) => from(court) === node && came(court)?.['leader'] === leader,
   },
   {
-    words: rx(`^${N} votes for ${N}, as ${N} does`),
+    words: rx(`^${N} votes for ${N}, which matches ${N}’s vote`),
     holds: (court, sender, leader) =>
       from(court) === sender &&
       came(court)?.['leader'] === leader &&
       after(court).vote.leader === leader,
   },
   {
-    words: rx(`^${N} votes for ${N}, but ${N} stays with ${N}: the newer`),
+    words: rx(`^${N} votes for ${N}, but ${N} keeps its vote for ${N}`),
     holds: (court, sender, leader, node, own) =>
       from(court) === sender &&
       came(court)?.['leader'] === leader &&
@@ -157,7 +159,7 @@ const votes: readonly Claim[] = [
       after(court).vote.leader === own,
   },
   {
-    words: rx(`^${NUMBER} of ${NUMBER} servers vote for ${N}: a quorum`),
+    words: rx(`^${NUMBER} of ${NUMBER} servers vote for ${N}, which is a quorum`),
     holds: (court, count, voters, leader) =>
       alike(after(court)) === Number(count) &&
       Number(count) >= majority(court) &&
@@ -165,23 +167,23 @@ const votes: readonly Claim[] = [
       after(court).vote.leader === leader,
   },
   {
-    words: rx(`waits (?:another )?${NUMBER} ms(?:, in case one|\\.)`),
+    words: rx(`waits (?:another )?${NUMBER} ms(?: for a better|\\.)`),
     holds: (court, ms) =>
       after(court).finalizing && Math.round(params(court).finalizeWaitUs / 1000) === Number(ms),
   },
   {
-    words: rx(`^Enough servers vote for ${N}, ${N} too`),
-    holds: (court, leader, node) =>
+    words: rx(`^${N} also votes for ${N}, which already has a quorum`),
+    holds: (court, node, leader) =>
       from(court) === node &&
       came(court)?.['leader'] === leader &&
       alike(after(court)) >= majority(court),
   },
   {
-    words: rx(`^${N} hears its own vote, for ${N}`),
+    words: rx(`^${N} receives its own vote for ${N}`),
     holds: (court, node, leader) => from(court) === node && came(court)?.['leader'] === leader,
   },
   {
-    words: rx(`still in round ${NUMBER}: ${N} tells it of round ${NUMBER}`),
+    words: rx(`still in round ${NUMBER}, so ${N} replies with its own vote from round ${NUMBER}`),
     holds: (court, asked, _node, round) =>
       came(court)?.['round'] === Number(asked) &&
       Number(asked) < Number(round) &&
@@ -190,65 +192,65 @@ const votes: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`says again that it votes for ${N}; the next time it waits up to ${NUMBER} ms`),
+    words: rx(`resends its vote for ${N}\\. The next timeout is ${NUMBER} ms`),
     holds: (court, leader, ms) =>
       after(court).vote.leader === leader &&
       sentTo(court, 'NOTIFICATION').length > 0 &&
       Math.round(after(court).notTimeoutUs / 1000) === Number(ms),
   },
   {
-    words: rx(`^${N} says that it (leads|follows)`),
+    words: rx(`^${N} reports that it (is the leader|follows)`),
     holds: (court, sender, how) =>
       from(court) === sender &&
-      came(court)?.['state'] === (how === 'leads' ? 'LEADING' : 'FOLLOWING') &&
+      came(court)?.['state'] === (how === 'follows' ? 'FOLLOWING' : 'LEADING') &&
       after(court).state === 'LOOKING',
   },
   {
-    words: rx(`tells ${N}, which looks for a leader, that it (leads|follows (?:n\\d+))`),
+    words: rx(`^${N} is LOOKING, so n\\d+ replies that it (is the leader|follows n\\d+)`),
     holds: (court, whom = '', how = '') =>
       came(court)?.['state'] === 'LOOKING' &&
       sentTo(court, 'NOTIFICATION', ({ state, leader }) =>
-        how === 'leads' ? state === 'LEADING' : how === `follows ${String(leader)}`,
+        how.startsWith('is ') ? state === 'LEADING' : how === `follows ${String(leader)}`,
       ).includes(whom),
   },
 ];
 
 const decisions: readonly Claim[] = [
   {
-    words: rx('has heard of no better vote for long enough'),
+    words: rx('^No better vote arrived in time'),
     holds: (court) => before(court).finalizing && court.step?.event.timer?.name === 'finalize',
   },
   {
-    words: rx(`picks ${N} and asks to join it`),
+    words: rx(`settles on ${N} and sends it FOLLOWERINFO`),
     holds: (court, leader = '') => joins(court, leader) && before(court).vote.leader === leader,
   },
   {
-    words: rx(`(?:: | and )${N} asks ${N} whether it may join\\.`),
+    words: rx(`so ${N} sends FOLLOWERINFO to join ${N}\\.`),
     holds: (court, node, leader = '') => self(court) === node && joins(court, leader),
   },
   {
-    words: rx(`^${N} is connected to ${N} and waits for its log`),
+    words: rx(`^${N} is connected to ${N} and is waiting to synchronize`),
     holds: (court, node, leader) =>
       self(court) === node &&
       after(court).vote.leader === leader &&
       after(court).zab === 'SYNCHRONIZATION',
   },
   {
-    words: rx('it is elected, but leads only once a quorum has joined'),
+    words: rx('is elected, but becomes the leader only after a quorum joins it'),
     holds: (court) => isElected(court, self(court)),
   },
   {
-    words: rx(`^A quorum (?:of this round )?has elected ${N}`),
+    words: rx(`^A quorum has elected ${N}`),
     holds: (court, leader = '') => isConfirmed(court, leader),
   },
   {
-    words: rx(`^${N} asks whether it may join, but ${N} is not elected`),
+    words: rx(`^${N} sends FOLLOWERINFO, but ${N} has not been elected`),
     holds: (court, sender = '', node = '') =>
       !['elected', 'leading'].includes(nodeIn(court.was, node).role) &&
       sentTo(court, 'CLOSE').includes(sender),
   },
   {
-    words: rx(`^${N} counts itself among those`),
+    words: rx(`^${N} counts itself toward the quorum`),
     holds: (court, node = '') => from(court) === node && after(court).learners[node] !== undefined,
   },
   {
@@ -257,14 +259,14 @@ const decisions: readonly Claim[] = [
       isCome(court, 'FOLLOWERINFO') && after(court).learners[sender] !== undefined,
   },
   {
-    words: rx(`is told of epoch ${NUMBER}`),
+    words: rx(`replies with LEADERINFO for epoch ${NUMBER}`),
     holds: (court, epoch) =>
       sentTo(court, 'LEADERINFO', (message) => message['epoch'] === Number(epoch)).includes(
         from(court),
       ),
   },
   {
-    words: rx(`is joined by ${NUMBER} of ${NUMBER} servers, .* proposes epoch ${NUMBER}`),
+    words: rx(`^With ${NUMBER} of ${NUMBER} servers connected, .* proposes epoch ${NUMBER}`),
     holds: (court, needed, voters, epoch) =>
       Number(needed) === majority(court) &&
       Number(voters) === court.ids.length &&
@@ -280,16 +282,16 @@ const decisions: readonly Claim[] = [
       after(court).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: rx(`has accepted epoch ${NUMBER} before`),
+    words: rx(`has already accepted epoch ${NUMBER}, so its ACKEPOCH`),
     holds: (court, epoch) => before(court).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: rx(`^${N} (?:has accepted|knows) epoch ${NUMBER} of ${N}`),
+    words: rx(`^${N} (?:has|had already) accepted epoch ${NUMBER}(?: from|, so) ${N}`),
     holds: (court, sender, epoch, node) =>
       from(court) === sender && self(court) === node && after(court).epoch === Number(epoch),
   },
   {
-    words: rx(`^${N} is ahead of ${N}, which should not`),
+    words: rx(`^${N}’s log is ahead of ${N}’s, so`),
     holds: (court, sender = '') =>
       isCome(court, 'ACKEPOCH') && sentTo(court, 'CLOSE').includes(sender),
   },

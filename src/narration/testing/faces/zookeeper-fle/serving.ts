@@ -19,24 +19,24 @@ import {
 
 export const servingClaims: readonly Claim[] = [
   {
-    words: rx(`sends ${N} what it lacks of the log in epoch ${NUMBER}`),
+    words: rx(`sends NEWLEADER to ${N} to synchronize its log for epoch ${NUMBER}`),
     holds: (court, whom = '', epoch) =>
       sentTo(court, 'NEWLEADER', (message) => message['epoch'] === Number(epoch)).includes(whom),
   },
   {
-    words: rx(`log of ${N}, with ${NUMBER} new entr(?:y|ies), and enters epoch ${NUMBER}`),
+    words: rx(`with ${N}’s log, receiving ${NUMBER} transactions?, and enters epoch ${NUMBER}`),
     holds: (court, leader, count, epoch) =>
       from(court) === leader &&
       (came(court)!['entries'] as readonly unknown[]).length === Number(count) &&
       after(court).stable.currentEpoch === Number(epoch),
   },
   {
-    words: rx(`in epoch ${NUMBER}, up to transaction ${ZXID}\\.`),
+    words: rx(`in epoch ${NUMBER} \\(last zxid: ${ZXID}\\)\\.`),
     holds: (court, epoch, zxid) =>
       after(court).epoch === Number(epoch) && named(Number(came(court)?.['zxid'])) === zxid,
   },
   {
-    words: rx(`servers have the log of ${N}: it leads in epoch ${NUMBER} and serves`),
+    words: rx(`servers have synchronized, so ${N} becomes the leader in epoch ${NUMBER}`),
     holds: (court, node = '', epoch = '') =>
       believes(court.now, node, epoch) && !believes(court.was, node),
   },
@@ -52,7 +52,7 @@ export const servingClaims: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^${N} (?:leads|follows (n\\d+)) in epoch ${NUMBER} from the start`),
+    words: rx(`^${N} starts as (?:the leader|a follower of (n\\d+)) in epoch ${NUMBER}`),
     holds: (court, node = '', leader, epoch) => {
       const seen = nodeIn(court.now, node);
       const writes = court.step?.effects.some((effect) => effect.do === 'persist') === true;
@@ -60,24 +60,24 @@ export const servingClaims: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^${N} has its log and looks`),
+    words: rx(`^${N} starts with its initial log`),
     holds: (court, node) => self(court) === node && court.step?.event.kind === 'start',
   },
   {
-    words: rx(`request transaction ${ZXID} and proposes it`),
+    words: rx(`request as transaction ${ZXID} and proposes it`),
     holds: (court, zxid) => last(after(court)) === zxid && last(before(court)) !== zxid,
   },
   {
-    words: rx(`does not lead, so it refuses the request and names ${N}`),
+    words: rx(`is not the leader, so it rejects the request and refers the client to ${N}`),
     holds: (court, leader) =>
       nodeIn(court.was, self(court)).leader === leader && leader !== self(court),
   },
   {
-    words: rx('does not serve, so it refuses the request'),
+    words: rx('is not serving yet, so it rejects the request'),
     holds: (court) => nodeIn(court.was, self(court)).role !== 'leading',
   },
   {
-    words: rx(`stores transaction ${ZXID} of ${N}`),
+    words: rx(`appends transaction ${ZXID} from ${N}`),
     holds: (court, zxid, leader) => last(after(court)) === zxid && from(court) === leader,
   },
   {
@@ -88,29 +88,29 @@ export const servingClaims: readonly Claim[] = [
       after(court).committed > before(court).committed,
   },
   {
-    words: rx(`hears from ${N} that transaction ${ZXID} is committed`),
+    words: rx(`learns from ${N} that transaction ${ZXID} is committed`),
     holds: (court, leader, zxid) =>
       from(court) === leader && named(after(court).committed) === zxid,
   },
   {
-    words: rx(`^${N} tells its followers that it is alive`),
+    words: rx(`^${N} sends PING to its followers`),
     holds: (court, node = '') => believes(court.now, node) || sentTo(court, 'PING').length > 0,
   },
   {
-    words: rx(`hears that ${N} is alive, and answers`),
+    words: rx(`receives PING from ${N} and replies`),
     holds: (court, leader = '') => sentTo(court, 'PING').includes(leader),
   },
   {
-    words: rx(`^${N} hears that ${N} still follows it`),
+    words: rx(`^${N} receives a reply to its PING, which confirms that ${N} is still following`),
     holds: (court, node, sender) => from(court) === sender && self(court) === node,
   },
   {
-    words: rx(`^${N} does not follow ${N} any more`),
+    words: rx(`^${N} is no longer following ${N}`),
     holds: (court, sender = '') =>
       isCome(court, 'CLOSE') && after(court).learners[sender] === undefined,
   },
   {
-    words: rx(`^${N} refuses the connection: ${N} tries again in ${NUMBER} ms`),
+    words: rx(`^${N} refuses the connection, so ${N} will retry in ${NUMBER} ms`),
     holds: (court, leader, node, ms) =>
       isCome(court, 'CLOSE') &&
       after(court).vote.leader === leader &&
@@ -118,7 +118,7 @@ export const servingClaims: readonly Claim[] = [
       Math.round(params(court).connectUs / 1000) === Number(ms),
   },
   {
-    words: rx(`asks ${N} again whether it may join`),
+    words: rx(`tries again to join ${N} by resending FOLLOWERINFO`),
     holds: (court, leader = '') =>
       after(court).tries > 1 && sentTo(court, 'FOLLOWERINFO').includes(leader),
   },

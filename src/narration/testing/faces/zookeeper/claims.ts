@@ -44,29 +44,33 @@ function owners(court: Court): ReadonlyMap<number, string> {
 /** What keeps sessions alive, and tells who is first. */
 const routine: readonly Claim[] = [
   {
-    words: rx(`^${N} (asks|tells) ${S} (?:who is first in the queue, which|that it is alive, so)`),
-    holds: (court, node = '', how = '', to = '') =>
-      acted(court, node) && sends(court, how === 'asks' ? 'GetChildren' : 'Ping').includes(to),
+    words: rx(
+      `^${N} sends (GetChildren|Ping) to ${S} to (?:see who is first|keep its session alive)`,
+    ),
+    holds: (court, node = '', type = '', to = '') =>
+      acted(court, node) && sends(court, type).includes(to),
   },
   {
-    words: rx(`^${N} hears from ${S}, so it knows that it is still connected`),
+    words: rx(`^${N} receives PingReply from ${S}, which confirms that it is still connected`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && client(court).link === 'connected',
   },
   {
-    words: rx(`^${N} hears from ${S} that (it|nobody|n\\d+) is (?:first )?in the queue`),
+    words: rx(
+      `^${N} learns from ${S} that (it|the queue|n\\d+) (?:owns the first znode|is empty|is first)`,
+    ),
     holds: (court, node = '', from = '', who = '') => {
       const all = owners(court);
-      const first = all.get(Math.min(...all.keys())) ?? 'nobody';
+      const first = all.get(Math.min(...all.keys())) ?? 'the queue';
       return acted(court, node, from) && first === (who === 'it' ? node : who);
     },
   },
   {
-    words: rx(`^${S} hears that ${N} is alive, so the session of`),
+    words: rx(`^${S} receives Ping from ${N} and extends its session`),
     holds: (court, node = '', from = '') => acted(court, node, from) && isCome(court, 'Ping'),
   },
   {
-    words: rx(`^${S} hears that ${N} is alive\\. So must ${S}, the head`),
+    words: rx(`^${S} receives Ping from ${N} and must report it to the ensemble leader, ${S},`),
     holds: (court, node = '', from = '', head = '') =>
       acted(court, node, from) &&
       isCome(court, 'Ping') &&
@@ -74,47 +78,47 @@ const routine: readonly Claim[] = [
       server(court).leader === head,
   },
   {
-    words: rx(`^${S} tells ${N} who is in the queue`),
+    words: rx(`^${S} sends ${N} the list of znodes in the queue`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && sends(court, 'GetChildrenReply').includes(from),
   },
   {
-    words: rx(`^${S} tells ${S}, the head of the servers, which`),
+    words: rx(`^${S} sends Touch to the ensemble leader, ${S},`),
     holds: (court, node = '', to = '') =>
       acted(court, node) && sends(court, 'Touch').includes(to) && server(court).leader === to,
   },
   {
-    words: rx(`^${S} hears from ${S} which candidates are alive`),
+    words: rx(`^${S} receives Touch from ${S} and extends`),
     holds: (court, node = '', from = '') => acted(court, node, from) && isCome(court, 'Touch'),
   },
   {
-    words: rx(`^${S} looks whether a session has run out: none has`),
+    words: rx(`^${S} checks for expired sessions and finds none`),
     holds: (court, node = '') =>
       acted(court, node) &&
       ring(court) === 'tick' &&
       server(court).closing.length === wasServer(court).closing.length,
   },
   {
-    words: rx(`^${S} has no word of a candidate to pass on`),
+    words: rx(`^${S} has no session activity to report`),
     holds: (court, node = '') => acted(court, node) && wasServer(court).touched.length === 0,
   },
 ];
 
 const connections: readonly Claim[] = [
   {
-    words: rx(`^${N} starts and asks ${S} for a session`),
+    words: rx(`^${N} starts and sends Connect to ${S} to open a session`),
     holds: (court, node = '', to = '') =>
       acted(court, node) &&
       ['start', 'restart'].includes(kind(court)) &&
       sends(court, 'Connect', { session: null }).includes(to),
   },
   {
-    words: rx(`^${N} asks ${S} to be connected`),
+    words: rx(`^${N} sends Connect to ${S}`),
     holds: (court, node = '', to = '') =>
       acted(court, node) && sends(court, 'Connect').includes(to),
   },
   {
-    words: rx(`^${N} is connected again and still has its session`),
+    words: rx(`^${N} reconnects with its session intact`),
     holds: (court, node = '') =>
       acted(court, node) &&
       client(court).link === 'connected' &&
@@ -123,7 +127,7 @@ const connections: readonly Claim[] = [
       sends(court, 'GetChildren').length === 1,
   },
   {
-    words: rx(`^The session of ${N} has expired`),
+    words: rx(`^${N} learns that its session has expired`),
     holds: (court, node = '') =>
       acted(court, node) &&
       was(court).session !== null &&
@@ -131,7 +135,7 @@ const connections: readonly Claim[] = [
       client(court).node === null,
   },
   {
-    words: rx(`^${N} has heard nothing for ${MS}`),
+    words: rx(`^${N} has not heard from its server for ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       ring(court) === 'silence' &&
@@ -139,11 +143,11 @@ const connections: readonly Claim[] = [
       client(court).link === 'apart',
   },
   {
-    words: rx(`^${N} is made to give its connection up`),
+    words: rx(`^${N} is forced to disconnect`),
     holds: (court, node = '') => acted(court, node) && court.step?.byHand === true,
   },
   {
-    words: rx(`^${N} misses an answer and`),
+    words: rx(`^${N}’s request times out, so it disconnects`),
     holds: (court, node = '') =>
       acted(court, node) && was(court).asked.length > 0 && client(court).link === 'apart',
   },
@@ -160,7 +164,7 @@ const connections: readonly Claim[] = [
       client(court).link === 'apart',
   },
   {
-    words: rx(`^${N} has heard no server for ${MS}, so its session must be over`),
+    words: rx(`^${N} has not heard from any server for ${MS}\\. It treats its session as expired`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       ring(court) === 'expiry' &&
@@ -170,17 +174,17 @@ const connections: readonly Claim[] = [
       sends(court, 'Connect', { session: null }).length === 1,
   },
   {
-    words: rx(`^${N} is made to give its session up`),
+    words: rx(`^${N} is forced to abandon its session`),
     holds: (court, node = '') =>
       acted(court, node) && court.step?.byHand === true && client(court).session === null,
   },
   {
-    words: rx(`^A message of ${S} to ${N} was lost, so`),
+    words: rx(`^A message from ${S} to ${N} was lost, which breaks`),
     holds: (court, from, node = '') =>
       acted(court, node, from) && field(court, 'at') !== was(court).inAt + 1,
   },
   {
-    words: rx(`^${N} is disconnected and cannot know`),
+    words: rx(`^${N} is disconnected and cannot tell`),
     holds: (court, node = '') =>
       acted(court, node) &&
       was(court).leads &&
@@ -188,26 +192,26 @@ const connections: readonly Claim[] = [
       nodeIn(court.now, node).leader === null,
   },
   {
-    words: rx(`^${S} does not serve: ${N} will try`),
+    words: rx(`^${S} is not accepting connections, so ${N} will try`),
     holds: (court, from, node = '') =>
       acted(court, node, from) &&
       (isCome(court, 'Closed') || isCome(court, 'Gone')) &&
       was(court).link === 'connecting',
   },
   {
-    words: rx(`^${N} gets no answer and will try`),
+    words: rx(`^${N}’s connection attempt times out`),
     holds: (court, node = '') => acted(court, node) && ring(court) === 'connectWait',
   },
 ];
 
 const queue: readonly Claim[] = [
   {
-    words: rx(`^${N} has a session and asks for a place`),
+    words: rx(`^${N} now has a session and sends Create`),
     holds: (court, node = '') =>
       acted(court, node) && client(court).session !== null && sends(court, 'Create').length === 1,
   },
   {
-    words: rx(`^${N} has a place in the queue and looks`),
+    words: rx(`^${N} now has a znode and sends GetChildren`),
     holds: (court, node = '') =>
       acted(court, node) &&
       client(court).node !== null &&
@@ -215,26 +219,28 @@ const queue: readonly Claim[] = [
       sends(court, 'GetChildren').length === 1,
   },
   {
-    words: rx(`^${N} finds itself in the queue`),
+    words: rx(`^${N} finds its GUID in the queue`),
     holds: (court, node = '') =>
       acted(court, node) &&
       was(court).node === null &&
       owners(court).get(client(court).node ?? -1) === node,
   },
   {
-    words: rx(`^${N} does not find itself in the queue`),
+    words: rx(`^${N} cannot find its znode in the queue`),
     holds: (court, node = '') =>
       acted(court, node) &&
       isCome(court, 'GetChildrenReply') &&
       sends(court, 'Create').length === 1,
   },
   {
-    words: rx(`^${N} is first in the queue, so it leads`),
+    words: rx(`^${N}’s znode has the lowest sequence number, so \\1 becomes the leader`),
     holds: (court, node = '') =>
       believes(court.now, node) && owners(court).get(Math.min(...owners(court).keys())) === node,
   },
   {
-    words: rx(`^${N} is not first in the queue\\. It watches ${N}, which is before it`),
+    words: rx(
+      `^${N} is not first in the queue, so it sets a watch on ${N}’s znode, which is ahead`,
+    ),
     holds: (court, node = '', owner) =>
       acted(court, node) &&
       [...owners(court)].some(
@@ -245,21 +251,21 @@ const queue: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^${N} waits until the one it watches`),
+    words: rx(`^${N}’s watch is set`),
     holds: (court, node = '') =>
       acted(court, node) &&
       client(court).watching !== null &&
       client(court).watching === field(court, 'node'),
   },
   {
-    words: rx(`^The one before ${N} has left the queue already`),
+    words: rx(`^The znode that ${N} tried to watch is already gone`),
     holds: (court, node = '') =>
       acted(court, node) &&
       field(court, 'exists') === false &&
       sends(court, 'GetChildren').length === 1,
   },
   {
-    words: rx(`^The one before ${N} has left the queue\\.`),
+    words: rx(`^${N}’s watch fires\\. It reads the queue again`),
     holds: (court, node = '') =>
       acted(court, node) &&
       isCome(court, 'NodeDeleted') &&
@@ -267,12 +273,12 @@ const queue: readonly Claim[] = [
       sends(court, 'GetChildren').length === 1,
   },
   {
-    words: rx(`^${N} gives up its place in the queue`),
+    words: rx(`^${N} resigns and sends Delete`),
     holds: (court, node = '') =>
       acted(court, node) && sends(court, 'Delete', { node: was(court).node }).length === 1,
   },
   {
-    words: rx(`^${N} has left the queue\\. It asks for a new place`),
+    words: rx(`^${N}’s znode has been deleted\\. It sends Create`),
     holds: (court, node = '') =>
       acted(court, node) && isCome(court, 'DeleteReply') && sends(court, 'Create').length === 1,
   },
@@ -280,7 +286,7 @@ const queue: readonly Claim[] = [
 
 const serving: readonly Claim[] = [
   {
-    words: rx(`^${S} (?:starts and serves|starts\\. First|is back and serves|is back and looks)`),
+    words: rx(`^${S} (?:(?:re)?starts and accepts|starts\\. It cannot serve|restarts and looks)`),
     holds: (court, node = '') =>
       acted(court, node) &&
       ['start', 'restart'].includes(kind(court)) &&
@@ -293,68 +299,72 @@ const serving: readonly Claim[] = [
       server(court).conns.some((one) => one.client === from && one.session === null),
   },
   {
-    words: rx(`^${N} comes back with its session: ${S} (asks the head|first ends)`),
+    words: rx(
+      `^${N} reconnects with its existing session, (?:so|but) ${S} (asks the ensemble leader|must first)`,
+    ),
     holds: (court, from, node = '', how) =>
       acted(court, node, from) &&
-      (sends(court, 'Revalidate').length === 1) === (how === 'asks the head') &&
+      (sends(court, 'Revalidate').length === 1) === (how === 'asks the ensemble leader') &&
       server(court).conns.some((one) => one.client === from && !one.ready),
   },
   {
-    words: rx(`^${S} turns ${N} away: it serves only once`),
+    words: rx(`^${S} rejects ${N}’s connection\\. It cannot serve`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && sends(court, 'Closed').includes(from),
   },
   {
-    words: rx(`^${N} has a session at ${S}\\. It lasts until ${N} is silent for ${MS}`),
-    holds: (court, to = '', node = '', _again = '', ms = '') =>
+    words: rx(`^${S} confirms ${N}’s session\\. The session expires if ${N} is silent for ${MS}`),
+    holds: (court, node = '', to = '', _again = '', ms = '') =>
       acted(court, node) &&
       sentTo(court, 'ConnectReply', ({ session }) => session !== null).includes(to) &&
       params(court).sessionTimeoutUs === usOf(ms),
   },
   {
-    words: rx(`^${S} tells ${N} that its session has expired`),
+    words: rx(`^${S} notifies ${N} that its session has expired`),
     holds: (court, node = '', to = '') =>
       acted(court, node) && sends(court, 'ConnectReply', { session: null }).includes(to),
   },
   {
-    words: rx(`^A message of ${N} was lost or is too old: ${S} closes`),
+    words: rx(`^A message from ${N} was lost or is out of date, so ${S} closes`),
     holds: (court, from = '', node = '') =>
       acted(court, node, from) && sends(court, 'Closed').includes(from),
   },
   {
-    words: rx(`^${N} has crashed: ${S} closes the connection, but the session`),
+    words: rx(`^${N} has crashed, so ${S} closes the connection\\. The session stays open`),
     holds: (court, from = '', node = '') =>
       acted(court, node, from) &&
       isCome(court, 'Gone') &&
       server(court).conns.every((one) => one.client !== from),
   },
   {
-    words: rx(`^${S} will tell ${N} when the one it watches`),
+    words: rx(`^${S} registers ${N}’s watch`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       server(court).watches.some((one) => one.client === from && one.node === field(court, 'node')),
   },
   {
-    words: rx(`^${S} tells ${N} that the one it wants to watch has left`),
+    words: rx(`^${S} replies that the znode ${N} wants to watch no longer exists`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && sends(court, 'ExistsReply', { exists: false }).includes(from),
   },
   {
-    words: rx(`^${S} passes what ${N} asks for on to ${S}`),
+    words: rx(`^${S} forwards ${N}’s write to the ensemble leader, ${S}`),
     holds: (court, node = '', from = '', to = '') =>
       acted(court, node, from) && sends(court, 'Request', { client: from }).includes(to),
   },
   {
-    words: rx(`^${S} drops an old request`),
+    words: rx(`^${S} drops a stale request`),
     holds: (court, node = '') => acted(court, node) && server(court).tree === wasServer(court).tree,
   },
   {
-    words: rx(`^${S} gives ${N} a place in the queue`),
+    words: rx(`^${S} creates ${N}’s znode`),
     holds: (court, node = '', to = '') =>
       acted(court, node) && sends(court, 'CreateReply').includes(to),
   },
   {
-    words: rx(`^Somebody has left the queue: ${S} tells (n\\d+(?:, n\\d+)*)`),
+    words: rx(
+      `^A watched znode has been deleted, so ${S} sends NodeDeleted to (n\\d+(?:, n\\d+)*)`,
+    ),
     holds: (court, node = '', list = '') =>
       acted(court, node) && same(list.split(', '), sends(court, 'NodeDeleted')),
   },
@@ -372,7 +382,7 @@ const serving: readonly Claim[] = [
         ),
   },
   {
-    words: rx(`^${S} is the head of the servers now\\. Every session has its whole ${MS}`),
+    words: rx(`^${S} is now the ensemble leader and resets every session timeout to ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       server(court).role === 'leading' &&
@@ -380,17 +390,17 @@ const serving: readonly Claim[] = [
       server(court).tracked.length === server(court).tree.sessions.length,
   },
   {
-    words: rx(`^${S} follows ${S}, the head of the servers, and serves`),
+    words: rx(`^${S} follows the ensemble leader, ${S}, and starts serving`),
     holds: (court, node = '', leader) =>
       acted(court, node) && server(court).role === 'following' && server(court).leader === leader,
   },
   {
-    words: rx(`^${S} has lost the head of the servers and closes`),
+    words: rx(`^${S} no longer has an ensemble leader, so it closes`),
     holds: (court, node = '') =>
       acted(court, node) && server(court).leader === null && server(court).conns.length === 0,
   },
   {
-    words: rx(`^${S} notes that ${N} is (now|no longer) connected to ${S}`),
+    words: rx(`^${S} records that ${N} is (now|no longer) connected to ${S}`),
     holds: (court, node = '', of, known, via) =>
       acted(court, node) &&
       field(court, 'client') === of &&
@@ -434,34 +444,10 @@ function believing(snapshot: Snapshot, court: Court, isNow: boolean): Snapshot {
   return { ...snapshot, nodes };
 }
 
-/** What the election alone says of a leader, and what is said of the head of the servers here. */
-const HEADS: readonly (readonly [leader: string, head: string])[] = [
-  ['looks for a leader', 'looks for a head of the servers'],
-  ['leads no more', 'is no longer the head of the servers'],
-  ['tells its followers that it is alive', 'tells the other servers that their head is alive'],
-  ['leads only once', 'is the head of the servers only once'],
-  ['leads in epoch', 'is the head of the servers in epoch'],
-  ['(?:leads|', '(?:is the head of the servers|'],
-];
-
-/** Servers that tell each other who is their head. */
-const heads: readonly Claim[] = [
-  {
-    words: rx(`^${S} (?:says|tells ${S}, which looks for .*,) that it is the head of the servers`),
-    holds: (court, node = '', to = '') => {
-      const fits = { state: 'LEADING' };
-      const said = sentTo(court, 'fle/NOTIFICATION', (m) => m['state'] === fits.state);
-      return to === ''
-        ? field(court, 'state') === fits.state
-        : acted(court, node) && said.includes(to);
-    },
-  },
-];
-
 /** A claim of ZooKeeper FLE about servers that are embedded here. */
 function embedded({ words, holds }: Claim): Claim {
   const named = words.source.replaceAll('n\\d+', '[ns]\\d+').replaceAll('[nc]\\d', '[ncs]\\d');
-  const source = HEADS.reduce((text, [leader, head]) => text.replaceAll(leader, head), named);
+  const source = named.replaceAll('the leader', 'the ensemble leader');
   return {
     words: new RegExp(source, words.flags),
     holds: (court, ...groups) => {
@@ -487,6 +473,5 @@ export const claims: readonly Claim[] = [
   ...connections,
   ...queue,
   ...serving,
-  ...heads,
   ...claimsOfElection.map(embedded),
 ];
