@@ -146,7 +146,7 @@ describe('says what a leader still waits for', () => {
       37,
       /^There is no leader yet, but n1, n2 are proposing\. Ballot 2 .* only n2 accepted it so far\.$/,
     ],
-    ['zookeeper-fle', 'longest-log', 247, /n2 is elected, but leads only once enough have joined/],
+    ['zookeeper-fle', 'longest-log', 247, /until a quorum joins n2, which won the vote/],
   ] as const)('%s, %s', async (id, preset, ms, says) => {
     const algorithm = (await loadAlgorithm(id)) as Algorithm;
     const found = examplesOf(algorithm).find((one) => one.id === preset);

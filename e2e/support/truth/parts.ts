@@ -20,7 +20,7 @@ const STANDS = new RegExp(
     String.raw`^The disk of ${NODE} is stuck, so|^Its disk is stuck|^${NODE} is no voter any more and`,
     String.raw`^${NODE} has won, and leads once|^${NODE} still believes it leads\.|^A node has to ask them|^Nothing new is happening`,
     // What it takes to win, and what is out of the ordinary under a leader.
-    String.raw`^A (?:node|replica) wins |^The winner is known|^A majority must agree on one|^Among those in reach, the newest|^Nothing is decided yet|^Only the servers can|^They disagree on who`,
+    String.raw`^A (?:node|replica) wins |^The winner is known|^A quorum must vote for the same|^The most recent log wins|^There is no leader until a quorum joins|^Votes are ranked by|^Nothing is decided yet|^Only the servers can|^They disagree on who`,
     String.raw`^The membership is changing|^${NODE}'s log is \d+ entries behind|^Its log is missing an entry|^${NODE} is (?:a learner,|not a member of the)`,
     String.raw`^The disk of ${NODE} is stuck: that node|^${NODE} has lost its place in the queue, and has not noticed`,
     String.raw`^Users wait in line|^Not all API servers|^${NODE} leads and has a fault: .* nobody questions|^When it wakes up, `,

@@ -103,7 +103,7 @@ export const en: { readonly [key: string]: string } = {
     'The leader restarts almost immediately, but with a new identity. The Lease object still names the old process, so the new one must wait for the lease to expire like any other candidate.',
   'preset.cut-off.title': 'Partitioned leader',
   'preset.cut-off.watch':
-    'The leader cannot renew its lease and steps down at the renew deadline. The other candidates wait longer than that, so there are never two leaders.',
+    'The leader is cut off from the API server, so it cannot renew its lease and steps down at the renew deadline. The other candidates wait longer than that, so there are never two leaders.',
   'preset.pause.title': 'Long pause',
   'preset.pause.watch':
     'The leader is paused for longer than the lease duration. Another candidate takes over, but the old leader still believes it holds the lease until it resumes.',

@@ -17,7 +17,7 @@ const roles = {
   'wait.ping': 'ping timer',
   'mark.looking': 'looking for a leader',
   'awaits.joined':
-    'There is no leader yet. {{node}} has the best vote among the reachable servers, but a quorum must still join it.',
+    'There is no leader until a quorum joins {{node}}, which won the vote. Votes are ranked by epoch, then zxid, then server ID.',
   'mark.elected': 'elected, waiting for a quorum to join',
   'until.syncLimit': 'leader timeout (syncLimit)',
   'until.finalize': 'quorum reached, waiting for better votes',

@@ -442,7 +442,7 @@ const standing: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^Nobody leads yet: ${N} is elected, but leads only once enough have joined`),
+    words: rx(`^There is no leader until a quorum joins ${N}, which won the vote`),
     holds: ({ now }, node = '') => nodeIn(now, node).up && nodeIn(now, node).role === 'elected',
   },
   {
