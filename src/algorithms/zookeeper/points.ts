@@ -41,12 +41,12 @@ export const points: Points = {
   stubborn: {
     when: 'rivals',
     node: 'n5',
-    say: 'n4 is partitioned and its session has expired. Now n4 and n5 both believe they are the leader.',
+    say: 'n4 is partitioned and its session has expired, so n5 takes over before n4 has stepped down.',
   },
   drift: {
     when: 'rivals',
     node: 'n5',
-    say: 'n4’s slow clock says its session is still valid, so n4 and n5 both believe they are the leader.',
+    say: 'Because n4’s clock is slow, n5 takes over before n4 has stepped down.',
   },
   'store-leader': {
     when: 'applies',
