@@ -81,7 +81,7 @@ const STATES: readonly Claim[] = [
   ],
   [/(n\d) (?:has crashed|is down)/g, (seen, node) => nodeIn(seen, node)?.up === false],
   [/(n\d) alone leads/g, (seen) => crownsOf(seen) === 1],
-  [/(n\d) still believes that it leads/g, isCrowned],
+  [/(n\d) still believes (?:that it leads|it is the leader)/g, isCrowned],
   [
     /(n\d) and (n\d) both (?:(?:believe that they )?lead|believe they are the (?:leader|master))/g,
     (seen, one, other) => isCrowned(seen, one) && isCrowned(seen, other),
@@ -96,7 +96,10 @@ const STATES: readonly Claim[] = [
 /** What has just happened: the picture shows it at that instant. */
 const EVENTS: readonly Claim[] = [
   [/(n\d) (?:takes the lead|becomes the leader)/g, isCrowned],
-  [/takes the lead beside it/g, (seen) => crownsOf(seen) === 2],
+  [
+    /takes the lead beside it|takes over before n\d has stepped down/g,
+    (seen) => crownsOf(seen) === 2,
+  ],
   [/(n\d)[^.:,]* (?:steps down|stops leading)/g, (seen, node) => !isCrowned(seen, node)],
   [/takes over from (n\d)/g, (seen, node) => !isCrowned(seen, node)],
   [

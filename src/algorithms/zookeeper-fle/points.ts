@@ -6,7 +6,7 @@ export const points: Points = {
     when: 'seated',
     node: 'n4',
     afterMs: 300,
-    say: 'A quorum has synchronized with n4’s log. Only now does n4 become the leader.',
+    say: 'n4 becomes the leader only after a quorum has synchronized with its log.',
   },
   best: {
     when: 'seated',
