@@ -102,7 +102,7 @@ describe('presets of the switches', () => {
   it('read-index: the old leader never answers, the new one says new', () => {
     const run = opened('read-index').to(4000);
     expect(notes(run, 'n1')).toContain('leadership lost: outcome unknown for 1 pending request');
-    expect(notes(run, 'n1').some((note) => note.startsWith('answered'))).toBe(false);
+    expect(notes(run, 'n1').some((note) => note.startsWith('read served'))).toBe(false);
     const answers = ['n3', 'n4', 'n5'].flatMap((node) => notes(run, node));
     expect(answers).toContain('read served: x = new');
   });
@@ -115,7 +115,7 @@ describe('presets of the switches', () => {
     expect(over?.[0]).toBe('n1');
     const won = applied(run, 'RVR3')[0];
     expect(over?.[1]).toBeLessThan(won?.[1] ?? 0);
-    expect(notes(run, 'n1').at(-1)).toMatch(/^refused/);
+    expect(notes(run, 'n1').at(-1)).toMatch(/^rejected/);
     run.to(4000);
     const answers = ['n1', 'n2', 'n3', 'n4', 'n5'].flatMap((node) => notes(run, node));
     expect(answers).toContain('read served: x = new');

@@ -190,7 +190,9 @@ const reads: readonly Claim[] = [
     holds: (court, count) => after(court).answered.length === Number(count),
   },
   {
-    words: rx(`rejects the request because it is transferring leadership to ${N}`),
+    words: rx(
+      `rejects the (?:request|membership change) because it is transferring leadership to ${N}`,
+    ),
     holds: (court, target) =>
       before(court).transferee === target &&
       after(court).stable.log.length === before(court).stable.log.length,
