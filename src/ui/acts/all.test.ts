@@ -55,7 +55,14 @@ describe('what is offered', () => {
       const loaded = await loadDocument(document, 'link');
       expect(loaded.ok ? [] : loaded.problems, name).toEqual([]);
       const { index } = session.act(deed);
-      expect(session.commands[index]?.outcome, name).toMatchObject({ effect: 'done' });
+      // A client request can be sent to any node, and only the leader accepts it.
+      const isRefused =
+        deed.do === 'request' &&
+        deed.node !== 'leader' &&
+        !session.world.seats.some(({ node }) => node === deed.node);
+      expect(session.commands[index]?.outcome, name).toMatchObject(
+        isRefused ? { effect: 'missed', why: 'notLeader' } : { effect: 'done' },
+      );
       session.undo();
     }
     const missing = [
