@@ -39,7 +39,8 @@ export default defineConfig<Guard>({
   forbidOnly: Boolean(process.env['CI']),
   // One of the matrix looks at many states of the page.
   timeout: which === 'matrix' || which === 'left' ? 120_000 : 30_000,
-  globalTimeout: which === 'quick' ? 840_000 : 1_500_000,
+  // The matrix also exports every library scenario as PNG, GIF and video.
+  globalTimeout: { quick: 840_000, matrix: 7_200_000 }[which] ?? 1_500_000,
   reporter: [
     ['line'],
     ['json', { outputFile: `test-results/page-${which}.json` }],
