@@ -55,11 +55,8 @@ describe('what is offered', () => {
       const loaded = await loadDocument(document, 'link');
       expect(loaded.ok ? [] : loaded.problems, name).toEqual([]);
       const { index } = session.act(deed);
-      // A client request can be sent to any node, and only the leader accepts it.
-      const isRefused =
-        deed.do === 'request' &&
-        deed.node !== 'leader' &&
-        !session.world.seats.some(({ node }) => node === deed.node);
+      // n1 is a follower. It can be sent a request or asked to transfer leadership, and refuses both.
+      const isRefused = (deed.do === 'request' || deed.do === 'act') && deed.node === 'n1';
       expect(session.commands[index]?.outcome, name).toMatchObject(
         isRefused ? { effect: 'missed', why: 'notLeader' } : { effect: 'done' },
       );
