@@ -89,7 +89,7 @@ const TABLE = {
       ...rooms('scenario', 'session', 'lab', 'narration', 'lessons', 'properties', 'workloads'),
       ...rooms('export'),
     ],
-    packages: ['uqr'],
+    packages: ['commander', 'uqr'],
   },
   // The benchmarks set up runs as tests do: any room that has no page.
   bench: {

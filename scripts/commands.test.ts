@@ -60,7 +60,9 @@ describe('where a command cannot go on', () => {
       'Object.defineProperty(process, "versions", { value: { ...process.versions, node: "18.20.1" } });';
     const { code, said } = await say(`scripts/${script}.mjs`, [], {}, old);
     expect(code).toBe(1);
-    expect(said).toMatch(/^Conclave needs Node 20\.19 or newer, this is 18\.20\.1: .+\.$/);
+    expect(said).toMatch(
+      /^Conclave requires Node\.js 20\.19 or later, but found 18\.20\.1\. .+\.$/,
+    );
   });
 
   it('start tells a port in use, and what to do', async () => {
@@ -75,14 +77,14 @@ describe('where a command cannot go on', () => {
     other.close();
     expect(code).toBe(1);
     expect(said).toBe(
-      `Port ${port} is already in use: stop what listens there, or choose another with \`npm start -- --port ${port + 1}\`.`,
+      `Port ${port} is already in use. Stop the program that is using it, or run: npm start -- --port ${port + 1}`,
     );
   });
 
   it('start tells what a port is', async () => {
     for (const port of ['0', 'x', '70000', '1.5']) {
       const { code, said } = await say('scripts/start.mjs', [], { PORT: port });
-      expect([code, said]).toEqual([1, 'The port must be a whole number from 1 to 65535.']);
+      expect([code, said]).toEqual([1, 'The port must be an integer from 1 to 65535.']);
     }
   });
 
@@ -90,8 +92,15 @@ describe('where a command cannot go on', () => {
     const { code, said } = await say('scripts/start.mjs', ['--host', '127.0.0.2'], {});
     expect([code, said]).toEqual([
       1,
-      "Only a class gets another address than this machine's own: `npm start -- --class --host 127.0.0.2`.",
+      '--host requires --class. Run: npm start -- --class --host 127.0.0.2',
     ]);
+  });
+
+  it('start prints its help, and warns about a misspelled option', async () => {
+    const { code, said } = await say('scripts/start.mjs', ['--prot', '--help'], {});
+    expect(code).toBe(0);
+    expect(said).toContain("unknown option '--prot'. Did you mean '--port'?");
+    expect(said).toContain('Usage: npm start -- [--port <n>]');
   });
 
   it('the slice of the deep tests tells what a time is', async () => {
@@ -123,16 +132,19 @@ describe('the command as npm calls it', { timeout: 60_000 }, () => {
     expect(existsSync(join(ROOT, 'out.txt'))).toBe(false);
     const inProject = relative(ROOT, join(ROOT, 'src/scenario/testing/example.json'));
     const there = await say('scripts/sim.mjs', ['link', inProject], called);
-    expect(there).toMatchObject({ code: 0, said: expect.stringContaining(`; ${ROOT}`) as string });
+    expect(there).toMatchObject({
+      code: 0,
+      said: expect.stringContaining(`Using ${ROOT}`) as string,
+    });
     const { code, said } = await say('scripts/sim.mjs', ['link', 'nowhere.json'], called);
-    expect([code, said]).toEqual([1, 'There is no file nowhere.json.']);
+    expect([code, said]).toEqual([1, expect.stringContaining("is named 'nowhere.json'.")]);
   });
 
   it('says which line was meant where npm took an option for itself', async () => {
     const taken = { ...called, npm_config_seed: '3' };
     const { code, said } = await say('scripts/sim.mjs', ['run', 'here.json'], taken);
     expect(code).toBe(1);
-    expect(said).toMatch(/Write: npm run -s sim -- run here\.json --seed 3$/);
+    expect(said).toMatch(/Run: npm run -s sim -- run here\.json --seed 3$/);
   });
 });
 

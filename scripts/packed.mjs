@@ -90,7 +90,7 @@ async function servePage(folder, options, look) {
       child.stdout.once('data', (chunk) => done(String(chunk)));
       child.once('exit', (code) => fail(new Error(`conclave ended with ${code}`)));
     });
-    assert.match(first, new RegExp(`^Conclave runs at ${url} `));
+    assert.match(first, new RegExp(`^Conclave is running at ${url} `));
     await look(url);
   } finally {
     child.kill();

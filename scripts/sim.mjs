@@ -11,14 +11,12 @@ const { COMMAND_SOURCES, ROOT, isStale, node } = await import('./lib/project.mjs
 const OUTPUT = 'dist-cli/main.js';
 
 if (isStale(OUTPUT, COMMAND_SOURCES)) {
-  console.error('Building the command, because a source is newer than dist-cli/.');
+  console.error('Building the CLI because dist-cli/ is missing or out of date...');
   try {
     const { bundle } = await import('./lib/bundle.mjs');
     await bundle('src/cli/main.ts', OUTPUT);
   } catch (error) {
-    console.error(
-      `The command could not be built: ${error instanceof Error ? error.message : error}`,
-    );
+    console.error(`Failed to build the CLI: ${error instanceof Error ? error.message : error}`);
     process.exit(10);
   }
 }

@@ -7,9 +7,9 @@ const { showPage } = await import('./lib/page.mjs');
 const LIBRARY = 'dist-cli/library.js';
 
 async function build() {
-  console.log('Building Conclave ...');
+  console.log('Building Conclave...');
   const built = await node([tool('vite/bin/vite.js'), 'build', '--logLevel', 'warn']);
-  if (built.code !== 0) stop(`${built.output.trim()}\nThe page could not be built.`);
+  if (built.code !== 0) stop(`${built.output.trim()}\nFailed to build the web app.`);
   if (!process.argv.some((one) => one.startsWith('--class'))) return;
   const { bundle } = await import('./lib/bundle.mjs');
   if (isStale(LIBRARY, COMMAND_SOURCES)) await bundle('src/cli/installed.ts', LIBRARY);

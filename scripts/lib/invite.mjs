@@ -15,7 +15,11 @@ export async function invite({ port, scene, host, call }) {
   /** @type {Classroom} */
   const { LESSON_FILE, addressesIn, openingOf, pictureOf, processIo } = built.classroom;
   const [first, ...others] = host === undefined ? addressesIn(networkInterfaces()) : [host];
-  const address = first ?? stop('This machine is in no network that a class could reach it by.');
+  const address =
+    first ??
+    stop(
+      'No local network was found. Connect to the same network as your students, or specify an address with --host.',
+    );
   const opening =
     scene === undefined ? null : await openingOf(scene, processIo(ROOT)).catch(refuse);
   /** @param {string | undefined} lesson */
@@ -30,11 +34,12 @@ export async function invite({ port, scene, host, call }) {
     forClass:
       address === LOOPBACK ? null : { host: address, port, ...served(opening?.lesson?.forClass) },
     lines: [
-      `Your class opens ${url}`,
+      `Students can join at ${url}`,
       ...(process.stdout.isTTY ? ['', ...pictureOf(url), ''] : []),
       ...(others.length > 0
         ? [
-            `If nobody gets there, this machine has other addresses: ${call} --class --host ${others.join(' or ')}`,
+            "If students cannot connect, try one of this computer's other addresses:",
+            ...others.map((other) => `  ${call} --class --host ${other}`),
           ]
         : []),
     ],

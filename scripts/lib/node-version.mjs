@@ -3,7 +3,7 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 
 if (major < 20 || (major === 20 && minor < 19)) {
   console.error(
-    `Conclave needs Node 20.19 or newer, this is ${process.versions.node}: install a newer Node and run the command again.`,
+    `Conclave requires Node.js 20.19 or later, but found ${process.versions.node}. Upgrade Node.js and try again.`,
   );
   process.exit(1);
 }

@@ -8,6 +8,22 @@ import { serve } from './serve.mjs';
 
 const DEFAULT_PORT = 4173;
 
+/** @param {string} call */
+const formatHelp = (call) => `Usage: ${call} [--port <n>] [--class [source]] [--host <address>]
+
+Start the Conclave web app.
+
+Options:
+  -p, --port <n>    listen on this port (default: $PORT, or ${DEFAULT_PORT})
+  --class [source]  serve the app on the local network and print its URL and a QR code;
+                    source is a scenario or lesson to open (file, library ID or share link)
+  --host <address>  with --class, listen on this address
+  -h, --help        show this help
+
+Examples:
+  ${call} --port 8080
+  ${call} --class raft/split-vote`;
+
 /**
  * What a person asked for. `--class` may be followed by what the page opens with.
  * @param {string[]} argv
@@ -17,13 +33,25 @@ function wantedOf(argv) {
     port: { type: 'string', short: 'p' },
     class: { type: 'boolean' },
     host: { type: 'string' },
+    help: { type: 'boolean', short: 'h' },
   });
   const { values, positionals } = parseArgs({
     ...{ args: argv, options, allowPositionals: true, strict: false },
   });
+  const known = Object.keys(options);
+  for (const name of Object.keys(values).filter((one) => !known.includes(one))) {
+    const similar = known.find(
+      (one) => new Set([...one].filter((letter) => name.includes(letter))).size >= 3,
+    );
+    const hint = similar === undefined ? '' : ` Did you mean '--${similar}'?`;
+    console.error(
+      `Warning: Ignoring unknown option '${name.length > 1 ? '--' : '-'}${name}'.${hint}`,
+    );
+  }
   const port = Number(values.port ?? process.env['PORT'] ?? DEFAULT_PORT);
   return {
     port: Number.isInteger(port) && port > 0 && port < 65_536 ? port : null,
+    isHelp: values.help !== undefined,
     isClass: values.class !== undefined,
     scene: typeof values.class === 'string' ? values.class : positionals[0],
     host: typeof values.host === 'string' ? values.host : undefined,
@@ -57,16 +85,15 @@ function openPage(url) {
  *   the options; `build`: makes what is served, once it is sure that it can be
  */
 export async function showPage(argv, { call, build }) {
-  const { port: wanted, isClass, scene, host } = wantedOf(argv);
-  const port = wanted ?? stop('The port must be a whole number from 1 to 65535.');
+  const { port: wanted, isHelp, isClass, scene, host } = wantedOf(argv);
+  if (isHelp) return console.log(formatHelp(call));
+  const port = wanted ?? stop('The port must be an integer from 1 to 65535.');
   if (host !== undefined && !isClass) {
-    stop(
-      `Only a class gets another address than this machine's own: \`${call} --class --host ${host}\`.`,
-    );
+    stop(`--host requires --class. Run: ${call} --class --host ${host}`);
   }
   if ((await freePort(port)) === null) {
     stop(
-      `Port ${port} is already in use: stop what listens there, or choose another with \`${call} --port ${port + 1}\`.`,
+      `Port ${port} is already in use. Stop the program that is using it, or run: ${call} --port ${port + 1}`,
     );
   }
   await build?.();
@@ -78,12 +105,12 @@ export async function showPage(argv, { call, build }) {
   const servers = [];
   for (const place of places) {
     const server = await serve(join(ROOT, 'dist'), place).catch((error) =>
-      stop(`The page could not be served: ${error.message}`),
+      stop(`Failed to start the server: ${error.message}`),
     );
     servers.push(server);
   }
   const url = `http://${LOOPBACK}:${port}/`;
-  console.log(`Conclave runs at ${url} (Ctrl+C ends it)`);
+  console.log(`Conclave is running at ${url} (press Ctrl+C to stop)`);
   for (const line of lines) console.log(line);
   openPage(url);
   for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM'])) {

@@ -84,7 +84,7 @@ export async function serve(folder, { host, port, opening = '', documents = {} }
     }
     const file = isRead ? fileAt(folder, request.url ?? '/') : null;
     if (file === null) {
-      const [code, words] = isRead ? [404, 'Not found'] : [405, 'Only for reading'];
+      const [code, words] = isRead ? [404, 'Not found'] : [405, 'Method not allowed'];
       response.writeHead(code, { ...headers, 'Content-Type': 'text/plain' }).end(words);
       return;
     }

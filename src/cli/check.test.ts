@@ -9,6 +9,14 @@ import type { Io } from './io';
 import { command } from './command';
 import * as pool from './pool';
 
+const LABELS = {
+  crash: 'Internal error',
+  nondeterminism: 'Nondeterminism',
+  safety: 'Safety violation',
+  liveness: 'Liveness violation',
+  budget: 'Resource limit',
+};
+
 interface Outcome {
   readonly code: number;
   readonly reports: readonly SwarmReport[];
@@ -44,7 +52,7 @@ describe('check', () => {
       expect(report).toMatchObject({ runs: 1, firstSeed: 1, verdicts: { fine: 1 }, failures: [] });
       expect(report.hash).toMatch(/^[0-9a-f]{32}$/);
     }
-    expect(said).toContain('raft: 1 runs, 0 went wrong');
+    expect(said).toContain('raft: 1 run, 0 failed');
   });
 
   it('runs one algorithm from one seed on, the same each time', async () => {
@@ -78,8 +86,8 @@ describe('check', () => {
       vi.spyOn(pool, 'runJobs').mockResolvedValue([batch]);
       const outcome = await check('--algorithm', 'raft', '--runs', '1');
       expect(outcome.code).toBe(code);
-      expect(outcome.said).toMatch(/, seed 17 \(engine \d+, raft \d+\): R1 at event 9/);
-      expect(outcome.said).toContain(`  ${verdict}, seed 17`);
+      expect(outcome.said).toMatch(/ with seed 17 \(engine \d+, raft \d+\): R1 at event 9/);
+      expect(outcome.said).toContain(`  ${LABELS[verdict]} with seed 17`);
       expect(outcome.said).toContain('npm run -s sim -- check --first-seed 17');
       expect(outcome.said).toContain("npm run -s sim -- run '#s=abc'");
       expect(outcome.reports[0]?.failures).toEqual([failure]);
@@ -94,7 +102,7 @@ describe('check', () => {
     vi.spyOn(pool, 'runJobs').mockResolvedValueOnce([batch]).mockResolvedValue([]);
     const outcome = await check('--algorithm', 'raft');
     expect(outcome.code).toBe(14);
-    expect(outcome.said).toMatch(/Never seen: .*do:restart/);
+    expect(outcome.said).toMatch(/Not covered: .*do:restart/);
     expect(outcome.reports[0]?.unseen).not.toContain('do:crash');
   });
 
@@ -123,8 +131,13 @@ describe('check', () => {
     jobs.mockResolvedValueOnce([batch]).mockResolvedValueOnce([report]);
     const outcome = await check('--algorithm', 'raft', '--runs', '60', '--jobs', '1');
     expect(outcome.code).toBe(14);
-    expect(outcome.said).toContain('weak, T9: seen in 1 of 60 seeds');
-    expect(jobs).toHaveBeenCalledWith('teach', [{ algorithm: 'raft', seedsASide: 60 }], 1);
+    expect(outcome.said).toContain('T9 (weak): seen in 1 of 60 seeds');
+    expect(jobs).toHaveBeenCalledWith(
+      'teach',
+      [{ algorithm: 'raft', seedsASide: 60 }],
+      1,
+      expect.anything(),
+    );
   });
 
   it.each([
@@ -171,10 +184,10 @@ describe('check', () => {
   });
 
   it.each([
-    [['--runs', '0'], /--runs must be a whole number from 1/],
-    [['--algorithm', 'tao'], /There is no algorithm tao; there are raft, bully, ring\b/],
-    [['--jobs', 'x'], /--jobs must be a whole number/],
-    [['raft'], /check must be given nothing/],
+    [['--runs', '0'], /--runs must be an integer from 1/],
+    [['--algorithm', 'tao'], /Unknown algorithm 'tao'\. Choose from: raft, bully, ring\b/],
+    [['--jobs', 'x'], /--jobs must be an integer/],
+    [['raft'], /Too many arguments for 'check'/],
   ])('refuses %j', async (argv, words) => {
     const { code, said } = await check(...argv);
     expect(code).toBe(1);

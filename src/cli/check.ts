@@ -5,6 +5,7 @@
 import { availableParallelism } from 'node:os';
 import type { Algorithm } from '../engine/protocol';
 import type { Row } from '../lab/cells/types';
+import type { RunJobs } from '../lab/lab';
 import type { Report } from '../lab/reachAndTeach';
 import type { SwarmBatch, SwarmReport } from '../lab/swarm';
 import type { TrialVerdict } from '../lab/trial';
@@ -18,7 +19,11 @@ import { workloadKinds } from '../workloads/registry';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
-import { wholeOption } from './args';
+import { poolOf } from './manyRuns';
+import { isSummaryShown, printOutput } from './output';
+import { startProgress } from './progress';
+import { formatCount, formatNumber, formatNumberTable } from './text';
+import { formatUnknown, wholeOption } from './args';
 import { calledAs, typedHere } from './called';
 import { EXIT, usage } from './exit';
 import { runJobs } from './pool';
@@ -53,7 +58,7 @@ async function algorithmsOf(
   const ids = registry.map(({ id }) => id);
   const wanted = asked === undefined ? undefined : meant(asked, ids);
   if (wanted === null) {
-    throw usage(`There is no algorithm ${asked}; there are ${ids.join(', ')}.`);
+    throw usage(formatUnknown('algorithm', asked ?? '', ids));
   }
   const algorithms: Algorithm[] = [];
   for (const id of wanted === undefined ? ids : [wanted]) {
@@ -67,14 +72,11 @@ async function swarmOf(
   algorithm: Algorithm,
   firstSeed: number,
   runs: number,
-  workers: number,
-  io: Io,
+  pool: RunJobs,
 ): Promise<SwarmReport> {
   const workload = algorithm.workload?.id;
   const jobs = swarmJobs(algorithm.id, firstSeed, runs, JOB_RUNS, workload);
-  const onDone = (done: number, of: number): void =>
-    io.progress?.(done === of ? '' : `${algorithm.id} ${Math.floor((100 * done) / of)} %`);
-  const batches = await runJobs<SwarmBatch>('swarm', jobs, workers, { onDone });
+  const batches = await pool<SwarmBatch>('swarm', jobs);
   const properties = await loadProperties(algorithm.id, workload);
   const report = swarmReport(algorithm, properties, firstSeed, batches);
   const failures = report.failures.map((one) => ({ ...one, command: typedHere(one.command) }));
@@ -96,30 +98,85 @@ function hasFailed({ verdict, seeds }: Row): boolean {
   return verdict !== 'ok' && (verdict !== 'vacuous' || seeds >= SEEDS_MAX);
 }
 
-/** What is wrong in a report, in words; the code of the gravest. */
-function codesOf(report: SwarmReport, io: Io): readonly ExitCode[] {
-  const { algorithm, engine, version, runs, verdicts, settled, unseen, failures } = report;
-  const codes: ExitCode[] = [];
-  for (const [verdict, code] of CODES) if ((verdicts[verdict] ?? 0) > 0) codes.push(code);
+function listExitCodes(report: SwarmReport): readonly ExitCode[] {
+  const codes = CODES.filter(([verdict]) => (report.verdicts[verdict] ?? 0) > 0).map(
+    ([, code]) => code,
+  );
   if (isSlow(report)) codes.push(EXIT.liveness);
   if (hasCoverageGap(report)) codes.push(EXIT.weak);
-  const wrong = runs - (verdicts['fine'] ?? 0);
-  io.say(
-    `${algorithm}: ${runs} runs, ${wrong} went wrong, ${unseen.length} things never seen; ` +
-      `a leader after ${settled.p50} (half), ${settled.p99} (99 of 100), ${settled.max} (all) of the longest waits.`,
-  );
-  for (const { seed, verdict, why, command, link } of failures) {
-    io.say(`  ${verdict}, seed ${seed} (engine ${engine}, ${algorithm} ${version}): ${why}`);
-    io.say(`    ${command}`);
-    io.say(`    ${link === null ? 'too long for a link' : `${calledAs()} run '${link}'`}`);
-  }
-  if (isSlow(report)) io.say(`  More than one run in 100 took longer than ${SWIFT} of them.`);
-  if (unseen.length > 0) io.say(`  Never seen: ${unseen.join(', ')}.`);
   return codes;
 }
 
-/** What must be seen and what faults must do, of each algorithm; says what is not as it should be. */
-async function taught(
+const countFailures = ({ runs, verdicts }: SwarmReport): number => runs - (verdicts['fine'] ?? 0);
+
+const FAILURE_LABELS: Readonly<Record<TrialVerdict, string>> = {
+  crash: 'Internal error',
+  nondeterminism: 'Nondeterminism',
+  safety: 'Safety violation',
+  liveness: 'Liveness violation',
+  budget: 'Resource limit',
+  fine: 'Passed',
+};
+
+function formatSwarm(report: SwarmReport): string[] {
+  const { algorithm, engine, version, runs, unseen, failures } = report;
+  const lines = [
+    `${algorithm}: ${formatCount(runs, 'run')}, ${formatNumber(countFailures(report))} failed.`,
+  ];
+  for (const { seed, verdict, why, command, link } of failures) {
+    lines.push(
+      `  ${FAILURE_LABELS[verdict]} with seed ${seed} (engine ${engine}, ${algorithm} ${version}): ${why}`,
+      `    ${command}`,
+      `    ${link === null ? 'The scenario is too large for a share link.' : `${calledAs()} run '${link}'`}`,
+    );
+  }
+  if (isSlow(report)) {
+    lines.push(
+      `  In more than 1% of the runs, recovery took over ${SWIFT} times the longest configured timeout.`,
+    );
+  }
+  if (unseen.length > 0) lines.push(`  Not covered: ${unseen.join(', ')}.`);
+  return lines;
+}
+
+function formatCoverage({ algorithm, rows, seedsASide }: Report): string[] {
+  const failed = rows.filter(hasFailed);
+  const unreached = rows
+    .filter((row) => row.verdict !== 'ok' && !hasFailed(row))
+    .map(({ id }) => id);
+  return [
+    `${algorithm}: ${rows.length} coverage goals and fault experiments, ${seedsASide} seeds each, ${failed.length} failed.`,
+    ...failed.map(({ id, verdict, why }) => `  ${id} (${verdict}): ${why}`),
+    ...(unreached.length > 0 ? [`  Not reached with these seeds: ${unreached.join(', ')}.`] : []),
+  ];
+}
+
+function summarize(swarm: readonly SwarmReport[], teach: readonly Report[]): string[] {
+  const rows = swarm.map((report) => {
+    const { algorithm, runs, settled } = report;
+    return [
+      algorithm,
+      ...[runs, countFailures(report), settled.p50, settled.p99, settled.max].map(formatNumber),
+    ];
+  });
+  // The table already has the first line of each fuzzing report.
+  const details = [
+    ...swarm.map(formatSwarm).filter((lines) => lines.length > 1),
+    ...teach.map(formatCoverage),
+  ].flat();
+  return [
+    ...formatNumberTable([
+      ['Algorithm', 'Runs', 'Failed', 'Median recovery', '99th pct', 'Maximum'],
+      ...rows,
+    ]),
+    '',
+    'Recovery times are multiples of the longest configured timeout.',
+    ...(details.length > 0 ? ['', ...details] : []),
+  ];
+}
+
+/** Runs the coverage goals and fault experiments of each algorithm. */
+function runCoverage(
   algorithms: readonly Algorithm[],
   seedsASide: number,
   workers: number,
@@ -129,23 +186,13 @@ async function taught(
     ...{ algorithm: id, seedsASide },
     ...(workload && { workload: workload.id }),
   }));
-  const reports = await runJobs<Report>('teach', jobs, workers);
-  for (const { algorithm, rows } of reports) {
-    const wrong = rows.filter(hasFailed);
-    const unreached = rows.filter((row) => row.verdict !== 'ok' && !hasFailed(row));
-    io.say(
-      `${algorithm}: ${rows.length} coverage goals and fault experiments, ${seedsASide} seeds each, ${wrong.length} failed.`,
-    );
-    for (const { id, verdict, why } of wrong) io.say(`  ${verdict}, ${id}: ${why}`);
-    if (unreached.length > 0) {
-      io.say(`  Not reached with these seeds: ${unreached.map(({ id }) => id).join(', ')}.`);
-    }
-  }
-  return reports;
+  const advance = startProgress(io, jobs.length, 'coverage checks');
+  return runJobs<Report>('teach', jobs, workers, { onDone: () => advance(1) });
 }
 
 /** `check [--runs N] [--algorithm ID] [--workload KIND] [--first-seed K] [--jobs J]`: prints a report as JSON. */
-export async function check({ options }: Args, io: Io): Promise<ExitCode> {
+export async function check(args: Args, io: Io): Promise<ExitCode> {
+  const { options } = args;
   const runs = wholeOption('runs', options['runs'] ?? String(RUNS_USUAL), 1, RUNS_MAX);
   const firstSeed = wholeOption('first-seed', options['first-seed'] ?? '1', 0, FIRST_SEED_MAX);
   const usualJobs = String(Math.min(JOBS_MAX, availableParallelism()));
@@ -153,26 +200,33 @@ export async function check({ options }: Args, io: Io): Promise<ExitCode> {
   const kind = options['workload'];
   const workload = kind === undefined ? undefined : meant(kind, workloadKinds);
   if (workload === null) {
-    throw usage(`There is no workload ${kind}; there are ${workloadKinds.join(', ')}.`);
+    throw usage(formatUnknown('workload', kind ?? '', workloadKinds));
   }
   const algorithms = await algorithmsOf(options['algorithm'], workload);
   const swarm: SwarmReport[] = [];
   const codes = new Set<ExitCode>();
+  // Without a summary at the end, each result is logged as it arrives, so a CI job that times out still shows it.
+  const log = (lines: readonly string[]): void => {
+    if (!isSummaryShown(args, io)) for (const line of lines) io.say(line);
+  };
+  const pool = poolOf(workers, algorithms.length * runs, io);
   for (const algorithm of algorithms) {
-    const report = await swarmOf(algorithm, firstSeed, runs, workers, io);
+    const report = await swarmOf(algorithm, firstSeed, runs, pool);
     swarm.push(report);
-    for (const code of codesOf(report, io)) codes.add(code);
+    log(formatSwarm(report));
+    for (const code of listExitCodes(report)) codes.add(code);
   }
   // Who asks for a few trials wants to see those again.
   const seedsASide = Math.min(runs, SEEDS_MAX);
-  const teach = runs < SEEDS_MIN ? [] : await taught(algorithms, seedsASide, workers, io);
+  const teach = runs < SEEDS_MIN ? [] : await runCoverage(algorithms, seedsASide, workers, io);
+  log(teach.flatMap(formatCoverage));
   if (teach.some(({ rows }) => rows.some(hasFailed))) codes.add(EXIT.weak);
-  if (runs < COVERAGE_RUNS) {
-    io.say(
-      `Note: too few runs to judge coverage, because rare rules may not be reached. Use --runs ${COVERAGE_RUNS} for that.`,
-    );
-  }
-  io.out(`${JSON.stringify({ swarm, teach }, null, 2)}\n`);
+  const note = `Note: These are too few runs to judge coverage of rare rules. Use --runs ${COVERAGE_RUNS} or more.`;
+  printOutput(args, io, {
+    json: { swarm, teach },
+    summarize: () => summarize(swarm, teach),
+    findings: runs < COVERAGE_RUNS ? [note] : [],
+  });
   const gravest = [...CODES.map(([, code]) => code), EXIT.weak].find((code) => codes.has(code));
   return gravest ?? EXIT.fine;
 }

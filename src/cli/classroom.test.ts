@@ -75,7 +75,7 @@ describe('what a class opens with', () => {
   });
 
   it('is refused in words', async () => {
-    await expect(openingOf('nix', io)).rejects.toThrow(/no file nix.*course\/1-start-here/);
+    await expect(openingOf('nix', io)).rejects.toThrow(/scenario or lesson is named 'nix'.*list/s);
     const broken = file('broken.json', { v: 1, title: 'Mine', scenes: [] });
     await expect(openingOf(broken, io)).rejects.toThrow(/scenes/);
   });

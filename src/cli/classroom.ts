@@ -5,17 +5,17 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { encode } from 'uqr';
 import type { LoadedLesson } from '../lessons/index';
-import { readLessonLink, readLessonText, shelf } from '../lessons/index';
+import { readLessonText, shelf } from '../lessons/index';
 import { looksLikeLessonLink } from '../lessons/link';
 import { parseFile } from '../scenario/document';
-import { findEntry } from '../scenario/library';
+import { findEntry, library } from '../scenario/library';
 import { encodeLink } from '../scenario/link';
 import { looksLikeLink } from '../scenario/load';
 import type { Result, Scenario } from '../scenario/types';
 import { versionsNow } from '../scenario/versions';
-import { Ended, refused, usage } from './exit';
+import { refused } from './exit';
 import type { Io } from './io';
-import { openSource, textOf } from './source';
+import { createNotFoundError, openLesson, openSource, readIfExists } from './source';
 
 export { processIo } from './io';
 
@@ -76,9 +76,7 @@ export interface Opening {
 /** The file that the page asks for beside itself. */
 export const LESSON_FILE = 'lesson.json';
 
-function ofLesson(read: Result<LoadedLesson>, name: string): Opening {
-  if (!read.ok) throw refused(name, read.problems);
-  const { lesson } = read.value;
+function ofLesson({ lesson }: LoadedLesson): Opening {
   const withoutNotes = (key: string, value: unknown) => (key === 'notes' ? undefined : value);
   const forClass = JSON.stringify(lesson, withoutNotes);
   return {
@@ -89,7 +87,7 @@ function ofLesson(read: Result<LoadedLesson>, name: string): Opening {
 
 function ofScenario({ scenario, algorithm }: Parameters<typeof linkOf>[0], name: string): Opening {
   const link = linkOf({ scenario, algorithm });
-  if (!link.ok) throw refused(name, link.problems);
+  if (!link.ok) throw refused(name, link.problems, 'converted to a share link');
   return { address: link.value };
 }
 
@@ -111,20 +109,18 @@ function isLesson(text: string): boolean {
  * file or a link. Throws `Ended` where it is none of them.
  */
 export async function openingOf(name: string, io: Io): Promise<Opening> {
-  if (looksLikeLessonLink(name)) return ofLesson(await readLessonLink(name), 'The link');
-  if (looksLikeLink(name)) return ofScenario(await openSource(name, io), 'The link');
-  const ready = (await findEntry(name))?.load();
-  if (ready?.ok === true) return ofScenario(ready.value, name);
+  if (looksLikeLessonLink(name)) return ofLesson(await openLesson(name, io));
+  if (looksLikeLink(name)) return ofScenario(await openSource(name, io), 'The scenario');
+  const text = await readIfExists(name, io);
+  if (text !== null && isLesson(text)) {
+    const read = await readLessonText(text);
+    if (!read.ok) throw refused(name, read.problems);
+    return ofLesson(read.value);
+  }
+  if (text !== null || (await findEntry(name)) !== null)
+    return ofScenario(await openSource(name, io), name);
   const lessons = await shelf();
-  const own = lessons.find(({ id }) => id === name);
-  if (own !== undefined) return ofLesson({ ok: true, value: await own.load() }, name);
-  const text = await textOf(name, io).catch((error: unknown) => {
-    if (!(error instanceof Ended)) throw error;
-    const known = lessons.map(({ id }) => id).join(', ');
-    throw usage(
-      `${error.message} It is no scenario of the library either, and no lesson: there are ${known}.`,
-    );
-  });
-  if (isLesson(text)) return ofLesson(await readLessonText(text), name);
-  return ofScenario(await openSource(name, io), name);
+  const entry = lessons.find(({ id }) => id === name);
+  if (entry !== undefined) return ofLesson(await entry.load());
+  throw createNotFoundError(name, 'scenario or lesson', [...lessons, ...(await library())]);
 }

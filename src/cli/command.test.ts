@@ -104,12 +104,21 @@ describe('picture and events', () => {
   });
 
   it.each([
-    [['picture', 'raft.json', '--out', 'a.png'], /writes SVG, not a\.png.*rsvg-convert a\.svg/],
-    [['picture', 'raft.json', '--at', '9000'], /--at 9000 is after the end .* 3000 ms/],
-    [['picture', 'raft.json', '--what', 'all'], /--what must be stage, strip or timeline, not all/],
-    [['events', 'raft.json', '--from', '900', '--to', '800'], /--from must be before --to/],
-    [['events', 'raft.json', '--format', 'pdf'], /--format must be mermaid, shiviz or ndjson/],
-    [['picture', 'raft.json', '--out', '/nowhere/a.svg'], /cannot be written \(no such folder\)/],
+    [
+      ['picture', 'raft.json', '--out', 'a.png'],
+      /a\.png: the CLI exports only SVG.*rsvg-convert a\.svg/,
+    ],
+    [['picture', 'raft.json', '--at', '9000'], /--at 9000 is after the end .*3000 ms/],
+    [
+      ['picture', 'raft.json', '--what', 'all'],
+      /--what must be stage, strip or timeline, not 'all'/,
+    ],
+    [['events', 'raft.json', '--from', '900', '--to', '800'], /--from \(900 ms\) must be earlier/],
+    [
+      ['events', 'raft.json', '--format', 'pdf'],
+      /--format must be mermaid, shiviz, ndjson or text/,
+    ],
+    [['picture', 'raft.json', '--out', '/nowhere/a.svg'], /^Cannot write .*: no such folder/],
   ])('says what is wrong with %j', async (argv, says) => {
     const outcome = await sim(argv, FILES);
     expect(outcome).toMatchObject({ code: 1, out: '' });
@@ -163,6 +172,11 @@ describe('run', () => {
     expect(short.events).toBeLessThan(usual.events);
     const grouped = summaryOf(await sim(['run', 'raft.json', '--until', '1,500'], FILES));
     expect(grouped.endMs).toBe(1500);
+  });
+
+  it('accepts values and file names that start with a dash', async () => {
+    const files = { '-a.json': FILES['raft.json'] };
+    expect(summaryOf(await sim(['run', '--seed', '-x', '--', '-a.json'], files)).seed).toBe('-x');
   });
 
   it('ends after 10 s where the scenario does not say', async () => {
@@ -352,24 +366,43 @@ describe('options that npm took for itself', () => {
 
 describe('what goes wrong', () => {
   it.each([
-    [[], 1, /^Say what to do\.\nUsage: /],
-    [['fly'], 1, /^There is no verb fly; there are run, lab, .*describe\./],
-    [['run'], 1, /^run must be given FILE-or-LINK, and 0 were given\.$/],
-    [['run', 'a', 'b'], 1, /and 2 were given\.$/],
-    [['run', 'raft.json', '--sede', '8'], 1, /^run has no option --sede; it has --seed, --until/],
-    [['run', 'raft.json', '-x'], 1, /^run has no option -x/],
-    [['run', 'raft.json', '--seed'], 1, /^The option --seed needs a value\.$/],
+    [[], 1, /^Usage: /],
+    [['fly'], 1, /^Unknown subcommand 'fly'\.\nRun '.* --help' for usage\.$/],
+    [['rnu', 'raft.json'], 1, /^Unknown subcommand 'rnu'\. Did you mean 'run'\?/],
+    [['swep', '--help'], 1, /Did you mean 'sweep'\?/],
+    [['help', 'swep'], 1, /Did you mean 'sweep'\?/],
+    [['run'], 1, /^Missing required argument 'scenario'\.\nRun '.* run --help'/],
+    [['run', 'a', 'b'], 1, /Expected 1 argument but got 2\./],
+    [['run', 'raft.json', '--sede', '8'], 1, /^Unknown option '--sede'\. Did you mean '--seed'\?/],
+    [['run', 'raft.json', '--sede=8'], 1, /^Unknown option '--sede'\. Did you mean '--seed'\?/],
+    [['run', 'raft.json', '-x'], 1, /^Unknown option '-x'/],
+    [['run', 'raft.json', '--seed'], 1, /^Option '--seed <seed>' requires a value\./],
+    [['run', 'raft.json', '--seed='], 1, /^Option '--seed <seed>' requires a value\./],
+    [['run', 'raft.json', '--format', 'txt'], 1, /json or text, not 'txt'\. Did you mean 'text'\?/],
+    [['run', 'raft/split-vot'], 1, /Did you mean 'raft\/split-vote'\?/],
+    [['run', 'split-vote'], 1, /Did you mean 'raft\/split-vote'\?/],
+    [['lesson', 'course/1-start-her'], 1, /Did you mean 'course\/1-start-here'\?/],
+    [['list', 'ratf'], 1, /^Unknown group 'ratf'\. Did you mean 'raft'\?/],
+    [['grade', 'raft', '-', '--csv', '--format', 'text'], 1, /cannot be used together/],
     [['run', 'raft.json', '--seed', 'x'.repeat(81)], 1, /^--seed must be plain text/],
     [['run', 'raft.json', '--until', 'soon'], 1, /^--until must be a number from 0.001 to/],
     [['run', 'raft.json', '--until', '0'], 1, /^--until must be a number/],
-    [['run', 'raft.json', '--until', '1,5'], 1, /^--until 1,5 can mean 1\.5 or 15: write/],
-    [['run', 'raft.json', '--trace', '/nowhere/x'], 1, /^\/nowhere\/x cannot be written/],
-    [['run', 'none.json'], 1, /^There is no file none\.json\.$/],
-    [['describe', 'tao'], 1, /^There is no algorithm tao; there are raft, bully, ring\b/],
-    [['algorithms', 'x'], 1, /^algorithms must be given nothing/],
+    [
+      ['run', 'raft.json', '--until', '1,5'],
+      1,
+      /^--until 1,5 is ambiguous\. Write either 1\.5 or 15/,
+    ],
+    [['run', 'raft.json', '--trace', '/nowhere/x'], 1, /^Cannot write \/nowhere\/x/],
+    [['run', 'none.json'], 1, /^No file or built-in scenario is named 'none\.json'\.\n/],
+    [
+      ['describe', 'tao'],
+      1,
+      /^Unknown algorithm or workload 'tao'\. Choose from: raft, bully, ring\b/,
+    ],
+    [['algorithms', 'x'], 1, /^Too many arguments for 'algorithms'/],
     [['open', 'http://127.0.0.1/#kept=ab1'], 2, /too long for a link, and this device does not/],
-    [['open', '#s=AAAA'], 2, /^The link cannot be opened: it has a problem\.\n {2}link: The link/],
-    [['run', 'bad.json'], 2, /^bad\.json cannot be opened: .*\n {2}Not valid JSON at line 2/],
+    [['open', '#s=AAAA'], 2, /^The link cannot be opened:\n {2}link: The link/],
+    [['run', 'bad.json'], 2, /^bad\.json cannot be opened:\n {2}Not valid JSON at line 2/],
     [['link', 'zero.json'], 2, /\n {2}nodes: 0 is too small\./],
     [['run', 'binary.json'], 2, /It is no text in UTF-8/],
     [['run', 'huge.json'], 2, /The file is larger than 2 MiB/],
@@ -390,17 +423,6 @@ describe('what goes wrong', () => {
     expect(outcome.said).toMatch(words);
     expect(outcome).toMatchObject({ code, out: '' });
   });
-
-  it('helps', async () => {
-    for (const argv of [['--help'], ['-h'], ['help']]) {
-      const { code, out, said } = await sim(argv);
-      expect({ code, out }).toEqual({ code: 0, out: '' });
-      for (const word of ['run FILE-or-LINK', '--trace OUT.ndjson', 'describe ID', 'Exit codes']) {
-        expect(said).toContain(word);
-      }
-    }
-    expect((await sim(['run', '--help'])).said).toMatch(/^run FILE-or-LINK \[--seed S\]/);
-  });
 });
 
 it('run says when the real system would behave differently', async () => {
@@ -408,5 +430,7 @@ it('run says when the real system would behave differently', async () => {
   const { code, out, said } = await sim(['run', '-'], { '-': JSON.stringify(scenario) });
   expect(code).toBe(0);
   expect(JSON.parse(out)).toMatchObject({ deviations: [{ atMs: 1000 }] });
-  expect(said).toContain('From 1000 ms on, the real system may behave differently. Here a wiped');
+  expect(said).toContain(
+    'After 1000 ms, the real system may behave differently. In this simulation, a wiped',
+  );
 });

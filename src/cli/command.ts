@@ -1,240 +1,203 @@
 /**
- * The headless command: finds the verb, reads its arguments, runs it, and turns every way it can end
- * into an exit code. What was asked for goes to stdout, as JSON; words go to stderr.
+ * The CLI: parses the arguments with commander, runs the subcommand, and maps every outcome to an exit code. Results
+ * go to stdout and messages to stderr.
  */
-import type { Args, Signature } from './args';
-import type { ExitCode } from './exit';
-import type { Io } from './io';
-import { readArgs } from './args';
-import { check } from './check';
-import { CLUSTERS_MAX } from '../scenario/limits';
-import { compare } from './compare';
+import { Command, CommanderError } from 'commander';
+import { version } from '../../package.json';
+import type { Args } from './args';
+import { parseChoice, suggest } from './args';
 import { INSTALLED, calledAs } from './called';
-import { algorithms, describe } from './describe';
+import type { ExitCode } from './exit';
 import { EXIT, Ended, usage } from './exit';
-import { grade } from './grade';
-import { lab } from './lab';
-import { lesson } from './lesson';
-import { link, open } from './links';
-import { merge } from './merge';
+import type { Io } from './io';
 import type { Environment } from './npm';
 import { lineMeant } from './npm';
-import { run } from './run';
-import { sweep } from './sweep';
-import { events, picture } from './takeAlong';
+import type { Subcommand } from './subcommands';
+import { REPORT_FORMAT, SUBCOMMANDS } from './subcommands';
+import { getWidth } from './text';
 
-interface Verb extends Signature {
-  readonly name: string;
-  /** One line for the help. */
-  readonly does: string;
-  readonly perform: (args: Args, io: Io) => Promise<ExitCode> | ExitCode;
-}
-
-const VERBS: readonly Verb[] = [
-  {
-    name: 'run',
-    given: ['FILE-or-LINK'],
-    options: ['seed', 'until', 'trace'],
-    does: 'one run; prints its summary',
-    perform: run,
-  },
-  {
-    name: 'lab',
-    given: ['FILE-or-LINK'],
-    options: ['runs', 'first-seed', 'jobs', 'election', 'csv', 'until', 'shard'],
-    flags: ['claims', 'vary'],
-    does: 'many runs with a seed each; prints percentiles and every run',
-    perform: lab,
-  },
-  {
-    name: 'compare',
-    given: ['FILE-or-LINK', 'FILE-or-LINK'],
-    givenMax: CLUSTERS_MAX,
-    options: ['runs', 'first-seed', 'jobs'],
-    flags: ['vary'],
-    does: 'clusters side by side under the faults of the first, many runs with a seed each',
-    perform: compare,
-  },
-  {
-    name: 'sweep',
-    given: ['FILE-or-LINK'],
-    options: ['over', 'runs', 'first-seed', 'jobs', 'election', 'until'],
-    flags: ['vary'],
-    does: 'many runs for each value of a parameter, of nodes or of loss; prints percentiles',
-    perform: sweep,
-  },
-  {
-    name: 'merge',
-    given: ['REPORT'],
-    givenMax: 100_000,
-    options: [],
-    does: 'the reports of all shards of a lab to one',
-    perform: merge,
-  },
-  {
-    name: 'check',
-    given: [],
-    options: ['runs', 'algorithm', 'workload', 'first-seed', 'jobs'],
-    does: 'the swarm: random faults, every property, then progress; prints what came of it',
-    perform: check,
-  },
-  {
-    name: 'lesson',
-    given: ['FILE-or-LINK'],
-    options: ['solutions'],
-    does: 'plays every scene of a lesson; prints what opens and ends it, and which answer is right',
-    perform: lesson,
-  },
-  {
-    name: 'grade',
-    given: ['LESSON', 'ANSWERS'],
-    options: ['base', 'out'],
-    flags: ['csv'],
-    does: 'grades the answers in a CSV, HTML, email or text file; prints JSON or CSV, or saves CSV with --out',
-    perform: grade,
-  },
-  {
-    name: 'link',
-    given: ['FILE'],
-    options: ['base'],
-    does: 'a scenario to a link',
-    perform: link,
-  },
-  { name: 'open', given: ['LINK'], options: [], does: 'a link to its scenario', perform: open },
-  {
-    name: 'picture',
-    given: ['FILE-or-LINK'],
-    options: ['out', 'what', 'at', 'theme', 'from', 'to', 'seed', 'until'],
-    flags: ['wide', 'transparent'],
-    does: 'the stage, the strip or the timeline as an SVG that stands alone',
-    perform: picture,
-  },
-  {
-    name: 'events',
-    given: ['FILE-or-LINK'],
-    options: ['out', 'format', 'from', 'to', 'at', 'seed', 'until'],
-    flags: ['all'],
-    does: 'the events of a stretch of a run as a sequence diagram, a ShiViz log or lines of JSON',
-    perform: events,
-  },
-  {
-    name: 'algorithms',
-    given: [],
-    options: [],
-    does: 'what there is, one line each',
-    perform: algorithms,
-  },
-  {
-    name: 'describe',
-    given: ['ID'],
-    options: [],
-    does: 'all of one algorithm or workload: parameters, messages, commands, actions, rules, properties',
-    perform: describe,
-  },
+const EXAMPLES = [
+  'list --format text',
+  'run raft/split-vote --format text',
+  'events raft/split-vote --format text',
+  'lab examples/leader-crash.json --runs 100 > report.json',
 ];
 
-/** What the value of an option is, for the help. */
-const VALUES: { readonly [option: string]: string } = {
-  seed: 'S',
-  until: 'MS',
-  trace: 'OUT.ndjson',
-  runs: 'N',
-  workload: 'KIND',
-  'first-seed': 'K',
-  jobs: 'WORKERS',
-  election: 'fault|first|last|N|all',
-  csv: 'OUT.csv',
-  shard: 'I/N',
-  over: 'NAME=A,B,C',
-  algorithm: 'ID',
-  base: 'URL',
-  solutions: 'FILE',
-  out: 'FILE',
-  what: 'stage|strip|timeline',
-  at: 'MS',
-  from: 'MS',
-  to: 'MS',
-  theme: 'paper|night',
-  format: 'mermaid|shiviz|ndjson',
-};
+const FOOTER = `
+Reports are printed to stdout as JSON. On a terminal, a summary follows on
+stderr. Use --format text to print only the summary.
 
-function callOf({ name, given, givenMax = given.length, options, flags = [] }: Verb): string {
-  const optional = [
-    ...options.map((option) => `[--${option} ${VALUES[option] ?? 'VALUE'}]`),
-    ...flags.map((flag) => `[--${flag}]`),
-  ];
-  const more = givenMax > given.length ? ['...'] : [];
-  return [name, ...given, ...more, ...optional].join(' ');
+Exit codes:
+   0  success                            12  liveness violation
+   1  usage error                        13  run is not reproducible
+   2  invalid scenario, lesson or link   14  coverage gap or faulty lesson scene
+  10  internal error                     15  run stopped at a resource limit
+  11  safety violation`;
+
+function formatExamples(examples: readonly string[]): string {
+  return ['', 'Examples:', ...examples.map((example) => `  ${calledAs()} ${example}`)].join('\n');
 }
 
-function helpLines(): string[] {
-  const calls = VERBS.map(callOf);
+function createProgram(io: Io): Command {
   const name = calledAs();
-  const width = Math.max(...calls.map((call) => call.length));
-  return [
-    `Usage: ${name} VERB ...`,
-    ...(name === INSTALLED
-      ? [
-          `       ${name} [--port N] [--class [SCENE]]   shows the page, with --class to the whole room`,
-        ]
-      : []),
-    '',
-    ...VERBS.map(({ does }, index) => `  ${(calls[index] ?? '').padEnd(width)}  ${does}`),
-    '',
-    'FILE is the name of a scenario file, or - for stdin. A LINK begins with #s= or is a whole',
-    'address; put it in quotes. It may also stand in a FILE, in whatever text. JSON goes to stdout,',
-    'and so do pictures, diagrams and the table of grade --csv; words go to stderr.',
-    '',
-    'Exit codes: 0 fine, 1 called wrongly, 2 scenario, lesson or link refused, 10 the simulator',
-    'failed, 11 a safety property broken, 12 no progress where there should be, 13 a run that differs',
-    'when repeated, 14 something never seen that should be (in a lesson: a scene that does not hold),',
-    '15 stopped at a limit.',
-  ];
+  const program = new Command(name)
+    .description('Conclave is a deterministic simulator of leader election.')
+    .usage('<subcommand> [options]')
+    .enablePositionalOptions()
+    .exitOverride()
+    .configureOutput({
+      writeOut: (text) => io.out(text),
+      writeErr: (text) => io.say(text.trimEnd()),
+      getOutHelpWidth: () => getWidth(io),
+      getErrHelpWidth: () => getWidth(io),
+      // `command` reports the error, in the style of the other messages.
+      outputError: () => undefined,
+    })
+    .configureHelp({ subcommandTerm: (subcommand) => subcommand.name() })
+    .version(version, '-V, --version', 'show the version number')
+    .helpOption('-h, --help', 'show this help')
+    .commandsGroup('Reference:')
+    .addHelpText('after', `${formatExamples(EXAMPLES)}\n${FOOTER}`);
+  if (name !== INSTALLED) return program;
+  // Declared for the help and for suggestions only: scripts/conclave.mjs starts the server without loading the CLI.
+  return program
+    .usage(
+      `<subcommand> [options]\n       ${name} [--port <n>] [--class [source]] [--host <address>]`,
+    )
+    .description(`${program.description()} Without a subcommand, it starts the web app.`)
+    .optionsGroup('Web app options:')
+    .option('-p, --port <n>', 'listen on this port (default: $PORT, or 4173)')
+    .option(
+      '--class [source]',
+      'serve the app on the local network, and optionally open a scenario or lesson',
+    )
+    .option('--host <address>', 'with --class, listen on this address');
 }
 
-function verbOf(name: string): Verb {
-  const verb = VERBS.find((one) => one.name === name);
-  if (verb !== undefined) return verb;
-  const known = VERBS.map((one) => one.name).join(', ');
-  throw new Ended(EXIT.usage, [`There is no verb ${name}; there are ${known}. Try --help.`]);
+function readArgs(parsed: Command): Args {
+  const options: Record<string, string> = {};
+  const flags = new Set<string>();
+  for (const option of parsed.options) {
+    const value: unknown = parsed.getOptionValue(option.attributeName());
+    if (value === '') throw usage(`Option '${option.flags}' requires a value.`);
+    if (typeof value === 'string') options[option.name()] = value;
+    else if (value === true) flags.add(option.name());
+  }
+  return { given: parsed.args, options, flags };
 }
 
-/** Refuses a call of which npm has kept a part. */
-function checkWhole(verb: Verb, words: readonly string[], env: Environment): void {
-  const meant = lineMeant(verb, words, env, VALUES);
+function addSubcommand(
+  program: Command,
+  spec: Subcommand,
+  run: (args: Args) => Promise<void>,
+): void {
+  const subcommand = program
+    .command(spec.name)
+    .helpGroup(spec.group)
+    .summary(spec.summary)
+    .description(spec.description)
+    .addHelpText('after', formatExamples(spec.examples));
+  for (const [syntax, help] of spec.arguments) subcommand.argument(syntax, help);
+  for (const [syntax, help] of spec.options) subcommand.option(syntax, help);
+  subcommand.action(async () => {
+    const args = readArgs(subcommand);
+    if (spec.options.includes(REPORT_FORMAT)) {
+      parseChoice('format', args.options['format'] ?? 'json', ['json', 'text']);
+    }
+    await run(args);
+  });
+}
+
+/** Turns one of commander's errors into a sentence. `parser` is the command that was being parsed. */
+function formatParseError({ message }: CommanderError, parser: Command): string {
+  // Commander treats `--name=value` as one word here, so it would not find a suggestion.
+  const [, flag] = /^error: unknown option '(--[^=']+)=/.exec(message) ?? [];
+  if (flag !== undefined) {
+    const known = parser.options.flatMap(({ long }) => long ?? []);
+    return known.includes(flag)
+      ? `Option '${flag}' does not take a value.`
+      : `Unknown option '${flag}'.${suggest(flag, known)}`;
+  }
+  const [problem = '', hint = ''] = message.replace(/^error: /, '').split('\n(');
+  const sentence = problem
+    .replace(/^unknown command/, 'unknown subcommand')
+    .replace(/ argument missing$/, ' requires a value')
+    .replace(/^./, (first) => first.toUpperCase())
+    .replace(/\.?$/, '.');
+  const [, names] = /^Did you mean (?:one of )?(.+)\?\)$/.exec(hint) ?? [];
+  return names === undefined
+    ? sentence
+    : `${sentence} Did you mean '${names.replaceAll(', ', "' or '")}'?`;
+}
+
+/** Rejects a call whose options npm has consumed. */
+function checkNpmCall(parser: Command, words: readonly string[], env: Environment): void {
+  const meant = lineMeant(parser, words, env);
   if (meant === null) return;
-  const problem = 'npm took options of this call for itself, because -- is missing after "sim".';
-  throw usage(`${problem} Write: npm run -s sim -- ${meant}`);
+  const problem = "npm consumed some of the options because '--' is missing after 'sim'.";
+  throw usage(`${problem} Run: npm run -s sim -- ${meant}`);
 }
 
-/** Runs the command with these arguments. Never throws; the answer is the exit code. */
+const isHelpFlag = (word: string): boolean => word === '--help' || word === '-h';
+
+/**
+ * For `rnu --help` and `help rnu`, commander would print the main help. Given only the misspelled name, it suggests
+ * the right one.
+ */
+function reduceToTopic(program: Command, argv: readonly string[]): readonly string[] {
+  const [first = '', second = ''] = argv;
+  if (isHelpFlag(first)) return [first];
+  const topic = first === 'help' ? second : first;
+  const isKnown = program.commands.some((subcommand) => subcommand.name() === topic);
+  return /^\w/.test(topic) && !isKnown ? [topic] : argv;
+}
+
+async function dispatch(argv: readonly string[], io: Io, env: Environment): Promise<ExitCode> {
+  let code: ExitCode = EXIT.fine;
+  const program = createProgram(io);
+  for (const spec of SUBCOMMANDS) {
+    addSubcommand(program, spec, async (args) => {
+      code = await spec.perform(args, io);
+    });
+  }
+  program.helpCommand('help [subcommand]', 'show the options and examples for a subcommand');
+  const [name = '', ...rest] = argv;
+  const parser = program.commands.find((subcommand) => subcommand.name() === name);
+  try {
+    // A request for help wins even where an option expects a value, as in `lab --runs --help`.
+    if (parser !== undefined && rest.some(isHelpFlag)) parser.help();
+    if (parser !== undefined) checkNpmCall(parser, rest, env);
+    await program.parseAsync(parser === undefined ? reduceToTopic(program, argv) : argv, {
+      from: 'user',
+    });
+    return code;
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    // Commander also throws after it has printed the help or the version.
+    if (/^commander\.(help|version)/.test(error.code))
+      return error.exitCode === 0 ? EXIT.fine : EXIT.usage;
+    const help = [calledAs(), ...(parser ? [name] : []), '--help'].join(' ');
+    throw new Ended(EXIT.usage, [
+      formatParseError(error, parser ?? program),
+      `Run '${help}' for usage.`,
+    ]);
+  }
+}
+
+/** Runs the CLI with these arguments and returns the exit code. Never throws. */
 export async function command(
   argv: readonly string[],
   io: Io,
   env: Environment = {},
 ): Promise<ExitCode> {
   try {
-    const [name, ...rest] = argv;
-    if (name === '--help' || name === '-h' || name === 'help') {
-      for (const line of helpLines()) io.say(line);
-      return EXIT.fine;
-    }
-    if (name === undefined) {
-      throw new Ended(EXIT.usage, ['Say what to do.', ...helpLines()]);
-    }
-    const verb = verbOf(name);
-    if (rest.includes('--help') || rest.includes('-h')) {
-      io.say(`${callOf(verb)}  ${verb.does}`);
-      return EXIT.fine;
-    }
-    checkWhole(verb, rest, env);
-    return await verb.perform(readArgs(verb.name, verb, rest), io);
+    return await dispatch(argv, io, env);
   } catch (ended) {
     if (ended instanceof Ended) {
       for (const line of ended.lines) io.say(line);
       return ended.code;
     }
-    io.say(`The simulator failed: ${ended instanceof Error ? ended.message : String(ended)}`);
+    io.say(`Internal error: ${ended instanceof Error ? ended.message : String(ended)}`);
     if (ended instanceof Error && ended.stack !== undefined) io.say(ended.stack);
     return EXIT.crash;
   }

@@ -115,16 +115,20 @@ describe('compare', () => {
       neverRecovered: 2,
     });
     expect(clusters[0]?.perRun[0]?.compared?.splitBrainMs).toBeGreaterThan(5000);
-    expect(said).toContain(
-      'halves.json: Never recovered from split brain (splitBrainMs) in 2 of 2',
+    expect(said).toContain('halves.json: The cluster never recovered from split brain in 2 of 2');
+    expect(said).toMatch(
+      /^Note: The commands in halves\.json.*\nhalves\.json: The cluster did not recover/,
     );
-    expect(said).toMatch(/^All clusters get the commands of halves\.json.*\nbully did not recover/);
   });
 
   it.each([
-    [['bully.json'], 1, /^compare must be given 2 to 3 of FILE-or-LINK, and 1 were given\.$/],
-    [['bully.json', 'raft.json'], 1, /^compare needs --runs N/],
-    [['named.json', 'raft.json', '--runs', '2'], 2, /^raft\.json with the faults .* no node "n4"/s],
+    [['bully.json'], 1, /^'compare' requires 2 to 3 scenarios, but got 1\.$/],
+    [['bully.json', 'raft.json'], 1, /^'compare' requires --runs/],
+    [
+      ['named.json', 'raft.json', '--runs', '2'],
+      2,
+      /^raft\.json cannot be run with the faults .*"n4"/s,
+    ],
   ])('refuses %j', async (argv, code, words) => {
     const outcome = await sim('compare', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });
@@ -159,9 +163,7 @@ describe('sweep', () => {
     expect(JSON.parse(out)).toMatchObject({
       points: [{ measures: { splitBrainMs: { p50: null, neverRecovered: 2 } } }],
     });
-    expect(said).toContain(
-      'loss=0: Never recovered from split brain (splitBrainMs) in 2 of 2 runs.',
-    );
+    expect(said).toContain('loss=0: The cluster never recovered from split brain in 2 of 2 runs.');
   });
 
   it('has percentiles at each value of nodes, loss or a parameter', async () => {
@@ -179,10 +181,10 @@ describe('sweep', () => {
   });
 
   it.each([
-    [[], 1, /^sweep needs --over NAME=a,b,c: for example --over nodes=3,5,7\.$/],
-    [['--over', 'nodes'], 1, /^--over must be a name and its values/],
-    [['--over', 'nodes=0'], 2, /^The scenario with nodes 0 .*too small/s],
-    [['--over', 'colour=red'], 2, /^The scenario with colour "red" cannot be opened/],
+    [[], 1, /^'sweep' requires --over <name=a,b,c>\. For example: --over nodes=3,5,7$/],
+    [['--over', 'nodes'], 1, /^--over must be a parameter name and a list of values/],
+    [['--over', 'nodes=0'], 2, /^The scenario with nodes=0 .*too small/s],
+    [['--over', 'colour=red'], 2, /^The scenario with colour="red" cannot be run/],
   ])('refuses %j', async (argv, code, words) => {
     const outcome = await sim('sweep', 'raft.json', '--runs', '2', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });

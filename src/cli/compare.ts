@@ -3,10 +3,12 @@
  * `lab` prints for one, and with every row a link to its run.
  */
 import type { Algorithm } from '../engine/protocol';
-import type { CompareRow, ClusterReport } from '../lab/compare';
+import type { CompareRow, ClusterReport, Comparison } from '../lab/compare';
 import { runComparison, scenarioOfRow, underOneScript } from '../lab/compare';
 import type { Loaded } from '../scenario/load';
 import type { Scenario } from '../scenario/types';
+import { CLUSTERS_MAX } from '../scenario/limits';
+import { looksLikeLink } from '../scenario/load';
 import { encodeLink } from '../scenario/link';
 import { validate } from '../scenario/schema';
 import { versionsNow } from '../scenario/versions';
@@ -14,8 +16,10 @@ import { findReachableLeader, makeStartReachable } from '../session/comparedStar
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
-import { EXIT, refused } from './exit';
-import { manyRuns, poolOf, reportOutcomes, sayStopped } from './manyRuns';
+import { printOutput } from './output';
+import { summarizeComparison } from './summaries';
+import { EXIT, refused, usage } from './exit';
+import { formatOutcomes, formatShare, formatStopped, manyRuns, poolOf } from './manyRuns';
 import { printWithRows } from './rows';
 import { openSource } from './source';
 
@@ -23,7 +27,7 @@ import { openSource } from './source';
 function checked(scenario: Scenario, { algorithm }: Loaded, name: string): Scenario {
   const result = validate(scenario, algorithm, 'link');
   if (result.ok) return result.value;
-  throw refused(`${name} with the faults of the first scenario`, result.problems);
+  throw refused(name, result.problems, 'run with the faults of the first scenario');
 }
 
 /** Gives each further cluster an initial leader that it can elect. The first one keeps the start that its faults assume. */
@@ -36,7 +40,7 @@ function chooseStart(cluster: Loaded, first: Loaded, name: string, io: Io): Scen
     io.say(`${name} ${start}, because ${scenario.algorithm} would not elect ${given}.`);
   } else if (findReachableLeader(cluster) !== given) {
     io.say(
-      `${name} starts with ${given} as its leader, which ${scenario.algorithm} would not elect.`,
+      `${name} starts with ${given} as its leader, although ${scenario.algorithm} would not elect that node.`,
     );
   }
   return scenario;
@@ -51,43 +55,64 @@ function withLink(scenario: Scenario, algorithm: Algorithm) {
   };
 }
 
-function sayHow({ scenario, neverRecovered, runs }: ClusterReport, io: Io): void {
-  if (neverRecovered === 0) return;
-  io.say(
-    `${scenario.algorithm} did not recover from the faults in ${neverRecovered} of ${runs} runs.`,
-  );
+function formatRecovery(cluster: ClusterReport, name: string): string[] {
+  const { neverRecovered, runs } = cluster;
+  const line = `${name}: The cluster did not recover from the faults in ${formatShare(neverRecovered, runs)}.`;
+  return [...(neverRecovered > 0 ? [line] : []), ...formatOutcomes(cluster, `${name}: `)];
+}
+
+function printJson(
+  { election, clusters }: Comparison,
+  algorithms: readonly Algorithm[],
+  runs: number,
+  io: Io,
+): void {
+  io.out(`${JSON.stringify({ runs, election }, null, 2).slice(0, -2)},\n  "clusters": [\n`);
+  for (const [index, { perRun, ...cluster }] of clusters.entries()) {
+    const rows = perRun.map(withLink(cluster.scenario, algorithms[index] as Algorithm));
+    printWithRows(cluster, 'perRun', rows, io, '    ');
+    io.out(index < clusters.length - 1 ? ',\n' : '\n');
+  }
+  io.out('  ]\n}\n');
 }
 
 /** `compare A B [C] --runs N ...`: prints one report for each cluster. */
-export async function compare({ given, options, flags }: Args, io: Io): Promise<ExitCode> {
+export async function compare(args: Args, io: Io): Promise<ExitCode> {
+  const { given, options, flags } = args;
+  if (given.length < 2 || given.length > CLUSTERS_MAX) {
+    throw usage(`'compare' requires 2 to ${CLUSTERS_MAX} scenarios, but got ${given.length}.`);
+  }
+  const names = given.map((source, index) =>
+    source === '-' || looksLikeLink(source) ? `Scenario ${index + 1}` : source,
+  );
   const { workers, ...seeds } = manyRuns('compare', options);
   const loaded: Loaded[] = [];
   for (const source of given) loaded.push(await openSource(source, io));
   const algorithms = loaded.map(({ algorithm }) => algorithm);
   const scenarios = underOneScript(
-    loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, given[index] ?? '', io)),
+    loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),
     algorithms,
     flags.has('vary'),
-  ).map((scenario, index) => checked(scenario, loaded[index] as Loaded, given[index] ?? ''));
+  ).map((scenario, index) => checked(scenario, loaded[index] as Loaded, names[index] ?? ''));
   if (loaded.slice(1).some(({ scenario: { commands = [] } }) => commands.length > 0)) {
-    io.say(`All clusters get the commands of ${given[0]}; those of the others are left out.`);
+    io.say(
+      `Note: The commands in ${names[0]} are applied to every cluster. Commands in the other scenarios are ignored.`,
+    );
   }
-  const { election, clusters, stopped } = await runComparison(
-    { scenarios, ...seeds },
-    poolOf(workers, io),
-  );
-  io.out(
-    `${JSON.stringify({ runs: seeds.runs, election }, null, 2).slice(0, -2)},\n  "clusters": [\n`,
-  );
-  for (const [index, { perRun, ...cluster }] of clusters.entries()) {
-    const { scenario } = cluster;
-    const rows = perRun.map(withLink(scenario, algorithms[index] as Algorithm));
-    printWithRows(cluster, 'perRun', rows, io, '    ');
-    io.out(index < clusters.length - 1 ? ',\n' : '\n');
-    sayHow({ ...cluster, perRun }, io);
-    reportOutcomes({ ...cluster, perRun }, io, `${given[index]}: `);
-  }
-  io.out('  ]\n}\n');
-  sayStopped(stopped, io);
+  const comparison = await runComparison({ scenarios, ...seeds }, poolOf(workers, seeds.runs, io));
+  const { clusters, stopped } = comparison;
+  const isDistinct = new Set(algorithms.map(({ id }) => id)).size === algorithms.length;
+  const series = clusters.map(({ scenario, measures }, index) => ({
+    label: isDistinct ? scenario.algorithm : (names[index] ?? ''),
+    measures,
+  }));
+  printOutput(args, io, {
+    json: () => printJson(comparison, algorithms, seeds.runs, io),
+    summarize: () => summarizeComparison(series, seeds.runs),
+    findings: [
+      ...clusters.flatMap((cluster, index) => formatRecovery(cluster, names[index] ?? '')),
+      ...formatStopped(stopped),
+    ],
+  });
   return stopped.length > 0 ? EXIT.budget : EXIT.fine;
 }

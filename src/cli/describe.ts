@@ -22,21 +22,25 @@ import { loadWorkload, workloadKinds } from '../workloads/registry';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
+import { printOutput } from './output';
+import { formatUnknown } from './args';
+import { formatSection, formatTable, wrap } from './text';
 import { examplesOf, wordsWithExamples } from '../scenario/examples';
 import { EXIT, usage } from './exit';
 
 type Texts = { readonly [key: string]: string };
 
 /** `algorithms`: prints id, name and idea of each. */
-export async function algorithms(_: Args, io: Io): Promise<ExitCode> {
+export async function algorithms(args: Args, io: Io): Promise<ExitCode> {
   const list = await Promise.all(
     registry.map(async ({ id, name, load }) => ({ id, name, idea: (await load()).algorithm.idea })),
   );
-  io.out(`${JSON.stringify(list, null, 2)}\n`);
+  const rows = list.map(({ id, idea }) => [id, idea]);
+  printOutput(args, io, { json: list, summarize: (width) => formatTable(rows, width) });
   return EXIT.fine;
 }
 
-function describeParam(spec: ParamSpec, texts: Texts): object {
+function describeParam(spec: ParamSpec, texts: Texts) {
   const { name, unit, shape, choices, live, source, help } = spec;
   const numeric = ['number', 'range', 'numberOrNull', 'numbers'].includes(shape);
   const { min, max } = paramBounds(spec);
@@ -75,7 +79,7 @@ function electing({ kinds, candidates }: Algorithm): Part | undefined {
 }
 
 /** The parameters of all variants by name, each as the first one has it; with whose they are, if not all's. */
-function describeParams(algorithm: Algorithm): readonly object[] {
+function describeParams(algorithm: Algorithm) {
   const variants = namedVariants(algorithm);
   if (algorithm.variants === undefined) {
     return algorithm.params.map((spec) => describeParam(spec, algorithm.face.texts.en));
@@ -126,7 +130,7 @@ function describeVariant(name: string, variant: Algorithm): object {
   };
 }
 
-function describeProperties(properties: readonly Property[]): readonly object[] {
+function describeProperties(properties: readonly Property[]) {
   return properties.map(({ id, kind, liveness, claim, assumes, source }) => ({
     id,
     kind,
@@ -137,7 +141,7 @@ function describeProperties(properties: readonly Property[]): readonly object[] 
   }));
 }
 
-function describeScenarios(presets: readonly Preset[], texts: Texts): readonly object[] {
+function describeScenarios(presets: readonly Preset[], texts: Texts) {
   return presets.map(({ id, title, watch }) => ({
     id,
     title: texts[title] ?? title,
@@ -146,7 +150,7 @@ function describeScenarios(presets: readonly Preset[], texts: Texts): readonly o
 }
 
 /** All that `describe` prints of an algorithm. */
-export function description(algorithm: Algorithm, properties: readonly Property[]): object {
+export function description(algorithm: Algorithm, properties: readonly Property[]) {
   return {
     id: algorithm.id,
     version: algorithm.version,
@@ -172,7 +176,7 @@ export function description(algorithm: Algorithm, properties: readonly Property[
 }
 
 /** All that `describe` prints of a workload: what it adds to whatever algorithm it stands on. */
-async function describeWorkload(kind: string): Promise<object> {
+async function describeWorkload(kind: string) {
   const { version, idea, params, app, kinds, rules, face, presets } = await loadWorkload(kind);
   const texts = face.texts.en;
   const parts = [app, ...Object.values(kinds).map((one) => one.parts[APP])];
@@ -193,21 +197,45 @@ async function describeWorkload(kind: string): Promise<object> {
   };
 }
 
-/** `describe ID`: prints everything an algorithm, or a workload, says of itself. */
-export async function describe({ given }: Args, io: Io): Promise<ExitCode> {
-  const [typed = ''] = given;
-  const id = meant(typed, [...registry.map((line) => line.id), ...workloadKinds]) ?? typed;
+type Description = ReturnType<typeof description> | Awaited<ReturnType<typeof describeWorkload>>;
+
+function summarize(
+  { id, version, idea, params, messages, properties, scenarios }: Description,
+  width: number,
+): string[] {
+  const paramRows = params.map(({ name, help, default: value }) => [
+    name,
+    `${help} (default: ${JSON.stringify(value)})`,
+  ]);
+  return [
+    `${id} (version ${version})`,
+    ...wrap(idea, width),
+    ...formatSection('Parameters', paramRows, width),
+    ...formatSection('Messages', [[Object.keys(messages).join(', ')]], width),
+    ...formatSection(
+      'Properties',
+      properties.map((one) => [one.id, one.claim]),
+      width,
+    ),
+    ...formatSection(
+      'Scenarios',
+      scenarios.map((one) => [`${id}/${one.id}`, one.title]),
+      width,
+    ),
+  ];
+}
+
+/** `describe ID`: prints the details of an algorithm or a workload. */
+export async function describe(args: Args, io: Io): Promise<ExitCode> {
+  const [typed = ''] = args.given;
+  const known = [...registry.map((line) => line.id), ...workloadKinds];
+  const id = meant(typed, known);
+  if (id === null) throw usage(formatUnknown('algorithm or workload', typed, known));
   const algorithm = await loadAlgorithm(id);
-  if (algorithm === null && workloadKinds.includes(id)) {
-    io.out(`${JSON.stringify(await describeWorkload(id), null, 2)}\n`);
-    return EXIT.fine;
-  }
-  if (algorithm === null) {
-    const known = registry.map((line) => line.id).join(', ');
-    const kinds = workloadKinds.join(', ');
-    throw usage(`There is no algorithm ${id}; there are ${known}, and the workloads ${kinds}.`);
-  }
-  const properties = await loadProperties(id);
-  io.out(`${JSON.stringify(description(algorithm, properties), null, 2)}\n`);
+  const json =
+    algorithm === null
+      ? await describeWorkload(id)
+      : description(algorithm, await loadProperties(id));
+  printOutput(args, io, { json, summarize: (width) => summarize(json, width) });
   return EXIT.fine;
 }

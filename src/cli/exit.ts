@@ -47,9 +47,9 @@ export function problemLine({ path, problem, hint }: Problem): string {
 
 /** What was to be opened cannot be. */
 export function refused(source: string, problems: readonly Problem[], what = 'opened'): Ended {
-  const count = problems.length === 1 ? 'it has a problem' : `it has ${problems.length} problems`;
+  const count = problems.length === 1 ? '' : ` (${problems.length} problems)`;
   return new Ended(EXIT.refused, [
-    `${source} cannot be ${what}: ${count}.`,
+    `${source} cannot be ${what}${count}:`,
     ...problems.map((problem) => `  ${problemLine(problem)}`),
   ]);
 }

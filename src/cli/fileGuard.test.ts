@@ -52,7 +52,7 @@ describe.each([
   ])('refuses to overwrite its input through %s', async (_, source, output) => {
     expect(await runCli(subcommand, source, ...options, output)).toEqual({
       code: 1,
-      stderr: `${output} cannot be written (it is the same file as the input ${source}; choose another output file).`,
+      stderr: `Cannot write ${output}: it is the same file as the input ${source}. Choose a different output file.`,
     });
     expect(fs.readFileSync(output, 'utf8')).toBe(SCENARIO);
   });

@@ -11,7 +11,7 @@ export interface OutputOptions {
   readonly replacesStdout?: boolean;
 }
 
-/** Both methods throw if the file is already in use. The message completes "FILE cannot be written (...)". */
+/** Both methods throw if the file is already in use. The message completes "Cannot write FILE: ...". */
 export interface FileGuard {
   /** `file` is an open descriptor, and `name` is what messages call it. */
   addInput(file: number, name: string): void;
@@ -37,11 +37,11 @@ export function createFileGuard(stdout: number): FileGuard {
   const refuseIfUsed = (id: string, uses: ReadonlyMap<string, string>, role: string): void => {
     const name = uses.get(id);
     if (name === undefined) return;
-    throw new Error(`it is the same file as the ${role} ${name}; choose another output file`);
+    throw new Error(`it is the same file as the ${role} ${name}. Choose a different output file`);
   };
   const refuseIfStdout = (id: string): void => {
     if (id !== redirected) return;
-    throw new Error('stdout is redirected to the same file; choose another output file');
+    throw new Error('stdout is redirected to the same file. Choose a different output file');
   };
   return {
     addInput(file, name) {

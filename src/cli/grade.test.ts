@@ -46,7 +46,7 @@ it('prints what came of each answer, and how many there are', async () => {
   });
   const solved = pile.expected.filter((one) => one.solved).length;
   const all = pile.expected.length;
-  expect(said).toContain('Skipped, no link: Student 6: I could not do it.');
+  expect(said).toContain('Skipped (no link): Student 6: I could not do it.');
   expect(said).toContain(`Answers: ${all}, solved: ${solved}, lines without a link: 15.`);
 });
 
@@ -75,7 +75,7 @@ it.each(['', 'Nobody did it.', 'Name,Link\nAda,\n'])(
   async (text) => {
     const { code, out, said } = await sim(['lesson.json', '-'], text);
     expect({ code, out }).toEqual({ code: 2, out: '' });
-    expect(said).toContain('It contains no link to a run.');
+    expect(said).toContain('The file contains no answer links.');
   },
 );
 

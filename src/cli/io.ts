@@ -12,12 +12,16 @@ import { openSink } from './sink';
 export type { LineSink };
 
 export interface Io {
-  /** Writes to stdout: JSON only. */
+  /** Writes to stdout. */
   out(text: string): void;
   /** Writes a line to stderr: words for a person. */
   say(line: string): void;
-  /** Replaces the line that tells how far something is; absent where no person looks on. */
-  readonly progress?: (text: string) => void;
+  /** Present only if stderr is a terminal. */
+  readonly terminal?: {
+    readonly columns: number;
+    /** Replaces the status line, which holds the progress bar. An empty string erases it. */
+    readonly setStatus: (text: string) => void;
+  };
   /** The bytes of a file, or of stdin for `-`, at most `bytesMax` of them. Rejects with `code`. */
   read(path: string, bytesMax: number): Promise<Uint8Array>;
   /**
@@ -81,7 +85,9 @@ async function readNear(
     const bytes = await readFile(there, bytesMax, guard).catch((other: unknown) => {
       throw isMissing(other) ? error : other;
     });
-    process.stderr.write(`Note: There is no ${path} here; ${there} is read.\n`);
+    process.stderr.write(
+      `Note: ${path} is not in the current directory. Using ${there} instead.\n`,
+    );
     return bytes;
   }
 }
@@ -89,17 +95,24 @@ async function readNear(
 /** The real streams and files. `root`: the folder of the project. */
 export function processIo(root: string): Io {
   const guard = createFileGuard(STDOUT);
+  // Some pseudo-terminals report a width of 0.
+  const columns = process.stderr.columns || 80;
+  let hasStatus = false;
+  const setStatus = (text: string): void => {
+    // A line that wraps could not be erased.
+    if (hasStatus || text !== '') process.stderr.write(`\r\u001b[K${text.slice(0, columns - 1)}`);
+    hasStatus = text !== '';
+  };
   return {
     out: (text) => {
+      setStatus('');
       process.stdout.write(text);
     },
     say: (line) => {
+      setStatus('');
       process.stderr.write(`${line}\n`);
     },
-    ...(process.stderr.isTTY && {
-      // Back to the start of the line and clear it; the line of the next `say` begins clean.
-      progress: (text: string) => void process.stderr.write(`\r\u001b[K${text}`),
-    }),
+    ...(process.stderr.isTTY && { terminal: { columns, setStatus } }),
     read: (path, bytesMax) =>
       path === '-' ? readStdin(bytesMax, guard) : readNear(path, bytesMax, root, guard),
     lines: async (path, options) => {

@@ -219,23 +219,23 @@ describe('lab', () => {
   });
 
   it.each([
-    [[], /^lab needs --runs N: how many seeds to run\.$/],
-    [['--runs', '0'], /^--runs must be a whole number from 1 to 200000, not 0\.$/],
-    [['--runs', '1.5'], /^--runs must be a whole number/],
-    [['--runs', '3', '--jobs', '0'], /^--jobs must be a whole number from 1 to 64, not 0\.$/],
-    [['--runs', '3', '--first-seed', '-1'], /^The option --first-seed needs a value|^--first-seed/],
+    [[], /^'lab' requires --runs <n>/],
+    [['--runs', '0'], /^--runs must be an integer from 1 to 200000, not '0'\.$/],
+    [['--runs', '1.5'], /^--runs must be an integer/],
+    [['--runs', '3', '--jobs', '0'], /^--jobs must be an integer from 1 to 64, not '0'\.$/],
+    [['--runs', '3', '--first-seed', '-1'], /^--first-seed must be an integer .* not '-1'/],
     [
       ['--runs', '3', '--election', 'best'],
       /^--election must be fault, first, last, all or a number/,
     ],
-    [['--runs', '3', '--claims=yes'], /^The option --claims takes no value\.$/],
+    [['--runs', '3', '--claims=yes'], /^Option '--claims' does not take a value\./],
     [['--runs', '3', '--election', '0'], /^--election must be/],
-    [['--runs', '3', '--shard', '3/2'], /^--shard must be which part of how many/],
+    [['--runs', '3', '--shard', '3/2'], /^--shard must have the form i\/n/],
     [
       ['--runs', '3', '--shard', '1/4'],
-      /^--shard 1\/4: there are only 3 runs, fewer than parts\.$/,
+      /^--shard 1\/4 requires at least 4 runs, but --runs is 3\.$/,
     ],
-    [['--runs', '3', '--csv', '/nowhere/x'], /^\/nowhere\/x cannot be written \(no such folder\)/],
+    [['--runs', '3', '--csv', '/nowhere/x'], /^Cannot write \/nowhere\/x: no such folder/],
   ])('is called wrongly with %j', async (options, words) => {
     const { code, out, said } = await sim(['lab', '-', ...options]);
     expect([code, out]).toEqual([1, '']);
@@ -297,7 +297,7 @@ describe('lab on threads', () => {
         .replaceAll('40', '3')
         .split('\n');
       await expect(shell(run)).rejects.toThrow();
-      await expect(shell(merge)).rejects.toThrow(/shard-2\.json breaks off/);
+      await expect(shell(merge)).rejects.toThrow(/shard-2\.json is truncated/);
       await shell(again);
       await shell(merge);
       one ??= labOnThreads(1);

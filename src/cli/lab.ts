@@ -2,7 +2,7 @@
  * `lab`: one scenario under many seeds, on worker threads, and how its elections spread. The figures
  * are the same however many workers there are; only the time differs.
  */
-import type { ClaimReport } from '../lab/claims';
+import type { Stopped } from '../lab/batch';
 import type { LabFile } from '../lab/merge';
 import { csvLines } from '../lab/csv';
 import { runLab } from '../lab/lab';
@@ -13,9 +13,18 @@ import { versionsNow } from '../scenario/versions';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
+import { printOutput } from './output';
+import { summarizeLab } from './summaries';
 import type { ManyRuns } from './manyRuns';
 import { EXIT, usage } from './exit';
-import { electionOption, manyRuns, poolOf, reportOutcomes, sayStopped } from './manyRuns';
+import {
+  electionOption,
+  formatOutcomes,
+  formatShare,
+  formatStopped,
+  manyRuns,
+  poolOf,
+} from './manyRuns';
 import { printWithRows } from './rows';
 import { withOptions } from './run';
 import { openSource } from './source';
@@ -27,18 +36,17 @@ function shardOf(all: ManyRuns, text: string | undefined): ManyRuns {
   const [, index = '', count = ''] = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text) ?? [];
   const [part, parts] = [Number(index), Number(count)];
   if (part < 1 || part > parts) {
-    throw usage(`--shard must be which part of how many, from 1/${parts || 40} on, not ${text}.`);
+    throw usage(`--shard must have the form i/n with i from 1 to n, such as 3/40, not '${text}'.`);
   }
   if (parts > all.runs) {
-    throw usage(`--shard ${text}: there are only ${all.runs} runs, fewer than parts.`);
+    throw usage(`--shard ${text} requires at least ${parts} runs, but --runs is ${all.runs}.`);
   }
   const before = Math.floor((all.runs * (part - 1)) / parts);
   const runs = Math.floor((all.runs * part) / parts) - before;
   return { ...all, firstSeed: all.firstSeed + before, runs };
 }
 
-/** Prints a report as `lab` and `merge` do. */
-export function printReport(file: LabFile, io: Io): void {
+function printJson(file: LabFile, io: Io): void {
   const { runs, unfinished, outcomes, election, scenario, made, perRun, ...rest } = file;
   printWithRows(
     { runs, unfinished, outcomes, election, scenario, made, ...rest },
@@ -49,18 +57,31 @@ export function printReport(file: LabFile, io: Io): void {
   io.out('\n');
 }
 
-/** Says which claims broke though they should hold, and returns how the command ends for it. */
-export function sayBroken(claims: readonly ClaimReport[], runs: number, io: Io): ExitCode {
-  const wrong = claims.filter(({ bugs, stalled }) => bugs + stalled > 0);
-  for (const { id, bugs, stalled, firstSeed } of wrong) {
-    io.say(`${id}: broken in ${bugs + stalled} of ${runs} runs, first with seed ${firstSeed}.`);
-  }
-  if (wrong.some(({ bugs }) => bugs > 0)) return EXIT.safety;
-  return wrong.length > 0 ? EXIT.liveness : EXIT.fine;
+/** Prints the report of `lab` or `merge`, and returns the exit code for it. */
+export function printReport(
+  file: LabFile,
+  stopped: readonly Stopped[],
+  args: Args,
+  io: Io,
+): ExitCode {
+  const violated = (file.claims ?? []).filter(({ bugs, stalled }) => bugs + stalled > 0);
+  const violations = violated.map(
+    ({ id, bugs, stalled, firstSeed }) =>
+      `Property ${id} was violated in ${formatShare(bugs + stalled, file.runs)}, first with seed ${firstSeed}.`,
+  );
+  printOutput(args, io, {
+    json: () => printJson(file, io),
+    summarize: (width) => summarizeLab(file, width),
+    findings: [...formatOutcomes(file), ...formatStopped(stopped), ...violations],
+  });
+  if (violated.some(({ bugs }) => bugs > 0)) return EXIT.safety;
+  if (violated.length > 0) return EXIT.liveness;
+  return stopped.length > 0 ? EXIT.budget : EXIT.fine;
 }
 
 /** `lab FILE-or-LINK --runs N ...`: prints measures and one row for each election that was asked for. */
-export async function lab({ given, options, flags }: Args, io: Io): Promise<ExitCode> {
+export async function lab(args: Args, io: Io): Promise<ExitCode> {
+  const { given, options, flags } = args;
   const [source = ''] = given;
   const { runs, firstSeed, workers } = shardOf(manyRuns('lab', options), options['shard']);
   const asked = electionOption(options['election']);
@@ -81,15 +102,11 @@ export async function lab({ given, options, flags }: Args, io: Io): Promise<Exit
     properties: await loadProperties(algorithm.id, algorithm.workload?.id),
   };
   const order = { scenario, runs, firstSeed, election, ...properties };
-  const { report, stopped } = await runLab(order, poolOf(workers, io));
+  const { report, stopped } = await runLab(order, poolOf(workers, runs, io));
   if (sink !== null) {
     for (const line of csvLines(report.perRun)) await sink.line(line);
     await sink.close();
   }
   const file = { ...report, election, scenario, made: versionsNow(algorithm) };
-  printReport(file, io);
-  reportOutcomes(file, io);
-  sayStopped(stopped, io);
-  const judged = sayBroken(report.claims ?? [], runs, io);
-  return judged === EXIT.fine && stopped.length > 0 ? EXIT.budget : judged;
+  return printReport(file, stopped, args, io);
 }

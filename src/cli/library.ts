@@ -26,7 +26,7 @@ export interface RunOptions {
 /** What was given is no scenario; `problems` says what is wrong where. */
 export class Refused extends Error {
   constructor(readonly problems: readonly Problem[]) {
-    super(['This cannot be run.', ...problems.map(problemLine)].join('\n'));
+    super(['The scenario is invalid:', ...problems.map(problemLine)].join('\n'));
     this.name = 'Refused';
   }
 }

@@ -6,35 +6,45 @@ import { versionsNow, withVersions } from '../scenario/versions';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
+import { printOutput } from './output';
+import { summarizeScenario } from './summaries';
 import { EXIT, problemLine, refused, usage } from './exit';
 import { compareWithLink } from './reproduced';
 import { openSource } from './source';
 
 /** An address without the fragment it may have. */
 export function baseOf(text: string): string {
-  if (!URL.canParse(text)) throw usage(`--base must be a whole address, not ${text}.`);
+  if (!URL.canParse(text))
+    throw usage(
+      `--base must be an absolute URL, such as https://example.org/conclave/, not '${text}'.`,
+    );
   const url = new URL(text);
   url.hash = '';
   return url.href;
 }
 
 /** `link FILE [--base URL]`: prints `{"link": "#s=..."}`, with the address before it if one is given. */
-export async function link({ given, options }: Args, io: Io): Promise<ExitCode> {
+export async function link(args: Args, io: Io): Promise<ExitCode> {
+  const { given, options } = args;
   const [source = ''] = given;
   const base = options['base'] === undefined ? '' : baseOf(options['base']);
   const { scenario, algorithm } = await openSource(source, io);
   const encoded = encodeLink({ scenario, made: versionsNow(algorithm) });
-  if (!encoded.ok) throw refused('The scenario', encoded.problems, 'made a link');
+  if (!encoded.ok) throw refused('The scenario', encoded.problems, 'converted to a share link');
   for (const note of encoded.notes ?? []) io.say(`Note: ${problemLine(note)}`);
-  io.out(`${JSON.stringify({ link: base + encoded.value }, null, 2)}\n`);
+  const url = base + encoded.value;
+  printOutput(args, io, { json: { link: url }, summarize: () => [url] });
   return EXIT.fine;
 }
 
 /** `open LINK`: prints its scenario as a file, with the link's versions; says whether its run comes out the same here. */
-export async function open({ given }: Args, io: Io): Promise<ExitCode> {
-  const [source = ''] = given;
+export async function open(args: Args, io: Io): Promise<ExitCode> {
+  const [source = ''] = args.given;
   const loaded = await openSource(source, io);
   const file = withVersions(loaded.scenario, loaded.made ?? versionsNow(loaded.algorithm));
-  io.out(`${JSON.stringify(file, null, 2)}\n`);
+  printOutput(args, io, {
+    json: file,
+    summarize: (width) => summarizeScenario(loaded.scenario, width),
+  });
   return compareWithLink(loaded, io) ? EXIT.fine : EXIT.nondeterminism;
 }

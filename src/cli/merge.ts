@@ -5,8 +5,7 @@ import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
 import { usage } from './exit';
-import { printReport, sayBroken } from './lab';
-import { reportOutcomes } from './manyRuns';
+import { printReport } from './lab';
 import { readText } from './source';
 
 /** Two hundred thousand runs with a long row each. */
@@ -35,19 +34,17 @@ async function reportIn(name: string, io: Io): Promise<LabFile> {
   try {
     value = JSON.parse(text);
   } catch {
-    throw usage(`${name} breaks off or is no JSON: run that shard again.`);
+    throw usage(`${name} is truncated or is not valid JSON. Rerun that shard.`);
   }
-  if (!isReport(value)) throw usage(`${name} is no report of \`sim lab\`.`);
+  if (!isReport(value)) throw usage(`${name} is not a report from the 'lab' subcommand.`);
   return value;
 }
 
 /** `merge REPORT ...`: prints one report of all. */
-export async function merge({ given }: Args, io: Io): Promise<ExitCode> {
+export async function merge(args: Args, io: Io): Promise<ExitCode> {
   const shards = [];
-  for (const name of given) shards.push({ name, file: await reportIn(name, io) });
+  for (const name of args.given) shards.push({ name, file: await reportIn(name, io) });
   const whole = merged(shards);
   if (typeof whole === 'string') throw usage(whole);
-  printReport(whole, io);
-  reportOutcomes(whole, io);
-  return sayBroken(whole.claims ?? [], whole.runs, io);
+  return printReport(whole, [], args, io);
 }

@@ -2,7 +2,7 @@
  * Options that npm has taken for itself: `npm run sim run x.json --seed 3` lacks the `--` after which npm hands on what
  * it is given, and would make another run than was asked for. What npm took stands in the environment.
  */
-import type { Signature } from './args';
+import type { Command } from 'commander';
 
 export type Environment = { readonly [name: string]: string | undefined };
 
@@ -21,33 +21,35 @@ const typed = (word: string): string =>
  * the value of an option along, others leave it among the words.
  */
 export function lineMeant(
-  verb: Signature & { readonly name: string },
+  subcommand: Command,
   words: readonly string[],
   env: Environment,
-  valueWords: { readonly [option: string]: string },
 ): string | null {
   if (env['npm_lifecycle_event'] !== 'sim') return null;
-  const lost = (names: readonly string[] = []): readonly (readonly [string, string])[] =>
-    names.flatMap((name) => {
-      const value = taken(env, name);
+  const lost = (takesValue: boolean): readonly (readonly [string, string])[] =>
+    subcommand.options.flatMap((option) => {
+      const name = option.name();
+      const value = option.required === takesValue && taken(env, name);
       return value && name !== OF_NPM ? [[name, value] as const] : [];
     });
-  const options = lost(verb.options);
-  const flags = lost(verb.flags);
+  const options = lost(true);
+  const flags = lost(false);
   if (options.length + flags.length === 0) return null;
   // A word behind a flag may have been taken for its value.
   const all = [...flags.flatMap(([, value]) => (value === 'true' ? [] : [value])), ...words];
   const without = options.filter(([, value]) => value === 'true');
-  const left = all.slice(Math.max(verb.given.length, all.length - without.length));
+  const left = all.slice(
+    Math.max(subcommand.registeredArguments.length, all.length - without.length),
+  );
   const valueOf = (name: string, value: string): string => {
     if (value !== 'true') return typed(value);
     // Of several nobody knows any more which was whose.
-    return without.length === 1 && left[0] !== undefined
-      ? typed(left[0])
-      : (valueWords[name] ?? 'VALUE');
+    if (without.length === 1 && left[0] !== undefined) return typed(left[0]);
+    const { flags: syntax = '' } = subcommand.options.find((one) => one.name() === name) ?? {};
+    return syntax.replace(/.*<(.*)>/, '$1').toUpperCase();
   };
   return [
-    verb.name,
+    subcommand.name(),
     ...all.slice(0, all.length - left.length).map(typed),
     ...options.map(([name, value]) => `--${name} ${valueOf(name, value)}`),
     ...flags.map(([name]) => `--${name}`),

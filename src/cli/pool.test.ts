@@ -81,10 +81,10 @@ describe('a pool of threads', () => {
   it('gives up where a thread dies twice, and says at what', async () => {
     const deadly = jobs.map((job) => (job.n === 4 ? { ...job, dies: 9 } : job));
     await expect(pool(deadly, 2)).rejects.toThrow(
-      'A worker thread stopped twice at the same work (part 5 of 12): it ended with code 3',
+      'A worker thread crashed twice on job 5 of 12: exit code 3',
     );
     const throwing = jobs.map((job) => (job.n === 0 ? { ...job, throws: true } : job));
-    await expect(pool(throwing, 2)).rejects.toThrow(/stopped twice.*out of the blue/);
+    await expect(pool(throwing, 2)).rejects.toThrow(/crashed twice.*out of the blue/);
   });
 
   it('passes on what a job itself fails with, without trying again', async () => {
@@ -96,6 +96,6 @@ describe('a pool of threads', () => {
   });
 
   it('knows its kinds', async () => {
-    await expect(runJobs('tea', [{}], 1)).rejects.toThrow('There is no kind of job called tea');
+    await expect(runJobs('tea', [{}], 1)).rejects.toThrow("Unknown job type 'tea'");
   });
 });

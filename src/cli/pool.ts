@@ -12,8 +12,8 @@ import { WORKER_DATA, perform } from './worker';
 const DEATHS_MAX = 2;
 
 export interface PoolOptions {
-  /** Called whenever a job is done. */
-  readonly onDone?: (done: number, of: number) => void;
+  /** Called whenever a job finishes. `job` is its index. */
+  readonly onDone?: (done: number, of: number, job: number) => void;
   /** Starts a thread; default: this very bundle, whose `main.ts` sees that it is a worker. */
   readonly start?: () => Worker;
 }
@@ -44,7 +44,7 @@ class Board<T> {
   put(job: number, answer: T): void {
     this.answers[job] = answer;
     this.done += 1;
-    this.onDone?.(this.done, this.jobs.length);
+    this.onDone?.(this.done, this.jobs.length, job);
   }
 
   /** A thread died with this job: another one tries it once more. Throws if that was the other. */
@@ -52,7 +52,7 @@ class Board<T> {
     const deaths = (this.deaths.get(job) ?? 0) + 1;
     if (deaths >= DEATHS_MAX) {
       const which = `${job + 1} of ${this.jobs.length}`;
-      throw new Error(`A worker thread stopped twice at the same work (part ${which}): ${why}`);
+      throw new Error(`A worker thread crashed twice on job ${which}: ${why}`);
     }
     this.deaths.set(job, deaths);
     this.again.push(job);
@@ -80,7 +80,7 @@ class Thread {
     worker.on('message', (answered: Answered) => this.hear(answered));
     worker.on('messageerror', (error) => this.die(error.message));
     worker.on('error', (error: Error) => this.die(error.message));
-    worker.on('exit', (code) => this.die(`it ended with code ${code}`));
+    worker.on('exit', (code) => this.die(`exit code ${code}`));
   }
 
   /** Resolves to the answer. Rejects with `Died` if the thread is dead or dies of it. */

@@ -54,7 +54,7 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
     const { code, said } = await sim(verb, { at: { event: EVENT, hash: hashAt(EVENT) } });
     expect({ code, said }).toEqual({
       code: 0,
-      said: "The link's run is reproduced up to event 150.",
+      said: 'The shared run was reproduced up to event 150.',
     });
   });
 
@@ -67,9 +67,9 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
     const { code, said, out } = await sim(verb, { at: { event: EVENT, hash: WRONG } });
     expect(code).toBe(13);
     expect(said).toMatch(
-      /differs from the link's before event 150, though the versions are the same/,
+      /diverges from the shared run before event 150, although the versions match/,
     );
-    expect(said).toMatch(/Run twice here it is the same/);
+    expect(said).toMatch(/Two local runs gave identical results/);
     // What was asked for is printed all the same.
     expect(JSON.parse(out)).toBeTypeOf('object');
   });
@@ -77,14 +77,14 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
   it('ends with 13 where the run has not so many events', async () => {
     const { code, said } = await sim(verb, { at: { event: 99_999, hash: WRONG } });
     expect(code).toBe(13);
-    expect(said).toMatch(/copied at event 99999; its run ends here before/);
+    expect(said).toMatch(/points to event 99999, but the run ends before/);
   });
 
   it('takes a difference of other versions for what it is', async () => {
     const { code, said } = await sim(verb, { made: OLDER, at: { event: EVENT, hash: WRONG } });
     expect(code).toBe(0);
     expect(said).toMatch(
-      /^The link was made with other versions \(engine 99, algorithm 1; here engine \d+, algorithm \d+\); its run differs here before event 150\.$/m,
+      /^The link was created with engine 99, algorithm 1\. This version of Conclave has engine \d+, algorithm \d+\.\nThe run diverges from the shared run before event 150\.$/m,
     );
   });
 
@@ -92,7 +92,9 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
     const at = { event: EVENT, hash: hashAt(EVENT) };
     const { code, said } = await sim(verb, { made: OLDER, at });
     expect(code).toBe(0);
-    expect(said).toMatch(/made with other versions .*; its run is reproduced up to event 150\.$/);
+    expect(said).toMatch(
+      /created with engine 99.*\nThe shared run was reproduced up to event 150\.$/,
+    );
   });
 });
 
@@ -102,7 +104,7 @@ describe('run', () => {
     const { code, said } = await sim('run', { at }, '--until', '50');
     expect({ code, said }).toEqual({
       code: 0,
-      said: "The link's run is reproduced up to event 150.",
+      said: 'The shared run was reproduced up to event 150.',
     });
   });
 

@@ -25,8 +25,8 @@ function sayWhere({ scenario, algorithm }: Loaded, events: number, io: Io): void
   const divergence = firstDivergence(again(), again());
   io.say(
     divergence === null
-      ? 'Run twice here it is the same, so it is the link that was changed, or another engine that made it.'
-      : `Run twice here it is not even the same as itself. ${divergenceText(divergence)}`,
+      ? 'Two local runs gave identical results, so the link was probably edited or created by a modified version of Conclave.'
+      : `Two local runs gave different results, which is a bug in Conclave. ${divergenceText(divergence)}`,
   );
 }
 
@@ -36,26 +36,21 @@ export function compareWithLink(loaded: Loaded, io: Io): boolean {
   if (at === undefined || made === null) return true;
   const { event } = at;
   const isForeign = otherVersions(made, algorithm);
-  const whose = isForeign
-    ? `The link was made with other versions (${versions(made)}; here ${versions(versionsNow(algorithm))}); its run`
-    : "The link's run";
-  const came = reproduce(scenario, algorithm, at);
-  if (came === 'reproduced') {
-    io.say(`${whose} is reproduced up to event ${event}.`);
-    return true;
-  }
   if (isForeign) {
-    const how = came === 'ended' ? 'ends here before' : 'differs here before';
-    io.say(`${whose} ${how} event ${event}.`);
-    return true;
-  }
-  if (came === 'ended') {
-    io.say(`The link was copied at event ${event}; its run ends here before.`);
-  } else {
     io.say(
-      `The run differs from the link's before event ${event}, though the versions are the same.`,
+      `The link was created with ${versions(made)}. This version of Conclave has ${versions(versionsNow(algorithm))}.`,
     );
   }
-  sayWhere(loaded, event, io);
-  return false;
+  const came = reproduce(scenario, algorithm, at);
+  if (came === 'reproduced') {
+    io.say(`The shared run was reproduced up to event ${event}.`);
+    return true;
+  }
+  io.say(
+    came === 'ended'
+      ? `The link points to event ${event}, but the run ends before that event.`
+      : `The run diverges from the shared run before event ${event}${isForeign ? '' : ', although the versions match'}.`,
+  );
+  if (!isForeign) sayWhere(loaded, event, io);
+  return isForeign;
 }

@@ -15,6 +15,8 @@ import { eventsOf } from '../session/traceEvents';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
+import { printOutput } from './output';
+import { summarizeRun } from './summaries';
 import { numberOption } from './args';
 import { EXIT, usage } from './exit';
 import { compareWithLink } from './reproduced';
@@ -36,19 +38,25 @@ export function withOptions({ scenario, algorithm }: Loaded, options: Args['opti
   throw usage(`--seed must be plain text of at most ${LABEL_POINTS_MAX} characters.`);
 }
 
-/** Says what is not as it should be; nothing if all is well. */
-function sayFailures(summary: Summary, session: Session, io: Io): void {
-  const { ended } = session;
-  if (ended?.reason === 'error') {
-    io.say(`The simulator failed at ${ended.us / 1000} ms: ${ended.detail}`);
-  }
+function formatFindings(summary: Summary, { deviations, ended }: Session): string[] {
+  const lines = deviations
+    .filter(({ isRoutine }) => !isRoutine)
+    .map(
+      ({ us, text }) =>
+        `Note: After ${us / 1000} ms, the real system may behave differently. ${text}`,
+    );
+  if (ended?.reason === 'error')
+    lines.push(`Internal error at ${ended.us / 1000} ms: ${ended.detail}`);
   for (const { id, verdict, why } of summary.properties) {
-    if (verdict === 'bug' || verdict === 'stalled') io.say(`${id}: ${verdict}. ${why}`);
+    if (verdict === 'bug' || verdict === 'stalled')
+      lines.push(`Property ${id} was violated: ${why}`);
   }
   if (ended !== null && isGuardReason(ended.reason)) {
-    const limit = GUARD_TEXT[ended.reason];
-    io.say(`Stopped at ${ended.us / 1000} ms: the run reached its limit of ${limit}.`);
+    lines.push(
+      `The run stopped at ${ended.us / 1000} ms because it reached the limit of ${GUARD_TEXT[ended.reason]}.`,
+    );
   }
+  return lines;
 }
 
 function* traceLines(session: Session): Generator<string> {
@@ -56,7 +64,8 @@ function* traceLines(session: Session): Generator<string> {
 }
 
 /** `run FILE-or-LINK [--seed S] [--until MS] [--trace OUT.ndjson]`: prints the summary. */
-export async function run({ given, options }: Args, io: Io): Promise<ExitCode> {
+export async function run(args: Args, io: Io): Promise<ExitCode> {
+  const { given, options } = args;
   const [source = ''] = given;
   const loaded = await openSource(source, io);
   const scenario = withOptions(loaded, options);
@@ -65,12 +74,11 @@ export async function run({ given, options }: Args, io: Io): Promise<ExitCode> {
   if (options['trace'] !== undefined) await writeLines(options['trace'], traceLines(session), io);
   const isSame = options['seed'] !== undefined || compareWithLink(loaded, io);
   const summary = summarise(session);
-  io.out(`${JSON.stringify(summary, null, 2)}\n`);
-  for (const { us, text, isRoutine } of session.deviations) {
-    if (!isRoutine)
-      io.say(`Note: From ${us / 1000} ms on, the real system may behave differently. ${text}`);
-  }
-  sayFailures(summary, session, io);
+  printOutput(args, io, {
+    json: summary,
+    summarize: (width) => summarizeRun(summary, width),
+    findings: formatFindings(summary, session),
+  });
   const code = exitCodeOf(summary);
   return isSame || code === EXIT.crash ? code : EXIT.nondeterminism;
 }

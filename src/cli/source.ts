@@ -1,6 +1,11 @@
 /**
- * What a verb is given to open: a file, `-` for stdin, or a link; a file may hold a link too, in whatever text.
+ * What a verb is given to open: a file, a library ID, `-` for stdin, or a link; a file may hold a link too, in whatever text.
  */
+import type { LoadedLesson } from '../lessons/index';
+import { readLessonLink, readLessonText, shelf } from '../lessons/index';
+import { looksLikeLessonLink } from '../lessons/link';
+import { findEntry, library } from '../scenario/library';
+import { nearest } from '../scenario/nearest';
 import type { Loaded } from '../scenario/load';
 import type { Result } from '../scenario/types';
 import { textIn } from '../scenario/bytes';
@@ -8,21 +13,27 @@ import { FILE_BYTES_MAX } from '../scenario/limits';
 import { loadLink, loadText, looksLikeLink } from '../scenario/load';
 import { findVersionWarning } from '../scenario/versionWarning';
 import type { Io } from './io';
-import { problemLine, refused, usage } from './exit';
+import { calledAs } from './called';
+import { EXIT, Ended, problemLine, refused, usage } from './exit';
 
 /** How a source is called in sentences. */
 function nameOf(source: string): string {
-  if (looksLikeLink(source)) return 'The link';
-  return source === '-' ? 'The scenario on stdin' : source;
+  if (looksLikeLink(source) || looksLikeLessonLink(source)) return 'The link';
+  return source === '-' ? 'The input on stdin' : source;
 }
 
-/** The one sentence for a file that cannot be read. */
-function unreadable(source: string, error: unknown): string {
+/** There is no file with this name, so the name may be a library ID. */
+class MissingFile extends Ended {}
+
+function toReadError(source: string, error: unknown): Ended {
   const code: unknown = error instanceof Error && 'code' in error ? error.code : undefined;
-  if (code === 'ENOENT') return `There is no file ${source}.`;
-  if (code === 'EISDIR') return `${source} is a folder, not a file.`;
-  if (code === 'EACCES' || code === 'EPERM') return `${source} may not be read.`;
-  return `${source} could not be read (${error instanceof Error ? error.message : 'no reason'}).`;
+  if (code === 'ENOENT' || code === 'ENOTDIR')
+    return new MissingFile(EXIT.usage, [`File not found: ${source}`]);
+  if (code === 'EISDIR')
+    return new MissingFile(EXIT.usage, [`${source} is a directory, not a file.`]);
+  if (code === 'EACCES' || code === 'EPERM')
+    return usage(`Cannot read ${source}: permission denied.`);
+  return usage(`Cannot read ${source}: ${error instanceof Error ? error.message : String(error)}.`);
 }
 
 /** The bytes of a file or of stdin, at most so many. A file that cannot be read is the caller's mistake. */
@@ -30,7 +41,7 @@ export async function bytesOf(source: string, bytesMax: number, io: Io): Promise
   try {
     return await io.read(source, bytesMax);
   } catch (error) {
-    throw usage(unreadable(source, error));
+    throw toReadError(source, error);
   }
 }
 
@@ -53,8 +64,65 @@ export async function textOf(
   throw refused(nameOf(source), text.problems);
 }
 
+/** Null if there is no such file. */
+export async function readIfExists(source: string, io: Io): Promise<string | null> {
+  try {
+    return await textOf(source, io);
+  } catch (error) {
+    if (error instanceof MissingFile) return null;
+    throw error;
+  }
+}
+
+/** Also finds the ID when only one half of it was typed, as in `split-vote` or `raft`. */
+function findSimilarId(source: string, ids: readonly string[]): string | null {
+  const typed = source.toLowerCase().replace(/\.json$/, '');
+  const byName = ids.find((id) => id.endsWith(`/${typed}`));
+  return byName ?? nearest(typed, ids) ?? ids.find((id) => id.startsWith(source)) ?? null;
+}
+
+/** The error for a name that is neither a file nor one of the library's IDs. */
+export function createNotFoundError(
+  source: string,
+  kind: string,
+  items: readonly { readonly id: string }[],
+): Ended {
+  const similar = findSimilarId(
+    source,
+    items.map(({ id }) => id),
+  );
+  return new Ended(EXIT.usage, [
+    `No file or built-in ${kind} is named '${source}'.${similar === null ? '' : ` Did you mean '${similar}'?`}`,
+    `Run '${calledAs()} list --format text' to see the library IDs.`,
+  ]);
+}
+
 async function load(source: string, io: Io): Promise<Result<Loaded>> {
-  return looksLikeLink(source) ? loadLink(source) : loadText(await textOf(source, io));
+  if (looksLikeLink(source)) return loadLink(source);
+  const text = await readIfExists(source, io);
+  if (text !== null) return loadText(text);
+  const entry = await findEntry(source);
+  if (entry === null) throw createNotFoundError(source, 'scenario', await library());
+  const loaded = entry.load();
+  return loaded.ok ? { ok: true, value: { ...loaded.value, made: null } } : loaded;
+}
+
+async function loadLesson(source: string, io: Io): Promise<Result<LoadedLesson>> {
+  const text = looksLikeLessonLink(source) ? source : await readIfExists(source, io);
+  if (text !== null) return looksLikeLessonLink(text) ? readLessonLink(text) : readLessonText(text);
+  const lessons = await shelf();
+  const entry = lessons.find(({ id }) => id === source);
+  if (entry === undefined) throw createNotFoundError(source, 'lesson', lessons);
+  return { ok: true, value: await entry.load() };
+}
+
+/** Like `openSource`, for a lesson. */
+export async function openLesson(source: string, io: Io): Promise<LoadedLesson> {
+  const loaded = await loadLesson(source, io);
+  if (!loaded.ok)
+    throw refused(source === '-' ? 'The lesson on stdin' : nameOf(source), loaded.problems);
+  for (const note of loaded.notes ?? []) io.say(`Note: ${problemLine(note)}`);
+  return loaded.value;
 }
 
 /** Opens a source. Notes go to stderr; throws `Ended` where it cannot be opened. */
@@ -67,7 +135,7 @@ export async function openSource(source: string, io: Io): Promise<Loaded> {
   const others = loaded.value.beside?.map(({ algorithm }) => algorithm.id) ?? [];
   if (others.length > 0) {
     const all = [loaded.value.algorithm.id, ...others].join(' and ');
-    io.say(`Note: The link compares ${all}; only the first run is taken.`);
+    io.say(`Note: The link compares ${all}. Only the first scenario is used.`);
   }
   return loaded.value;
 }

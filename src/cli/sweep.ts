@@ -12,9 +12,11 @@ import { versionsNow } from '../scenario/versions';
 import type { Args } from './args';
 import type { ExitCode } from './exit';
 import type { Io } from './io';
+import { printOutput } from './output';
+import { summarizeSweep } from './summaries';
 import { numberOption } from './args';
 import { EXIT, refused, usage } from './exit';
-import { electionOption, manyRuns, poolOf, reportOutcomes, sayStopped } from './manyRuns';
+import { electionOption, formatOutcomes, formatStopped, manyRuns, poolOf } from './manyRuns';
 import { openSource } from './source';
 
 /** More would be read by nobody, and each is a lab of its own. */
@@ -22,12 +24,13 @@ const VALUES_MAX = 100;
 
 /** `--over NAME=a,b,c`. */
 function overOption(text: string | undefined): { name: string; values: readonly Json[] } {
-  const example = 'for example --over nodes=3,5,7';
-  if (text === undefined) throw usage(`sweep needs --over NAME=a,b,c: ${example}.`);
+  const example = 'For example: --over nodes=3,5,7';
+  if (text === undefined) throw usage(`'sweep' requires --over <name=a,b,c>. ${example}`);
   const [, name = '', list = ''] = /^([A-Za-z.]+)=(.+)$/.exec(text) ?? [];
   const values = valuesOf(list);
-  if (values.length === 0) throw usage(`--over must be a name and its values, ${example}.`);
-  if (values.length > VALUES_MAX) throw usage(`--over has more than ${VALUES_MAX} values.`);
+  if (values.length === 0)
+    throw usage(`--over must be a parameter name and a list of values. ${example}`);
+  if (values.length > VALUES_MAX) throw usage(`--over accepts at most ${VALUES_MAX} values.`);
   return { name, values };
 }
 
@@ -35,11 +38,12 @@ function overOption(text: string | undefined): { name: string; values: readonly 
 function valid(document: object, { algorithm }: Loaded, what: string): Scenario {
   const result = validate(document, algorithm, 'link');
   if (result.ok) return result.value;
-  throw refused(`The scenario with ${what}`, result.problems);
+  throw refused(`The scenario with ${what}`, result.problems, 'run');
 }
 
 /** `sweep FILE-or-LINK --over NAME=a,b,c --runs N ...`: prints measures for each value. */
-export async function sweep({ given, options, flags }: Args, io: Io): Promise<ExitCode> {
+export async function sweep(args: Args, io: Io): Promise<ExitCode> {
+  const { given, options, flags } = args;
   const [source = ''] = given;
   const { workers, ...seeds } = manyRuns('sweep', options);
   const asked = electionOption(options['election']);
@@ -51,7 +55,7 @@ export async function sweep({ given, options, flags }: Args, io: Io): Promise<Ex
     valid(
       { ...changed(loaded.scenario, name, value), ...untilMs },
       loaded,
-      `${name} ${JSON.stringify(value)}`,
+      `${name}=${JSON.stringify(value)}`,
     ),
   );
   // One shift for all values, so that they differ in nothing else.
@@ -59,17 +63,23 @@ export async function sweep({ given, options, flags }: Args, io: Io): Promise<Ex
   const election = asked ?? usualSelection(loaded.scenario);
   const points = [];
   const stopped = [];
+  const findings = [];
+  const pool = poolOf(workers, values.length * seeds.runs, io);
   for (const [index, value] of values.entries()) {
     const plain = scenarios[index] as Scenario;
     const scenario = flags.has('vary') ? varied(plain, Math.max(...periods)) : plain;
-    const outcome = await runLab({ scenario, election, ...seeds }, poolOf(workers, io));
+    const outcome = await runLab({ scenario, election, ...seeds }, pool);
     const { unfinished, outcomes, measures } = outcome.report;
     points.push({ value, unfinished, outcomes, measures, scenario });
-    reportOutcomes(outcome.report, io, `${name}=${JSON.stringify(value)}: `);
+    findings.push(...formatOutcomes(outcome.report, `${name}=${JSON.stringify(value)}: `));
     stopped.push(...outcome.stopped);
   }
   const made = versionsNow(loaded.algorithm);
-  io.out(`${JSON.stringify({ over: name, runs: seeds.runs, election, made, points }, null, 2)}\n`);
-  sayStopped(stopped, io);
+  const series = points.map(({ value, measures }) => ({ label: JSON.stringify(value), measures }));
+  printOutput(args, io, {
+    json: { over: name, runs: seeds.runs, election, made, points },
+    summarize: () => summarizeSweep(name, series, seeds.runs),
+    findings: [...findings, ...formatStopped(stopped)],
+  });
   return stopped.length > 0 ? EXIT.budget : EXIT.fine;
 }

@@ -4,6 +4,8 @@
  */
 import type { Format, Range } from '../export/events';
 import { FORMATS, eventLines, usualRange } from '../export/events';
+import { formatNarratedLog } from '../export/narratedLog';
+import { stripControls } from './text';
 import { SUBJECTS, pictureOf } from '../export/picture';
 import { MERMAID_MAX } from '../export/sequence';
 import { tellPoints } from '../narration/point';
@@ -14,7 +16,7 @@ import { pointEvent } from '../session/point';
 import { runToEnd } from '../session/runToEnd';
 import type { Session } from '../session/types';
 import type { Args } from './args';
-import { numberOption } from './args';
+import { numberOption, parseChoice } from './args';
 import type { ExitCode } from './exit';
 import { EXIT, Ended, usage } from './exit';
 import type { Io } from './io';
@@ -32,22 +34,8 @@ function instantOption(name: string, options: Options, { frontier }: Session): n
   const us = Math.round(numberOption(name, text, 0, TIME_MS_MAX) * 1000);
   if (us <= frontier.us) return us;
   throw usage(
-    `--${name} ${text} is after the end of the run, which is at ${frontier.us / 1000} ms. --until makes the run longer.`,
+    `--${name} ${text} is after the end of the run (${frontier.us / 1000} ms). Use --until to extend the run.`,
   );
-}
-
-/** One of several words given as an option. */
-function wordOption<T extends string>(
-  name: string,
-  options: Options,
-  words: readonly T[],
-  usual: T,
-): T {
-  const given = options[name] ?? usual;
-  const found = words.find((word) => word === given);
-  if (found !== undefined) return found;
-  const others = words.slice(0, -1).join(', ');
-  throw usage(`--${name} must be ${others} or ${words.at(-1)}, not ${given}.`);
 }
 
 /** Where the run is looked at if nobody says: where its link was copied, its scenario's point, its end. */
@@ -76,22 +64,22 @@ async function openRun({ given, options }: Args, io: Io): Promise<Opened> {
   lookAt(session, loaded, options);
   if (session.ended?.reason === 'error') {
     const { us, detail } = session.ended;
-    throw new Ended(EXIT.crash, [`The simulator failed at ${us / 1000} ms: ${detail}`]);
+    throw new Ended(EXIT.crash, [`Internal error at ${us / 1000} ms: ${detail}`]);
   }
   const isSame = options['seed'] !== undefined || compareWithLink(loaded, io);
   return { session, code: isSame ? EXIT.fine : EXIT.nondeterminism };
 }
 
-/** From `--from` to `--to`; what is not given is as the election at the playhead needs it. */
-function rangeOf(session: Session, options: Options): Range {
-  const { fromUs: usualFrom, toUs: usualTo } = usualRange(session);
+/** The range from `--from` to `--to`. A missing bound comes from `fallback`, by default the election at the playhead. */
+function rangeOf(session: Session, options: Options, fallback = usualRange(session)): Range {
+  const { fromUs: usualFrom, toUs: usualTo } = fallback;
   const usual = { fromUs: usualFrom, toUs: Math.min(usualTo, session.frontier.us) };
   const from = instantOption('from', options, session);
   const to = instantOption('to', options, session);
   const fromUs = from ?? Math.min(usual.fromUs, to ?? Infinity);
   const toUs = to ?? (from === null || from < usual.toUs ? usual.toUs : session.frontier.us);
   if (fromUs < toUs) return { fromUs, toUs };
-  throw usage(`--from must be before --to: ${fromUs / 1000} ms is not before ${toUs / 1000} ms.`);
+  throw usage(`--from (${fromUs / 1000} ms) must be earlier than --to (${toUs / 1000} ms).`);
 }
 
 /** Pictures that are made of px, and what to do for one. */
@@ -99,7 +87,7 @@ function refusePixels(out: string): void {
   if (!/\.(png|jpe?g|gif|webp|webm|mp4|pdf)$/i.test(out)) return;
   const svg = out.replace(/\.\w+$/, '.svg');
   throw usage(
-    `The command writes SVG, not ${out}. Write --out ${svg} and convert it, for example by rsvg-convert ${svg} -o ${out}, or save it from the page: Share, then "For slides and papers".`,
+    `Cannot write ${out}: the CLI exports only SVG. Use --out ${svg} and convert the file, for example with 'rsvg-convert ${svg} -o ${out}', or export the image from the web app.`,
   );
 }
 
@@ -107,8 +95,8 @@ function refusePixels(out: string): void {
 export async function picture(args: Args, io: Io): Promise<ExitCode> {
   const { options, flags } = args;
   const { out } = options;
-  const subject = wordOption('what', options, SUBJECTS, 'stage');
-  const look = wordOption('theme', options, ['paper', 'night'], 'paper');
+  const subject = parseChoice('what', options['what'] ?? 'stage', SUBJECTS);
+  const look = parseChoice('theme', options['theme'] ?? 'paper', ['paper', 'night']);
   if (out !== undefined) refusePixels(out);
   const { session, code } = await openRun(args, io);
   const { fromUs, toUs } = rangeOf(session, options);
@@ -124,10 +112,19 @@ export async function picture(args: Args, io: Io): Promise<ExitCode> {
 }
 
 /** The format that is asked for, or that the name of the file says. */
-function formatOf(options: Options): Format {
+function formatOf(options: Options): Format | 'text' {
   const all = Object.keys(FORMATS) as readonly Format[];
   const named = all.find((format) => options['out']?.endsWith(`.${FORMATS[format]}`));
-  return wordOption('format', options, all, named ?? 'mermaid');
+  return parseChoice('format', options['format'] ?? named ?? 'mermaid', [...all, 'text']);
+}
+
+/** Covers the entire run unless the options select a part of it. */
+function narrate(session: Session, { options, flags }: Args): readonly string[] {
+  const entireRun = { fromUs: 0, toUs: session.frontier.us };
+  const isEntireRun = ['at', 'from', 'to'].every((name) => options[name] === undefined);
+  const fallback = options['at'] === undefined ? entireRun : usualRange(session);
+  const range = isEntireRun ? entireRun : rangeOf(session, options, fallback);
+  return formatNarratedLog(session, range, flags.has('all')).map(stripControls);
 }
 
 /** `events FILE-or-LINK`: the events of a stretch of the run as text, to `--out` or stdout. */
@@ -135,12 +132,14 @@ export async function events(args: Args, io: Io): Promise<ExitCode> {
   const { options, flags } = args;
   const format = formatOf(options);
   const { session, code } = await openRun(args, io);
-  const range = rangeOf(session, options);
-  const lines = eventLines(session, { format, range, all: flags.has('all') });
+  const lines =
+    format === 'text'
+      ? narrate(session, args)
+      : eventLines(session, { format, range: rangeOf(session, options), all: flags.has('all') });
   const text = `${lines.join('\n')}\n`;
   if (format === 'mermaid' && text.length > MERMAID_MAX) {
     io.say(
-      `Note: Mermaid draws up to ${MERMAID_MAX} characters, and this diagram has ${text.length}. Choose a shorter part by --from and --to.`,
+      `Note: This diagram has ${text.length} characters, but Mermaid renders at most ${MERMAID_MAX}. Use --from and --to to select a shorter time range.`,
     );
   }
   if (options['out'] === undefined) io.out(text);

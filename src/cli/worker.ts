@@ -14,13 +14,13 @@ import { loadWithWorkload } from '../scenario/withWorkload';
 
 async function swarm(job: SwarmJob): Promise<unknown> {
   const algorithm = await loadWithWorkload(job.algorithm, job.workload);
-  if (algorithm === null) throw new Error(`There is no algorithm ${job.algorithm}`);
+  if (algorithm === null) throw new Error(`Unknown algorithm '${job.algorithm}'`);
   return runSwarm(job, algorithm, await loadProperties(job.algorithm, job.workload));
 }
 
 async function teach({ algorithm: id, workload, seedsASide }: TeachJob): Promise<unknown> {
   const algorithm = await loadWithWorkload(id, workload);
-  if (algorithm === null) throw new Error(`There is no algorithm ${id}`);
+  if (algorithm === null) throw new Error(`Unknown algorithm '${id}'`);
   return reachAndTeach(algorithm, await loadProperties(id, workload), seedsASide);
 }
 
@@ -37,7 +37,7 @@ const KINDS: { readonly [kind: string]: Perform } = { ...LAB_JOBS, swarm, teach 
 /** Does one job in this thread. Rejects where the job itself fails. */
 export async function perform(kind: string, job: object): Promise<unknown> {
   const does = KINDS[kind];
-  if (does === undefined) throw new Error(`There is no kind of job called ${kind}`);
+  if (does === undefined) throw new Error(`Unknown job type '${kind}'`);
   return does(job as never);
 }
 

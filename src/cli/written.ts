@@ -8,8 +8,8 @@ export async function openOutput(path: string, io: Io, options?: OutputOptions):
   try {
     return await io.lines(path, options);
   } catch (error) {
-    const why = error instanceof Error ? error.message : 'no reason';
-    throw usage(`${path} cannot be written (${why}).`);
+    const why = error instanceof Error ? error.message : String(error);
+    throw usage(`Cannot write ${path}: ${why}.`);
   }
 }
 

@@ -10,7 +10,7 @@ import { compareBatch } from './compare';
 
 async function algorithmOf({ algorithm: id, workload }: Scenario): Promise<Algorithm> {
   const algorithm = await loadWithWorkload(id, workload?.kind);
-  if (algorithm === null) throw new Error(`There is no algorithm ${id}`);
+  if (algorithm === null) throw new Error(`Unknown algorithm '${id}'`);
   return algorithm;
 }
 

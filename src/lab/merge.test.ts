@@ -41,14 +41,18 @@ it('puts them in order, claims and all', () => {
 });
 
 it('refuses what is no whole, in words', () => {
-  expect(merge([a, c])).toBe('Nobody ran the seeds 9 to 13: that is missing between a and c.');
-  expect(merge([a, b, whole])).toBe('a and whole both have the run of seed 5.');
+  expect(merge([a, c])).toBe(
+    'A shard is missing between a and c. No report contains seeds 9 to 13.',
+  );
+  expect(merge([a, b, whole])).toBe('a and whole overlap. Both contain seed 5.');
   const other = { name: 'o', file: { ...b.file, scenario: { ...SCENARIO, nodes: 4 } } };
-  expect(merge([a, other])).toBe('a and o are of different scenarios.');
+  expect(merge([a, other])).toBe('a and o come from different scenarios.');
   const last = { name: 'l', file: { ...b.file, election: 'last' as const } };
-  expect(merge([a, last])).toBe('a and l count different elections.');
+  expect(merge([a, last])).toBe(
+    'a and l measure different elections. Use the same --election for all shards.',
+  );
   const { claims: _, ...unjudged } = b.file;
-  expect(merge([a, { name: 'u', file: unjudged }])).toMatch(/^a and u were not judged by the same/);
+  expect(merge([a, { name: 'u', file: unjudged }])).toMatch(/^a and u did not check the same/);
 });
 
 it('merges shards that have no outcomes, and counts those rows as unknown', () => {

@@ -34,19 +34,20 @@ function misfit(before: Shard, after: Shard): string | null {
   const same = (of: (file: LabFile) => unknown): boolean =>
     JSON.stringify(of(before.file)) === JSON.stringify(of(after.file));
   const both = `${before.name} and ${after.name}`;
-  if (!same(({ scenario }) => scenario)) return `${both} are of different scenarios.`;
+  if (!same(({ scenario }) => scenario)) return `${both} come from different scenarios.`;
   if (!same(({ made }) => made)) {
-    return `${both} were made by different versions of Conclave: run all shards with the same one.`;
+    return `${both} were created by different versions of Conclave. Run all shards with the same version.`;
   }
-  if (!same(({ election }) => election)) return `${both} count different elections.`;
+  if (!same(({ election }) => election))
+    return `${both} measure different elections. Use the same --election for all shards.`;
   if (!same(({ claims = [] }) => claims.map(({ id }) => id))) {
-    return `${both} were not judged by the same claims: use --claims for all of them or for none.`;
+    return `${both} did not check the same properties. Use --claims for all shards or for none.`;
   }
   const [end, start] = [lastSeed(before), firstSeed(after)];
-  if (start <= end) return `${both} both have the run of seed ${start}.`;
+  if (start <= end) return `${both} overlap. Both contain seed ${start}.`;
   if (start === end + 1) return null;
-  const missing = start === end + 2 ? `seed ${end + 1}` : `the seeds ${end + 1} to ${start - 1}`;
-  return `Nobody ran ${missing}: that is missing between ${both}.`;
+  const missing = start === end + 2 ? `seed ${end + 1}` : `seeds ${end + 1} to ${start - 1}`;
+  return `A shard is missing between ${both}. No report contains ${missing}.`;
 }
 
 /** Each claim with the counts of all shards together. */
@@ -77,7 +78,7 @@ function upgradeRow(row: Omit<LabRow, 'outcome'> & Partial<LabRow>): LabRow {
 export function merge(shards: readonly Shard[]): LabFile | string {
   const inOrder = [...shards].sort((a, b) => firstSeed(a) - firstSeed(b));
   const [first] = inOrder;
-  if (first === undefined) return 'There is nothing to merge.';
+  if (first === undefined) return 'There are no reports to merge.';
   for (const [index, shard] of inOrder.entries()) {
     const before = inOrder[index - 1];
     const wrong = before === undefined ? null : misfit(before, shard);

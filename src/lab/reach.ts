@@ -60,14 +60,17 @@ function count(
 
 function rowOf(sight: Sight, seen: number, seeds: number): Row {
   const wanted = Math.max(1, Math.ceil(sight.share * seeds));
-  const why = seen >= wanted ? '' : `seen in ${seen} of ${seeds} seeds; ${wanted} are asked for`;
+  const why =
+    seen >= wanted
+      ? ''
+      : `Reached in ${seen} of ${seeds} runs, but the goal is at least ${wanted}.`;
   const verdict = seen >= wanted ? 'ok' : 'vacuous';
   const counts = { with: seen, without: null, seeds };
-  const fault = typeof sight.where === 'function' ? 'runs of its own' : PLACES[sight.where];
+  const fault = typeof sight.where === 'function' ? 'a dedicated scenario' : PLACES[sight.where];
   return { id: sight.id, kind: 'REACH', what: sight.what, fault, ...counts, verdict, why };
 }
 
-const PLACES = { swarm: 'random trials', crashes: 'random crashes and suspicions' } as const;
+const PLACES = { swarm: 'random faults', crashes: 'random crashes and timeouts' } as const;
 
 /** Counts all that must be seen of an algorithm over `seeds` seeds. */
 export function reach(algorithm: Algorithm, seeds: number): readonly Row[] {

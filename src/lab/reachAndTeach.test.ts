@@ -70,21 +70,21 @@ describe('the counter', () => {
     const cell = first('bully');
     const row = counted({ ...cell, scenario: (seed) => cell.scenario(seed, false) });
     expect(row).toMatchObject({ verdict: 'weak', with: 0, without: 0 });
-    expect(row.why).toBe('seen in 0 of 10 seeds with the fault');
+    expect(row.why).toBe('The fault had the expected effect in only 0 of 10 runs.');
   });
 
   it('can say leaks: it is seen without the fault', () => {
     const cell = first('bully');
     const row = counted({ ...cell, scenario: (seed) => cell.scenario(seed, true) });
     expect(row).toMatchObject({ verdict: 'leaks', with: 10, without: 10 });
-    expect(row.why).toMatch(/^seen without the fault in seed 1, 2/);
+    expect(row.why).toMatch(/^The effect also occurred without the fault \(seeds: 1, 2/);
   });
 
   it('can say leaks: more broke than was meant to', () => {
     const cell = cellsOf('raft').find(({ id }) => id === 'raft/disk-lost');
     const row = counted({ ...(cell ?? first('raft')), unbroken: ['R4'] });
     expect(row.verdict).toBe('leaks');
-    expect(row.why).toMatch(/^broken: R4 in seed 1/);
+    expect(row.why).toMatch(/^Unexpected violations: R4 with seed 1/);
   });
 
   it('can say vacuous: a rule that nothing applies', () => {
@@ -95,7 +95,7 @@ describe('the counter', () => {
     expect(row).toMatchObject({
       verdict: 'vacuous',
       with: 0,
-      why: 'seen in 0 of 5 seeds; 1 are asked for',
+      why: 'Reached in 0 of 5 runs, but the goal is at least 1.',
     });
   });
 

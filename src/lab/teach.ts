@@ -35,7 +35,7 @@ export function played(
 /** One side of a cell, over all seeds. */
 interface Side {
   readonly seen: readonly string[];
-  /** `R4 in seed 7`: what broke that must hold on either side, and what is a bug wherever it breaks. */
+  /** `R4 with seed 7`: what broke that must hold on either side, and what is a bug wherever it breaks. */
   readonly broken: readonly string[];
 }
 
@@ -56,7 +56,7 @@ function sideOf(
     for (const { id, verdict } of run.findings(run.kernel.us)) {
       const isBug = verdict === 'bug' || verdict === 'stalled';
       const isKept = verdict === 'holds' || !cell.unbroken.includes(id);
-      if (isBug || !isKept) broken.push(`${id} in seed ${seed}`);
+      if (isBug || !isKept) broken.push(`${id} with seed ${seed}`);
     }
   }
   return { seen, broken };
@@ -64,12 +64,19 @@ function sideOf(
 
 function verdictOf(faulty: Side, sound: Side, seeds: number): readonly [RowVerdict, string] {
   const broken = [...faulty.broken, ...sound.broken];
-  if (broken.length > 0) return ['leaks', `broken: ${broken.slice(0, 5).join(', ')}`];
+  if (broken.length > 0)
+    return ['leaks', `Unexpected violations: ${broken.slice(0, 5).join(', ')}.`];
   if (sound.seen.length > 0) {
-    return ['leaks', `seen without the fault in seed ${sound.seen.slice(0, 5).join(', ')}`];
+    return [
+      'leaks',
+      `The effect also occurred without the fault (seeds: ${sound.seen.slice(0, 5).join(', ')}).`,
+    ];
   }
   if (faulty.seen.length * ONE_IN >= seeds) return ['ok', ''];
-  return ['weak', `seen in ${faulty.seen.length} of ${seeds} seeds with the fault`];
+  return [
+    'weak',
+    `The fault had the expected effect in only ${faulty.seen.length} of ${seeds} runs.`,
+  ];
 }
 
 /** Counts a cell over `seeds` seeds a side. */

@@ -96,7 +96,7 @@ describe('a trial', () => {
     const idle = onTimeout((_sound, ctx) => ctx.setTimer('election', 100_000));
     const outcome = runTrial(trial, idle, []);
     expect(outcome.verdict).toBe('liveness');
-    expect(outcome.why).toContain('n1 knows none');
+    expect(outcome.why).toContain('n1 has no leader');
     expect(outcome.why).toContain('core n');
   });
 

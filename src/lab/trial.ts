@@ -165,7 +165,7 @@ function play(
   }
   const ended = run.kernel.ended?.reason;
   if (!isGuardReason(ended) || isDuplicateStorm(run)) return null;
-  return { verdict: 'budget', why: `stopped at the limit of ${GUARD_TEXT[ended]}` };
+  return { verdict: 'budget', why: `The run stopped at the limit of ${GUARD_TEXT[ended]}.` };
 }
 
 /** The hash of the same run, made by a kernel that nobody looks at. */
@@ -190,10 +190,10 @@ function stallOf(run: ObservedRun, trial: Trial, agreement: Agreement): string {
   const { view } = run.kernel;
   const beliefs = core.map((id) => {
     const { up, belief } = view.node(id);
-    return `${id} ${up ? (belief.leader === null ? 'knows none' : `follows ${belief.leader}`) : 'is down'}`;
+    return `${id} ${up ? (belief.leader === null ? 'has no leader' : `follows ${belief.leader}`) : 'is down'}`;
   });
   const ms = (deadlineUs - (blowUs ?? demandUs)) / 1000;
-  return `the core has no leader that it keeps within ${ms} ms after the last fault: ${beliefs.join(', ')}`;
+  return `The healthy nodes did not agree on a stable leader within ${ms} ms of the last fault: ${beliefs.join(', ')}.`;
 }
 
 const isBroken = ({ verdict }: Finding): boolean => verdict === 'bug' || verdict === 'stalled';
@@ -203,12 +203,14 @@ function judge(
   stop: Stop | null,
   broken: readonly Finding[],
   stall: string,
-  trial: Trial,
   twice: boolean,
 ): Stop {
   if (stop !== null) return stop;
   if (twice && hashOfAnother(run) !== run.kernel.hash()) {
-    return { verdict: 'nondeterminism', why: 'the same scenario gave another run' };
+    return {
+      verdict: 'nondeterminism',
+      why: 'Two runs of the same scenario produced different traces.',
+    };
   }
   const bug = broken.find(({ verdict }) => verdict === 'bug') ?? broken[0];
   if (bug !== undefined) {
@@ -216,7 +218,7 @@ function judge(
     const where = breach === null ? '' : ` at event ${breach.event}, ${breach.us / 1000} ms`;
     return { verdict: verdict === 'bug' ? 'safety' : 'liveness', why: `${id}${where}: ${why}` };
   }
-  if (stall !== '') return { verdict: 'liveness', why: `${stall} (core ${trial.core.join(', ')})` };
+  if (stall !== '') return { verdict: 'liveness', why: stall };
   return { verdict: 'fine', why: '' };
 }
 
@@ -262,7 +264,7 @@ export function runTrial(
   const lessons = whole.filter(({ verdict }) => verdict === 'lesson').map(({ id }) => id);
   return {
     seed: trial.seed,
-    ...judge(run, stop, broken, stall, trial, twice),
+    ...judge(run, stop, broken, stall, twice),
     broken,
     lessons,
     events: kernel.events,

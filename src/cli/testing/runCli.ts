@@ -1,5 +1,6 @@
 /** Runs the CLI in this thread, with its input files in memory. For tests only. */
 import { command } from '../command';
+import type { Io } from '../io';
 
 export interface CliResult {
   readonly code: number;
@@ -13,17 +14,19 @@ export interface CliResult {
 export async function runCli(
   argv: readonly string[],
   files: Record<string, unknown> = {},
+  terminal?: Io['terminal'],
 ): Promise<CliResult> {
   const stdout: string[] = [];
   const stderr: string[] = [];
   const written: string[] = [];
   const code = await command(argv, {
+    ...(terminal && { terminal }),
     out: (text) => stdout.push(text),
     say: (line) => stderr.push(line),
     read: (path) =>
       Object.hasOwn(files, path)
         ? Promise.resolve(new TextEncoder().encode(JSON.stringify(files[path])))
-        : Promise.reject(new Error('no such file')),
+        : Promise.reject(Object.assign(new Error('no such file'), { code: 'ENOENT' })),
     lines: () =>
       Promise.resolve({
         line: (text) => Promise.resolve(void written.push(text)),

@@ -52,9 +52,9 @@ export function sightsOf(algorithm: Algorithm): readonly Sight[] {
         where: elsewhere?.[`handled:${type}`] ?? 'swarm',
       }),
     ),
-    ...all(timerNames).map((name) => sight(`rings:${name}`, `Timer ${name} rings`)),
+    ...all(timerNames).map((name) => sight(`rings:${name}`, `Timer ${name} fires`)),
     ...roles.map((role) =>
-      sight(`restart:${role}`, `A node crashes as ${role} and comes back`, {
+      sight(`restart:${role}`, `A node in the ${role} role crashes and restarts`, {
         where: elsewhere?.[`restart:${role}`] ?? 'crashes',
       }),
     ),

@@ -1,0 +1,48 @@
+/** A run as plain text: one line per event, with its time and caption. */
+import type { BeatKind } from '../narration/beat';
+import { beatsOf } from '../narration/beats';
+import { stepSentence } from '../narration/stepSentence';
+import { isStoryEvent } from '../narration/story';
+import type { RunView } from '../session/types';
+import type { Range } from './events';
+import { speechOf } from './speech';
+
+/** Key events that describe the whole cluster, and so add something to the caption of a single node's step. */
+const CLUSTER_EVENTS: ReadonlySet<BeatKind> = new Set([
+  'accepted',
+  'unseated',
+  'leaseLost',
+  'twoLeaders',
+  'point',
+  'broken',
+  'ended',
+] as const);
+
+/** Routine events, such as heartbeats, are omitted unless `includesRoutine` is set. */
+export function formatNarratedLog(
+  run: RunView,
+  { fromUs, toUs }: Range,
+  includesRoutine: boolean,
+): string[] {
+  const { say } = speechOf(run.algorithm);
+  const entries = beatsOf(run)
+    .all.filter(({ kind, us }) => CLUSTER_EVENTS.has(kind) && us >= fromUs && us <= toUs)
+    // A key event follows the last step that belongs to it.
+    .map(({ until, us, phrase }) => ({ order: until - 0.5, us, text: say(phrase) }));
+  const end = run.trace.countAt(toUs);
+  for (let event = run.trace.countAt(fromUs - 1); event < end; event++) {
+    if (!includesRoutine && !isStoryEvent(run, event)) continue;
+    entries.push({
+      order: event,
+      us: run.trace.timeUs(event),
+      text: say(stepSentence(run, event)),
+    });
+  }
+  entries.sort((a, b) => a.us - b.us || a.order - b.order);
+  const formatTime = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
+  return entries
+    .filter(
+      ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,
+    )
+    .map(({ us, text }) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`);
+}
