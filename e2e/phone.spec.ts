@@ -98,15 +98,15 @@ test('the legend cuts nothing off: what has no room is one tap away', SLOW, asyn
       });
     });
   expect(await cutOff()).toEqual([]);
-  await expect(legend.getByText('time until it asks')).toBeHidden();
+  await expect(legend.getByText('election timeout')).toBeHidden();
   const stage = page.locator('svg[role=group]');
   const before = await stage.boundingBox();
   await more.tap();
-  await expect(legend.getByText('time until it asks')).toBeVisible();
+  await expect(legend.getByText('election timeout')).toBeVisible();
   expect(await cutOff()).toEqual([]);
   expect(await stage.boundingBox(), 'nothing moves').toEqual(before);
   await legend.getByRole('button', { name: 'fewer' }).tap();
-  await expect(legend.getByText('time until it asks')).toBeHidden();
+  await expect(legend.getByText('election timeout')).toBeHidden();
 });
 
 test(
