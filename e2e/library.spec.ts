@@ -24,7 +24,7 @@ test('a scenario is found by its question, by a word, and by the palette; its na
 
   const field = dialog.getByRole('searchbox', { name: 'Search scenarios' });
   await field.fill('fence');
-  await expect(cards.first()).toContainText(/^A fence at the/);
+  await expect(cards.first()).toContainText(/^Fencing at the/);
   await field.fill('split vote');
   await expect(cards.first()).toContainText('Split vote');
   await cards.first().getByRole('button').click();
@@ -33,9 +33,9 @@ test('a scenario is found by its question, by a word, and by the palette; its na
   await expect(conclave.notices).toContainText('n1 and n2 become candidates at the same moment');
 
   await page.keyboard.press('Control+k');
-  await dialog.getByRole('combobox').fill('fence');
-  await dialog.getByRole('option', { name: /^Scenario: A fence at the bank/ }).click();
-  await expect(name).toHaveText('A fence at the bank');
+  await dialog.getByRole('combobox').fill('fencing');
+  await dialog.getByRole('option', { name: /^Scenario: Fencing at the bank/ }).click();
+  await expect(name).toHaveText('Fencing at the bank');
   // Other nodes are another run: the name was that of the old one.
   await page.getByRole('combobox', { name: 'Nodes' }).selectOption('4');
   await expect(name).toHaveText('Conclave');

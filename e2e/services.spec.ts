@@ -50,7 +50,7 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
   await expect(part.getByRole('combobox', { name: 'Workload' })).toHaveValue('payments');
   await expect(part).toContainText('u1, b1, d1');
   const fence = part.getByRole('combobox', { name: 'fence' });
-  await expect(fence).toHaveAccessibleDescription(/Who turns away requests of earlier leaders/);
+  await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
   await fence.selectOption({ label: 'the bank' });
   await part.getByRole('textbox', { name: 'customers' }).fill('99');
   await expect(dialog.getByRole('status').last()).toHaveText('Fix this first: customers');

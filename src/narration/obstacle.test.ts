@@ -78,18 +78,21 @@ describe('what is out of the ordinary under a leader', () => {
       /n2 is the leader\. Its log is missing an entry that n\d has committed/,
     ],
     ['raft/removed-returns', /Nobody leads\. n5 is no voter any more/],
-    ['orchestrator/bad-leader', /n1 leads and has a fault[^]*n2 leads\. Not all API servers serve/],
+    [
+      'orchestrator/bad-leader',
+      /n1 is the leader, but it is faulty[^]*n2 is the leader\. Some API servers are still stopped/,
+    ],
     [
       'payments/twice',
-      /n1 leads, but it is paused\. When[^]*n2 leads\. .* it will charge the invoice[^]*has been paid meanwhile/,
+      /n1 leads, but it is paused\. When[^]*n2 leads\. .* it will charge the invoice[^]*has already been paid/,
     ],
-    ['register/bottleneck', /n1 leads\. Users wait in line/],
+    ['register/bottleneck', /n1 is the leader\. Requests are queuing/],
   ])('is told in %s', async (id, words) => {
     expect(await saidIn(id)).toMatch(words);
   });
 
   it.each(['orchestrator/respawn', 'register/calm'])('is not made up in %s', async (id) => {
-    expect(await saidIn(id)).not.toMatch(/leads(\.| and) /);
+    expect(await saidIn(id)).not.toMatch(/leads(\.| and) |is the leader(\.|, but) /);
   });
 });
 

@@ -17,14 +17,14 @@ async function toldOf(kind: string, preset: string, ms: number): Promise<readonl
 }
 
 it('counts charges, and those too many only where there are some', async () => {
-  expect(await toldOf('payments', 'twice', 1275)).toContain('extra charges 1!');
+  expect(await toldOf('payments', 'twice', 1275)).toContain('extra charges: 1!');
   expect((await toldOf('payments', 'fenced-bank', 1275)).join()).not.toContain('extra');
-  expect(await toldOf('payments', 'fenced-bank', 1275)).toContain('refused 1');
+  expect(await toldOf('payments', 'fenced-bank', 1275)).toContain('rejected: 1');
 });
 
 it('tells uptime as a share of the time so far, and wrong answers', async () => {
-  expect(await toldOf('orchestrator', 'no-election', 900)).toContain('API uptime 100 %');
-  expect((await toldOf('orchestrator', 'no-election', 3500)).join()).toMatch(/API uptime 7\d/);
-  expect((await toldOf('register', 'bully-split', 2000)).join()).toMatch(/wrong answers \d+!/);
-  expect((await toldOf('register', 'raft-split', 2000)).join()).not.toContain('wrong');
+  expect(await toldOf('orchestrator', 'no-election', 900)).toContain('API uptime: 100 %');
+  expect((await toldOf('orchestrator', 'no-election', 3500)).join()).toMatch(/API uptime: 7\d/);
+  expect((await toldOf('register', 'bully-split', 2000)).join()).toMatch(/stale reads: \d+!/);
+  expect((await toldOf('register', 'raft-split', 2000)).join()).not.toContain('stale');
 });

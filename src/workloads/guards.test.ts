@@ -108,6 +108,6 @@ describe('the guards of a workload', () => {
       if (!step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PB1')) return;
       for (const { text, value } of guards['PB1']?.(step) ?? []) said.push(`${text}: ${value}`);
     });
-    expect(said).toEqual(['it bears no key, or a new one: no key', 'its token < maxToken: 1, 2']);
+    expect(said).toEqual(['the key is new or absent: no key', 'token < maxToken: 1, 2']);
   });
 });

@@ -23,7 +23,7 @@ const STANDS = new RegExp(
     String.raw`^A (?:node|replica) wins |^The winner is known|^A quorum must vote for the same|^The most recent log wins|^There is no leader until a quorum joins|^Votes are ranked by|^Nothing is decided yet|^Only the servers can|^They disagree on who`,
     String.raw`^The membership is changing|^${NODE}'s log is \d+ entries behind|^Its log is missing an entry|^${NODE} is (?:a learner,|not a member of the)`,
     String.raw`^The disk of ${NODE} is stuck: that node|^${NODE} has lost its place in the queue, and has not noticed`,
-    String.raw`^Users wait in line|^Not all API servers|^${NODE} leads and has a fault: .* nobody questions|^When it wakes up, `,
+    String.raw`^Requests are queuing|^Some API servers are still stopped|^${NODE} is the leader, but it is faulty\.|^It orders all API servers to stop|^When it wakes up, `,
     // Beside a cut: who leads, and what the others can do without it.
     String.raw`^${NODE} leads(?: in \w+ \d+)?\.$`,
     String.raw`^(?:${NODE}, )*${NODE} cannot talk with `,

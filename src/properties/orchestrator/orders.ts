@@ -5,9 +5,9 @@ import type { Property } from '../types';
 export const asOrdered: Property = {
   id: 'ORC4',
   kind: 'MUST',
-  claim: 'Workers do what they are ordered, right or wrong.',
+  claim: 'Workers carry out every order from a leader, even a harmful one.',
   assumes: '',
-  source: 'the workload itself',
+  source: 'the workload’s specification',
   start: () =>
     stateless((step) => {
       const { node, event, message, effects } = step;
@@ -18,6 +18,6 @@ export const asOrdered: Property = {
       const obeys = effects.some((effect) => effect.do === 'rule' && effect.id === 'app:OR6');
       if (told.every((serve) => serve === message['serve']) && obeys === told.length > 0)
         return null;
-      return breach(step, `${node} does not do what ${step.from} orders`, [node]);
+      return breach(step, `${node} did not carry out the order from ${step.from}`, [node]);
     }),
 };

@@ -7,7 +7,7 @@ import type { OrchestratorParams, WorkerState } from '../../workloads/orchestrat
 import { breach, history, remembering, stateless } from '../history';
 import type { Ledger, Property } from '../types';
 
-const SOURCE = 'the workload itself';
+const SOURCE = 'the workload’s specification';
 
 function paramsOf(params: object): OrchestratorParams {
   return (params as { readonly workload: OrchestratorParams }).workload;
@@ -23,7 +23,7 @@ function startedIn(step: Step): readonly NodeId[] {
 export const nobodyByItself: Property = {
   id: 'ORC1',
   kind: 'MUST',
-  claim: 'Nobody comes back by itself: somebody has to start it again.',
+  claim: 'A crashed node comes back only if a worker or a command restarts it.',
   assumes: '',
   source: SOURCE,
   start: ({ params }) => {
@@ -38,10 +38,12 @@ export const nobodyByItself: Property = {
           if (fact.fact !== 'up' || isCommand) continue;
           const since = asked.get(fact.node);
           if (since === undefined) {
-            return breach(step, `${fact.node} is up and nobody started it`, [fact.node]);
+            return breach(step, `${fact.node} is running although nothing restarted it`, [
+              fact.node,
+            ]);
           }
           if (fact.us - since < spawnUs) {
-            return breach(step, `${fact.node} is up before it could have been`, [fact.node]);
+            return breach(step, `${fact.node} came back sooner than a restart allows`, [fact.node]);
           }
         }
         for (const node of startedIn(step)) {
@@ -56,8 +58,7 @@ export const nobodyByItself: Property = {
 export const onlyTheLeader: Property = {
   id: 'ORC2',
   kind: 'MUST',
-  claim:
-    'Only the leader has workers started again. Where nobody is elected, the first worker does.',
+  claim: 'Only the leader restarts workers. When elections are off, only the first worker does.',
   assumes: '',
   source: SOURCE,
   start: ({ params, candidates }) =>
@@ -67,7 +68,7 @@ export const onlyTheLeader: Property = {
       if (node === null || workers.length === 0) return null;
       const leader = paramsOf(params).elect ? world.node(node).belief.leader : candidates[0];
       if (leader === node) return null;
-      const why = `${node} starts ${workers.join(', ')} and believes in ${leader ?? 'nobody'}`;
+      const why = `${node} restarted ${workers.join(', ')} although it believes ${leader ?? 'no worker'} is the leader`;
       return breach(step, why, [node, ...workers]);
     }),
 };
@@ -83,8 +84,9 @@ export const backInTime: Property = {
   id: 'ORC3',
   kind: 'IF',
   liveness: true,
-  claim: 'An API server that has crashed is soon up again.',
-  assumes: 'Its worker is up, works, and has a clock that runs at least half as fast as it should.',
+  claim: 'A crashed API server is restarted within a bounded time.',
+  assumes:
+    'The API server’s worker is running and not paused, and the worker’s clock runs at half speed or faster.',
   source: SOURCE,
   start: ({ params }) => {
     const { pingEveryUs, pingWaitUs, spawnUs, workers } = paramsOf(params);
@@ -109,7 +111,7 @@ export const backInTime: Property = {
           if (keeper === undefined || !works(keeper, world)) continue;
           const fromUs = Math.max(since, worksSince.get(keeper) ?? 0, lastFault(ledger));
           if (world.us - fromUs <= boundUs + ledger.writeUsMax) continue;
-          const why = `${api} is down, and ${keeper} has had time to start it`;
+          const why = `${api} is still down although ${keeper} has had time to restart it`;
           return { event: world.events - 1, us: world.us, why, nodes: [api, keeper] };
         }
         return null;

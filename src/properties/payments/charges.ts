@@ -13,8 +13,8 @@ const SOURCE = 'Kleppmann, Designing Data-Intensive Applications, chapters 8 and
 export const onceForAKey: Property = {
   id: 'PAY1',
   kind: 'MUST',
-  claim: 'With a key made from the invoice, the bank charges each invoice at most once.',
-  assumes: 'No disk is emptied.',
+  claim: 'With idempotency keys, the bank charges each invoice at most once.',
+  assumes: 'No disk is wiped.',
   unless: forgotten,
   source: SOURCE,
   start: ({ params }) => {
@@ -26,7 +26,7 @@ export const onceForAKey: Property = {
         const invoice = Number(step.message?.['invoice']);
         const times = timesOf(step.after as BankState, invoice);
         if (times < 2) return null;
-        return breach(step, `${bank} charges invoice ${invoice} ${times} times`, [bank]);
+        return breach(step, `${bank} charged invoice ${invoice} a total of ${times} times`, [bank]);
       }),
       occurred: () => isOn,
     };
@@ -39,7 +39,7 @@ export const onceEach: Property = {
   kind: 'IF',
   claim: 'Every invoice is charged at most once.',
   assumes:
-    'One server leads from beginning to end and nothing goes wrong on the way; or charges bear a key.',
+    'Either charges carry idempotency keys, or one server is the leader for the entire run and no faults occur.',
   source: SOURCE,
   start: ({ params }) => {
     const { elect, idempotency, patienceUs } = paramsOf(params);
@@ -71,18 +71,19 @@ export const onceEach: Property = {
         const why = idempotency ? forgotten(ledger) : failure();
         return { held: why === '', why };
         function failure(): string {
-          if (!elect) return 'no leader was elected: every server charged';
+          if (!elect) return 'elections were off, so every server processed every order';
           if (others.now !== null) return 'the leader changed';
           // Its token is lower than one of a leader before it: a number that does not grow is no fence.
-          if (refused.now) return 'a fence turned the leader away';
+          if (refused.now) return 'the leader’s fencing token was rejected';
           if (ledger.crashes > 0) return 'a node crashed';
-          if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stuck';
+          if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
           if (ledger.lost + ledger.cut + ledger.blocked > 0) return 'a message was lost';
           if (ledger.duplicated > 0) return 'a message was delivered twice';
-          if (ledger.byHand > 0) return 'a hand decided what happened when';
+          if (ledger.byHand > 0) return 'events were scheduled manually';
           // A question and its answer, and a disk write between them.
-          if (ledger.delayUsMax * 2 + ledger.writeUsMax >= patienceUs) return 'an answer was late';
-          return ledger.wiped > 0 ? 'a disk was emptied' : '';
+          if (ledger.delayUsMax * 2 + ledger.writeUsMax >= patienceUs)
+            return 'a reply may have arrived after its timeout';
+          return ledger.wiped > 0 ? 'a disk was wiped' : '';
         }
       },
     });
@@ -93,7 +94,7 @@ export const nothingUntrue: Property = {
   id: 'PAY5',
   kind: 'MUST',
   claim: 'No customer is told that an invoice is paid before the bank has charged it.',
-  assumes: 'No disk is emptied.',
+  assumes: 'No disk is wiped.',
   unless: forgotten,
   source: SOURCE,
   start: () =>
@@ -101,7 +102,7 @@ export const nothingUntrue: Property = {
       for (const message of sent(step, 'Paid')) {
         const invoice = Number(message['invoice']);
         if (chargedIn(step.world, invoice) > 0) continue;
-        const why = `${step.node} says that invoice ${invoice} is paid; the bank never charged it`;
+        const why = `${step.node} reported invoice ${invoice} as paid, but the bank never charged it`;
         return breach(step, why, step.node === null ? [] : [step.node]);
       }
       return null;
@@ -111,9 +112,9 @@ export const nothingUntrue: Property = {
 export const onlyTheLeader: Property = {
   id: 'PAY6',
   kind: 'MUST',
-  claim: 'Where a leader is elected, only a server that believes that it leads takes an order.',
+  claim: 'When elections are on, a server accepts an order only if it believes it is the leader.',
   assumes: '',
-  source: 'the workload itself',
+  source: 'the workload’s specification',
   start: ({ params }) => {
     const isOn = paramsOf(params).elect;
     return {
@@ -122,7 +123,11 @@ export const onlyTheLeader: Property = {
         if (!isOn || node === null || sent(step, 'Lookup').length === 0) return null;
         const { leader } = step.world.node(node).belief;
         if (leader === node) return null;
-        return breach(step, `${node} takes an order and believes in ${leader ?? 'nobody'}`, [node]);
+        return breach(
+          step,
+          `${node} accepted an order although it believes ${leader ?? 'no server'} is the leader`,
+          [node],
+        );
       }),
       occurred: () => isOn,
     };

@@ -30,7 +30,7 @@ const marked: TakenUnder = (step) => {
 
 function rising(id: string, at: Fence, claim: string, takenUnder: TakenUnder): Property {
   return {
-    ...{ id, kind: 'MUST', claim, assumes: 'No disk is emptied.', unless: forgotten },
+    ...{ id, kind: 'MUST', claim, assumes: 'No disk is wiped.', unless: forgotten },
     source: 'Burrows 2006, 2.4 (sequencers); Kleppmann 2016 (fencing tokens)',
     start: (run) => {
       const top = cell<number | null>(null);
@@ -43,7 +43,7 @@ function rising(id: string, at: Fence, claim: string, takenUnder: TakenUnder): P
           const was = top.now;
           top.now = Math.max(was ?? token, token);
           if (was === null || token >= was) return null;
-          const why = `${step.node} accepts token ${token} after ${was}`;
+          const why = `${step.node} accepted token ${token} after it had accepted token ${was}`;
           return breach(step, why, step.node === null ? [] : [step.node]);
         },
       });
@@ -54,13 +54,13 @@ function rising(id: string, at: Fence, claim: string, takenUnder: TakenUnder): P
 export const risingAtBank = rising(
   'PAY2',
   'bank',
-  'With a fence at the bank, an older leader cannot charge once a newer one has.',
+  'With fencing at the bank, an older leader cannot make a charge after a newer leader has made one.',
   charged,
 );
 
 export const risingAtDatabase = rising(
   'PAY3',
   'database',
-  'With a fence at the database, an older leader cannot mark an invoice once a newer one has.',
+  'With fencing at the database, an older leader cannot mark an invoice after a newer leader has marked one.',
   marked,
 );

@@ -45,5 +45,5 @@ export function chargedIn(world: WorldView, invoice: number): number {
 
 /** What a fence, a key or a mark on disk cannot outlive. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied' : '';
+  return wiped > 0 ? 'a disk was wiped' : '';
 }

@@ -27,14 +27,14 @@ function paramsOf(params: object): RegisterParams {
 
 /** Why an answer may be wrong; empty if it may not. */
 function excuse({ quorum, reads }: RegisterParams, isRanked: boolean, ledger: Ledger): string {
-  if (!quorum) return 'a leader here needs nobody’s consent, so there may be two';
-  if (isRanked) return 'a leader came back under a number that another had since';
-  if (reads === 'local') return 'any server may answer, however old its copy';
-  if (reads === 'leader') return 'a leader answers without asking whether it still leads';
-  if (ledger.wiped > 0) return 'a disk was emptied';
+  if (!quorum) return 'this algorithm uses no quorums, so there can be two leaders';
+  if (isRanked) return 'the leaders’ fencing tokens did not strictly increase';
+  if (reads === 'local') return 'any server may answer a read, even from a stale copy';
+  if (reads === 'leader') return 'the leader answers reads without confirming its leadership';
+  if (ledger.wiped > 0) return 'a disk was wiped';
   if (reads !== 'lease') return '';
   if (ledger.slowestPpm !== ledger.fastestPpm) return 'clocks ran at different rates';
-  return ledger.byHand > 0 ? 'a hand decided when something happened' : '';
+  return ledger.byHand > 0 ? 'events were scheduled manually' : '';
 }
 
 /** Takes in what a user's step began and ended. */
@@ -64,9 +64,9 @@ function follow(
 export const oneOrder: Property = {
   id: 'REG1',
   kind: 'IF',
-  claim: 'Users get the answers that one single copy would give.',
+  claim: 'Linearizability: the register behaves like a single copy of the value.',
   assumes:
-    'A leader needs a majority, and asks it before it answers; or it has a lease, and clocks run at the same speed.',
+    'The leader is elected by a majority. It either contacts a majority before each read, or holds a lease while all clocks run at the same rate.',
   source: 'Herlihy and Wing 1990; Gibbons and Korach 1997; Ongaro 2014, 6.4',
   start: (run) => {
     const params = paramsOf(run.params);
@@ -113,7 +113,7 @@ export const oneOrder: Property = {
         const wrong = place === undefined ? undefined : done.items[place];
         if (wrong === undefined) return null;
         const { operation, user, event } = wrong;
-        const why = `${user} read ${operation.value}, which a single copy would never have answered`;
+        const why = `${user} read ${operation.value}, which a single copy of the register could not have returned`;
         return { event, us: operation.to ?? 0, why, nodes: [user] };
       },
       assumed: (ledger): Assumed => {

@@ -16,26 +16,28 @@ import { careOf } from './worker';
 
 const messages: Face['messages'] = {
   Check: () => ({
-    ...{ word: 'orchestrator.word.Check', initial: '?', shape: 'routine', colour: 'quiet' },
+    ...{ word: 'orchestrator.word.Check', initial: 'CHK', shape: 'routine', colour: 'quiet' },
   }),
   CheckReply: () => ({
-    ...{ word: 'orchestrator.word.CheckReply', initial: 'ok', shape: 'routine', colour: 'quiet' },
+    ...{ word: 'orchestrator.word.CheckReply', initial: 'CR', shape: 'routine', colour: 'quiet' },
   }),
   Order: ({ serve }) => ({
     ...{
       word: 'orchestrator.word.Order',
-      initial: serve === true ? 'on' : 'off',
+      initial: 'ORD',
       shape: 'announce',
     },
     colour: serve === true ? 'lead' : 'no',
+    ...(serve !== true && { carries: 'stop' }),
   }),
   Switch: ({ serve }) => ({
     ...{
       word: 'orchestrator.word.Switch',
-      initial: serve === true ? 'on' : 'off',
+      initial: 'SW',
       shape: 'routine',
     },
     colour: serve === true ? 'quiet' : 'no',
+    ...(serve !== true && { carries: 'stop' }),
   }),
 };
 

@@ -18,13 +18,13 @@ function boss(s: WorkerState, step: Step, wanted: boolean): Guard {
   if (!elect) {
     const first = step.world.candidates[0] ?? '';
     return guard(
-      wanted ? 'elect is off, I am the first' : 'I am not the first',
+      wanted ? 'elect is off and I am the first worker' : 'I am not the first worker',
       first,
       is === wanted,
     );
   }
   return guard(
-    wanted ? 'I believe that I lead' : 'I do not lead',
+    wanted ? 'I believe I am the leader' : 'I am not the leader',
     is ? 'yes' : 'no',
     is === wanted,
   );
@@ -42,7 +42,7 @@ function careIn(step: Step): readonly NodeId[] {
 
 function cares(step: Step): Guard {
   const care = careIn(step);
-  return guard('API servers are in my care', care.join(' ') || 'none', care.length > 0);
+  return guard('I have API servers to monitor', care.join(' ') || 'none', care.length > 0);
 }
 
 const OR1 = atServer.timer<WorkerState>('checkRound', (s, _key, step) => {
@@ -53,7 +53,7 @@ const OR4 = atServer.timer<WorkerState>('checkWait', (s, _key, step) => {
   const isMine = (node: NodeId): boolean =>
     isBoss(s, step) || node === step.node || !step.world.candidates.includes(node);
   const silent = s.asked.filter(isMine);
-  return [guard('somebody has not answered', silent.join(' ') || 'none', silent.length > 0)];
+  return [guard('a node has not replied', silent.join(' ') || 'none', silent.length > 0)];
 });
 
 export const guards: Guards = {
@@ -64,7 +64,7 @@ export const guards: Guards = {
   'app:OR5': atServer.timer<WorkerState>('checkRound', (s, _key, step) => [
     boss(s, step, true),
     guard(
-      'orders are given',
+      'orders are enabled',
       `wrong = ${shown(paramsOf(step).wrong)}`,
       paramsOf(step).wrong !== null,
     ),
@@ -73,12 +73,16 @@ export const guards: Guards = {
     atServer.message('Order', (_m, { step }) => [cares(step)]),
     atServer.timer<WorkerState>('checkRound', (s, _key, step) => [
       boss(s, step, true),
-      guard('orders are given', '', paramsOf(step).wrong !== null),
+      guard('orders are enabled', '', paramsOf(step).wrong !== null),
       cares(step),
     ]),
   ),
   OA2: atOwn.message<ApiState, Order>('Switch', ({ serve }, { s }) => [
-    guard('I do otherwise', s.serves ? 'I serve' : 'I do not serve', s.serves !== serve),
+    guard(
+      'the order differs from my state',
+      s.serves ? 'in service' : 'stopped',
+      s.serves !== serve,
+    ),
   ]),
   OA1: atOwn.message('Check', () => []),
 };

@@ -14,7 +14,7 @@ import { apiPart, workerPart } from './worker';
 export const workload: Workload = {
   id: 'orchestrator',
   version: 1,
-  idea: 'What a leader is for: somebody must watch those who watch the servers.',
+  idea: 'Workers monitor and restart API servers, and the elected leader monitors the workers.',
   params,
   app: workerPart,
   kinds: { api: { parts: { app: apiPart }, order: ['app'] } },

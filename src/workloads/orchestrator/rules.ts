@@ -4,40 +4,45 @@
  */
 import type { RuleText } from '../../engine/protocol';
 
-const OURS = 'our choice: who is silent is started again';
-const WATCH = 'our choice: somebody must watch those who watch';
+const OURS = 'our choice: unresponsive nodes are restarted';
+const WATCH = 'our choice: the workers also need to be monitored';
 
 function rule(id: string, group: string, source: string, ...lines: readonly string[]): RuleText {
   return { id, source, group, lines };
 }
 
-const ROUND = 'A worker: every pingEveryMs';
+const ROUND = 'Worker: every pingEveryMs';
 
 export const rules: readonly RuleText[] = [
-  rule('app:OR1', ROUND, OURS, 'if I do not lead: Check to the API servers in my care'),
+  rule('app:OR1', ROUND, OURS, 'if I am not the leader: send Check to my API servers'),
   rule(
     'app:OR2',
     ROUND,
     WATCH,
-    'if I believe that I lead (elect off: if I am the first):',
-    '  Check to those and to all other workers',
+    'if I am the leader (or the first worker, if elect is off):',
+    '  send Check to my API servers and to all other workers',
   ),
-  rule('app:OR3', 'A worker: on Check', WATCH, 'CheckReply'),
+  rule('app:OR3', 'Worker: on Check', WATCH, 'send CheckReply'),
   rule(
     'app:OR4',
-    'A worker: pingWaitMs later',
+    'Worker: pingWaitMs after sending Check',
     OURS,
-    'whoever I asked and have not heard: start it',
-    '(other workers only if I lead)',
+    'restart every node that has not replied',
+    '(only the leader restarts other workers)',
   ),
   rule(
     'app:OR5',
     ROUND,
-    'our choice: nobody checks what a leader orders',
-    'if I believe that I lead, and wrong is set: Order to all workers: serve',
-    '(the opposite, if I am the one that is wrong)',
+    'our choice: workers do not validate the leader’s orders',
+    'if I am the leader and wrong is set: send Order{serve} to all workers',
+    '(the faulty candidate sends Order{stop} instead)',
   ),
-  rule('app:OR6', 'A worker: on Order', WATCH, 'Switch to the API servers in my care: as ordered'),
-  rule('OA2', 'An API server: on Switch', OURS, 'if I do otherwise: serve, or stop, as told'),
-  rule('OA1', 'An API server: on Check', OURS, 'CheckReply'),
+  rule('app:OR6', 'Worker: on Order', WATCH, 'forward the order to my API servers as Switch'),
+  rule(
+    'OA2',
+    'API server: on Switch',
+    OURS,
+    'if the order differs from my state: start or stop serving',
+  ),
+  rule('OA1', 'API server: on Check', OURS, 'send CheckReply'),
 ];

@@ -3,81 +3,86 @@
 export const en: { readonly [key: string]: string } = {
   'orchestrator.kind.api': 'API server',
   'orchestrator.role.inService': 'in service',
-  'orchestrator.serves': 'it serves',
+  'orchestrator.serves': 'it is serving users',
 
-  'orchestrator.word.Check': 'are you there?',
-  'orchestrator.word.CheckReply': 'here',
-  'quiet.orchestrator.word.CheckReply': '{{node}} hears that {{from}} is still there.',
-  'quiet.orchestrator.wait.checkWait': '{{node}} looks who has not answered it.',
-  'orchestrator.count.mending': 'starts',
-  'orchestrator.count.stopped': 'told to stop',
+  'orchestrator.word.Check': 'Are you there?',
+  'orchestrator.word.CheckReply': 'I’m here',
+  'quiet.orchestrator.word.CheckReply':
+    '{{node}} receives CheckReply, so {{from}} has passed its health check.',
+  'quiet.orchestrator.wait.checkWait': '{{node}} checks for missing health check replies.',
+  'orchestrator.count.mending': 'restarting',
+  'orchestrator.count.stopped': 'stopped',
   'orchestrator.count.faulty': 'faulty',
-  'orchestrator.word.Order': 'order',
-  'orchestrator.word.Switch': 'passes the order on',
-  'orchestrator.role.switchedOff': 'switched off',
-  'orchestrator.told': 'it was told to stop',
-  'orchestrator.var.serves': 'whether it serves users',
-  'orchestrator.mark.watches': 'watches it, and restarts it if it dies',
-  'orchestrator.figure.apiUptime': 'API uptime {{percent}}',
-  'orchestrator.figure.apisUp': '{{value}} API servers not crashed',
-  'orchestrator.figure.respawns': 'restarts {{value}}',
-  'orchestrator.amount.apiUptime': 'of all time with the API servers up (1 is always)',
-  'orchestrator.amount.apiDownMs': 'with an API server down, added up',
+  'orchestrator.word.Order': 'Command',
+  'orchestrator.word.Switch': 'Forwarded command',
+  'orchestrator.role.switchedOff': 'stopped',
+  'orchestrator.told': 'it was ordered to stop',
+  'orchestrator.var.serves': 'whether this API server is serving users',
+  'orchestrator.mark.watches': 'monitors this node and restarts it after a crash',
+  'orchestrator.figure.apiUptime': 'API uptime: {{percent}}',
+  'orchestrator.figure.apisUp': 'API servers up: {{value}}',
+  'orchestrator.figure.respawns': 'restarts: {{value}}',
+  'orchestrator.amount.apiUptime': 'API uptime (from 0 to 1)',
+  'orchestrator.amount.apiDownMs': 'spent down, summed over all API servers',
   'orchestrator.amount.apisUp': 'API servers up at the end',
-  'orchestrator.amount.respawns': 'nodes started again',
-  'orchestrator.wait.checkRound': 'next round of questions',
-  'orchestrator.wait.checkWait': 'wait for answers',
-  'orchestrator.var.checks': 'how often it was asked since it started',
+  'orchestrator.amount.respawns': 'node restarts',
+  'orchestrator.wait.checkRound': 'next health check',
+  'orchestrator.wait.checkWait': 'health check timeout',
+  'orchestrator.var.checks': 'the number of health checks received since startup',
 
   'orchestrator.param.workers':
-    'How many candidates watch API servers, the first ones; none named: all of them.',
-  'orchestrator.param.apis': 'How many API servers there are.',
-  'orchestrator.param.pingEveryMs': 'How often a worker asks whether its servers are there.',
-  'orchestrator.param.pingWaitMs': 'How long it waits for an answer.',
-  'orchestrator.param.spawnMs': 'How long it takes to start a server again.',
+    'How many candidates monitor API servers, counting from the first. If unset, all candidates do.',
+  'orchestrator.param.apis': 'The number of API servers.',
+  'orchestrator.param.pingEveryMs': 'How often a worker sends health checks to its API servers.',
+  'orchestrator.param.pingWaitMs': 'How long a worker waits for a reply to a health check.',
+  'orchestrator.param.spawnMs': 'How long it takes to restart a server.',
   'orchestrator.param.wrong':
-    'Which candidate has a fault, 1 for the first: while it leads, it orders all API servers to stop. None: no orders are given.',
+    'Which candidate is faulty (1 is the first). While it is the leader, it orders all API servers to stop. If unset, leaders send no orders.',
   'orchestrator.param.elect':
-    'The leader watches the workers. Off: the first worker does, and nobody ever replaces it.',
+    'If on, the leader monitors the workers. If off, the first worker monitors them and is never replaced.',
 
   'orchestrator.under.faulty':
-    '{{leader}} leads and has a fault: it orders all API servers to stop, and nobody questions a leader.',
+    '{{leader}} is the leader, but it is faulty. It orders all API servers to stop, and the workers comply.',
   'orchestrator.under.stopped':
-    '{{leader}} leads. Not all API servers serve again yet: an earlier leader had them stopped.',
+    '{{leader}} is the leader. Some API servers are still stopped because of an earlier leader’s order.',
 
-  'orchestrator.say.asks': '{{node}} asks its API servers whether they are there.',
-  'orchestrator.say.asksAll': '{{node}} leads: it asks its API servers and all other workers.',
-  'orchestrator.say.answers': '{{node}} answers {{from}}: it is there.',
-  'orchestrator.say.starts.one': '{{silent}} has not answered; {{node}} has it started again.',
-  'orchestrator.say.starts.some': '{{silent}} have not answered; {{node}} has them started again.',
+  'orchestrator.say.asks': '{{node}} sends Check to its API servers.',
+  'orchestrator.say.asksAll':
+    'As the supervisor, {{node}} sends Check to its API servers and to all other workers.',
+  'orchestrator.say.answers': '{{node}} answers the health check from {{from}} with CheckReply.',
+  'orchestrator.say.starts.one':
+    '{{silent}} did not answer the health check, so {{node}} restarts it.',
+  'orchestrator.say.starts.some':
+    '{{silent}} did not answer the health check, so {{node}} restarts them.',
 
-  'orchestrator.say.orders.serve': '{{node}} leads and orders: all API servers serve.',
-  'orchestrator.say.orders.stop':
-    '{{node}} leads and has a fault: it orders all API servers to stop.',
-  'orchestrator.say.obeys.serve': '{{node}} does what {{from}} orders: its API servers serve.',
-  'orchestrator.say.obeys.stop': '{{node}} does what {{from}} orders: its API servers stop.',
-  'orchestrator.say.switched.serve': '{{node}} is told to serve again, and does.',
-  'orchestrator.say.switched.stop': '{{node}} is told to stop, and serves nobody any more.',
+  'orchestrator.say.orders.serve': '{{node}} sends an Order to keep all API servers in service.',
+  'orchestrator.say.orders.stop': '{{node}} is faulty and sends an Order to stop all API servers.',
+  'orchestrator.say.obeys.serve':
+    '{{node}} carries out the Order from {{from}} and keeps its API servers in service.',
+  'orchestrator.say.obeys.stop':
+    '{{node}} carries out the Order from {{from}} and stops its API servers.',
+  'orchestrator.say.switched.serve': '{{node}} receives Switch and resumes serving users.',
+  'orchestrator.say.switched.stop': '{{node}} receives Switch and stops serving users.',
 
-  'orchestrator.preset.bad-leader.title': 'Everybody obeys a bad leader',
+  'orchestrator.preset.bad-leader.title': 'Faulty leader',
   'orchestrator.preset.bad-leader.watch':
-    'n1 leads, and its program has a fault: it orders all API servers to stop. Nothing has crashed and nobody doubts it, so everybody obeys. Only when somebody takes n1 down is another elected, and the API servers serve again.',
-  'orchestrator.preset.respawn.title': 'An API server dies',
+    'The leader, n1, has a bug and orders all API servers to stop. It has not crashed, so the workers comply. Service resumes only after n1 is taken down and a new leader is elected.',
+  'orchestrator.preset.respawn.title': 'API server crash',
   'orchestrator.preset.respawn.watch':
-    'a2 crashes at 1 s. The worker that asks it hears nothing and has it started again.',
-  'orchestrator.preset.worker.title': 'A worker dies, and a server of its own',
+    'a2 crashes at 1 s. Its worker gets no reply to a health check and restarts it.',
+  'orchestrator.preset.worker.title': 'Worker and API server crash',
   'orchestrator.preset.worker.watch':
-    'n2 crashes, then a2, which only n2 looks after. The leader has n2 started again, and n2 then a2.',
-  'orchestrator.preset.leader.title': 'Who watches the watcher',
+    'n2 crashes, followed by a2, which only n2 monitors. The leader restarts n2, which then restarts a2.',
+  'orchestrator.preset.leader.title': 'Supervisor failover',
   'orchestrator.preset.leader.watch':
-    'The leader crashes, then its API server. The workers elect another leader, which has the old one started again.',
-  'orchestrator.preset.no-election.title': 'Nobody is elected',
+    'The leader crashes, followed by its API server. The workers elect a new leader, which restarts the old one.',
+  'orchestrator.preset.no-election.title': 'Fixed supervisor without elections',
   'orchestrator.preset.no-election.watch':
-    'The same, but n1 watches the workers for ever. Once it is down, nobody starts it, and what dies stays dead.',
-  'orchestrator.preset.majority-gone.title': 'Two of three at once',
+    'n1 is permanently in charge of monitoring the workers. Once it crashes, no node restarts it, and other failed workers stay down too.',
+  'orchestrator.preset.majority-gone.title': 'Loss of the majority with Raft',
   'orchestrator.preset.majority-gone.watch':
-    'n1 and n2 crash together. n3 cannot be elected alone: it mends its own API server and no other.',
-  'orchestrator.preset.one-of-two.title': 'Two of three at once, with Bully',
+    'n1 and n2 crash together. n3 cannot win an election alone, so it restarts only its own API server.',
+  'orchestrator.preset.one-of-two.title': 'Loss of the majority with Bully',
   'orchestrator.preset.one-of-two.watch':
-    'The same crash. Bully asks for no majority: n3 leads alone, has both workers started again, and all heals.',
+    'n1 and n2 crash together. Bully does not need a majority, so n3 remains the leader and restarts both workers, and the system recovers.',
 };

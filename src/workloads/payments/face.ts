@@ -50,23 +50,27 @@ function underToken(type: string, initial: string): (message: AnyMessage) => Mes
 }
 
 /** A yes or a no, by one field. */
-function answers(type: string, field: string): (message: AnyMessage) => MessageFace {
-  const yes = looks(`${type}.yes`, 'Y', 'grant', 'yes');
-  const no = looks(`${type}.no`, 'N', 'refusal', 'no');
+function answers(
+  type: string,
+  initial: string,
+  field: string,
+): (message: AnyMessage) => MessageFace {
+  const yes = looks(`${type}.yes`, initial, 'grant', 'yes');
+  const no = looks(`${type}.no`, initial, 'refusal', 'no');
   return (message) => (message[field] === true ? yes(message) : no(message));
 }
 
 const messages: Face['messages'] = {
-  Order: looks('Order', 'O', 'request', 'ask'),
-  Lookup: looks('Lookup', '?', 'request', 'quiet'),
+  Order: looks('Order', 'ORD', 'request', 'ask'),
+  Lookup: looks('Lookup', 'L', 'request', 'quiet'),
   LookupReply: (message) => ({
-    ...looks(message['paid'] === true ? 'paidAlready' : 'unpaid', 'A', 'answer', 'quiet')(message),
+    ...looks(message['paid'] === true ? 'paidAlready' : 'unpaid', 'LR', 'answer', 'quiet')(message),
   }),
-  Charge: underToken('Charge', 'C'),
-  ChargeReply: answers('ChargeReply', 'done'),
+  Charge: underToken('Charge', 'CH'),
+  ChargeReply: answers('ChargeReply', 'CR', 'done'),
   Mark: underToken('Mark', 'M'),
-  MarkReply: answers('MarkReply', 'done'),
-  Paid: looks('Paid', 'P', 'announce', 'yes'),
+  MarkReply: answers('MarkReply', 'MR', 'done'),
+  Paid: looks('Paid', 'PD', 'announce', 'yes'),
 };
 
 /** Everyday traffic between an order and its charge. */

@@ -31,34 +31,38 @@ const paramsOf = (step: Step): PaymentsParams => (step.params as Over<PaymentsPa
 /** The job that an answer is for waits for just that. */
 function waits(s: ServerState, invoice: number, stage: Stage): Guard {
   const job = s.jobs.find((one) => one.invoice === invoice);
-  return guard('a job waits for this', job?.stage ?? 'none', job?.stage === stage);
+  return guard('a job is at this stage', job?.stage ?? 'none', job?.stage === stage);
 }
 
 const PY1 = atServer.message<ServerState, Order>('Order', ({ invoice }, { s, step }) => {
   const { elect } = paramsOf(step);
   const mayTake = elect
-    ? guard('I believe that I lead', s.mine ? `token ${shown(s.token)}` : 'no', s.mine)
+    ? guard('I believe I am the leader', s.mine ? `token ${shown(s.token)}` : 'no', s.mine)
     : guard('elect is off', '', true);
   const job = s.jobs.find((one) => one.invoice === invoice);
-  return [mayTake, guard('no job for it yet', job?.stage ?? '', job === undefined)];
+  return [mayTake, guard('the invoice has no job yet', job?.stage ?? '', job === undefined)];
 });
 
 const onLookup = (isPaid: boolean) =>
   atServer.message<ServerState, LookupReply>('LookupReply', (m, { s }) => [
     waits(s, m.invoice, 'lookup'),
-    guard(isPaid ? 'it is paid' : 'it is not paid', '', m.paid === isPaid),
+    guard(isPaid ? 'the invoice is paid' : 'the invoice is unpaid', '', m.paid === isPaid),
   ]);
 
 const onCharged = (isDone: boolean) =>
   atServer.message<ServerState, ChargeReply>('ChargeReply', (m, { s }) => [
     waits(s, m.invoice, 'charge'),
-    guard(isDone ? 'it is charged' : 'the bank turned it away', '', m.done === isDone),
+    guard(isDone ? 'the charge succeeded' : 'the bank rejected the charge', '', m.done === isDone),
   ]);
 
 const onMarked = (isDone: boolean) =>
   atServer.message<ServerState, MarkReply>('MarkReply', (m, { s }) => [
     waits(s, m.invoice, 'mark'),
-    guard(isDone ? 'it is marked' : 'the database turned it away', '', m.done === isDone),
+    guard(
+      isDone ? 'the invoice was marked' : 'the database rejected the request',
+      '',
+      m.done === isDone,
+    ),
   ]);
 
 const PY4 = atServer.timer<ServerState>('work', (s, key) => [waits(s, Number(key), 'work')]);
@@ -76,7 +80,7 @@ function fence(
   const { fence: chosen } = paramsOf(step);
   if (chosen !== at) return [guard(`fence = ${at}`, chosen, false)];
   const value = `${shown(token)}, ${shown(maxToken)}`;
-  const text = isPassed ? 'its token is not below maxToken' : 'its token < maxToken';
+  const text = isPassed ? 'token ≥ maxToken' : 'token < maxToken';
   return [guard(text, value, isOld(token, maxToken) !== isPassed)];
 }
 
@@ -84,7 +88,8 @@ function fence(
 function passes(at: Fence, token: number | null, maxToken: number | null, step: Step): Guard {
   const [asked] = fence(at, true, token, maxToken, step);
   const { fence: chosen } = paramsOf(step);
-  if (chosen !== at || asked === undefined) return guard('no fence here', chosen, true);
+  if (chosen !== at || asked === undefined)
+    return guard('this service does not check tokens', chosen, true);
   return asked;
 }
 
@@ -95,8 +100,8 @@ function knows(s: BankState, key: number | null): number {
 
 /** The key it bears, if any, is known or is not. */
 function keyed(isKnown: boolean, s: BankState, key: number | null): Guard {
-  const value = key === null ? 'no key' : `charged ${knows(s, key)} times`;
-  const text = isKnown ? 'its key is known' : 'it bears no key, or a new one';
+  const value = key === null ? 'no key' : `charges so far: ${knows(s, key)}`;
+  const text = isKnown ? 'the key was seen before' : 'the key is new or absent';
   return guard(text, value, knows(s, key) > 0 === isKnown);
 }
 
@@ -124,11 +129,15 @@ const PD3 = atOwn.message<DatabaseState, Mark>('Mark', ({ token }, { s, step }) 
 
 const onOrderDue = (isNew: boolean) =>
   atOwn.timer<CustomerState>('order', ({ open }) => [
-    guard(isNew ? 'nothing is open' : 'an invoice is open', shown(open), (open === null) === isNew),
+    guard(
+      isNew ? 'no invoice is open' : 'an invoice is open',
+      shown(open),
+      (open === null) === isNew,
+    ),
   ]);
 
 const PC3 = atOwn.message<CustomerState, Paid>('Paid', ({ invoice }, { s }) => [
-  guard('it is the open one', `${invoice}, ${shown(s.open)}`, s.open === invoice),
+  guard('the message is for the open invoice', `${invoice}, ${shown(s.open)}`, s.open === invoice),
 ]);
 
 export const guards: Guards = {

@@ -16,7 +16,7 @@ import { serverPart } from './server';
 export const workload: Workload = {
   id: 'payments',
   version: 2,
-  idea: 'What a leader is for: several servers, one bank, and money that must move once.',
+  idea: 'Several servers process payments through one bank, and each invoice must be charged exactly once.',
   params,
   app: serverPart,
   kinds: {

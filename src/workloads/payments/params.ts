@@ -8,12 +8,12 @@ const OURS = 'our choice: ';
 const CUSTOMERS_MAX = 20;
 
 export const params: readonly ParamSpec[] = [
-  count('payments', 'customers', 2, [1, CUSTOMERS_MAX], `${OURS}enough to see several at once`),
-  time('payments', 'everyMs', 200, `${OURS}a few orders within one election timeout`),
-  time('payments', 'workMs', 20, `${OURS}about as long as two messages take`),
+  count('payments', 'customers', 2, [1, CUSTOMERS_MAX], `${OURS}enough to show concurrent orders`),
+  time('payments', 'everyMs', 200, `${OURS}on the order of one election timeout`),
+  time('payments', 'workMs', 20, `${OURS}about one round trip`),
   flag('payments', 'elect', true, `${OURS}only the leader may charge`),
   choice('payments', 'fence', ['none', 'database', 'bank'], 'Kleppmann 2016: fencing tokens'),
-  flag('payments', 'idempotency', false, `${OURS}without it a repetition is a second charge`),
+  flag('payments', 'idempotency', false, `${OURS}off, so that a retry can cause a second charge`),
 ];
 
 /** Customers u1, u2 ..., the bank b1 and the database d1. */

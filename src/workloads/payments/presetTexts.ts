@@ -1,30 +1,30 @@
 /** The words of the payments' scenarios. */
 export const presetTexts: { readonly [key: string]: string } = {
-  'payments.preset.no-election.title': 'Nobody is elected',
+  'payments.preset.no-election.title': 'Payments without a leader',
   'payments.preset.no-election.watch':
-    'One customer, three servers, and no election: each server charges every invoice. The bank counts three charges for one.',
-  'payments.preset.leader.title': 'A leader charges',
+    'Three servers handle one customer’s orders without electing a leader. Every server processes every order, so each invoice is charged three times.',
+  'payments.preset.leader.title': 'Payments with a leader',
   'payments.preset.leader.watch':
-    'Only the leader takes orders. It crashes after 1.15 s; the customer asks again until the next leader answers.',
-  'payments.preset.twice.title': 'Charged twice',
+    'Only the leader processes orders. It crashes at 1.15 s, and the customer retries until the new leader responds.',
+  'payments.preset.twice.title': 'Double charge after a pause',
   'payments.preset.twice.watch':
-    'n1 checks that it leads, then stops for a second. Another leader charges; n1 wakes up and charges the same invoice.',
-  'payments.preset.fenced-bank.title': 'A fence at the bank',
+    'n1 checks that it is the leader and then pauses for a second. A new leader charges the invoice, and n1 charges it again when it resumes.',
+  'payments.preset.fenced-bank.title': 'Fencing at the bank',
   'payments.preset.fenced-bank.watch':
-    'The same pause. The bank has seen the token of the later leader and turns n1 away: one charge.',
-  'payments.preset.fenced-database.title': 'A fence at the database only',
+    'The leader pauses just before it charges an invoice. The bank sees the new leader’s fencing token first, so the late request is fenced off and the invoice is charged once.',
+  'payments.preset.fenced-database.title': 'Fencing at the database only',
   'payments.preset.fenced-database.watch':
-    'The same pause. The database turns n1 away, but only after the bank has charged twice: a fence guards its own door only.',
-  'payments.preset.idempotent.title': 'A key made from the invoice',
+    'The leader pauses just before it charges an invoice. The database rejects its stale token, but the bank has already charged twice. Fencing protects only the service that checks the token.',
+  'payments.preset.idempotent.title': 'Idempotency key',
   'payments.preset.idempotent.watch':
-    'The same pause, no fence. n1 charges late, and the bank knows the key: no money moves.',
-  'payments.preset.crash-between.title': 'A crash between charge and mark',
+    'The leader pauses just before it charges an invoice, and there is no fencing. The bank recognizes the idempotency key in the late request and does not charge again.',
+  'payments.preset.crash-between.title': 'Crash before a charge is recorded',
   'payments.preset.crash-between.watch':
-    'The bank has a fence. n1 charges and crashes before the mark; the next leader has a higher token and charges again.',
-  'payments.preset.granted-token.title': 'A lease runs out at the wrong moment',
+    'n1 charges an invoice and crashes before marking it as paid. The next leader has a higher token, so fencing does not prevent it from charging again.',
+  'payments.preset.granted-token.title': 'Lease expiration during a pause',
   'payments.preset.granted-token.watch':
-    'The holder of a Kubernetes lease stops with a charge in hand. Its lease runs out, another takes over, and the bank turns the late charge away.',
-  'payments.preset.rank-token.title': 'A token that does not grow',
+    'The holder of a Kubernetes lease pauses just before it charges an invoice. The lease expires, another server takes over, and the bank rejects the late charge.',
+  'payments.preset.rank-token.title': 'Bully ranks as fencing tokens',
   'payments.preset.rank-token.watch':
-    'Bully gives ranks, not terms. After n3 (token 3) comes n2 (token 2), and the bank turns every charge of it away.',
+    'Bully has ranks instead of terms, so its tokens do not always increase. When n2 (token 2) replaces n3 (token 3), the bank rejects all of its charges.',
 };

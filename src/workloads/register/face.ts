@@ -21,13 +21,13 @@ function looks(
 const messages: Face['messages'] = {
   Write: looks('Write', 'W', 'request', 'ask'),
   Read: looks('Read', 'R', 'request', 'ask'),
-  WriteReply: looks('WriteReply', 'ok', 'grant', 'yes'),
-  ReadReply: looks('ReadReply', 'A', 'answer', 'yes'),
-  Redirect: looks('Redirect', 'L', 'refusal', 'no'),
+  WriteReply: looks('WriteReply', 'WR', 'grant', 'yes'),
+  ReadReply: looks('ReadReply', 'RR', 'answer', 'yes'),
+  Redirect: looks('Redirect', 'RED', 'refusal', 'no'),
   Follow: looks('Follow', 'F', 'routine', 'quiet'),
-  FollowReply: looks('FollowReply', 'ok', 'routine', 'quiet'),
-  Copy: looks('Copy', 'C', 'routine', 'lead'),
-  CopyReply: looks('CopyReply', 'ok', 'routine', 'quiet'),
+  FollowReply: looks('FollowReply', 'FR', 'routine', 'quiet'),
+  Copy: looks('Copy', 'CP', 'routine', 'lead'),
+  CopyReply: looks('CopyReply', 'CR', 'routine', 'quiet'),
 };
 
 /** What is the story here are questions that cannot be answered, and wrong answers. */

@@ -53,7 +53,9 @@ const RL8 = either(
   ...(['Read', 'Write'] as const).map((type) =>
     atServer.message<ServerState, Read>(type, (_m, { s, step }) => {
       const is = isQueued(s, type === 'Write', step);
-      return [guard('I serve it, and work takes time', `${paramsOf(step).workUs / 1000} ms`, is)];
+      return [
+        guard('I can serve the request, and workMs > 0', `${paramsOf(step).workUs / 1000} ms`, is),
+      ];
     }),
   ),
 );
@@ -62,11 +64,12 @@ const RL8 = either(
 const needed = (step: Step): number =>
   paramsOf(step).quorum ? Math.floor(step.world.candidates.length / 2) + 1 : 1;
 
-const leads = ({ mine }: ServerState): Guard => guard('I believe that I lead', '', mine);
-const isReady = ({ ready }: ServerState): Guard => guard('I have learnt what there was', '', ready);
+const leads = ({ mine }: ServerState): Guard => guard('I believe I am the leader', '', mine);
+const isReady = ({ ready }: ServerState): Guard =>
+  guard('I have recovered the latest value', '', ready);
 
 function enough(count: number, step: Step): Guard {
-  return guard('enough servers', `${count} of ${needed(step)}`, count >= needed(step));
+  return guard('a quorum has responded', `${count} of ${needed(step)}`, count >= needed(step));
 }
 
 const withOne = (acks: readonly NodeId[], from: NodeId): number =>
@@ -77,13 +80,13 @@ const withOne = (acks: readonly NodeId[], from: NodeId): number =>
 const RL1 = atServer.timer<ServerState>('follow', (s, _key, step) => {
   const { reads } = paramsOf(step);
   const isDue = !s.ready || reads === 'lease';
-  return [leads(s), guard('I am not ready, or reads rest on a lease', reads, isDue)];
+  return [leads(s), guard('I am not ready, or reads = lease', reads, isDue)];
 });
 
 /** Nothing of its own is written, or being written, yet. */
 function begins({ ready, pending }: ServerState): Guard {
   const isFirst = !ready && !pending.some(({ what }) => what === 'write');
-  return guard('nothing of mine is written yet', '', isFirst);
+  return guard('I have not written a value yet', '', isFirst);
 }
 
 const RL2 = either(
@@ -96,7 +99,7 @@ const RL2 = either(
   atServer.message<ServerState, FollowReply>('FollowReply', (m, { s, from, step }) => {
     const isNew = m.round === s.round && !s.acks.includes(from);
     const isCurrent = m.done && m.asked === s.token && isNew;
-    const counts = guard('it follows, in this round, for the first time', '', isCurrent);
+    const counts = guard('this is the sender’s first acceptance in this round', '', isCurrent);
     return [leads(s), counts, enough(withOne(s.acks, from), step), begins(s)];
   }),
 );
@@ -118,7 +121,9 @@ function alone(ask: Ask): Ask {
 /** The rest of a write, which the state does not tell any more: what the step did must. */
 const whenWritten: Ask = ({ event, effects }) => {
   const isDone = effects.some((effect) => effect.do === 'rule' && effect.id === 'app:RL4');
-  return event.kind === 'written' && isDone ? [guard('the disk has written it', '', true)] : null;
+  return event.kind === 'written' && isDone
+    ? [guard('the disk write has completed', '', true)]
+    : null;
 };
 
 /** Something pending is behind this answer, and the answer makes it enough. */
@@ -130,13 +135,13 @@ function settles(
 ): readonly Guard[] {
   const meant = s.pending.filter(isMeant);
   const counts = meant.map(({ acks }) => withOne(acks, from));
-  const isThere = guard('something waits for it', '', meant.length > 0);
+  const isThere = guard('an operation is waiting for this reply', '', meant.length > 0);
   return [isThere, ...(meant.length === 0 ? [] : [enough(Math.max(...counts), step)])];
 }
 
 const RL4 = either(
   atServer.message<ServerState, CopyReply>('CopyReply', (m, { s, from, step }) => {
-    const isOurs = guard('it took my copy', '', m.done && m.token === s.token);
+    const isOurs = guard('the sender accepted my Copy', '', m.done && m.token === s.token);
     const isMeant = (one: Pending): boolean => one.what === 'write' && one.seq === m.seq;
     return [leads(s), isOurs, ...settles(s, from, step, isMeant)];
   }),
@@ -150,7 +155,7 @@ const RL4 = either(
 /** What makes it sure without asking anybody; empty: nothing does. */
 function surety(s: ServerState, step: Step): string {
   const { reads, quorum } = paramsOf(step);
-  if (!quorum) return 'nobody is ever asked';
+  if (!quorum) return 'this algorithm uses no quorums';
   if (reads === 'leader') return 'reads = leader';
   if (reads !== 'lease' || s.leaseEnd === null) return '';
   const now = nowOf(step);
@@ -162,19 +167,24 @@ const notLocal = (step: Step): Guard =>
 
 const RL5 = onRequest('Read', (s, step) => {
   const sure = surety(s, step);
-  return [notLocal(step), leads(s), isReady(s), guard('I must ask', sure, sure === '')];
+  return [
+    notLocal(step),
+    leads(s),
+    isReady(s),
+    guard('I must confirm my leadership', sure, sure === ''),
+  ];
 });
 
 const RL6 = either(
   onRequest('Read', (s, step) => {
     const base = [notLocal(step), leads(s), isReady(s)];
     const sure = surety(s, step);
-    if (sure !== '') return [...base, guard('I need not ask', sure, true)];
+    if (sure !== '') return [...base, guard('no confirmation is needed', sure, true)];
     const isIts = s.stable.promised <= s.token;
     return [...base, enough(isIts ? 1 : 0, step)];
   }),
   atServer.message<ServerState, FollowReply>('FollowReply', (m, { s, from, step }) => {
-    const follows = guard('it still follows', '', m.done && m.asked === s.token);
+    const follows = guard('the sender still follows me', '', m.done && m.asked === s.token);
     const isMeant = (one: Pending): boolean => one.what === 'read' && one.round === m.round;
     return [leads(s), follows, ...settles(s, from, step, isMeant)];
   }),
@@ -190,14 +200,16 @@ const RL7 = onRequest('Read', (_s, step) => {
 const onFollow = (wanted: boolean) =>
   atServer.message<ServerState, Follow>('Follow', ({ token }, { s, step }) => {
     const is = mayFollow(s, token, nowOf(step), paramsOf(step));
-    const text = wanted ? 'no later leader, and nothing binds me' : 'a later one, or I am bound';
+    const text = wanted
+      ? 'I know of no newer leader or conflicting lease'
+      : 'I know of a newer leader or a conflicting lease';
     return [guard(text, `token ${token}, ${s.stable.promised}`, is === wanted)];
   });
 
 const onCopy = (wanted: boolean) =>
   atServer.message<ServerState, Copy>('Copy', ({ token }, { s, step }) => {
     const is = !paramsOf(step).quorum || token >= s.stable.promised;
-    const text = wanted ? 'it is of no earlier leader' : 'it is of an earlier leader';
+    const text = wanted ? 'the sender’s token is current' : 'the sender’s token is stale';
     return [guard(text, `token ${token}, ${s.stable.promised}`, is === wanted)];
   });
 
@@ -205,22 +217,28 @@ const onCopy = (wanted: boolean) =>
 
 const onOpDue = (kind: 'read' | 'write') =>
   atOwn.timer<UserState>('opDue', (s, _key, step) => {
-    const idle = guard('nothing is open', shown(s.open?.kind), s.open === null);
+    const idle = guard('no operation is pending', shown(s.open?.kind), s.open === null);
     // Chance is told by what came of it.
     const drawn = (step.after as UserState | null)?.open?.kind ?? 'none';
-    return s.open === null ? [idle, guard(`chance says ${kind}`, drawn, drawn === kind)] : [idle];
+    return s.open === null
+      ? [idle, guard(`the random choice is a ${kind}`, drawn, drawn === kind)]
+      : [idle];
   });
 
 /** The answer is for what is open; a read is never answered by `WriteReply`. */
 function isFor(s: UserState, op: number, kind: 'read' | 'write' | null): Guard {
   const is = s.open?.op === op && (kind === null || s.open.kind === kind);
-  return guard('it is for what is open', `${op}, ${shown(s.open?.op)}`, is);
+  return guard('the reply is for the pending operation', `${op}, ${shown(s.open?.op)}`, is);
 }
 
 const RU4 = atOwn.message<UserState, Redirect>('Redirect', ({ op, leader }, { s }) => [
   isFor(s, op, null),
-  guard('it names a leader', shown(leader), leader !== null),
-  guard(`sent on less than ${HOPS_MAX} times`, shown(s.open?.hops), (s.open?.hops ?? 0) < HOPS_MAX),
+  guard('the Redirect names a leader', shown(leader), leader !== null),
+  guard(
+    `fewer than ${HOPS_MAX} redirects so far`,
+    shown(s.open?.hops),
+    (s.open?.hops ?? 0) < HOPS_MAX,
+  ),
 ]);
 
 export const guards: Guards = {
@@ -243,6 +261,6 @@ export const guards: Guards = {
   ),
   RU4,
   RU5: atOwn.timer<UserState>('opWait', (s) => [
-    guard('something is open', shown(s.open?.kind), s.open !== null),
+    guard('an operation is pending', shown(s.open?.kind), s.open !== null),
   ]),
 };

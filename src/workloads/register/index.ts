@@ -15,7 +15,7 @@ import { userPart } from './user';
 export const workload: Workload = {
   id: 'register',
   version: 1,
-  idea: 'What a leader is for: one value for all, and what a partition costs, answers or their truth.',
+  idea: 'Users read and write one replicated value. A partition forces a choice between consistency and availability.',
   params,
   app: serverPart,
   kinds: { user: { parts: { app: userPart }, order: ['app'] } },

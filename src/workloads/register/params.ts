@@ -9,7 +9,7 @@ const CLIENTS_MAX = 20;
 const WORK_MAX_MS = 60_000;
 
 export const params: readonly ParamSpec[] = [
-  count('register', 'clients', 3, [1, CLIENTS_MAX], `${OURS}one beside each of three servers`),
+  count('register', 'clients', 3, [1, CLIENTS_MAX], `${OURS}one user for each of three servers`),
   time('register', 'everyMs', 100, `${OURS}a few operations within one election timeout`),
   {
     ...{ name: 'readRatio', unit: 'ratio', shape: 'number', default: 0.5, min: 0, max: 1 },
@@ -19,11 +19,11 @@ export const params: readonly ParamSpec[] = [
     'register',
     'reads',
     ['local', 'leader', 'lease', 'readIndex'],
-    'Ongaro 2014, 6.4: reads served by the leader, by a lease, by ReadIndex',
+    'Ongaro 2014, 6.4: reads served by the leader, with a lease or with ReadIndex',
   ),
   {
     ...{ name: 'workMs', unit: 'ms', shape: 'number', default: 0, min: 0, max: WORK_MAX_MS },
-    ...{ source: `${OURS}as if a request took no time`, help: 'register.param.workMs' },
+    ...{ source: `${OURS}requests are processed instantly`, help: 'register.param.workMs' },
   },
 ];
 

@@ -4,52 +4,72 @@
  */
 import type { RuleText } from '../../engine/protocol';
 
-const QUORUM = 'Attiya, Bar-Noy and Dolev 1995: a majority reads, a majority writes';
-const READS = 'Ongaro 2014, 6.4: reads without the log, by ReadIndex or by a lease';
+const QUORUM = 'Attiya, Bar-Noy and Dolev 1995: majority quorums for reads and writes';
+const READS = 'Ongaro 2014, 6.4: reads that bypass the log, using ReadIndex or a lease';
 const OURS = 'our choice: one operation at a time';
 
 function rule(id: string, group: string, source: string, ...lines: readonly string[]): RuleText {
   return { id, source, group, lines };
 }
 
-const LEADS = 'The leader: every two intervals';
-const FOLLOWED = 'The leader: on FollowReply';
-const READ = 'A server: on Read';
-const COPY = 'A server: on Follow, Copy';
-const USER = 'A user';
+const LEADS = 'Leader: every 2 × everyMs';
+const FOLLOWED = 'Leader: on FollowReply';
+const READ = 'Server: on Read';
+const COPY = 'Server: on Follow, Copy';
+const USER = 'User';
 
 export const rules: readonly RuleText[] = [
-  rule('app:RL1', LEADS, QUORUM, 'until it is ready, and with leases for ever: Follow to all'),
+  rule('app:RL1', LEADS, QUORUM, 'if not ready or reads = lease: send Follow to all servers'),
   rule(
     'app:RL2',
     FOLLOWED,
     QUORUM,
-    'if enough follow and nothing of mine is written yet:',
-    '  the latest value among their answers is written once more',
+    'if a quorum follows me and I have not written a value yet:',
+    '  write back the latest value among the replies',
   ),
-  rule('app:RL3', 'The leader: on Write', QUORUM, 'if it is ready: keep it; write; Copy to all'),
-  rule('app:RL4', 'The leader: on CopyReply', QUORUM, 'if enough have a value: WriteReply'),
-  rule('app:RL5', READ, READS, 'if it must be sure: Follow to all, and wait for enough'),
+  rule(
+    'app:RL3',
+    'Leader: on Write',
+    QUORUM,
+    'if ready: store the value; persist; send Copy to all servers',
+  ),
+  rule(
+    'app:RL4',
+    'Leader: on CopyReply',
+    QUORUM,
+    'if a quorum has stored the value: send WriteReply',
+  ),
+  rule(
+    'app:RL5',
+    READ,
+    READS,
+    'if leadership must be confirmed: send Follow to all; wait for a quorum',
+  ),
   rule(
     'app:RL6',
     READ,
     READS,
-    'if it need not ask, or enough have answered:',
-    '  ReadReply{the last value that enough have}',
+    'if no confirmation is needed, or a quorum has replied:',
+    '  send ReadReply{latest value stored by a quorum}',
   ),
-  rule('app:RL7', READ, READS, 'if reads are local: ReadReply{my own copy}'),
+  rule('app:RL7', READ, READS, 'if reads = local: send ReadReply{local value}'),
   rule(
     'app:RL8',
-    'A server: on Write, Read',
-    'our choice: one request after the other',
-    'if I serve it and workMs > 0: it waits until those before it are done, then workMs more',
+    'Server: on Write, Read',
+    'our choice: requests are processed one at a time',
+    'if I can serve the request and workMs > 0: enqueue it (each takes workMs)',
   ),
-  rule('app:RC1', COPY, QUORUM, 'Follow: if no later leader was here and nothing binds me: follow'),
-  rule('app:RC2', COPY, QUORUM, 'else, or if a Copy is of an earlier leader: refuse'),
-  rule('app:RC3', COPY, QUORUM, 'Copy, else: keep the later value; write; answer'),
-  rule('RU1', USER, OURS, 'every everyMs, if nothing is open, by chance: Write a new value'),
-  rule('RU2', USER, OURS, 'or: Read'),
-  rule('RU3', USER, OURS, 'on the answer to the open operation: it is over'),
-  rule('RU4', USER, OURS, 'on Redirect: ask the leader named, three times at most'),
-  rule('RU5', USER, OURS, 'after two intervals: give up; whether it took effect is unknown'),
+  rule(
+    'app:RC1',
+    COPY,
+    QUORUM,
+    'on Follow: if token ≥ promised and no other lease is active: accept',
+  ),
+  rule('app:RC2', COPY, QUORUM, 'else, or on Copy with token < promised: reject'),
+  rule('app:RC3', COPY, QUORUM, 'on any other Copy: keep the newer value; persist; reply'),
+  rule('RU1', USER, OURS, 'every everyMs, if idle, choose at random: send Write{new value}'),
+  rule('RU2', USER, OURS, 'or: send Read'),
+  rule('RU3', USER, OURS, 'on a reply to the pending operation: complete the operation'),
+  rule('RU4', USER, OURS, 'on Redirect: retry at the indicated leader, up to three times'),
+  rule('RU5', USER, OURS, 'after 2 × everyMs: time out (the outcome is unknown)'),
 ];

@@ -32,8 +32,8 @@ function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
 export const cells: readonly Cell[] = [
   cell({
     id: 'orchestrator/no-election',
-    what: 'A server that dies stays dead: the first dead worker leaves everything to rot.',
-    fault: 'nobody is elected; on the other side a leader watches the workers',
+    what: 'A crashed API server stays down, because no node restarts its crashed worker.',
+    fault: 'no leader is elected (control: a leader monitors the workers)',
     scenario: (seed, isFaulty) =>
       mending(seed, !isFaulty, [
         { atMs: [1000, 1200], do: 'crash', node: 'n1' },
@@ -42,8 +42,8 @@ export const cells: readonly Cell[] = [
   }),
   cell({
     id: 'orchestrator/majority',
-    what: 'Servers stay dead: who is left cannot be elected, and so nobody watches the workers.',
-    fault: 'two of three workers die at once; on the other side one',
+    what: 'API servers stay down, because the remaining worker cannot be elected to restart the other workers.',
+    fault: 'two of three workers crash at once (control: one worker crashes)',
     scenario: (seed, isFaulty) =>
       mending(seed, true, [
         { atMs: [1000, 1200], do: 'crash', node: isFaulty ? ['n1', 'n2'] : ['n1'] },

@@ -15,7 +15,7 @@ function mutant(
 export const mutants: readonly WorkloadMutant[] = [
   mutant(
     'starts-at-once',
-    'A worker asks for a start in half the time that one takes.',
+    'A worker restarts a node in half the required time.',
     ['ORC1'],
     inServers(
       onTimer('checkWait', (handle) => (s, ctx, key) => {
@@ -26,7 +26,7 @@ export const mutants: readonly WorkloadMutant[] = [
   ),
   mutant(
     'everyone-watches-all',
-    'A worker has other workers started though it does not lead.',
+    'A worker restarts other workers even though it is not the leader.',
     ['ORC2'],
     inServers(
       onTimer('checkRound', (handle) => (s, ctx, key) => {
@@ -38,7 +38,7 @@ export const mutants: readonly WorkloadMutant[] = [
   ),
   mutant(
     'knows-better',
-    'A worker has its API servers serve, whatever was ordered.',
+    'A worker keeps its API servers in service regardless of the leader’s order.',
     ['ORC4'],
     inServers(
       onMessage('Order', (handle) => (s, _order, ctx) => {
@@ -48,7 +48,7 @@ export const mutants: readonly WorkloadMutant[] = [
   ),
   mutant(
     'never-starts',
-    'A worker notices that a server is gone and does nothing.',
+    'A worker notices that a server is down but does not restart it.',
     ['ORC3'],
     inServers(
       onTimer('checkWait', (handle) => (s, ctx, key) => {

@@ -45,28 +45,27 @@ export const cells: readonly Cell[] = [
   cell({
     id: 'payments/no-election',
     what: 'An invoice is charged more than once.',
-    fault: 'nobody is elected; on the other side a leader',
+    fault: 'no leader is elected (control: only the leader processes orders)',
     scenario: (seed, isFaulty) => paying(seed, { elect: !isFaulty }, []),
   }),
   cell({
     id: 'payments/paused',
-    what: 'An invoice is charged twice: by the leader that was paused, and by the next one.',
+    what: 'An invoice is charged twice, once by the paused leader and once by its successor.',
     fault:
-      'the leader is paused while it works, nothing fences; on the other side a fence at the bank',
+      'the leader pauses while processing an order, without fencing (control: fencing at the bank)',
     scenario: (seed, isFaulty) => paying(seed, { fence: isFaulty ? 'none' : 'bank' }, [STOPPED]),
   }),
   cell({
     id: 'payments/wrong-door',
-    what: 'An invoice is charged twice though the database refuses the older leader.',
-    fault: 'the fence is at the database; on the other side charges bear a key',
+    what: 'An invoice is charged twice even though the database rejects the stale leader.',
+    fault: 'only the database checks fencing tokens (control: charges carry idempotency keys)',
     scenario: (seed, isFaulty) =>
       paying(seed, { fence: 'database', idempotency: !isFaulty }, [STOPPED]),
   }),
   cell({
     id: 'payments/crash-between',
-    what: 'An invoice is charged twice, each time under a higher token: no fence sees anything wrong.',
-    fault:
-      'the leader crashes after it charged, before the mark; on the other side before it charges',
+    what: 'An invoice is charged twice. The second charge has a higher token, so fencing does not stop it.',
+    fault: 'the leader crashes between Charge and Mark (control: it crashes before Charge)',
     scenario: (seed, isFaulty) =>
       paying(seed, { fence: 'bank' }, [
         { atMs: isFaulty ? [331, 349] : [235, 325], do: 'crash', node: 'n1' },

@@ -39,7 +39,7 @@ export const mutants: readonly WorkloadMutant[] = [
   ),
   mutant(
     'key-of-the-attempt',
-    'The key is made from the server and not from the invoice alone, so the bank does not know a repetition.',
+    'The idempotency key depends on the server as well as the invoice, so the bank does not recognize a retry.',
     ['PAY1'],
     inKind(
       'bank',
@@ -48,7 +48,7 @@ export const mutants: readonly WorkloadMutant[] = [
   ),
   mutant(
     'charges-twice',
-    'A server sends each charge twice, to be sure.',
+    'A server sends each Charge twice.',
     ['PAY4'],
     inServers(
       onTimer('work', (handle) => (s, ctx, key) => {
@@ -62,7 +62,7 @@ export const mutants: readonly WorkloadMutant[] = [
   ),
   mutant(
     'says-paid-at-once',
-    'A server takes the answer "not paid" for "paid".',
+    'A server treats an unpaid invoice as paid.',
     ['PAY5'],
     inServers(
       onMessage('LookupReply', (handle) => (s, m, ctx) => handle(s, { ...m, paid: true }, ctx)),
@@ -70,7 +70,7 @@ export const mutants: readonly WorkloadMutant[] = [
   ),
   mutant(
     'everyone-leads',
-    'A server takes orders whether it leads or not.',
+    'A server accepts orders even when it is not the leader.',
     ['PAY6'],
     inServers(
       onMessage('Order', (handle) => (s, m, ctx) => {

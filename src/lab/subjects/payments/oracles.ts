@@ -2,10 +2,13 @@
 import type { Oracle } from '../../oracles/list';
 
 export const oracles: readonly Oracle[] = [
-  { id: 'C-F1', what: 'a leader stops between its check and its write: two effects' },
+  {
+    id: 'C-F1',
+    what: 'a leader that pauses between its check and its write causes a duplicate effect',
+  },
   {
     id: 'C-F2',
-    what: 'a resource that remembers the highest token: what it refuses, and what not',
+    what: 'which requests a resource rejects when it remembers the highest token',
   },
-  { id: 'C-F3', what: 'a payment: which remedy leaves one charge, and which two' },
+  { id: 'C-F3', what: 'which safeguards prevent a double charge' },
 ];

@@ -25,9 +25,8 @@ export const cells: readonly Cell[] = [
   {
     id: 'register/leader-reads',
     algorithm: 'register',
-    what: 'A reader is told what was true before: a leader answers that is none any more.',
-    fault:
-      'the leader, cut off, answers reads without asking; on the other side it asks a majority',
+    what: 'A user reads a stale value from a leader that has been replaced.',
+    fault: 'the isolated leader answers reads on its own (control: it contacts a majority first)',
     properties: ['REG1'],
     unbroken: [],
     scenario: (seed, isFaulty) =>
@@ -43,8 +42,8 @@ export const cells: readonly Cell[] = [
   {
     id: 'register/no-majority',
     algorithm: 'register',
-    what: 'Readers are told different things on the two sides of a partition.',
-    fault: 'Bully, cut in two; on the other side it is not cut',
+    what: 'Users on the two sides of a partition read different values.',
+    fault: 'a Bully cluster is partitioned (control: no partition)',
     properties: ['REG1'],
     unbroken: [],
     scenario: (seed, isFaulty) => {

@@ -18,7 +18,7 @@ const as = (state: object): ServerState => state as ServerState;
 export const mutants: readonly WorkloadMutant[] = [
   mutant(
     'answers-at-once',
-    'A leader answers a read from its own copy, though it was to ask a majority.',
+    'A leader answers a read from its own copy instead of contacting a majority.',
     ['REG1'],
     inServers(
       onMessage('Read', (handle) => (state, m, ctx: MessageContext) => {
