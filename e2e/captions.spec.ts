@@ -41,7 +41,7 @@ test('two leaders of a torn network: who leads, and what the other one has not h
   );
   await conclave.open(fragment);
   const why =
-    'n1 leads in term 2. n5 still believes it leads: it has not heard of term 2, because the network is torn between them.';
+    'n1 is the leader for term 2, but n5 believes it is still the leader. n5 has not seen term 2 because of the partition.';
   await expect(seen(page)).toContainText(why);
   await expect(conclave.caption).toContainText(why);
 });
@@ -55,9 +55,9 @@ test.describe('at the pace of a person', () => {
     const { fragment } = await momentOf(TORN, ({ us }) => us > 990_000);
     await conclave.open(fragment);
     await conclave.button('Play').click();
-    await expect(seen(page)).toContainText('The network is split');
+    await expect(seen(page)).toContainText('The network is partitioned');
     await expect(seen(page)).toContainText(
-      'n1 takes the lead in term 2. n5 still believes it leads: it has not heard of term 2, because the network is torn between them.',
+      'n1 becomes the leader for term 2, but n5 believes it is still the leader. n5 has not seen term 2 because of the partition.',
       { timeout: 30_000 },
     );
     await conclave.pause();
@@ -73,17 +73,17 @@ test('two leaders in Bully, torn and after healing', async ({ page }) => {
     return us > healUs - 400_000 && believers(world).length === 2;
   });
   await conclave.open(torn.fragment);
-  await expect(seen(page)).toContainText('Split brain: n3 and n5 both lead');
+  await expect(seen(page)).toContainText('Split brain: n3 and n5 are both leaders');
   const whole = await momentOf(scenario, ({ us }) => us > healUs + 1_000_000);
   await conclave.openAfresh(whole.fragment);
   await expect(seen(page)).toContainText(
-    'Split brain: n3 and n5 both lead. They could talk, but nobody tells n5 of n3.',
+    'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
   );
 });
 
 test('the point of a scenario is told where next and previous beat stop', async ({ page }) => {
   const conclave = new Conclave(page);
-  const say = 'The network is whole again, and both leaders stay.';
+  const say = 'The partition has healed, but both leaders stay.';
   const scenario: Scenario = {
     ...twoLeaders(),
     point: { when: 'applies', rule: 'PI2', node: 'n3', afterMs: 2500, say },
@@ -92,7 +92,7 @@ test('the point of a scenario is told where next and previous beat stop', async 
   await conclave.open(fragment);
   await expect(seen(page)).not.toContainText(say);
   await page.keyboard.press('PageDown');
-  await expect(seen(page)).toContainText('The network is whole again: every link is joined.');
+  await expect(seen(page)).toContainText('The network heals, and all links are up again.');
   await page.keyboard.press('PageDown');
   await expect(seen(page)).toContainText(say);
   await page.keyboard.press('PageUp');
@@ -111,7 +111,7 @@ test.describe('a dead end says so, and offers the one way on', () => {
       name: 'the majority is gone',
       scenario: raftOf([crash('n1', 'n2', 'n3')], SEATED),
       us: 1_200_000,
-      says: 'Only 2 of 5 nodes are up and 3 must agree: n5 still believes it leads, but can decide nothing.',
+      says: 'Only 2 of 5 nodes are up, but 3 are needed. n5 believes it is still the leader but cannot make progress.',
       way: 'Restart n3',
     },
     {
@@ -120,21 +120,21 @@ test.describe('a dead end says so, and offers the one way on', () => {
         { atMs: 1000, do: 'partition', groups: [['n1', 'n2'], ['n3', 'n4'], ['n5']] },
       ]),
       us: 1_300_000,
-      says: 'The network is torn: no part has the 3 of 5 nodes that are needed',
+      says: 'No side of the partition has a majority (3 of 5 nodes)',
       way: 'Heal the network',
     },
     {
       name: 'all are down',
       scenario: raftOf([crash('n1', 'n2', 'n3', 'n4', 'n5')], SEATED),
       us: 1_000_000,
-      says: 'Every node is down: nobody can lead until one restarts.',
+      says: 'All nodes are down, so there can be no leader until one restarts.',
       way: 'Restart n5',
     },
     {
       name: 'too few are awake',
       scenario: raftOf([{ atMs: 5, do: 'pause', node: ['n1', 'n2', 'n3'] }]),
       us: 600_000,
-      says: 'Only 2 of 5 nodes are awake and 3 must agree, so nobody can be elected.',
+      says: 'only 2 of 5 nodes are running. A majority is 3, so no leader can be elected.',
       way: 'Resume n1',
     },
   ];
@@ -159,7 +159,7 @@ test.describe('a dead end says so, and offers the one way on', () => {
     });
     const { fragment } = await momentOf(even, ({ us }) => us > 2_000_000);
     await conclave.open(fragment);
-    await expect(seen(page)).toContainText(/After \d+ tries nobody has been elected/);
+    await expect(seen(page)).toContainText(/No leader has been elected after \d+ attempts/);
     await expect(conclave.button('New seed').last()).toBeVisible();
   });
 
@@ -167,9 +167,9 @@ test.describe('a dead end says so, and offers the one way on', () => {
     const conclave = new Conclave(page);
     await conclave.open(await linkTo(raftOf([], { untilMs: 700 })));
     await page.keyboard.press('End');
-    await expect(seen(page)).toContainText('The scenario is over.');
+    await expect(seen(page)).toContainText('The scenario has ended.');
     await conclave.button('Replay').last().click();
-    await expect(seen(page)).not.toContainText('The scenario is over.');
+    await expect(seen(page)).not.toContainText('The scenario has ended.');
   });
 });
 
@@ -223,15 +223,15 @@ test.describe('at the pace of a listener', () => {
         return all;
       });
       await conclave.button('Play').click();
-      await expect(seen(page)).toContainText('takes the lead in term 2', { timeout: 30_000 });
-      await expect(conclave.caption).toContainText('n5 still believes it leads', {
+      await expect(seen(page)).toContainText('becomes the leader for term 2', { timeout: 30_000 });
+      await expect(conclave.caption).toContainText('n5 believes it is still the leader', {
         timeout: 10_000,
       });
       const said = await heard.jsonValue();
       await conclave.pause();
       const playing = said.map(({ text }) => text);
       expect(new Set(playing).size, playing.join(' | ')).toBe(playing.length);
-      expect(playing.some((text) => text.startsWith('The network is split'))).toBe(true);
+      expect(playing.some((text) => text.startsWith('The network is partitioned'))).toBe(true);
       for (let i = 2; i < said.length; i++) {
         expect((said[i]?.ms ?? 0) - (said[i - 1]?.ms ?? 0)).toBeGreaterThan(3900);
       }

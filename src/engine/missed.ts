@@ -4,147 +4,146 @@
  */
 export const MISSED = {
   noLeader: {
-    brief: 'nobody leads',
-    sentence: 'A command meant the leader, but nobody leads: nothing was done.',
+    brief: 'there is no leader',
+    sentence: 'The action had no effect because there is no leader.',
   },
   noTarget: {
-    brief: 'no node to do it to',
-    sentence: 'A command found no node that it could mean: nothing was done.',
+    brief: 'no node matches the target',
+    sentence: 'The action had no effect because no node matches its target.',
   },
   noCrashed: {
-    brief: 'no crashed node is down',
-    sentence: 'A command meant the node that crashed last, but none is down.',
+    brief: 'no crashed node is still down',
+    sentence: 'The action targets the most recently crashed node, but no node is down.',
   },
   alreadyDown: {
-    brief: 'it is down already',
-    sentence: 'A command was to crash a node that is down already.',
+    brief: 'the node is already down',
+    sentence: 'The crash had no effect because the node is already down.',
   },
   notDown: {
-    brief: 'it is up already',
-    sentence: 'A command was to restart a node that is up already.',
+    brief: 'the node is already up',
+    sentence: 'The restart had no effect because the node is already up.',
   },
   down: {
-    brief: 'it is down',
-    sentence: 'A command meant a node that is down: nothing was done.',
+    brief: 'the node is down',
+    sentence: 'The action had no effect because the node is down.',
   },
   paused: {
-    brief: 'it is paused',
-    sentence: 'A command meant a node that is paused: nothing was done.',
+    brief: 'the node is paused',
+    sentence: 'The action had no effect because the node is paused.',
   },
   notPaused: {
-    brief: 'it is not paused',
-    sentence: 'A command was to end the pause of a node that is not paused.',
+    brief: 'the node is not paused',
+    sentence: 'The node cannot be resumed because it is not paused.',
   },
   nothingCut: {
-    brief: 'no such link is cut',
-    sentence: 'A command was to join links, but none of them is cut.',
+    brief: 'none of those links is down',
+    sentence: 'There are no links to restore because none of them is down.',
   },
   nothingBlocked: {
-    brief: 'nothing of the kind is blocked',
-    sentence: 'A command was to let messages through that nothing stops.',
+    brief: 'those messages are not blocked',
+    sentence: 'The action had no effect because those messages are not blocked.',
   },
   noRequests: {
-    brief: 'the algorithm takes no requests',
-    sentence: 'A client asked, but this algorithm takes no requests.',
+    brief: 'the algorithm does not accept client requests',
+    sentence: 'The request was ignored because this algorithm does not accept client requests.',
   },
   noTimer: {
     brief: 'the algorithm has no such timer',
-    sentence: 'A command was to end a timer that this algorithm does not have.',
+    sentence: 'The action had no effect because this algorithm has no such timer.',
   },
   noAction: {
     brief: 'the algorithm has no such action',
-    sentence: 'A node was to be told something that this algorithm does not know.',
+    sentence: 'The action was ignored because this algorithm does not support it.',
   },
   noVariable: {
-    brief: 'its disk holds nothing of that name',
-    sentence: 'A disk was to lose all but a variable that it does not hold: nothing was done.',
+    brief: 'the disk has no variable with that name',
+    sentence: 'The disk was not wiped because it does not contain the variable to keep.',
   },
   tooFewGroups: {
-    brief: 'all nodes are in one group',
-    sentence: 'A command was to split the network, but all nodes were in one group.',
+    brief: 'all nodes are in the same group',
+    sentence: 'The network was not partitioned because all nodes are in the same group.',
   },
   notInFlight: {
-    brief: 'no such message is on its way',
-    sentence: 'A command meant a message that is not on its way: nothing was done.',
+    brief: 'no such message is in flight',
+    sentence: 'The action had no effect because the message is not in flight.',
   },
   otherType: {
-    brief: 'the message of that name is of another type',
-    sentence: 'The message that a command meant is of another type: nothing was done.',
+    brief: 'the message has a different type',
+    sentence: 'The action had no effect because the message is not of the specified type.',
   },
   alreadyCopied: {
-    brief: 'the message has a copy or is one',
-    sentence: 'A message was to get a copy, but it has one or is one.',
+    brief: 'the message has already been duplicated',
+    sentence: 'The action had no effect because the message has already been duplicated.',
   },
   waiting: {
-    brief: 'the message has arrived and waits',
-    sentence: 'A command meant a message that has arrived and waits: nothing was done.',
+    brief: 'the message has already arrived and is queued',
+    sentence: 'The action had no effect because the message has already arrived and is queued.',
   },
   notPending: {
-    brief: 'no such thing is about to happen',
-    sentence: 'What was chosen is not about to happen: nothing was done.',
+    brief: 'no such event is pending',
+    sentence: 'The action had no effect because the selected event is not pending.',
   },
   notHolding: {
-    brief: 'nothing is held back',
-    sentence: 'Something was to be chosen or let go, but nothing is held back.',
+    brief: 'no events are on hold',
+    sentence: 'There is nothing to release because no events are on hold.',
   },
   notLeader: {
     brief: 'it is not the leader',
-    sentence: 'The node refused the request, because it is not the leader.',
+    sentence: 'The node rejected the request because it is not the leader.',
   },
   notServing: {
     brief: 'the leader is not serving requests yet',
-    sentence: 'The leader refused the request, because it is still synchronizing its followers.',
+    sentence: 'The leader rejected the request because it is still synchronizing its followers.',
   },
   unknownNode: {
-    brief: 'a node in its arguments does not exist',
-    sentence: 'The action was refused, because its arguments name a node that does not exist.',
+    brief: 'one of the specified nodes does not exist',
+    sentence: 'The action was rejected because it refers to a node that does not exist.',
   },
   noChange: {
-    brief: 'it would change nothing',
-    sentence: 'The action was refused, because it would change nothing.',
+    brief: 'nothing would change',
+    sentence: 'The action was rejected because it would not change anything.',
   },
   noVotersLeft: {
-    brief: 'it would leave no voter',
-    sentence: 'The membership change was refused, because it would leave no voter.',
+    brief: 'no voters would remain',
+    sentence: 'The membership change was rejected because no voters would remain.',
   },
   changePending: {
     brief: 'an earlier membership change is still in progress',
-    sentence: 'The membership change was refused, because an earlier one is still in progress.',
+    sentence: 'The membership change was rejected because an earlier one is still in progress.',
   },
   learnerBehind: {
     brief: 'the learner has not caught up',
-    sentence: 'The promotion was refused, because the learner has not caught up.',
+    sentence: 'The promotion was rejected because the learner has not caught up.',
   },
   transferPending: {
     brief: 'a leadership transfer is in progress',
-    sentence: 'The leader refused the request, because a leadership transfer is in progress.',
+    sentence: 'The leader rejected the request because a leadership transfer is in progress.',
   },
   noTransferee: {
-    brief: 'the target is not another voter, or is losing its vote',
+    brief: 'the target is not another voter or is about to lose its vote',
     sentence:
-      'The leadership transfer was refused, because its target is not another voter, or is about to lose its vote.',
+      'The leadership transfer was rejected because its target is not another voter or is about to lose its vote.',
   },
   nothingHeld: {
-    brief: 'it holds no lock, lease or place in the queue',
-    sentence:
-      'The action was refused, because the node holds no lock, lease or place in the queue.',
+    brief: 'the node has no lock, lease or place in the queue',
+    sentence: 'The action was rejected because the node has no lock, lease or place in the queue.',
   },
   noSession: {
-    brief: 'it has no active session',
-    sentence: 'The action was refused, because the node has no active session.',
+    brief: 'the node has no active session',
+    sentence: 'The action was rejected because the node has no active session.',
   },
   awaitingReply: {
-    brief: 'it is waiting for the reply to an earlier request',
+    brief: 'the node is waiting for the reply to an earlier request',
     sentence:
-      'The action was refused, because the node is waiting for the reply to an earlier request.',
+      'The action was rejected because the node is waiting for the reply to an earlier request.',
   },
   crashedFirst: {
-    brief: 'it crashed before handling the request',
+    brief: 'the node crashed before handling the request',
     sentence: 'The node crashed before it handled the request.',
   },
   unsupportedTarget: {
-    brief: 'this command cannot be limited to nodes in that way',
-    sentence: 'A command was skipped, because it cannot be limited to the nodes that it names.',
+    brief: 'this action cannot be limited to the specified nodes',
+    sentence: 'The action was skipped because it cannot be limited to the specified nodes.',
   },
 } as const satisfies {
   readonly [reason: string]: { readonly brief: string; readonly sentence: string };

@@ -5,7 +5,7 @@ import type { MessageShape } from '../engine/protocol';
 import { beatsOf } from '../narration/beats';
 import { story } from '../narration/story';
 import { looksOfSent } from '../scene/messageLooks';
-import { formatMessageLabel } from '../scene/messageName';
+import { formatMessageLabel } from '../narration/messageName';
 import type { RunView } from '../session/types';
 import type { Speech } from './speech';
 

@@ -22,7 +22,7 @@ const SIGN_LOOKS = {
   violation: {
     path: 'M0 -6 L6 5 L-6 5 Z',
     paint: { fill: 'alarm', stroke: 'ink' },
-    name: 'two leaders or a broken property',
+    name: 'two leaders or a property violation',
     grave: true,
   },
   crash: {
@@ -34,13 +34,13 @@ const SIGN_LOOKS = {
   tear: {
     path: 'M2 -6 L-2 -2 L2 2 L-2 6',
     paint: { stroke: 'alarm', width: 2.6 },
-    name: 'the network is cut',
+    name: 'network partition',
     grave: true,
   },
   fault: {
     path: 'M-2 -5 L-2 5 M2 -5 L2 5',
     paint: { stroke: 'alarm', width: 2.6 },
-    name: 'pause or block',
+    name: 'other fault',
     grave: true,
   },
   election: {
@@ -52,14 +52,14 @@ const SIGN_LOOKS = {
   leader: {
     path: 'M-5 4 L-5 -3 L-2 0 L0 -5 L2 0 L5 -3 L5 4 Z',
     paint: { fill: 'lead', stroke: 'ink' },
-    name: 'leader accepted',
+    name: 'leader established',
     grave: true,
   },
   /** A crown that fell. */
   lost: {
     path: 'M-5 -4 L-5 3 L-2 0 L0 5 L2 0 L5 3 L5 -4 Z',
     paint: { fill: 'ground', stroke: 'ink' },
-    name: 'leader lost',
+    name: 'leadership lost',
   },
   mend: {
     path: 'M0 -5 L0 5 M-5 0 L5 0',
@@ -69,7 +69,7 @@ const SIGN_LOOKS = {
   other: {
     path: 'M0 -3 A3 3 0 1 1 0 3 A3 3 0 1 1 0 -3 Z',
     paint: { fill: 'muted' },
-    name: 'something else',
+    name: 'other event',
   },
 } as const satisfies { readonly [sign: string]: SignLook };
 

@@ -16,7 +16,7 @@ import { sidesOf } from '../lib/groups';
 import { newBelievers } from './happening';
 import type { CommandFact, Happening } from './happening';
 import { rivalsAfter } from './rivals';
-import { list, phrase, time, word } from './words';
+import { list, listWithCommas, phrase, time, word } from './words';
 
 /** The sentence of a command that fired. */
 export function tellCommand(run: RunView, command: CommandFact, happening: Happening): Told {
@@ -33,7 +33,11 @@ export function tellCommand(run: RunView, command: CommandFact, happening: Happe
     case 'wipe':
       if (deed.do === 'wipe' && deed.keep !== undefined) {
         const kind = happening.crashed.length > 0 ? 'crash' : 'wipe';
-        return told(kind, targets, several('wipeKeep', targets, { kept: list(deed.keep) }));
+        return told(
+          kind,
+          targets,
+          several('wipeKeep', targets, { kept: listWithCommas(deed.keep) }),
+        );
       }
       return fallen(run, 'how' in deed ? deed.how : deed.do, targets, happening);
     case 'restart':
@@ -159,9 +163,7 @@ function pause(targets: readonly NodeId[], deed: Deed & { do: 'pause' }): Phrase
 
 function split(targets: readonly NodeId[], happening: Happening): Phrase {
   const { sides, between } = sidesOf(happening.groups ?? [targets]);
-  const [one, other, third] = sides.map(list);
-  const isTwo = other !== undefined && third === undefined;
-  const groups = isTwo ? `${one} on one side, ${other} on the other` : sides.map(list).join(' | ');
+  const groups = list(sides.map((side) => `[${listWithCommas(side)}]`));
   const said =
     between.length === 0
       ? phrase('partition', { groups })

@@ -2,20 +2,21 @@
  * What commands did, in English, where a sentence is put together from clauses: clocks, rules of links,
  * what is held. Every combination stands in the catalogue, so that a key is never made up.
  */
+import { list } from './words';
 
 type Texts = { [key: string]: string };
 
 /** What a clock does from now on; the first part of its key. */
 const RATES: { readonly [key: string]: string } = {
   '': '',
-  Fast: 'now runs {{rate}} % fast',
-  Slow: 'now runs {{rate}} % slow',
-  True: 'now runs true',
+  Fast: 'now runs {{rate}}% fast',
+  Slow: 'now runs {{rate}}% slow',
+  True: 'now runs at the correct rate',
 };
 /** By how much its reading jumped; the second part. */
 const JUMPS: { readonly [key: string]: string } = {
   '': '',
-  Ahead: 'jumps ahead by {{span}}',
+  Ahead: 'jumps forward by {{span}}',
   Back: 'jumps back by {{span}}',
 };
 
@@ -29,9 +30,9 @@ function clockTexts(): Texts {
   for (const [rate, runs] of Object.entries(RATES)) {
     for (const [jump, jumps] of Object.entries(JUMPS)) {
       const clauses = [jumps, runs].filter((text) => text !== '').join(' and ');
-      const said = clauses === '' ? 'goes on as before' : clauses;
-      all[`clock${rate}${jump}`] = `The clock of {{node}} ${said}.`;
-      const many = clauses === '' ? 'go on as before' : plural(clauses);
+      const said = clauses === '' ? 'is unchanged' : clauses;
+      all[`clock${rate}${jump}`] = `{{node}}'s clock ${said}.`;
+      const many = clauses === '' ? 'are unchanged' : plural(clauses);
       all[`clock${rate}${jump}Many`] = `The clocks of {{nodes}} ${many}.`;
     }
   }
@@ -40,26 +41,29 @@ function clockTexts(): Texts {
 
 /** Whose rules change; the first part of the key. */
 const PLACES: { readonly [key: string]: string } = {
-  Network: 'on every link',
+  Network: 'on all links',
   Link: 'between {{from}} and {{to}}',
   LinkOneWay: 'from {{from}} to {{to}}',
-  LinkSome: 'on links of {{nodes}}',
+  LinkSome: 'on links involving {{nodes}}',
 };
 /** The rules, in the order of their keys: each is there or not. */
 const DELAYS: { readonly [key: string]: string } = {
   '': '',
-  Delay: 'a delay of {{delay}}',
-  Curve: 'a delay of about {{p50}}, rarely over {{p99}}',
+  Delay: 'take {{delay}}',
+  Curve: 'take about {{p50}} (99th percentile: {{p99}})',
 };
-const LOSSES: { readonly [key: string]: string } = { '': '', Loss: '{{loss}} % are lost' };
+const LOSSES: { readonly [key: string]: string } = {
+  '': '',
+  Loss: 'are lost {{loss}}% of the time',
+};
 const COPIES: { readonly [key: string]: string } = {
   '': '',
-  Copies: '{{duplicate}} % arrive twice',
+  Copies: 'are duplicated {{duplicate}}% of the time',
 };
 const ORDERS: { readonly [key: string]: string } = {
   '': '',
-  Fifo: 'order is kept',
-  Free: 'order is not kept',
+  Fifo: 'arrive in order',
+  Free: 'may be reordered',
 };
 
 function setTexts(): Texts {
@@ -72,7 +76,7 @@ function setTexts(): Texts {
             const clauses = [delayed, lost, copied, ordered].filter((text) => text !== '');
             if (clauses.length === 0) continue;
             const key = `set${place}${delay}${loss}${copy}${order}`;
-            all[key] = `From now on, ${where}: ${clauses.join(', ')}.`;
+            all[key] = `From now on, messages ${where} ${list(clauses)}.`;
           }
         }
       }
@@ -83,116 +87,115 @@ function setTexts(): Texts {
 
 /** What is held, by the first letters of the kinds. */
 const HELD: { readonly [key: string]: string } = {
-  M: 'messages wait',
-  T: 'timers wait',
-  W: 'disk writes wait',
-  MT: 'messages and timers wait',
-  MW: 'messages and disk writes wait',
-  TW: 'timers and disk writes wait',
-  MTW: 'messages, timers and disk writes wait',
+  M: 'messages',
+  T: 'timers',
+  W: 'disk writes',
+  MT: 'messages and timers',
+  MW: 'messages and disk writes',
+  TW: 'timers and disk writes',
+  MTW: 'messages, timers and disk writes',
 };
 
 function holdTexts(): Texts {
   const all: Texts = {};
-  for (const [kinds, wait] of Object.entries(HELD)) {
-    all[`hold${kinds}`] = `From now on, ${wait} until they are chosen.`;
-    all[`hold${kinds}Some`] = `From now on, at {{nodes}}, ${wait} until they are chosen.`;
+  for (const [kinds, held] of Object.entries(HELD)) {
+    all[`hold${kinds}`] = `From now on, ${held} are held until you release them.`;
+    all[`hold${kinds}Some`] = `From now on, ${held} at {{nodes}} are held until you release them.`;
   }
   return all;
 }
 
 const single: Texts = {
-  wipe: '{{node}} crashes and its disk is emptied: all it ever wrote is gone.',
-  wipeMany: '{{nodes}} are down now and their disks emptied: all they ever wrote is gone.',
-  wipeRobs: '{{node}} crashes and its disk is emptied, and {{leader}} has no majority left.',
+  wipe: '{{node}} crashes and its disk is wiped, so all of its persistent state is lost.',
+  wipeMany:
+    '{{nodes}} are now down and their disks are wiped, so all of their persistent state is lost.',
+  wipeRobs: '{{node}} crashes and its disk is wiped, so {{leader}} loses its majority.',
   wipeManyRobs:
-    '{{nodes}} are down now and their disks emptied, and {{leader}} has no majority left.',
-  wipeLeader: '{{node}}, the leader, crashes and its disk is emptied.',
-  wipeLeaderIn: '{{node}}, the leader of {{word}} {{attempt}}, crashes and its disk is emptied.',
-  wipeBeliever: '{{node}}, which believed it led, crashes and its disk is emptied.',
-  wipeDown: 'The disk of {{node}}, which is down, is emptied.',
-  wipeKeep: '{{node}} is down now, and its disk has lost all but “{{kept}}”.',
-  wipeKeepMany: '{{nodes}} are down now, and their disks have lost all but “{{kept}}”.',
-  restartWiped: '{{node}} restarts with an empty disk: it knows nothing of before.',
-  restartWipedMany: '{{nodes}} restart; some of their disks are empty.',
-  restartWipedLeads: '{{node}} restarts with an empty disk and takes the lead at once.',
+    '{{nodes}} are now down and their disks are wiped, so {{leader}} loses its majority.',
+  wipeLeader: '{{node}}, the leader, crashes and its disk is wiped.',
+  wipeLeaderIn: '{{node}}, the leader for {{word}} {{attempt}}, crashes and its disk is wiped.',
+  wipeBeliever: '{{node}}, which believed it was the leader, crashes and its disk is wiped.',
+  wipeDown: "{{node}}'s disk is wiped while the node is down.",
+  wipeKeep: '{{node}} is now down, and its disk has lost everything except “{{kept}}”.',
+  wipeKeepMany: '{{nodes}} are now down, and their disks have lost everything except “{{kept}}”.',
+  restartWiped: '{{node}} restarts with an empty disk and no record of its earlier state.',
+  restartWipedMany: '{{nodes}} restart, at least one of them with an empty disk.',
+  restartWipedLeads: '{{node}} restarts with an empty disk and immediately becomes the leader.',
   restartWipedLeadsIn:
-    '{{node}} restarts with an empty disk and takes the lead at once, in {{word}} {{attempt}}.',
-  dropMessage: '“{{message}}” from {{from}} to {{to}} is thrown away.',
-  duplicate: '“{{message}}” from {{from}} to {{to}} is sent twice.',
-  delay: '“{{message}}” from {{from}} to {{to}} is delayed by {{span}}.',
-  deliver: '“{{message}}” from {{from}} to {{to}} arrives at once.',
-  act: '{{node}} is told by hand: “{{action}}”.',
-  actAbout: '{{node}} is told by hand, about {{whom}}: “{{action}}”.',
-  actMany: '{{nodes}} are told by hand: “{{action}}”.',
-  setParams: 'Set from now on: {{what}}.',
-  diskStuck:
-    'The disk of {{node}} is stuck: as soon as {{node}} has to write, it waits and does nothing else.',
-  diskStuckMany:
-    'The disks of {{nodes}} are stuck: whoever has to write waits and does nothing else.',
-  diskWorks: 'The disk of {{node}} works again.',
-  diskWorksMany: 'The disks of {{nodes}} work again.',
-  diskSlow: 'The disk of {{node}} is slow now: a write takes up to {{span}}.',
-  diskSlowMany: 'The disks of {{nodes}} are slow now: a write takes up to {{span}}.',
-  diskFast: 'The disk of {{node}} writes at once from now on.',
-  diskFastMany: 'The disks of {{nodes}} write at once from now on.',
-  chooseMessage: '“{{message}}” from {{from}} to {{to}} is chosen: nothing holds it back.',
-  chooseTimer: 'The {{timer}} of {{node}} is chosen: nothing holds it back.',
-  chooseTimerMany: 'The {{timer}} of each of {{nodes}} is chosen: nothing holds them back.',
-  chooseWrite: 'The disk write of {{node}} is chosen: nothing holds it back.',
-  chooseWriteMany: 'The disk writes of {{nodes}} are chosen: nothing holds them back.',
-  unhold: 'Nothing is held back any longer.',
+    '{{node}} restarts with an empty disk and immediately becomes the leader for {{word}} {{attempt}}.',
+  dropMessage: 'The {{message}} message from {{from}} to {{to}} is dropped.',
+  duplicate: 'The {{message}} message from {{from}} to {{to}} is duplicated.',
+  delay: 'The {{message}} message from {{from}} to {{to}} is delayed by {{span}}.',
+  deliver: 'The {{message}} message from {{from}} to {{to}} arrives immediately.',
+  act: '{{node}} receives the command “{{action}}”.',
+  actAbout: '{{node}} receives the command “{{action}}” for {{whom}}.',
+  actMany: '{{nodes}} receive the command “{{action}}”.',
+  setParams: 'The parameters change to {{what}}.',
+  diskStuck: "{{node}}'s disk stalls, so the node will block on its next write.",
+  diskStuckMany: 'The disks of {{nodes}} stall, so each node will block on its next write.',
+  diskWorks: "{{node}}'s disk is working again.",
+  diskWorksMany: 'The disks of {{nodes}} are working again.',
+  diskSlow: "{{node}}'s disk slows down, and a write now takes up to {{span}}.",
+  diskSlowMany: 'The disks of {{nodes}} slow down, and a write now takes up to {{span}}.',
+  diskFast: "{{node}}'s disk now completes writes instantly.",
+  diskFastMany: 'The disks of {{nodes}} now complete writes instantly.',
+  chooseMessage: 'The {{message}} message from {{from}} to {{to}} is released.',
+  chooseTimer: "{{node}}'s {{timer}} is no longer on hold.",
+  chooseTimerMany: 'The {{timer}} is no longer on hold at {{nodes}}.',
+  chooseWrite: "{{node}}'s disk write is no longer on hold.",
+  chooseWriteMany: 'The disk writes of {{nodes}} are no longer on hold.',
+  unhold: 'All held events are released.',
 };
 
 /** What the commands of every day did. */
 const usual = {
   crash: '{{node}} crashes.',
   crashMany: '{{nodes}} crash.',
-  crashRobs: '{{node}} crashes, and {{leader}} has no majority left.',
-  crashManyRobs: '{{nodes}} crash, and {{leader}} has no majority left.',
+  crashRobs: '{{node}} crashes, so {{leader}} loses its majority.',
+  crashManyRobs: '{{nodes}} crash, so {{leader}} loses its majority.',
   crashLeader: '{{node}}, the leader, crashes.',
-  crashLeaderIn: '{{node}}, the leader of {{word}} {{attempt}}, crashes.',
-  crashBeliever: '{{node}}, which believed it led, crashes.',
-  restart: '{{node}} restarts with what its disk kept.',
-  restartMany: '{{nodes}} restart with what their disks kept.',
-  restartLeads: '{{node}} restarts and takes the lead at once.',
-  restartLeadsIn: '{{node}} restarts and takes the lead at once, in {{word}} {{attempt}}.',
-  pause: '{{node}} is paused: it does nothing, and messages to it wait.',
-  pauseMany: '{{nodes}} are paused: they do nothing, and messages to them wait.',
-  pauseFor: '{{node}} is paused for {{span}}: it does nothing, and messages to it wait.',
-  pauseForMany: '{{nodes}} are paused for {{span}}: they do nothing, and messages to them wait.',
-  resume: '{{node}} goes on after its pause.',
-  resumeMany: '{{nodes}} go on after their pause.',
-  resumeAttempt: '{{node}} goes on after its pause and at once starts an election.',
-  resumeAttemptIn:
-    '{{node}} goes on after its pause and at once starts an election in {{word}} {{attempt}}.',
-  partition: 'The network is split: {{groups}}.',
-  partitionRobs: 'The network is split: {{groups}}. {{leader}} has no majority left.',
-  partitionAround: 'The network is split: {{groups}}. Every side still reaches {{between}}.',
+  crashLeaderIn: '{{node}}, the leader for {{word}} {{attempt}}, crashes.',
+  crashBeliever: '{{node}}, which believed it was the leader, crashes.',
+  restart: '{{node}} restarts with the state saved on its disk.',
+  restartMany: '{{nodes}} restart with the state saved on their disks.',
+  restartLeads: '{{node}} restarts and immediately becomes the leader.',
+  restartLeadsIn: '{{node}} restarts and immediately becomes the leader for {{word}} {{attempt}}.',
+  pause: '{{node}} is paused, and its incoming messages are queued.',
+  pauseMany: '{{nodes}} are paused, and their incoming messages are queued.',
+  pauseFor: '{{node}} is paused for {{span}}, and its incoming messages are queued.',
+  pauseForMany: '{{nodes}} are paused for {{span}}, and their incoming messages are queued.',
+  resume: '{{node}} resumes.',
+  resumeMany: '{{nodes}} resume.',
+  resumeAttempt: '{{node}} resumes and immediately starts an election.',
+  resumeAttemptIn: '{{node}} resumes and immediately starts an election for {{word}} {{attempt}}.',
+  partition: 'The network is partitioned into {{groups}}.',
+  partitionRobs: 'The network is partitioned into {{groups}}, so {{leader}} loses its majority.',
+  partitionAround:
+    'The network is partitioned into {{groups}}, but every side can still reach {{between}}.',
   partitionAroundRobs:
-    'The network is split: {{groups}}. Every side still reaches {{between}}. {{leader}} has no majority left.',
-  heal: 'The network is whole again: every link is joined.',
+    'The network is partitioned into {{groups}}, but every side can still reach {{between}}. As a result, {{leader}} loses its majority.',
+  heal: 'The network heals, and all links are up again.',
   cut: 'The link between {{from}} and {{to}} is cut.',
-  cutRobs: 'The link between {{from}} and {{to}} is cut, and {{leader}} has no majority left.',
-  cutOneWay: 'The way from {{from}} to {{to}} is cut; the way back is open.',
-  cutOneWayRobs: 'The way from {{from}} to {{to}} is cut, and {{leader}} has no majority left.',
-  cutSides: '{{from}} can no longer talk with {{to}}.',
-  cutSidesRobs: '{{from}} can no longer talk with {{to}}, and {{leader}} has no majority left.',
+  cutRobs: 'The link between {{from}} and {{to}} is cut, so {{leader}} loses its majority.',
+  cutOneWay: 'The link from {{from}} to {{to}} is cut in that direction only.',
+  cutOneWayRobs: 'The link from {{from}} to {{to}} is cut, so {{leader}} loses its majority.',
+  cutSides: '{{from}} can no longer communicate with {{to}}.',
+  cutSidesRobs: '{{from}} can no longer communicate with {{to}}, so {{leader}} loses its majority.',
   cutSome: 'Links between {{nodes}} are cut.',
-  cutSomeRobs: 'Links between {{nodes}} are cut, and {{leader}} has no majority left.',
-  join: 'The link between {{from}} and {{to}} is joined again.',
-  joinOneWay: 'The way from {{from}} to {{to}} is joined again.',
-  joinSome: 'Links between {{nodes}} are joined again.',
-  block: 'From now on, {{types}} messages are stopped before they are delivered.',
-  unblock: '{{types}} messages are delivered again.',
-  timeout: '{{node}} is made to suspect that its leader is dead.',
-  timeoutMany: '{{nodes}} are made to suspect that their leader is dead.',
-  timeoutNamed: 'The {{timer}} of {{node}} is made to end now.',
-  timeoutAttempt: '{{node}} is made to suspect its leader and starts an election.',
+  cutSomeRobs: 'Links between {{nodes}} are cut, so {{leader}} loses its majority.',
+  join: 'The link between {{from}} and {{to}} is restored.',
+  joinOneWay: 'The link from {{from}} to {{to}} is restored.',
+  joinSome: 'Links between {{nodes}} are restored.',
+  block: 'From now on, {{types}} messages are blocked.',
+  unblock: '{{types}} messages are no longer blocked.',
+  timeout: '{{node}} is forced to suspect that its leader has failed.',
+  timeoutMany: '{{nodes}} are forced to suspect that their leader has failed.',
+  timeoutNamed: "{{node}}'s {{timer}} is forced to expire now.",
+  timeoutAttempt: '{{node}} is forced to suspect its leader and starts an election.',
   timeoutAttemptIn:
-    '{{node}} is made to suspect its leader and starts an election in {{word}} {{attempt}}.',
+    '{{node}} is forced to suspect its leader and starts an election for {{word}} {{attempt}}.',
   requestPut: 'A client asks {{node}} to set “{{item}}” to “{{value}}”.',
-  requestGet: 'A client asks {{node}} for “{{item}}”.',
+  requestGet: 'A client asks {{node}} for the value of “{{item}}”.',
 };
 
 /** A machine without power is told of as a process that crashes is. */

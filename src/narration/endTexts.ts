@@ -2,98 +2,97 @@
 
 /** Where a run gets stuck, and why. The button beside it says the way on. */
 const ends = {
-  endAllDown: 'Every node is down: nobody can lead until one restarts.',
-  endAllPaused: 'Every node that is up is paused: nobody acts until one goes on.',
-  endNodesDown: 'All {{total}} nodes that could lead are down, so nobody can be elected.',
+  endAllDown: 'All nodes are down, so there can be no leader until one restarts.',
+  endAllPaused: 'All live nodes are paused, so nothing will happen until one resumes.',
+  endNodesDown: 'All {{total}} eligible nodes are down, so no leader can be elected.',
   endMajorityDown_one:
-    'Only {{count}} of {{total}} nodes is up and {{needed}} must agree, so nobody can be elected. Down: {{missing}}.',
+    'With {{missing}} down, only {{count}} of {{total}} nodes is up. A majority is {{needed}}, so no leader can be elected.',
   endMajorityDown_other:
-    'Only {{count}} of {{total}} nodes are up and {{needed}} must agree, so nobody can be elected. Down: {{missing}}.',
+    'With {{missing}} down, only {{count}} of {{total}} nodes are up. A majority is {{needed}}, so no leader can be elected.',
   endMajorityDownLed_one:
-    'Only {{count}} of {{total}} nodes is up and {{needed}} must agree: {{leader}} still believes it leads, but can decide nothing.',
+    'Only {{count}} of {{total}} nodes is up, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
   endMajorityDownLed_other:
-    'Only {{count}} of {{total}} nodes are up and {{needed}} must agree: {{leader}} still believes it leads, but can decide nothing.',
+    'Only {{count}} of {{total}} nodes are up, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
   endMajorityPaused_one:
-    'Only {{count}} of {{total}} nodes is awake and {{needed}} must agree, so nobody can be elected. Not awake: {{missing}}.',
+    'With {{missing}} unavailable, only {{count}} of {{total}} nodes is running. A majority is {{needed}}, so no leader can be elected.',
   endMajorityPaused_other:
-    'Only {{count}} of {{total}} nodes are awake and {{needed}} must agree, so nobody can be elected. Not awake: {{missing}}.',
+    'With {{missing}} unavailable, only {{count}} of {{total}} nodes are running. A majority is {{needed}}, so no leader can be elected.',
   endMajorityPausedLed_one:
-    'Only {{count}} of {{total}} nodes is awake and {{needed}} must agree: {{leader}} still believes it leads, but can decide nothing.',
+    'Only {{count}} of {{total}} nodes is running, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
   endMajorityPausedLed_other:
-    'Only {{count}} of {{total}} nodes are awake and {{needed}} must agree: {{leader}} still believes it leads, but can decide nothing.',
+    'Only {{count}} of {{total}} nodes are running, but {{needed}} are needed. {{leader}} believes it is still the leader but cannot make progress.',
   endMajorityCut:
-    'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed, so nobody can be elected.',
+    'No side of the partition has a majority ({{needed}} of {{total}} nodes), so no leader can be elected.',
   endMajorityCutDown:
-    'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed, so nobody can be elected. Down: {{missing}}.',
+    'With {{missing}} down, no side of the partition has a majority ({{needed}} of {{total}} nodes), so no leader can be elected.',
   endMajorityCutLed:
-    'The network is torn: no part has the {{needed}} of {{total}} nodes that are needed. {{leader}} still believes it leads, but can decide nothing.',
-  endVotersDown:
-    'Too few of the nodes that have a vote are up, so nobody can decide anything. Down: {{missing}}.',
-  endVotersPaused:
-    'Too few of the nodes that have a vote are awake, so nobody can decide anything. Paused: {{missing}}.',
-  endVotersCut:
-    'The network is torn between the nodes that have a vote, so nobody can decide anything.',
-  endServerDown: '{{node}} is down: without it nobody can be made leader.',
+    'No side of the partition has a majority ({{needed}} of {{total}} nodes). {{leader}} believes it is still the leader but cannot make progress.',
+  endVotersDown: 'With {{missing}} down, too few voters are up to form a quorum.',
+  endVotersPaused: 'With {{missing}} paused, too few voters are running to form a quorum.',
+  endVotersCut: 'A network partition prevents the voters from forming a quorum.',
+  endServerDown: 'No leader can be elected while {{node}} is down.',
   endServerDownLed:
-    '{{node}} is down: without it nobody can be made leader, though {{leader}} still believes it leads.',
-  endServersGone: 'All {{total}} servers are down: without them nobody can be made leader.',
+    'No leader can be elected while {{node}} is down, although {{leader}} believes it is still the leader.',
+  endServersGone: 'All {{total}} servers are down, so no leader can be elected.',
   endServersGoneLed:
-    'All {{total}} servers are down: without them nobody can be made leader, though {{leader}} still believes it leads.',
+    'All {{total}} servers are down, so no leader can be elected. {{leader}} believes it is still the leader.',
   endServersDown_one:
-    'Only {{count}} of {{total}} servers is up and {{needed}} must agree, so nobody can be made leader. Down: {{missing}}.',
+    'With {{missing}} down, only {{count}} of {{total}} servers is up. A majority is {{needed}}, so no leader can be elected.',
   endServersDown_other:
-    'Only {{count}} of {{total}} servers are up and {{needed}} must agree, so nobody can be made leader. Down: {{missing}}.',
+    'With {{missing}} down, only {{count}} of {{total}} servers are up. A majority is {{needed}}, so no leader can be elected.',
   endServersDownLed_one:
-    'Only {{count}} of {{total}} servers is up and {{needed}} must agree. {{leader}} still believes it leads.',
+    'Only {{count}} of {{total}} servers is up, but {{needed}} are needed. {{leader}} believes it is still the leader.',
   endServersDownLed_other:
-    'Only {{count}} of {{total}} servers are up and {{needed}} must agree. {{leader}} still believes it leads.',
-  endServerPaused: '{{node}} is paused: until it goes on nobody can be made leader.',
+    'Only {{count}} of {{total}} servers are up, but {{needed}} are needed. {{leader}} believes it is still the leader.',
+  endServerPaused: 'No leader can be elected while {{node}} is paused.',
   endServerPausedLed:
-    '{{node}} is paused: until it goes on nobody can be made leader, though {{leader}} still believes it leads.',
-  endServersTorn: 'The network is torn between the servers: nobody can be made leader.',
-  endServersTornLed: 'The network is torn between the servers. {{leader}} still believes it leads.',
-  endServersCut: 'No node that is up reaches a server: nobody can be made leader.',
-  endServersCutLed: 'No node that is up reaches a server. {{leader}} still believes it leads.',
+    'No leader can be elected while {{node}} is paused, although {{leader}} believes it is still the leader.',
+  endServersTorn: 'A network partition separates the servers, so no leader can be elected.',
+  endServersTornLed:
+    'A network partition separates the servers, but {{leader}} believes it is still the leader.',
+  endServersCut: 'No live client can reach a server, so no leader can be elected.',
+  endServersCutLed:
+    'No live client can reach a server, but {{leader}} believes it is still the leader.',
   endSplitVotes:
-    'After {{count}} tries nobody has been elected: each time several asked, and the votes were split.',
-  endTries: 'After {{count}} tries nobody has been elected.',
-  endTriesCut: 'After {{count}} tries nobody has been elected, and links are cut.',
+    'No leader has been elected after {{count}} attempts. Every attempt ended in a split vote.',
+  endTries: 'No leader has been elected after {{count}} attempts.',
+  endTriesCut:
+    'No leader has been elected after {{count}} attempts, and some network links are down.',
   endTriesBlocked:
-    'After {{count}} tries nobody has been elected, and messages of some types are blocked.',
-  endTriesDown: 'After {{count}} tries nobody has been elected. Down: {{missing}}.',
-  endUntil: 'The scenario is over.',
-  endRingBroken: 'The ring is broken at {{node}}: nobody can win until it is back.',
+    'No leader has been elected after {{count}} attempts, and some message types are blocked.',
+  endTriesDown: 'No leader has been elected after {{count}} attempts, with {{missing}} down.',
+  endUntil: 'The scenario has ended.',
+  endRingBroken:
+    'The ring is broken at {{node}}, so no election can finish until that node restarts.',
   endAnswerLost:
-    '{{node}} is down, and nobody tries again by itself: nobody leads until it is back.',
-  endDisk: 'No leader is found. The disk of {{node}} is stuck, so it answers nobody.',
+    '{{node}} is down, and the other nodes do not retry. There will be no leader until it restarts.',
+  endDisk: 'No leader has been elected, and {{node}} cannot respond because its disk is stalled.',
   endLinkLost:
-    'Nobody leads: the election died out at a cut link. Nobody tries again by itself, even after healing.',
-  endQuiet: 'Nothing is left to happen that could change this: nobody leads.',
-  endQuietLed: 'Nothing is left to happen that could change this: {{node}} leads, because {{why}}.',
+    'There is no leader because a cut link stopped the election. No node will retry, even after the network heals.',
+  endQuiet: 'There is no leader, and no events remain that could change that.',
+  endQuietLed: 'No events remain. {{node}} is the leader because {{why}}.',
   endQuietLedIn:
-    'Nothing is left to happen that could change this: {{node}} leads, because {{why}} in {{word}} {{attempt}}.',
-  endQuietBelieved: 'Nothing is left to happen that could change this: {{node}} believes it leads.',
-  endQuietTwo:
-    'Nothing is left to happen that could change this: {{node}} and {{other}} both believe they lead.',
-  endQuietMany:
-    'Nothing is left to happen that could change this: {{nodes}} all believe that they lead.',
-  endHeld: 'Nothing more happens by itself: what is left is held back until it is chosen.',
-  endGuardInstant: 'The run was stopped at its limit of 10,000 events at one instant.',
-  endGuardEvents: 'The run was stopped at its limit of 5,000,000 events.',
+    'No events remain. {{node}} is the leader for {{word}} {{attempt}} because {{why}}.',
+  endQuietBelieved: 'No events remain. {{node}} believes it is the leader.',
+  endQuietTwo: 'No events remain. {{node}} and {{other}} both believe they are the leader.',
+  endQuietMany: 'No events remain. {{nodes}} all believe they are the leader.',
+  endHeld: 'All remaining events are on hold. Nothing will happen until you release one.',
+  endGuardInstant: 'The run stopped at the limit of 10,000 events at a single instant.',
+  endGuardEvents: 'The run stopped at the limit of 5,000,000 events.',
   endGuardMessages:
-    'The run was stopped at its limit of 50,000 messages in flight. Reduce duplication or delay, or resume paused nodes sooner.',
-  endError: 'The run was stopped by a fault of the simulator: {{detail}}',
+    'The run stopped at the limit of 50,000 messages in flight. Reduce duplication or delay, or resume paused nodes sooner.',
+  endError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
 /** What broke, and how the run ended, in the strip and as beats. */
 const breaks = {
-  endedUntil: 'The scenario is over.',
-  endedQuiet: 'Nothing is left to happen: from here on nothing changes.',
-  endedHeld: 'Nothing more happens by itself: what is left is held back.',
-  endedGuardInstant: 'Stopped at the limit of 10,000 events at one instant.',
-  endedGuardEvents: 'Stopped at the limit of 5,000,000 events in one run.',
-  endedGuardMessages: 'Stopped at the limit of 50,000 messages in flight.',
-  endedError: 'Stopped by a fault of the simulator: {{detail}}',
+  endedUntil: 'The scenario has ended.',
+  endedQuiet: 'No events remain, so nothing will change from here on.',
+  endedHeld: 'All remaining events are on hold.',
+  endedGuardInstant: 'The run stopped at the limit of 10,000 events at a single instant.',
+  endedGuardEvents: 'The run stopped at the limit of 5,000,000 events.',
+  endedGuardMessages: 'The run stopped at the limit of 50,000 messages in flight.',
+  endedError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
 export const endTexts: { readonly [key: string]: string } = { ...ends, ...breaks };

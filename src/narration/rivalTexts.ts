@@ -4,34 +4,35 @@
  */
 
 const HEADS: { readonly [key: string]: string } = {
-  takes: '{{node}} takes the lead',
-  restarts: '{{node}} restarts and takes the lead',
-  leads: '{{node}} leads',
-  believes: '{{node}} believes it leads',
+  takes: '{{node}} becomes the leader',
+  restarts: '{{node}} restarts and becomes the leader',
+  leads: '{{node}} is the leader',
+  believes: '{{node}} believes it is the leader',
 };
 
-/** `{news}` is what has not been heard of: the attempt, or the claim itself. */
+/** The second sentence. `{news}` stands for learning of the newer attempt, or of the claim itself. */
 const REASONS: { readonly [key: string]: string } = {
-  Torn: ': it has not heard of {news}, because the network is torn between them.',
-  OneWay: ': it has not heard of {news}, because the way from {{node}} to {{other}} is cut.',
-  Paused: ': it is paused and has not heard of {news}.',
-  Stuck: ': its disk is stuck, and it has not heard of {news}.',
-  Untold: ': {{node}} has not told it.',
-  Unserved: ': no server has told it yet.',
-  Yet: ': it has not heard of {news} yet.',
-  Asleep: ': it is paused, so it has not noticed that it lost the lead.',
-  Lost: ': it has not noticed that it lost the lead.',
-  Plain: ' too.',
+  Torn: ' {{other}} has not {news} because of the partition.',
+  OneWay: ' {{other}} has not {news} because the link from {{node}} to {{other}} is down.',
+  Paused: ' {{other}} is paused and has not {news}.',
+  Stuck: ' {{other}} has a stalled disk and has not {news}.',
+  Untold: ' {{node}} has not notified {{other}}.',
+  Unserved: ' No server has notified {{other}} yet.',
+  Yet: ' {{other}} has not {news} yet.',
+  Asleep: ' {{other}} is paused and has not noticed that it lost leadership.',
+  Lost: ' {{other}} has not noticed that it lost leadership.',
+  Plain: '',
 };
 
 function combined(): { readonly [key: string]: string } {
   const all: { [key: string]: string } = {};
   for (const [head, begins] of Object.entries(HEADS)) {
     for (const [reason, ends] of Object.entries(REASONS)) {
-      const still = '{{other}} still believes it leads';
-      all[`rivals_${head}_${reason}`] = `${begins}. ${still}${ends.replace('{news}', '{{node}}')}`;
+      const still = 'but {{other}} believes it is still the leader.';
+      all[`rivals_${head}_${reason}`] =
+        `${begins}, ${still}${ends.replace('{news}', 'learned of the change')}`;
       all[`rivals_${head}_${reason}In`] =
-        `${begins} in {{word}} {{attempt}}. ${still}${ends.replace('{news}', '{{word}} {{attempt}}')}`;
+        `${begins} for {{word}} {{attempt}}, ${still}${ends.replace('{news}', 'seen {{word}} {{attempt}}')}`;
     }
   }
   return all;
@@ -39,26 +40,26 @@ function combined(): { readonly [key: string]: string } {
 
 export const rivalTexts: { readonly [key: string]: string } = {
   ...combined(),
-  rivalsLate: '{{node}} leads, but {{other}} now believes it leads too.',
+  rivalsLate: '{{node}} is the leader, but {{other}} now also believes it is the leader.',
   rivalsLateIn:
-    '{{node}} leads in {{word}} {{attempt}}, but {{other}} now believes it leads an older {{word}}.',
-  rivalsLateBelieves: '{{node}} believes it leads, and {{other}} now does too.',
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{other}} now believes it is the leader for an earlier {{word}}.',
+  rivalsLateBelieves: '{{node}} believes it is the leader, and now so does {{other}}.',
   rivalsLateBelievesIn:
-    '{{node}} believes it leads in {{word}} {{attempt}}, and {{other}} now believes it leads an older {{word}}.',
-  rivalsBrief: '{{node}} and {{other}} both believe they lead.',
+    '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{other}} now believes it is the leader for an earlier {{word}}.',
+  rivalsBrief: '{{node}} and {{other}} both believe they are the leader.',
   rivalsSplitTorn:
-    'Split brain: {{node}} and {{other}} both lead, because the network is torn between them.',
+    'Split brain: {{node}} and {{other}} are both leaders because a network partition separates them.',
   rivalsSplitOneWay:
-    'Split brain: {{node}} and {{other}} both lead, because the way from {{node}} to {{other}} is cut.',
+    'Split brain: {{node}} and {{other}} are both leaders because the link from {{node}} to {{other}} is down.',
   rivalsSplitPaused:
-    'Split brain: {{node}} and {{other}} both lead. {{other}} is paused and knows nothing of it.',
+    'Split brain: {{node}} and {{other}} are both leaders. {{other}} is paused and unaware of the conflict.',
   rivalsSplitUntold:
-    'Split brain: {{node}} and {{other}} both lead. They could talk, but nobody tells {{other}} of {{node}}.',
+    'Split brain: {{node}} and {{other}} are both leaders. They are connected, but {{other}} has not been notified about {{node}}.',
   rivalsSplitYet:
-    'Split brain: {{node}} and {{other}} both lead, until {{other}} hears of {{node}}.',
+    'Split brain: {{node}} and {{other}} are both leaders until {{other}} learns about {{node}}.',
   rivalsSplitMembers:
-    'Split brain: {{node}} and {{other}} both lead, each by a majority of the members that it knows of.',
-  rivalsSplitPlain: 'Split brain: {{node}} and {{other}} both lead.',
-  manySplit: 'Split brain: {{nodes}} all lead or think so.',
-  manyLeaders: '{{nodes}} all believe that they lead.',
+    'Split brain: {{node}} and {{other}} are both leaders, each with a majority in its own view of the membership.',
+  rivalsSplitPlain: 'Split brain: {{node}} and {{other}} are both leaders.',
+  manySplit: 'Split brain: {{nodes}} all believe they are the leader.',
+  manyLeaders: '{{nodes}} all believe they are the leader.',
 };

@@ -2,13 +2,13 @@
 import type { Sign } from './beat';
 
 export const SIGN_MEANINGS: Readonly<Record<Sign, string>> = {
-  violation: 'two claim to lead, or a property broke',
+  violation: 'two leaders or a property violation',
   crash: 'a node crashed',
-  tear: 'links were cut',
-  fault: 'another fault (pause, block, wipe)',
-  election: 'an election opened, or a try in it',
-  leader: 'a leader was accepted',
-  lost: 'a leader lost its seat',
-  mend: 'something was repaired',
-  other: 'something else was done',
+  tear: 'network links were cut',
+  fault: 'another fault (pause, blocked messages, disk wipe)',
+  election: 'an election or a new round started',
+  leader: 'a leader was established',
+  lost: 'a leader lost leadership',
+  mend: 'a fault was repaired',
+  other: 'another action or event',
 };

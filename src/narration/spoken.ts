@@ -2,7 +2,7 @@
  * What the caption says of a run at its playhead, and how much of it has room: the same on the page and in all that is taken
  * along.
  */
-import type { Phrase, Micros } from '../engine/protocol';
+import type { NodeId, Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { Beat } from './beat';
 import { marking } from './beats';
@@ -68,33 +68,59 @@ export function captionWords(
   most: number,
 ): string {
   const text = say(phrase);
-  if (more !== null) {
-    const why = say(more);
-    return text.length + why.length < most ? `${text} ${why}` : text;
+  const join = (first: string, second: string): string | undefined =>
+    joinSentences(first, second, run.world.ids, most);
+  if (more !== null) return join(text, say(more)) ?? text;
+  const isStory = (): boolean => isStoryEvent(run, run.playhead.event - 1);
+  if (rivals !== null) {
+    const full = say(rivals.full);
+    if (!isStory()) return join(text, full) ?? full;
+    const brief = say(rivals.brief);
+    return join(text, full) ?? join(text, firstSentence(full)) ?? join(text, brief) ?? text;
   }
-  if (stands !== null) return beside(run, text, say(stands), say(plain('nothingNew')), most);
-  if (rivals === null) return text;
-  const full = say(rivals.full);
-  if (text.length + full.length < most) return `${text} ${full}`;
-  if (!isStoryEvent(run, run.playhead.event - 1)) return full;
-  const brief = say(rivals.brief);
-  return text.length + brief.length < most ? `${text} ${brief}` : text;
+  if (stands === null) return text;
+  // A story event comes first, and the cluster's state is shortened to fit. A routine event comes last or is left out.
+  const state = say(stands);
+  const brief = firstSentence(state);
+  if (isStory())
+    return join(text, state) ?? join(text, brief) ?? join(text, mainClause(brief)) ?? text;
+  const isCalm = run.world.seats.length > 0 && !run.flights().some((flight) => story(run, flight));
+  const alone = (isCalm ? join(state, say(plain('nothingNew'))) : undefined) ?? state;
+  return join(state, text) ?? (alone.length < most ? alone : (join(brief, text) ?? state));
+}
+
+const SENTENCES_MAX = 2;
+
+export function splitSentences(text: string): readonly string[] {
+  return text.split(/(?<=\.) /);
+}
+
+function firstSentence(text: string): string {
+  return splitSentences(text)[0] ?? text;
+}
+
+/** Reduces a sentence about the cluster's state to who the leader is. */
+function mainClause(state: string): string {
+  return state.replace(
+    /^(There is no (?:leader|master)(?: yet)?|\S+ (?:is the leader|has been elected|believes it is still the leader))[ ,].*/,
+    '$1.',
+  );
 }
 
 /**
- * An event of the story stands before how things stand; where both are too long, the first sentence of that is kept, or
- * at least who leads. What only recurs stands behind it, and gives way to it.
+ * Joins two texts into one caption; undefined if it would be too long. "… term 2. n5 …" is easily misread as one
+ * number, so in that case the texts swap places.
  */
-function beside(run: RunView, text: string, stands: string, calm: string, most: number): string {
-  const [brief = stands] = stands.split(/(?<=\.) (?=[A-Z])/);
-  const bare = brief
-    .replace(/^(Nobody leads[^:.]*|\S+ leads|\S+ has won[^:]*)(?:[:.]|, because) .*/, '$1.')
-    .replace(/^(\S+ still believes it leads)[^:]*, but .*/, '$1.');
-  const fits = (all: string): boolean => all.length < most;
-  if (!isStoryEvent(run, run.playhead.event - 1)) {
-    const isCalm = !run.flights().some((flight) => story(run, flight));
-    const without = isCalm && run.world.seats.length > 0 ? [`${stands} ${calm}`, stands] : [stands];
-    return [`${stands} ${text}`, ...without, `${brief} ${text}`].find(fits) ?? stands;
-  }
-  return [stands, brief, bare].map((state) => `${text} ${state}`).find(fits) ?? text;
+function joinSentences(
+  first: string,
+  second: string,
+  ids: readonly NodeId[],
+  most: number,
+): string | undefined {
+  const joined = `${first} ${second}`;
+  if (joined.length >= most || splitSentences(joined).length > SENTENCES_MAX) return undefined;
+  const runsTogether = (before: string, after: string): boolean =>
+    /\b\d+\.$/.test(before) && ids.includes(after.split(/[ ,']/)[0] ?? '');
+  if (!runsTogether(first, second)) return joined;
+  return runsTogether(second, first) ? undefined : `${second} ${first}`;
 }

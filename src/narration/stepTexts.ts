@@ -4,65 +4,69 @@
  * sent. A step has one of each or none, so the catalogue holds every combination under
  * `step_<cause>_<change>_<send>`.
  */
+import { list } from './words';
 
 /** A message that arrives and waits, or does not arrive. */
 const messages = {
   nothing: 'Nothing changes.',
-  dropLost: '“{{message}}” from {{from}} to {{to}} is lost on the way.',
-  dropCut: '“{{message}}” from {{from}} does not reach {{to}}: the link is cut.',
-  dropCrashed: '“{{message}}” from {{from}} is never read: {{to}} is down.',
-  dropBlocked: '“{{message}}” from {{from}} to {{to}} is stopped: such messages are blocked.',
-  dropOwnBlocked: '“{{message}}” of {{from}} to itself is stopped: such messages are blocked.',
-  dropOwn: '{{from}} is down and never handles its own “{{message}}”.',
-  dropByHand: '“{{message}}” from {{from}} to {{to}} is dropped by hand.',
-  dropped: '“{{message}}” from {{from}} to {{to}} is not delivered.',
-  arriveDown: '“{{message}}” from {{from}} waits for {{to}}, which is down.',
-  arrivePaused: '“{{message}}” from {{from}} waits at {{to}}, which is paused.',
-  arriveWriting: '“{{message}}” from {{from}} waits at {{to}}, which is writing to its disk.',
-  arriveBusy: '“{{message}}” from {{from}} waits at {{to}}, behind what came before it.',
+  dropLost: 'The {{message}} message from {{from}} to {{to}} is lost.',
+  dropCut: 'The {{message}} message from {{from}} does not reach {{to}} because the link is down.',
+  dropCrashed: 'The {{message}} message from {{from}} is discarded because {{to}} is down.',
+  dropBlocked:
+    'The {{message}} message from {{from}} to {{to}} is dropped because this message type is blocked.',
+  dropOwnBlocked:
+    "{{from}}'s {{message}} message to itself is dropped because this message type is blocked.",
+  dropOwn: '{{from}} is down and never handles its own {{message}} message.',
+  dropByHand: 'The {{message}} message from {{from}} to {{to}} is dropped manually.',
+  dropped: 'The {{message}} message from {{from}} to {{to}} is not delivered.',
+  arriveDown: 'The {{message}} message from {{from}} is queued because {{to}} is down.',
+  arrivePaused: 'The {{message}} message from {{from}} is queued because {{to}} is paused.',
+  arriveWriting:
+    'The {{message}} message from {{from}} is queued because {{to}} is writing to disk.',
+  arriveBusy:
+    'The {{message}} message from {{from}} is queued because {{to}} is handling earlier events first.',
 };
 
 /** Why a node acted. Two forms: before what it did, and as a sentence alone. */
 const CAUSES: { readonly [cause: string]: string | readonly [string, string] } = {
   start: '{{node}} starts',
-  restart: '{{node}} is up again with what its disk kept',
-  restartWiped: '{{node}} is up again with an empty disk',
-  deliver: '{{node}} gets “{{message}}” from {{from}}',
-  own: '{{node}} gets its own “{{message}}”',
-  timer: ['When its {{timer}} ends, {{node}}', 'The {{timer}} of {{node}} ends'],
-  written: ['Once its disk write is done, {{node}}', 'The disk write of {{node}} is done'],
-  request: '{{node}} gets a request of a client',
-  act: '{{node}} is told by hand what to do',
+  restart: '{{node}} restarts with its saved state',
+  restartWiped: '{{node}} restarts with an empty disk',
+  deliver: '{{node}} receives {{message}} from {{from}}',
+  own: '{{node}} receives its own {{message}} message',
+  timer: ['When its {{timer}} expires, {{node}}', "{{node}}'s {{timer}} expires"],
+  written: ['When its disk write completes, {{node}}', "{{node}}'s disk write completes"],
+  request: '{{node}} receives a client request',
+  act: '{{node}} receives a manual command',
 };
 
 /** What changed in the node. `In`: with the algorithm's own word and number of the try. */
 const CHANGES = {
   '': '',
-  leads: 'takes the lead',
-  leadsIn: 'takes the lead in {{word}} {{attempt}}',
+  leads: 'becomes the leader',
+  leadsIn: 'becomes the leader for {{word}} {{attempt}}',
   follows: 'follows {{leader}}',
   followsIn: 'follows {{leader}} in {{word}} {{attempt}}',
-  forgets: 'no longer knows a leader',
+  forgets: 'no longer has a leader',
   opens: 'starts an election',
-  opensIn: 'starts an election in {{word}} {{attempt}}',
-  becomes: 'becomes “{{role}}”',
+  opensIn: 'starts an election for {{word}} {{attempt}}',
+  becomes: 'enters the “{{role}}” state',
 } as const;
 
 /** What it sent, or else what it now waits for. */
 const SENDS = {
   '': '',
-  one: 'sends “{{sent}}” to {{to}}',
-  many: 'sends “{{sent}}” to {{count}} nodes',
+  one: 'sends {{sent}} to {{to}}',
+  many: 'sends {{sent}} to {{count}} nodes',
   mixed: 'sends {{count}} messages',
-  self: 'sends “{{sent}}” to itself',
-  writes: 'begins to write to its disk',
+  self: 'sends {{sent}} to itself',
+  writes: 'starts writing to disk',
   waits: 'sets its {{wait}}',
 } as const;
 
 /** "a, b and c". */
 function joined(clauses: readonly string[]): string {
-  const said = clauses.filter((text) => text !== '');
-  return [said.slice(0, -1).join(', '), said.at(-1)].filter(Boolean).join(' and ');
+  return list(clauses.filter((text) => text !== ''));
 }
 
 function combined(): { readonly [key: string]: string } {

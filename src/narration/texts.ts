@@ -12,137 +12,142 @@ import { turnTexts } from './turnPhrase';
 
 /** What broke: a lesson is told by what happened, a fault of the program by the check as well. */
 const broken = {
-  broken: 'This must never happen ({{id}}): {{why}}.',
+  broken: 'Property {{id}} is violated: {{why}}.',
   brokenLesson: '{{why}}.',
 };
 
 /** How things stand. */
 const states = {
-  stateAllDown: 'Every node is down.',
-  stateAgreed: '{{node}} leads; everyone agrees.',
-  stateAgreedIn: '{{node}} leads in {{word}} {{attempt}}; everyone agrees.',
-  stateAgreedUp: '{{node}} leads; everyone who is up agrees.',
-  stateAgreedUpIn: '{{node}} leads in {{word}} {{attempt}}; everyone who is up agrees.',
-  stateAllButOne: '{{node}} leads; only {{other}} does not follow it now.',
+  stateAllDown: 'All nodes are down.',
+  stateAgreed: '{{node}} is the leader, and all nodes agree.',
+  stateAgreedIn: '{{node}} is the leader for {{word}} {{attempt}}, and all nodes agree.',
+  stateAgreedUp: '{{node}} is the leader, and all live nodes agree.',
+  stateAgreedUpIn: '{{node}} is the leader for {{word}} {{attempt}}, and all live nodes agree.',
+  stateAllButOne: '{{node}} is the leader, but {{other}} is not following it.',
   stateAllButOneIn:
-    '{{node}} leads in {{word}} {{attempt}}; only {{other}} does not follow it now.',
-  stateAllBut: '{{node}} leads; {{others}} do not follow it now.',
-  stateAllButIn: '{{node}} leads in {{word}} {{attempt}}; {{others}} do not follow it now.',
-  stateAgreedCut: '{{node}} leads. Links are cut, but every candidate still follows it.',
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{other}} is not following it.',
+  stateAllBut: '{{node}} is the leader, but {{others}} are not following it.',
+  stateAllButIn:
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} are not following it.',
+  stateAgreedCut:
+    '{{node}} is the leader, and all live nodes follow it even though some links are down.',
   stateAgreedCutIn:
-    '{{node}} leads in {{word}} {{attempt}}. Links are cut, but every candidate still follows it.',
-  stateApart: '{{node}} leads. {{others}} cannot talk with {{whom}}.',
-  stateApartIn: '{{node}} leads in {{word}} {{attempt}}. {{others}} cannot talk with {{whom}}.',
+    '{{node}} is the leader for {{word}} {{attempt}}, and all live nodes follow it even though some links are down.',
+  stateApart: '{{node}} is the leader, but {{others}} cannot communicate with {{whom}}.',
+  stateApartIn:
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} cannot communicate with {{whom}}.',
   stateApartFewIn:
-    '{{node}} leads in {{word}} {{attempt}}. {{others}} cannot talk with it, and {{count}} of {{total}} cannot elect another.',
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
   stateApartFew:
-    '{{node}} leads. {{others}} cannot talk with it, and {{count}} of {{total}} cannot elect another.',
-  stateAlone: '{{node}} leads: it is the only node.',
-  stateAloneIn: '{{node}} leads in {{word}} {{attempt}}: it is the only node.',
-  statePausedLeader: '{{node}} leads, but it is paused.',
-  statePausedLeaderIn: '{{node}} leads in {{word}} {{attempt}}, but it is paused.',
-  leadsBy: '{{node}} leads: {{why}}.',
-  leadsByIn: '{{node}} leads: {{why}} in {{word}} {{attempt}}.',
-  leadsPaused: '{{node}} leads, because {{why}}, but it is paused and does nothing.',
+    '{{node}} is the leader, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
+  stateAlone: '{{node}} is the leader because it is the only node.',
+  stateAloneIn: '{{node}} is the leader for {{word}} {{attempt}} because it is the only node.',
+  statePausedLeader: '{{node}} is the leader, but it is paused.',
+  statePausedLeaderIn: '{{node}} is the leader for {{word}} {{attempt}}, but it is paused.',
+  leadsBy: '{{node}} is the leader because {{why}}.',
+  leadsByIn: '{{node}} is the leader for {{word}} {{attempt}} because {{why}}.',
+  leadsPaused: '{{node}} is the leader because {{why}}, but it is paused.',
   leadsPausedIn:
-    '{{node}} leads, because {{why}} in {{word}} {{attempt}}, but it is paused and does nothing.',
-  leadsFromStart: '{{node}} leads from the start: {{why}}.',
-  leadsFromStartIn: '{{node}} leads from the start: {{why}} in {{word}} {{attempt}}.',
-  whyGiven: 'the scenario begins so',
-  whyFromStart: 'it was the leader when the run began',
+    '{{node}} is the leader for {{word}} {{attempt}} because {{why}}, but it is paused.',
+  leadsFromStart: '{{node}} is the initial leader because {{why}}.',
+  leadsFromStartIn: '{{node}} is the initial leader for {{word}} {{attempt}} because {{why}}.',
+  whyGiven: 'the scenario specifies it',
+  whyFromStart: 'the scenario made it the initial leader',
   stateMinority:
-    '{{node}} still believes it leads, but reaches only {{reached}} of {{total}} nodes and needs {{needed}}.',
+    '{{node}} believes it is still the leader, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
   stateMinorityIn:
-    '{{node}} still believes it leads {{word}} {{attempt}}, but reaches only {{reached}} of {{total}} nodes and needs {{needed}}.',
-  stateLostMajority: '{{node}} still believes it leads, but it has lost its majority.',
+    '{{node}} believes it is still the leader for {{word}} {{attempt}}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
+  stateLostMajority: '{{node}} believes it is still the leader, but it has lost its majority.',
   stateLostMajorityIn:
-    '{{node}} still believes it leads {{word}} {{attempt}}, but it has lost its majority.',
+    '{{node}} believes it is still the leader for {{word}} {{attempt}}, but it has lost its majority.',
   stateUnbacked:
-    '{{node}} still believes it leads, but the servers no longer back it: nobody really leads.',
+    '{{node}} believes it is still the leader, but the service no longer recognizes it, so there is no valid leader.',
   stateLapsed:
-    '{{node}} still believes it leads, but its lease no longer holds: nobody really leads.',
-  sleeps: '{{node}} leads, but it is paused. When it wakes up, {{what}}.',
+    '{{node}} believes it is still the leader, but it has lost its lease, so there is no valid leader.',
+  sleeps: '{{node}} is the leader, but it is paused. When it resumes, {{what}}.',
   sleepsLed:
-    '{{leader}} leads. {{node}} still believes it leads: it is paused, and when it wakes up {{what}}.',
-  hangs: 'Nobody leads. The disk of {{node}} is stuck, so it answers nobody.',
-  hangsSoon:
-    '{{node}} leads. Its disk is stuck: it will stop as soon as it has something to write.',
+    '{{leader}} is the leader, but {{node}} is paused and believes it is still the leader. When {{node}} resumes, {{what}}.',
+  hangs: 'There is no leader, and {{node}} cannot respond because its disk is stalled.',
+  hangsSoon: '{{node}} is the leader, but its disk is stalled, so it will block on its next write.',
   hangsSoonLed:
-    '{{leader}} leads. The disk of {{node}} is stuck: that node will stop as soon as it has something to write.',
+    '{{leader}} is the leader. {{node}} has a stalled disk and will block on its next write.',
   unawareAsks:
-    'Nobody leads. {{node}} is no voter any more and does not know it, so it goes on asking for votes: each newer term ends a leader.',
+    'There is no leader. {{node}} does not know that it is no longer a voter, and its elections keep disrupting the cluster.',
   unaware:
-    '{{leader}} leads. {{node}} is no voter any more and does not know it, so it can still begin elections.',
-  hangsLed: '{{leader}} leads. The disk of {{node}} is stuck, so it answers nobody.',
-  stateElected: '{{node}} is elected and tells the others.',
-  stateElectedIn: '{{node}} is elected in {{word}} {{attempt}} and tells the others.',
-  hasWon: '{{node}} has won, and leads once the others know: {{why}}.',
-  hasWonIn: '{{node}} has won, and leads once the others know: {{why}} in {{word}} {{attempt}}.',
+    '{{leader}} is the leader. {{node}} does not know that it is no longer a voter, so it may still start elections.',
+  hangsLed: '{{leader}} is the leader, but {{node}} cannot respond because its disk is stalled.',
+  stateElected: '{{node}} has been elected and is notifying the other nodes.',
+  stateElectedIn:
+    '{{node}} has been elected for {{word}} {{attempt}} and is notifying the other nodes.',
+  hasWon: '{{node}} has been elected because {{why}}. It is now notifying the other nodes.',
+  hasWonIn:
+    '{{node}} has been elected for {{word}} {{attempt}} because {{why}}. It is now notifying the other nodes.',
   nothingNew: 'Nothing new is happening.',
-  stateChoosing: 'Nobody leads yet: they are choosing. {{how}}',
-  stateUnheard: '{{node}} believes it leads; {{count}} of {{total}} nodes agree.',
+  stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
+  stateUnheard: '{{node}} believes it is the leader, and {{count}} of {{total}} nodes agree.',
   stateUnheardIn:
-    '{{node}} believes it leads in {{word}} {{attempt}}; {{count}} of {{total}} nodes agree.',
-  stateUnheardByAll: '{{node}} believes it leads, but no other node follows it.',
+    '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agree.',
+  stateUnheardByAll: '{{node}} believes it is the leader, but no other node follows it.',
   stateUnheardByAllIn:
-    '{{node}} believes it leads in {{word}} {{attempt}}, but no other node follows it.',
-  stateCandidate: 'Nobody leads: {{nodes}} wants to. {{how}}',
-  stateCandidates: 'Nobody leads: {{nodes}} want to. {{how}}',
-  undecided: 'Nothing is decided yet.',
-  serversDecide: 'Only the servers can make one the leader.',
-  stateSomeBelieve: 'Nobody leads, but {{nodes}} take {{leader}} for the leader.',
-  stateSomeBelieveDown: 'Nobody leads: {{leader}} is down, but {{nodes}} have not noticed yet.',
-  stateOneBelieves: 'Nobody leads, but {{node}} takes {{leader}} for the leader.',
-  stateOneBelievesDown: 'Nobody leads: {{leader}} is down, but {{node}} has not noticed yet.',
-  stateStale: 'Nobody leads, but some nodes still follow {{leaders}}.',
-  stateNobody: 'Nobody leads, and nobody has asked to yet.',
-  held: 'Nobody leads. The {{what}} of {{node}} runs for another {{left}}: until then nobody else may lead.',
+    '{{node}} believes it is the leader for {{word}} {{attempt}}, but no other node follows it.',
+  stateCandidate: 'There is no leader yet, but {{nodes}} is trying to get elected. {{how}}',
+  stateCandidates: 'There is no leader yet, but {{nodes}} are trying to get elected. {{how}}',
+  undecided: 'The outcome has not been decided yet.',
+  serversDecide: 'The service decides which candidate becomes the leader.',
+  stateSomeBelieve: 'There is no leader, but {{nodes}} consider {{leader}} to be the leader.',
+  stateSomeBelieveDown:
+    'There is no leader because {{leader}} is down, but {{nodes}} have not noticed yet.',
+  stateOneBelieves: 'There is no leader, but {{node}} considers {{leader}} to be the leader.',
+  stateOneBelievesDown:
+    'There is no leader because {{leader}} is down, but {{node}} has not noticed yet.',
+  stateStale: 'There is no leader, but some nodes still follow {{leaders}}.',
+  stateNobody: 'There is no leader, and no node has started an election yet.',
+  held: "There is no leader, and {{node}}'s {{what}} blocks all other candidates for another {{left}}.",
   heldDown:
-    'Nobody leads: {{node}} is down, but its {{what}} runs for another {{left}}, and until then nobody else may lead.',
+    'There is no leader because {{node}} is down, and its {{what}} blocks all other candidates for another {{left}}.',
   heldOld:
-    'Nobody leads. The old {{what}} of {{node}} runs for another {{left}}: until then nobody may lead, not even {{node}}, which has left it behind and counts as somebody new.',
+    "There is no leader, and {{node}}'s old {{what}} blocks all candidates for another {{left}}. Even {{node}} must wait, because it now counts as a new client.",
   heldBack:
-    'Nobody leads. Nobody gets the {{what}} for another {{left}}, in case its last holder is still at work.',
-  leadsApart: '{{node}} leads, but cannot reach {{servers}}.',
+    'There is no leader, and the {{what}} is unavailable for another {{left}} in case its previous holder is still working.',
+  leadsApart: '{{node}} is the leader, but it cannot reach {{servers}}.',
   leadsApartUntil:
-    '{{node}} leads, but cannot reach {{servers}}. Unless it can renew, it loses the lead in {{left}} at the latest.',
+    '{{node}} is the leader, but it cannot reach {{servers}}. Without a renewal, it will lose leadership within {{left}}.',
   leadsFew:
-    '{{node}} leads until its lease ends: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
+    '{{node}} is the leader until its lease expires. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew the lease.',
   leadsFewUntil:
-    '{{node}} leads until its lease ends, in {{left}} at the latest: it reaches only {{reached}} of {{total}} nodes and needs {{needed}} to renew it.',
-  turnUntaken: 'Nobody leads yet: it is the turn of {{node}}, which has yet to hear of that.',
+    '{{node}} is the leader for at most another {{left}}. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew its lease.',
+  turnUntaken: 'There is no leader yet because {{node}} has not learned that it has won.',
   turnOver:
-    'Nobody leads: {{node}} has given the lead up, but the servers still have it as the leader.',
-  serversChoose:
-    'Nobody leads: the servers, which make the leader, still choose a head of their own.',
+    'There is no leader because {{node}} has stepped down, although the service still lists it as the leader.',
+  serversChoose: 'There is no leader because the servers are still holding their own election.',
   serversWait:
-    'Nobody leads: the servers, which make the leader, have no head yet. If {{node}} hears of none for another {{left}}, it asks to be it.',
+    'There is no leader because the servers must first hold their own election. {{node}} is due to start it in {{left}}.',
   serverStarts:
-    'Nobody leads: {{node}}, which makes the leader, has just started and is not ready for another {{left}}.',
-  firstToAsk:
-    'Nobody leads yet. If {{node}} hears of no leader for another {{left}}, it is the first to ask.',
-  votes: 'Nobody leads yet: {{node}} has {{count}} of the {{needed}} votes it needs.',
+    'There is no leader because the server, {{node}}, has just started and will not be ready for another {{left}}.',
+  firstToAsk: 'There is no leader yet, and {{node}} is due to time out first, in {{left}}.',
+  votes:
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs.',
   votesDown:
-    'Nobody leads yet: {{node}} has {{count}} of the {{needed}} votes it needs. Down: {{others}}.',
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs, with {{others}} down.',
   votesApart:
-    'Nobody leads yet: {{node}} has {{count}} of the {{needed}} votes it needs. Its questions do not reach {{others}}.',
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs. Its requests do not reach {{others}}.',
   votesDeaf:
-    'Nobody leads yet: {{node}} has {{count}} of the {{needed}} votes it needs. Its questions reach {{others}}, but the answers do not get back.',
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs. Its requests reach {{others}}, but the replies cannot get back.',
   votesOfEach:
-    'Nobody leads yet. They disagree on who is a member, and so on how many votes win: {{counts}}.',
-  votesOfMany: 'Nobody leads yet: {{needed}} votes are needed, but {{counts}}.',
-  stateVacant:
-    'Nobody leads: the servers have made nobody leader yet. A node has to ask them for it.',
+    'There is no leader yet, and the candidates disagree about the membership. So far, {{counts}} required votes.',
+  votesOfMany:
+    'There is no leader yet because a candidate needs {{needed}} votes, and so far {{counts}}.',
+  stateVacant: 'There is no leader because the service has not granted leadership to any node yet.',
   nodeDown: 'down',
   nodeRole: '{{role}}',
   nodeBadge: '{{word}} {{value}}',
-  nodeKnowsNobody: 'knows no leader',
-  nodeThinksItLeads: 'believes that it leads',
+  nodeKnowsNobody: 'no known leader',
+  nodeThinksItLeads: 'believes it is the leader',
   nodeFollows: 'follows {{leader}}',
   nodePaused: 'paused',
-  nodeWriting: 'writing to its disk',
-  nodeClockFast: 'clock {{rate}} % fast',
-  nodeClockSlow: 'clock {{rate}} % slow',
+  nodeWriting: 'writing to disk',
+  nodeClockFast: 'clock {{rate}}% fast',
+  nodeClockSlow: 'clock {{rate}}% slow',
 };
 
 /** What a scenario says of its point, in its own words. */
@@ -151,9 +156,9 @@ const points = { point: '{{say}}' };
 /** Why Auto runs at its pace. */
 const paces = {
   paceQuiet: 'quiet',
-  paceElection: 'slow: election',
-  paceMessage: 'slow: message on its way',
-  paceHeld: 'time is held',
+  paceElection: 'slowed for an election',
+  paceMessage: 'slowed for a message',
+  paceHeld: 'events on hold',
 };
 
 /** Why a command did nothing. */
@@ -167,7 +172,7 @@ export const texts: { readonly [key: string]: string } = {
   ...paces,
   ...commandTexts,
   ...missed,
-  refused: '{{node}} does not carry out the request: {{why}}.',
+  refused: 'The request to {{node}} has no effect because {{why}}.',
   ...rivalTexts,
   ...endTexts,
   ...broken,

@@ -16,47 +16,51 @@ import { list, phrase, word } from './words';
 
 /** Its templates, by key. */
 export const turnTexts = {
-  openedAtStart: 'The run begins: nobody leads yet.',
+  openedAtStart: 'The run begins with no leader.',
   opened: 'An election begins.',
-  openedBy: '{{node}} has lost its leader: an election begins.',
+  openedBy: '{{node}} has lost its leader, so an election begins.',
   attempt: '{{node}} starts an election.',
-  asks: '{{node}} wants to lead.',
-  attemptIn: '{{node}} starts an election in {{word}} {{attempt}}.',
-  attemptMany: '{{nodes}} start elections at the same instant.',
-  takesLead: '{{node}} takes the lead.',
-  takesLeadIn: '{{node}} takes the lead in {{word}} {{attempt}}.',
-  takesLeadUnheard: '{{node}} takes the lead; the others do not know yet.',
+  asks: '{{node}} tries to become the leader.',
+  attemptIn: '{{node}} starts an election for {{word}} {{attempt}}.',
+  attemptMany: '{{nodes}} start elections at the same time.',
+  takesLead: '{{node}} becomes the leader.',
+  takesLeadIn: '{{node}} becomes the leader for {{word}} {{attempt}}.',
+  takesLeadUnheard: '{{node}} becomes the leader, but the other nodes do not know yet.',
   takesLeadUnheardIn:
-    '{{node}} takes the lead in {{word}} {{attempt}}; the others do not know yet.',
-  acceptedByMajority: '{{node}} leads: a majority has accepted it.',
-  acceptedByMajorityIn: '{{node}} leads in {{word}} {{attempt}}: a majority has accepted it.',
-  acceptedByVoters: '{{node}} leads: a majority of those with a vote agrees.',
+    '{{node}} becomes the leader for {{word}} {{attempt}}, but the other nodes do not know yet.',
+  acceptedByMajority: '{{node}} is the leader now that a majority has accepted it.',
+  acceptedByMajorityIn:
+    '{{node}} is the leader for {{word}} {{attempt}} now that a majority has accepted it.',
+  acceptedByVoters: '{{node}} is the leader now that a majority of the voters has accepted it.',
   acceptedByVotersIn:
-    '{{node}} leads in {{word}} {{attempt}}: a majority of those with a vote agrees.',
-  accepted_one: '{{node}} leads: {{count}} of {{total}} nodes agrees.',
-  accepted_other: '{{node}} leads: {{count}} of {{total}} nodes agree.',
-  acceptedIn_one: '{{node}} leads in {{word}} {{attempt}}: {{count}} of {{total}} nodes agrees.',
-  acceptedIn_other: '{{node}} leads in {{word}} {{attempt}}: {{count}} of {{total}} nodes agree.',
-  granted: '{{node}} leads: {{why}}.',
-  alone: '{{node}} leads: it is the only node.',
-  aloneIn: '{{node}} leads in {{word}} {{attempt}}: it is the only node.',
-  stepsDown: '{{node}} no longer leads.',
-  stepsDownIn: '{{node}} no longer leads {{word}} {{attempt}}.',
-  stepsDownWhy: '{{node}} no longer leads: {{why}}.',
-  stepsDownWhyIn: '{{node}} no longer leads {{word}} {{attempt}}: {{why}}.',
-  givesWay: '{{node}} no longer believes that it leads.',
+    '{{node}} is the leader for {{word}} {{attempt}} now that a majority of the voters has accepted it.',
+  accepted_one: '{{node}} is the leader, and {{count}} of {{total}} nodes agrees.',
+  accepted_other: '{{node}} is the leader, and {{count}} of {{total}} nodes agree.',
+  acceptedIn_one:
+    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agrees.',
+  acceptedIn_other:
+    '{{node}} is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agree.',
+  granted: '{{node}} is the leader because {{why}}.',
+  alone: '{{node}} is the leader because it is the only node.',
+  aloneIn: '{{node}} is the leader for {{word}} {{attempt}} because it is the only node.',
+  stepsDown: '{{node}} steps down as the leader.',
+  stepsDownIn: '{{node}} steps down as the leader for {{word}} {{attempt}}.',
+  stepsDownWhy: '{{node}} steps down as the leader because {{why}}.',
+  stepsDownWhyIn: '{{node}} steps down as the leader for {{word}} {{attempt}} because {{why}}.',
+  givesWay: '{{node}} no longer believes it is the leader.',
   lostLinks:
-    '{{node}} reaches only {{reached}} of {{total}} nodes and needs {{needed}}: it still believes it leads, but can decide nothing.',
+    '{{node}} can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}). It believes it is still the leader but cannot make progress.',
   lostLinksIn:
-    '{{node}} reaches only {{reached}} of {{total}} nodes and needs {{needed}}: it still believes it leads {{word}} {{attempt}}, but can decide nothing.',
+    '{{node}} can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}). It believes it is still the leader for {{word}} {{attempt}} but cannot make progress.',
   lostVoters:
-    '{{node}} no longer reaches a majority of those who decide: it still believes it leads, but can decide nothing.',
+    '{{node}} can no longer reach a majority of the voters. It believes it is still the leader but cannot make progress.',
   lostVotersIn:
-    '{{node}} no longer reaches a majority of those who decide: it still believes it leads {{word}} {{attempt}}, but can decide nothing.',
-  lostLease: '{{node}} no longer leads, but does not know it yet.',
-  lostLeaseIn: '{{node}} no longer leads {{word}} {{attempt}}, but does not know it yet.',
-  lostByCrash: '{{node}} is down and so no longer leads.',
-  lostByCrashIn: '{{node}} is down and so no longer leads {{word}} {{attempt}}.',
+    '{{node}} can no longer reach a majority of the voters. It believes it is still the leader for {{word}} {{attempt}} but cannot make progress.',
+  lostLease: '{{node}} is no longer the leader, but it does not know that yet.',
+  lostLeaseIn:
+    '{{node}} is no longer the leader for {{word}} {{attempt}}, but it does not know that yet.',
+  lostByCrash: '{{node}} is no longer the leader because it is down.',
+  lostByCrashIn: '{{node}} is no longer the leader for {{word}} {{attempt}} because it is down.',
 };
 
 const LOST: Readonly<Record<UnseatReason, string>> = {

@@ -49,8 +49,14 @@ export function time(us: Micros): string {
 /** More names than these are shortened to the first, the last and how many they are. */
 const NAMES_MAX = 7;
 
-/** Names one after the other, in the order given; of many, the first three and the last: "n1, n2, n3 … n9 (9)". */
+/** "n1, n2 and n3"; of many names, the first three and the last: "n1, n2, n3 … n9 (9)". */
 export function list(names: readonly string[]): string {
+  if (names.length < 2 || names.length > NAMES_MAX) return listWithCommas(names);
+  return `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
+}
+
+/** Like `list`, without the "and". */
+export function listWithCommas(names: readonly string[]): string {
   if (names.length <= NAMES_MAX) return names.join(', ');
   return `${names.slice(0, 3).join(', ')} … ${names.at(-1) ?? ''} (${names.length})`;
 }

@@ -5,7 +5,7 @@
 import type { MessageShape } from '../engine/protocol';
 import { textWidth } from './fontMetrics';
 import type { Looks } from './messageLooks';
-import { formatMessageName } from './messageName';
+import { formatMessageName } from '../narration/messageName';
 import type { Detail, SceneView } from './types';
 
 export const PILL_FONT_PX = 14;

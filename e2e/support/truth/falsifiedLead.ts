@@ -70,9 +70,21 @@ export function falsifiedLeaders(painted: Painted): readonly Falsified[] {
     }),
     one('text twin', 'all links whole', { linksInWords: ['All links are up.'] }),
     one('title row', 'another seed', { title: marks.title.with(-1, '77') }),
-    saying(painted, 'everyone agrees beside two leaders', `${leader.id} leads; everyone agrees.`),
-    saying(painted, 'nobody leads beside a crown', 'Nobody leads, but they are choosing.'),
-    saying(painted, 'the old one is elected', `${old.id} is elected and tells the others.`),
+    saying(
+      painted,
+      'everyone agrees beside two leaders',
+      `${leader.id} is the leader, and all nodes agree.`,
+    ),
+    saying(
+      painted,
+      'nobody leads beside a crown',
+      'There is no leader yet, but an election is in progress.',
+    ),
+    saying(
+      painted,
+      'the old one is elected',
+      `${old.id} has been elected and is notifying the other nodes.`,
+    ),
   ];
 }
 
@@ -101,7 +113,11 @@ export function falsifiedVotes(painted: Painted): readonly Falsified[] {
     }),
     one('stage', 'a refusal in the outline of a yes', outline({ shape: 'grant' })),
     one('stage', 'a refusal without its cross', outline({ signed: false })),
-    saying(painted, 'nobody has asked while votes fly', 'Nobody leads, and nobody has asked to.'),
+    saying(
+      painted,
+      'nobody has asked while votes fly',
+      'There is no leader, and no node has started an election yet.',
+    ),
     saying(
       painted,
       'a reason that is none: another one has the vote',

@@ -33,19 +33,16 @@ const SENTENCES: readonly Sentence[] = [
     ([, node = '']) => [{ on: 'up', node, is: true }],
   ],
   [pattern('^NODE is paused'), ([, node = '']) => [{ on: 'paused', node, is: true }]],
-  [
-    pattern('^NODE goes on after its pause'),
-    ([, node = '']) => [{ on: 'paused', node, is: false }],
-  ],
+  [pattern('^NODE resumes\\b'), ([, node = '']) => [{ on: 'paused', node, is: false }]],
   leads('NODE is elected leader for term \\d+ with'),
   leads('NODE already leads\\b'),
   leads('NODE starts as the leader of term'),
   leads('NODE is already the coordinator'),
   leads('^NODE (?:receives|is forced|starts up|restarts|suspects).* declares itself coordinator'),
   leads('^NODE receives its own ID back'),
-  leads('NODE (?:restarts and )?takes the lead\\b'),
+  leads('NODE (?:restarts and )?becomes the leader\\b'),
   leads('NODE leads(?: alone\\.|, and tells|\\. Nothing old|\\. It proposes)'),
-  leads('NODE (?:still |now )?believes (?:that )?it leads\\b'),
+  leads('NODE (?:now (?:also )?)?believes (?:that )?it is (?:still )?the leader\\b'),
   leads('accepted NODE(?: again)?: it holds the lease'),
   leads('NODE (?:has the lock|has the lease), so it leads'),
   leads('(?:have synchronized|lowest sequence number), so NODE becomes the leader'),
@@ -60,17 +57,18 @@ const SENTENCES: readonly Sentence[] = [
   follows('^NODE (?:accepts|is already following) NODE (?:as coordinator|when the run starts)'),
   follows('^NODE receives PONG from its coordinator, NODE'),
   follows('^NODE serves, following NODE in epoch'),
-  [/^Nobody leads\b/, () => [{ on: 'leaders', sure: [], maybe: [] }]],
-  [/Every node is down/, () => [{ on: 'live', count: 0 }]],
-  [/Only (\d+) of \d+ nodes are up/, ([, count = '']) => [{ on: 'live', count: Number(count) }]],
+  [/^There is no (?:leader|master)\b/, () => [{ on: 'leaders', sure: [], maybe: [] }]],
+  [/All nodes are down/, () => [{ on: 'live', count: 0 }]],
+  [/[Oo]nly (\d+) of \d+ nodes are up/, ([, count = '']) => [{ on: 'live', count: Number(count) }]],
 ];
 
 /** Sentences about how things stand name nobody who has just done something. */
-const STANDING = /^(Every node|Only \d|No \d|After \d|The scenario|Nothing|Time is held|A command)/;
+const STANDING =
+  /^(All |Only \d|With |No (leader|side|live|events)|The scenario|Nothing|The action)/;
 
 /** Two leaders are told in place of an event that changed nothing: nobody has done that just now. */
 const RIVALS =
-  /^(Split brain|\w+ (leads|believes it leads)( in \w+ \d+)?(\. \w+ still|, (but|and) \w+ now)|[^.]* (both|all) believe)/;
+  /^(Split brain|\w+ (believes it )?is the leader( for \w+ \d+)?, (but|and) (\w+ (now|believes)|now so)|[^.]* (both|all) believe)/;
 
 /** The algorithms' own words for a try, and for what stands for a node. */
 const TRIES = /\b(term|ballot|epoch|round|generation|session|id) (\d+)\b(?![.:]\w)/gi;

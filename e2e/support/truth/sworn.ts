@@ -34,7 +34,7 @@ async function claimsOfFace(id: string, form: string): Promise<readonly Claim[]>
 
 /** Where the sentence about two leaders begins that may stand behind another. */
 const RIVALS =
-  /(?<=\. )\S[^.]*(?:\. [^.]*)?(?:both believe they lead|still believes it leads|all believe)/;
+  /(?<=\. )\S[^.]*(?:(?:both|all) believe they are|, but \w+ believes it is still the leader\.)/;
 
 /** Instants are written to a tenth of a millisecond. */
 const ROUNDED_MS = 0.051;

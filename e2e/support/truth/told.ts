@@ -17,16 +17,16 @@ const told = (text: string, ...crowns: readonly Crown[]): Told => [
 ];
 
 const CROWNS: readonly Told[] = [
-  told('NODE leads(?: in \\w+ \\d+)?(?:;|:|, but|, because)', ...SEATED),
-  told('^NODE leads(?: in \\w+ \\d+)?\\. [a-z]+\\d+ still', ...SEATED),
-  told('NODE leads(?: in \\w+ \\d+)?\\. (?:Links are cut|[^.]* cannot talk with)', ...SEATED),
-  told('^NODE is elected(?: in \\w+ \\d+)? and tells', 'elected'),
-  told('^NODE has won, and leads once', 'elected'),
+  told('NODE is the leader(?: for \\w+ \\d+)?(?:, (?:and|but)| because| now that)', ...SEATED),
+  told('^NODE has been elected(?: for \\w+ \\d+)? (?:and is notifying|because)', 'elected'),
   told('^NODE is elected leader for term \\d+ with', 'elected', 'leads'),
-  told('^NODE believes it leads(?: in \\w+ \\d+)?(?:, but no|; \\d)', 'claims'),
-  told('NODE still believes it leads(?: \\w+ \\d+)?, but (?:reaches|it has lost)', 'claims'),
-  told('^Split brain: NODE and [a-z]+\\d+ both lead', 'split'),
-  told('^Split brain: [a-z]+\\d+ and NODE both lead', 'split'),
+  told('^NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)', 'claims'),
+  told(
+    'NODE believes it is still the leader(?: for \\w+ \\d+)?, but it (?:can reach|has lost its maj)',
+    'claims',
+  ),
+  told('^Split brain: NODE and [a-z]+\\d+ are both leaders', 'split'),
+  told('^Split brain: [a-z]+\\d+ and NODE are both leaders', 'split'),
 ];
 
 /** Claims of a sentence about the instant of which it is told. */
@@ -37,15 +37,15 @@ export function readTold({ caption }: Painted): readonly Claim[] {
   for (const [said, among] of CROWNS) {
     for (const [, node = ''] of text.matchAll(said)) claims.push({ by, on: 'crown', node, among });
   }
-  if (/\beveryone (?:who is up )?agrees/.test(text)) {
-    const [, leader = ''] = new RegExp(`${NODE} leads`).exec(text) ?? [];
+  if (/, and all (?:live )?nodes agree/.test(text)) {
+    const [, leader = ''] = new RegExp(`${NODE} is the leader`).exec(text) ?? [];
     claims.push({ by, on: 'leaders', sure: [leader], maybe: [] });
     claims.push({ by, on: 'pretenders', sure: [], maybe: [] });
   }
-  if (/^Nobody leads\b/.test(text)) {
+  if (/^There is no (?:leader|master)\b/.test(text)) {
     claims.push({ by, on: 'leaders', sure: [], maybe: [] });
     claims.push({ by, on: 'pretenders', sure: [], maybe: [] });
   }
-  if (/nobody has asked to/.test(text)) claims.push({ by, on: 'asked', is: false });
+  if (/no node has started an election/.test(text)) claims.push({ by, on: 'asked', is: false });
   return claims;
 }

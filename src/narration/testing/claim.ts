@@ -83,7 +83,7 @@ export function seated(snapshot: Snapshot, id: string, term = ''): boolean {
 
 /** The names of a list in a sentence; null if it was shortened. */
 export function namesOf(list: string): readonly string[] | null {
-  return list.includes('…') ? null : list.split(', ');
+  return list.includes('…') ? null : list.split(/, | and /);
 }
 
 export function same(a: readonly string[], b: readonly string[]): boolean {

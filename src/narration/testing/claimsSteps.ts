@@ -3,6 +3,8 @@ import type { Claim, Court } from './claim';
 import { believes, nodeIn, writes } from './claim';
 
 const N = String.raw`([ncs]\d+)`;
+/** A message name, with its key field if it has one: ELECTION(17). */
+const M = String.raw`[^ (]+(?:\([^)]*\))?`;
 const rx = (source: string): RegExp => new RegExp(source, 'g');
 
 const from = ({ step }: Court, id: string | undefined): boolean => step?.from === id;
@@ -12,18 +14,18 @@ const all = (court: Court): readonly string[] =>
 
 /** Fates by their words. */
 const FATES: { readonly [words: string]: string } = {
-  'is lost on the way': 'lost',
+  'is lost': 'lost',
   'does not reach': 'cut',
-  'is never read': 'crashed',
-  'is stopped': 'blocked',
-  'is dropped by hand': 'byHand',
+  'is discarded': 'crashed',
+  'is dropped because': 'blocked',
+  'is dropped manually': 'byHand',
 };
 
 /** `fateOf`: how the message of the step ended, from the trace. */
 export function stepClaims(fateOf: (court: Court) => string): readonly Claim[] {
   return [
     {
-      words: rx(`“[^”]+” from ${N} (?:to [ncs]\\d+ )?(${Object.keys(FATES).join('|')})`),
+      words: rx(`message from ${N} (?:to [ncs]\\d+ )?(${Object.keys(FATES).join('|')})`),
       holds: (court, sender, fate = '') => from(court, sender) && fateOf(court) === FATES[fate],
     },
     {
@@ -32,12 +34,12 @@ export function stepClaims(fateOf: (court: Court) => string): readonly Claim[] {
         step?.event.kind === 'drop' && step.event.message === null && !nodeIn(now, node).up,
     },
     {
-      words: rx(`” of ${N} to itself is stopped`),
+      words: rx(`^${N}'s ${M} message to itself is dropped`),
       holds: ({ now, step }, node = '') =>
         step?.event.kind === 'drop' && step.event.message === null && nodeIn(now, node).up,
     },
     {
-      words: rx(`waits (?:for|at) ${N}, (which is down|which is paused|which is writing|behind)`),
+      words: rx(`is queued because ${N} is (down|paused|writing|handling)`),
       holds: ({ now, step }, node = '', why = '') => {
         const seen = nodeIn(now, node);
         const isWriting = (step?.world.node(node).writingUntilUs ?? null) !== null;
@@ -47,28 +49,28 @@ export function stepClaims(fateOf: (court: Court) => string): readonly Claim[] {
       },
     },
     {
-      words: rx(`^${N} gets “[^”]+” from ${N}`),
+      words: rx(`^${N} receives ${M} from ${N}`),
       holds: (court, node, sender) =>
         kind(court, 'deliver') && from(court, sender) && court.step?.node === node,
     },
     {
-      words: rx(`^(?:When its .* ends, ${N}|The .* of ${N} ends)`),
+      words: rx(`^(?:When its .* expires, ${N}|${N}'s .* expires)`),
       holds: (court, a = '', b = '') => kind(court, 'timer') && court.step?.node === (a || b),
     },
     {
-      words: rx('^[ncs]\\d+ gets its own “'),
+      words: rx('^[ncs]\\d+ receives its own '),
       holds: (court) => kind(court, 'deliver') && court.step?.event.message === null,
     },
     {
-      words: rx('^(?:Once its disk write is done|The disk write of [ncs]\\d+ is done)'),
+      words: rx("^(?:When its|[ncs]\\d+'s) disk write completes"),
       holds: (court) => kind(court, 'written'),
     },
     {
-      words: rx('^[ncs]\\d+ gets a request of a client'),
+      words: rx('^[ncs]\\d+ receives a client request'),
       holds: (court) => kind(court, 'request'),
     },
     {
-      words: rx('^[ncs]\\d+ is told by hand what'),
+      words: rx('^[ncs]\\d+ receives a manual command'),
       holds: (court) => kind(court, 'act'),
     },
     {
@@ -76,11 +78,11 @@ export function stepClaims(fateOf: (court: Court) => string): readonly Claim[] {
       holds: (court) => kind(court, 'start') || kind(court, 'restart'),
     },
     {
-      words: rx('^[ncs]\\d+ is up again with'),
+      words: rx('^[ncs]\\d+ restarts with'),
       holds: (court) => kind(court, 'restart'),
     },
     {
-      words: rx(`takes the lead(?: in \\w+ (\\d+))?(?: and|\\.)`),
+      words: rx(`becomes the leader(?: for \\w+ (\\d+))?(?: and|\\.)`),
       holds: ({ step, now }, term) => believes(now, step?.node ?? '', term),
     },
     {
@@ -91,22 +93,22 @@ export function stepClaims(fateOf: (court: Court) => string): readonly Claim[] {
       },
     },
     {
-      words: rx('no longer knows a leader'),
+      words: rx('no longer has a leader'),
       holds: ({ step, now }) => nodeIn(now, step?.node ?? '').leader === null,
     },
     {
-      words: rx(`sends “[^”]+” to ${N}`),
+      words: rx(`sends ${M} to ${N}`),
       holds: (court, to) => all(court).every((one) => one === to) && all(court).length > 0,
     },
     {
-      words: rx('sends “[^”]+” to (\\d+) nodes'),
+      words: rx(`sends ${M} to (\\d+) nodes`),
       holds: (court, count) => new Set(all(court)).size === Number(count),
     },
     {
       words: rx('sends (\\d+) messages'),
       holds: (court, count) => all(court).length === Number(count),
     },
-    { words: rx('begins to write to its disk'), holds: (court) => writes(court) },
+    { words: rx('starts writing to disk'), holds: (court) => writes(court) },
     {
       words: rx('^Nothing changes'),
       holds: ({ was, now }) => was.nodes === now.nodes || was.seats.length === now.seats.length,

@@ -1,4 +1,5 @@
 /** Claims of the general sentences: beats, how things stand, dead ends, commands, single events. For tests only. */
+import { MISSED } from '../../engine/missed';
 import type { Claim, Court } from './claim';
 import type { Seen } from './witness';
 import {
@@ -15,7 +16,11 @@ import {
 } from './claim';
 
 const N = String.raw`([ncs]\d+)`;
-const L = `(${NAMES})`;
+const L = `(${NAMES}(?: and [ncs]\\d+)?)`;
+/** The term, ballot or epoch, if the sentence names one. */
+const FOR = String.raw`(?: for \w+ (\d+))?`;
+/** The first sentence about a new leader and a stale one. Captures both. */
+const STALE = String.raw`^${N} [^.]*, but ${N} believes it is still the leader\. `;
 const rx = (source: string): RegExp => new RegExp(source, 'g');
 
 /** Nobody has told `other` anything since `node` claimed: no message sent then was handled by it. */
@@ -70,36 +75,36 @@ const leaders = ({ ids, now }: Court): readonly string[] => ids.filter((id) => b
 /** What two rivals are, and why the one that is behind has not stopped. */
 const rivals: readonly Claim[] = [
   {
-    words: rx(`^Split brain: ${N} and ${N} both lead`),
+    words: rx(`^Split brain: ${N} and ${N} are both leaders`),
     holds: ({ now }, a = '', b = '') => seated(now, a) && seated(now, b),
   },
   {
-    words: rx(`^Split brain: ${L} all lead or think so`),
-    holds: (court, list = '') => lists(list, leaders(court)),
+    words: rx(`^Split brain: ${L} all believe`),
+    holds: ({ now }) => now.seats.length > 1,
   },
   {
-    words: rx(`(n\\d+) and (n\\d+) both lead, because the network is torn`),
+    words: rx(`(n\\d+) and (n\\d+) are both leaders because a network partition`),
     holds: (court, a = '', b = '') => both(court, a, b).every(Boolean),
   },
   {
-    words: rx(`both lead, because the way from ${N} to ${N} is cut`),
+    words: rx(`are both leaders because the link from ${N} to ${N} is down`),
     holds: (court, a = '', b = '') => both(court, a, b)[0] === true,
   },
   {
-    words: rx(`They could talk, but nobody tells ${N} of ${N}`),
+    words: rx(`They are connected, but ${N} has not been notified about ${N}`),
     holds: (court, other = '', node = '') =>
       !both(court, node, other)[0] && unheard(court, node, other),
   },
   {
-    words: rx(`both lead\\. ${N} is paused and knows nothing`),
+    words: rx(`both leaders\\. ${N} is paused and unaware`),
     holds: ({ now }, node = '') => nodeIn(now, node).paused,
   },
   {
-    words: rx(`^${N} is elected(?: in \\w+ (\\d+))? and tells the others`),
+    words: rx(`^${N} has been elected${FOR} and is notifying`),
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
-    words: rx(`^${N} has won, and leads once the others know: [^.]*?(?: in \\w+ (\\d+))?\\.`),
+    words: rx(`^${N} has been elected${FOR}(?: because|\\.)`),
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
@@ -108,17 +113,17 @@ const rivals: readonly Claim[] = [
       nodeIn(now, node).log.length > nodeIn(now, leader).log.length,
   },
   {
-    words: rx(`^${N} still believes it leads(?: \\w+ (\\d+))?, but it has lost its majority`),
+    words: rx(`^${N} believes it is still the leader${FOR}, but it has lost its majority`),
     holds: ({ now }, node = '', term) => believes(now, node, term) && !seated(now, node),
   },
   {
-    words: rx(`${N} leads\\. ${N} is no voter any more and does not know it`),
+    words: rx(`${N} is the leader\\. ${N} does not know that it is no longer a voter`),
     holds: ({ now }, leader = '', node = '') =>
       nodeIn(now, leader).voters?.flat().includes(node) === false &&
       nodeIn(now, node).voters?.flat().includes(node) === true,
   },
   {
-    words: rx(`${N} is no voter any more and does not know it, so it goes on asking`),
+    words: rx(`${N} does not know that it is no longer a voter, and its elections`),
     holds: (court, node = '') =>
       wants(court, node) && court.now.voters?.flat().includes(node) === false,
   },
@@ -150,15 +155,15 @@ const rivals: readonly Claim[] = [
     },
   },
   {
-    words: rx(`The disk of ${N} is stuck: that node will stop`),
+    words: rx(`${N} has a stalled disk and will block`),
     holds: ({ now }, node = '') => nodeIn(now, node).disk === 'stuck',
   },
   {
-    words: rx(`${N} leads\\. Its disk is stuck: it will stop`),
+    words: rx(`${N} is the leader, but its disk is stalled`),
     holds: ({ now }, node = '') => nodeIn(now, node).disk === 'stuck',
   },
   {
-    words: rx(`${N} still believes it leads: its disk is stuck`),
+    words: rx(`${N} has a stalled disk and has not`),
     holds: ({ now }, node = '') => nodeIn(now, node).disk !== 'works',
   },
   {
@@ -166,91 +171,91 @@ const rivals: readonly Claim[] = [
     holds: ({ now }, node = '') => !nodeIn(now, node).up,
   },
   {
-    words: rx(`(?:it is the turn of |(?=\\w+ has given the lead up))${N}`),
+    words: rx(`${N} has (?:not learned that it has won|stepped down, although)`),
     holds: ({ now }, node = '') => nodeIn(now, node).up && !believes(now, node),
   },
   {
-    words: rx(`${N} has given the lead up`),
+    words: rx(`${N} has stepped down, although`),
     holds: ({ witness, events }, node = '') =>
       (witness.claimedAt.get(node)?.[0] ?? events) < events,
   },
-  { words: rx('nobody really leads'), holds: ({ now }) => now.seats.length === 0 },
+  { words: rx('there is no valid leader'), holds: ({ now }) => now.seats.length === 0 },
   {
-    words: rx(`${N} still believes it leads: [^.]*that it lost the lead`),
+    words: rx(`${N} (?:is paused and )?has not noticed that it lost leadership`),
     holds: ({ now }, node = '') => !seated(now, node),
   },
   {
-    words: rx(`The disk of ${N} is stuck, so it answers nobody`),
+    words: rx(`${N} cannot respond because its disk is stalled`),
     holds: ({ now }, node = '') => nodeIn(now, node).disk === 'hangs',
   },
   {
-    words: rx('^Nobody leads yet: they are choosing'),
+    words: rx('^There is no leader yet, but an election is in progress'),
     holds: (court) => leaders(court).length === 0,
   },
   {
-    words: rx(`${N} (?:takes the lead|restarts and takes the lead)(?: in \\w+ (\\d+))?[.,]`),
+    words: rx(`${N} (?:restarts [^.,]*and (?:immediately )?)?becomes the leader${FOR}[.,]`),
     holds: ({ now, was }, node = '', term) =>
       believes(now, node, term) && !believes(was, node, term),
   },
   {
-    words: rx(`${N} leads(?: in \\w+ (\\d+))?(?:\\. |, but|: |; )`),
+    words: rx(`${N} is the leader${FOR}(?:[.,]| because| now that)`),
     holds: ({ now }, node = '', term) => seated(now, node, term),
   },
   {
-    words: rx(`${N} (?:still |now )?believes it leads(?! an older)(?: in| too)?(?: \\w+ (\\d+))?`),
+    words: rx(`${N} (?:now also |is paused and )?believes it is (?:still )?the leader${FOR}`),
     holds: ({ now }, node = '', term) => believes(now, node, term),
   },
   {
-    words: rx(`${N} now believes it leads an older`),
+    words: rx(`^${N} can .*\\. It believes it is still the leader${FOR}`),
+    holds: ({ now }, node = '', term) => believes(now, node, term),
+  },
+  {
+    words: rx(`${N} now believes it is the leader for an earlier`),
     holds: ({ now }, node = '') => believes(now, node),
   },
   {
-    words: rx(`(?<! and )${L} (?:both believe they lead|all believe that they lead)`),
+    words: rx(`${L} all believe they are the leader`),
     holds: (court, list = '') => lists(list, leaders(court)),
   },
   {
-    words: rx(`${N} and ${N} both believe they lead`),
+    words: rx(`${N} and ${N} both believe they are the leader`),
     holds: (court, a = '', b = '') => same([a, b], leaders(court)),
   },
   {
-    words: rx(`^(n\\d+) .*?(n\\d+) still believes it leads: it has not heard of \\w+ (\\d+)`),
+    words: rx(`${STALE}\\w+ has not seen \\w+ (\\d+)`),
     holds: (court, node = '', other = '', term) =>
       (nodeIn(court.now, other).term ?? -1) < Number(term) && unheard(court, node, other),
   },
   {
-    words: rx(`^(n\\d+) .*?(n\\d+) still believes it leads: it has not heard of n\\d+`),
+    words: rx(`${STALE}\\w+ has not learned of the change`),
     holds: (court, node = '', other = '') => unheard(court, node, other),
   },
   {
-    words: rx(`^(n\\d+) .*?(n\\d+) still believes.*the network is torn between them`),
+    words: rx(`${STALE}.*because of the partition`),
     holds: (court, a = '', b = '') => both(court, a, b).every(Boolean),
   },
   {
-    words: rx(`the way from ${N} to ${N} is cut\\.`),
+    words: rx(`the link from ${N} to ${N} is down\\.`),
     holds: (court, a = '', b = '') => both(court, a, b)[0],
   },
   {
-    words: rx(`${N} still believes it leads: it is paused`),
+    words: rx(`${N} is paused and (?:has not|believes)`),
     holds: ({ now }, node = '') => nodeIn(now, node).paused,
   },
   {
-    words: rx(`${N} still believes it leads: (n\\d+) has not told it`),
-    holds: (court, other = '', node = '') => untold(court, node, other),
+    words: rx(`${N} has not notified ${N}`),
+    holds: (court, node = '', other = '') => untold(court, node, other),
   },
   {
-    words: rx(`^(n\\d+) .*?(n\\d+) still believes it leads: no server has told it yet`),
+    words: rx(`${STALE}No server has notified`),
     holds: (court, node = '', other = '') => unheard(court, node, other),
-  },
-  {
-    words: rx('it has not heard of [^.,]+ yet'),
-    holds: () => true,
   },
 ];
 
 /** How things stand. */
 const standing: readonly Claim[] = [
   {
-    words: rx(`${N} .*reaches only (\\d+) of (\\d+) nodes and needs (\\d+)`),
+    words: rx(`${N} .*can reach only (\\d+) of (\\d+) nodes (?:\\(a majority is|but needs) (\\d+)`),
     holds: (court, node = '', count, total, needed) =>
       reach(court, node) === Number(count) &&
       court.ids.length === Number(total) &&
@@ -264,12 +269,12 @@ const standing: readonly Claim[] = [
       ids.length === Number(total),
   },
   {
-    words: rx(`${N} leads[^.]*: a majority has accepted it`),
+    words: rx(`${N} is the leader[^.]* now that a majority has accepted it`),
     holds: (court, node) =>
       court.ids.filter((id) => nodeIn(court.now, id).leader === node).length >= majority(court),
   },
   {
-    words: rx(`${N} leads.*everyone( who is up)? agrees`),
+    words: rx(`${N} is the leader.*, and all( live)? nodes agree`),
     holds: (court, node, up) =>
       live(court).every((id) => nodeIn(court.now, id).leader === node) &&
       (up !== '' ||
@@ -279,7 +284,7 @@ const standing: readonly Claim[] = [
         })),
   },
   {
-    words: rx(`${N} leads.*; (?:only )?${L} (?:does|do) not (?:know it yet|follow it now)`),
+    words: rx(`${N} is the leader.*, but ${L} (?:is|are) not following it`),
     holds: (court, node, list = '') =>
       lists(
         list,
@@ -287,12 +292,12 @@ const standing: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`${N} leads.*\\. Links are cut, but every candidate still follows it`),
+    words: rx(`${N} is the leader.*, and all live nodes follow it even though some links are down`),
     holds: (court, node) =>
       court.now.cuts.size > 0 && live(court).every((id) => nodeIn(court.now, id).leader === node),
   },
   {
-    words: rx(`${N} leads(?: in \\w+ \\d+)?\\. ${L} cannot talk with it\\b`),
+    words: rx(`${N} is the leader(?: for \\w+ \\d+)?, but ${L} cannot communicate with it\\b`),
     holds: (court, node = '', list = '') =>
       lists(
         list,
@@ -300,12 +305,12 @@ const standing: readonly Claim[] = [
       ),
   },
   {
-    words: rx('and (\\d+) of (\\d+) cannot elect another'),
+    words: rx('A minority \\((\\d+) of (\\d+)\\) cannot elect'),
     holds: (court, count, total) =>
       Number(count) < majority(court) && Number(total) === court.ids.length,
   },
   {
-    words: rx(`leads\\. ${L} cannot talk with ${L}\\.`),
+    words: rx(`is the leader, but ${L} cannot communicate with ${L}\\.`),
     holds: (court, list = '', servers = '') =>
       each(list, (id) => each(servers, (server) => isCutOff(court, server, id))),
   },
@@ -314,33 +319,29 @@ const standing: readonly Claim[] = [
     holds: ({ ids, now }, node) => ids.filter((id) => nodeIn(now, id).leader === node).length === 1,
   },
   {
-    words: rx(`${N} leads(?::|, because) (?!it is the only)`),
+    words: rx(`${N} is the leader (?:until its lease expires|for at most another)`),
     holds: ({ now }, node = '') => seated(now, node),
   },
   {
-    words: rx(`${N} leads[:,] [^.]* in \\w+ (\\d+)(?:\\.|, but it is paused)`),
-    holds: ({ now }, node = '', attempt) => seated(now, node, attempt),
-  },
-  {
-    words: rx(`${N} leads[:,] [^.]*it was the leader when the run began`),
+    words: rx(`${N} is the leader because the scenario made it the initial leader`),
     holds: ({ witness, now }, node = '') =>
       seated(now, node) && witness.after[(witness.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
   },
   {
-    words: rx(`${N} leads(?: from the start)?[:,] [^.]*it has the (highest|lowest) ID(?! among)`),
+    words: rx(`${N} is the (?:initial )?leader[^.]*it has the (highest|lowest) ID(?! among)`),
     holds: ({ ids, rank }, node = '', end) =>
       ids.every((id) => (end === 'highest' ? rank(id) <= rank(node) : rank(id) >= rank(node))),
   },
   {
-    words: rx(`^${N} leads from the start: `),
-    holds: ({ now }, node = '') => seated(now, node) && now.us === 0,
+    words: rx(`^${N} is the initial leader${FOR} because`),
+    holds: ({ now }, node = '', term) => seated(now, node, term) && now.us === 0,
   },
   {
-    words: rx(`${N} leads.*but it is paused`),
+    words: rx(`${N} is the leader.*but it is paused`),
     holds: ({ now }, node = '') => nodeIn(now, node).paused,
   },
   {
-    words: rx(`^${N} .*the others do not know yet`),
+    words: rx(`^${N} .*the other nodes do not know yet`),
     holds: ({ ids, now }, node) => ids.filter((id) => nodeIn(now, id).leader === node).length === 1,
   },
   { words: rx('it is the only node'), holds: ({ ids }) => ids.length === 1 },
@@ -349,19 +350,19 @@ const standing: readonly Claim[] = [
     holds: (court) => leaders(court).length === 0,
   },
   {
-    words: rx(`Nobody leads: ${L} wants? to`),
+    words: rx(`but ${L} (?:is|are) trying to get elected`),
     holds: (court, list = '') => each(list, (id) => wants(court, id)),
   },
   {
-    words: rx('nobody has asked to'),
+    words: rx('no node has started an election'),
     holds: (court) => !court.ids.some((id) => wants(court, id)),
   },
   {
-    words: rx(`but ${L} takes? ${N} for the leader`),
+    words: rx(`but ${L} considers? ${N} to be the leader`),
     holds: ({ now }, list = '', whom = '') => each(list, (id) => nodeIn(now, id).leader === whom),
   },
   {
-    words: rx(`Nobody leads: ${N} is down, but ${L} (?:has|have) not noticed yet`),
+    words: rx(`There is no leader because ${N} is down, but ${L} (?:has|have) not noticed yet`),
     holds: ({ now }, node = '', list = '') =>
       !nodeIn(now, node).up && each(list, (id) => nodeIn(now, id).leader === node),
   },
@@ -371,22 +372,24 @@ const standing: readonly Claim[] = [
       each(list, (id) => live(court).some((one) => nodeIn(court.now, one).leader === id)),
   },
   {
-    words: rx(`${N} leads, but cannot reach ${L}\\.`),
+    words: rx(`${N} is the leader, but it cannot reach ${L}\\.`),
     holds: (court, node = '', list = '') =>
       seated(court.now, node) &&
       each(list, (id) => !nodeIn(court.now, id).up || both(court, node, id).some((isCut) => isCut)),
   },
   {
-    words: rx(`(?:lease|session) of ${N} runs for another`),
+    words: rx(`${N}'s (?:old )?\\w+ blocks all`),
     holds: (court) => leaders(court).length === 0,
   },
   {
-    words: rx(`Nobody leads: ${N} is down, but its \\w+ runs for another`),
+    words: rx(`There is no leader because ${N} is down, and its \\w+ blocks all`),
     holds: (court, node = '') => !nodeIn(court.now, node).up && leaders(court).length === 0,
   },
-  { words: rx('Nobody gets the lock'), holds: (court) => leaders(court).length === 0 },
+  { words: rx('the lock is unavailable'), holds: (court) => leaders(court).length === 0 },
   {
-    words: rx(`${N} has (\\d+)(?: of (?:the )?(\\d+)(?: votes it needs|[,.])|[,.])`),
+    words: rx(
+      `${N} has (?:only )?(\\d+)(?: of (?:the )?(\\d+))?(?: votes it needs| required votes| and|[,.])`,
+    ),
     holds: (court, node = '', yes, needed) => {
       const { term } = nodeIn(court.now, node);
       const ballot = court.witness.ballots.get(`${node} ${String(term)}`);
@@ -399,7 +402,7 @@ const standing: readonly Claim[] = [
     },
   },
   {
-    words: rx('Nobody leads yet: (\\d+) votes are needed, but'),
+    words: rx('a candidate needs (\\d+) votes, and so far'),
     holds: (court, needed) =>
       leaders(court).length === 0 &&
       live(court)
@@ -407,27 +410,27 @@ const standing: readonly Claim[] = [
         .every((id) => groupFor(court, id, needed) !== undefined),
   },
   {
-    words: rx(`${N} has [^.]*\\. Its questions do not reach ${L}\\.`),
+    words: rx(`${N} has [^.]*\\. Its requests do not reach ${L}\\.`),
     holds: (court, node = '', list = '') => each(list, (id) => both(court, node, id)[0]),
   },
   {
-    words: rx(`${N} has [^.]*\\. Its questions reach ${L}, but the answers do not get back`),
+    words: rx(`${N} has [^.]*\\. Its requests reach ${L}, but the replies cannot get back`),
     holds: (court, node = '', list = '') =>
       each(list, (id) => both(court, node, id).join() === 'false,true'),
   },
   {
-    words: rx(`If ${N} hears of none for another`),
+    words: rx(`${N} is due to start it in`),
     holds: ({ now }, node = '') => nodeIn(now, node).up && nodeIn(now, node).leader === null,
   },
   {
-    words: rx(`Nobody leads: ${N}, which makes the leader, has just started and is not ready`),
+    words: rx(`the server, ${N}, has just started and will not be ready`),
     holds: ({ now }, node = '') =>
       nodeIn(now, node).up &&
       nodeIn(now, node).role === 'storeFollower' &&
       [...now.nodes.keys()].filter((id) => id.startsWith('s')).join() === node,
   },
   {
-    words: rx(`If ${N} hears of no leader`),
+    words: rx(`${N} is due to time out first`),
     holds: (court, node = '') =>
       nodeIn(court.now, node).up &&
       live(court).every((id) => nodeIn(court.now, id).leader === null),
@@ -489,13 +492,13 @@ const standing: readonly Claim[] = [
     ),
     holds: ({ now }, of = '', next = '') => !seated(now, of) && nodeIn(now, next).paused,
   },
-  { words: rx('Every node is down'), holds: (court) => live(court).length === 0 },
+  { words: rx('All nodes are down'), holds: (court) => live(court).length === 0 },
 ];
 
 /** Where the cluster is stuck. */
 const ends: readonly Claim[] = [
   {
-    words: rx('Too few of the nodes that have a vote are (up|awake)'),
+    words: rx('too few voters are (up|running)'),
     holds: ({ now }, what) =>
       (now.voters ?? []).some((group) => {
         const able = group.filter(
@@ -505,20 +508,22 @@ const ends: readonly Claim[] = [
       }),
   },
   {
-    words: rx('The network is torn between the nodes that have a vote'),
+    words: rx('A network partition prevents the voters'),
     holds: ({ now }) => now.voters !== null && now.cuts.size > 0,
   },
   {
-    words: rx(`${N} no longer reaches a majority of those who decide`),
+    words: rx(`${N} can no longer reach a majority of the voters`),
     holds: ({ was, now }, node = '') => seated(was, node) && !seated(now, node),
   },
   {
-    words: rx('All (\\d+) (?:nodes that could lead|servers) are down'),
+    words: rx('All (\\d+) (?:eligible nodes|servers) are down'),
     holds: ({ now }, count) =>
       [...now.nodes.keys()].filter((id) => !nodeIn(now, id).up).length >= Number(count),
   },
   {
-    words: rx('Only (\\d+) of (\\d+) nodes (?:is|are) (up|awake) and (\\d+) must agree'),
+    words: rx(
+      '[Oo]nly (\\d+) of (\\d+) nodes (?:is|are) (up|running)(?:, but|\\. A majority is) (\\d+)',
+    ),
     holds: (court, count, total, what, needed) => {
       const up = live(court).filter((id) => what === 'up' || !nodeIn(court.now, id).paused);
       return (
@@ -529,21 +534,21 @@ const ends: readonly Claim[] = [
     },
   },
   {
-    words: rx(`Down: ${L}\\.`),
+    words: rx(`[Ww]ith ${L} down[,.]`),
     holds: ({ now }, list = '') => each(list, (id) => !nodeIn(now, id).up),
   },
   {
-    words: rx(`Not awake: ${L}\\.`),
+    words: rx(`With ${L} (?:unavailable|paused),`),
     holds: ({ now }, list = '') =>
       each(list, (id) => !nodeIn(now, id).up || nodeIn(now, id).paused),
   },
   {
-    words: rx(`^${N} is (down: without it|paused: until it goes on) nobody can be made leader`),
+    words: rx(`^No leader can be elected while ${N} is (down|paused)`),
     holds: ({ now }, node = '', what = '') =>
       what.startsWith('down') ? !nodeIn(now, node).up : nodeIn(now, node).paused,
   },
   {
-    words: rx('Only (\\d+) of (\\d+) servers (?:is|are) up and (\\d+) must agree'),
+    words: rx('[Oo]nly (\\d+) of (\\d+) servers (?:is|are) up(?:, but|\\. A majority is) (\\d+)'),
     holds: ({ now }, count, total, needed) => {
       const servers = [...now.nodes.keys()].filter((id) => id.startsWith('s'));
       return (
@@ -554,34 +559,30 @@ const ends: readonly Claim[] = [
     },
   },
   {
-    words: rx('(?:torn between the servers|that is up reaches a server)'),
+    words: rx('partition separates the servers|No live client can reach a server'),
     holds: ({ now }) => now.cuts.size > 0,
   },
+  { words: rx('and some message types are blocked'), holds: () => true },
   {
-    words: rx('(?:nobody|Nobody) can be made leader'),
+    words: rx('[Nn]o leader can be elected'),
     holds: ({ now }) => now.seats.length === 0,
   },
-  { words: rx('and messages of some types are blocked'), holds: () => true },
+  { words: rx('cannot make progress'), holds: ({ now }) => now.seats.length === 0 },
   {
-    words: rx('nobody can be elected'),
-    holds: ({ now }) => now.seats.length === 0,
-  },
-  { words: rx('can decide nothing'), holds: ({ now }) => now.seats.length === 0 },
-  {
-    words: rx('no part has the (\\d+) of \\d+ nodes that are needed'),
+    words: rx('[Nn]o side of the partition has a majority \\((\\d+) of'),
     holds: (court, needed) => live(court).every((id) => reach(court, id) < Number(needed)),
   },
   {
-    words: rx('Every node that is up is paused'),
+    words: rx('All live nodes are paused'),
     holds: (court) => live(court).every((id) => nodeIn(court.now, id).paused),
   },
   {
-    words: rx('After (\\d+) tries nobody has been elected'),
+    words: rx('No leader has been elected after (\\d+) attempts'),
     holds: ({ now, witness, events }, count) =>
       now.seats.length === 0 &&
       witness.attempts.filter(({ event }) => event < events).length >= Number(count),
   },
-  { words: rx('and links are cut'), holds: ({ now }) => now.cuts.size > 0 },
+  { words: rx('and some network links are down'), holds: ({ now }) => now.cuts.size > 0 },
   {
     words: rx(`^${N} is the leader, but the ring is partitioned`),
     holds: ({ now }, node = '') => now.cuts.size > 0 && seated(now, node),
@@ -611,7 +612,9 @@ const ends: readonly Claim[] = [
       each(list, (id) => isCutOff(court, node, id) && nodeIn(court.now, id).leader === node),
   },
   {
-    words: rx('Nothing (?:is left to|more) happen|The scenario is over|The run was stopped'),
+    words: rx(
+      '[Nn]o events remain|All remaining events are on hold|The scenario has ended|The run stopped',
+    ),
     holds: () => true,
   },
 ];
@@ -620,26 +623,26 @@ const ends: readonly Claim[] = [
 const deeds: readonly Claim[] = [
   {
     words: rx(
-      `^${L}(?:, the leader(?: of \\w+ (\\d+))?,|, which believed it led,)? (?:crash(?:es)?|loses? power)`,
+      `^${L}(?:, the leader${FOR},|, which believed it was the leader,)? (?:crash(?:es)?|loses? power)`,
     ),
     holds: ({ was, now }, list = '') =>
       each(list, (id) => nodeIn(was, id).up && !nodeIn(now, id).up),
   },
   {
-    words: rx(`^${N}, the leader(?: of \\w+ (\\d+))?,`),
+    words: rx(`^${N}, the leader${FOR},`),
     holds: ({ was }, node = '', term) => seated(was, node, term),
   },
   {
-    words: rx(`^${N}, which believed it led`),
+    words: rx(`^${N}, which believed it was the leader`),
     holds: ({ was }, node = '') => believes(was, node) && !seated(was, node),
   },
   {
-    words: rx(`${N} has no majority left`),
+    words: rx(`${N} loses its majority`),
     holds: (court, node = '') =>
       seated(court.was, node) && !seated(court.now, node) && reach(court, node) < majority(court),
   },
   {
-    words: rx(`^${L} restarts?(?! and takes)`),
+    words: rx(`^${L} restarts?(?! and (?:immediately )?becomes)`),
     holds: ({ was, now }, list = '') =>
       each(list, (id) => (!nodeIn(was, id).up && nodeIn(now, id).up) || nodeIn(was, id).up),
   },
@@ -648,55 +651,57 @@ const deeds: readonly Claim[] = [
     holds: ({ now }, list = '') => each(list, (id) => nodeIn(now, id).paused),
   },
   {
-    words: rx(`^${L} (?:goes|go) on after`),
+    words: rx(`^${L} resumes?\\b`),
     holds: ({ was, now }, list = '') =>
       each(list, (id) => nodeIn(was, id).paused && !nodeIn(now, id).paused),
   },
   {
-    words: rx('The network is split: ([^.]+)\\.(?: Every side still reaches ([^.]+)\\.)?'),
+    words: rx(
+      `The network is partitioned into (\\[.*\\](?: \\(\\d+\\))?)(?:, but every side can still reach ${L})?`,
+    ),
     holds: ({ now }, groups = '', between = '') =>
       `${groups}${between}`.includes('…') ||
       groups
-        .split(/ on (?:one side|the other)(?:, |$)| \| /)
-        .filter(Boolean)
+        .slice(1, -1)
+        .split(/\](?:,| and) \[/)
         .every((group) => {
           const [first = ''] = group.split(', ');
           const near = [...now.nodes.keys()].filter(
             (id) => !now.cuts.has(`${first}>${id}`) && !now.cuts.has(`${id}>${first}`),
           );
-          return same([...group.split(', '), ...between.split(', ').filter(Boolean)], near);
+          return same([...group.split(', '), ...between.split(/, | and /).filter(Boolean)], near);
         }),
   },
-  { words: rx('The network is whole again'), holds: ({ now }) => now.cuts.size === 0 },
+  { words: rx('The network heals'), holds: ({ now }) => now.cuts.size === 0 },
   {
-    words: rx(`The link between ${N} and ${N} is (cut|joined)`),
+    words: rx(`The link between ${N} and ${N} is (cut|restored)`),
     holds: (court, a = '', b = '', what) =>
       both(court, a, b).every((isCut) => isCut === (what === 'cut')),
   },
   {
-    words: rx(`The way from ${N} to ${N} is (cut|joined)`),
+    words: rx(`The link from ${N} to ${N} is (cut|restored)`),
     holds: (court, a = '', b = '', what) => both(court, a, b)[0] === (what === 'cut'),
   },
   {
-    words: rx(`^${L} can no longer talk with ${L}`),
+    words: rx(`^${L} can no longer communicate with ${L}`),
     holds: (court, from = '', to = '') =>
       each(from, (a) => each(to, (b) => both(court, a, b).every(Boolean))),
   },
   {
-    words: rx(`Links between ${L} are (cut|joined)`),
+    words: rx(`Links between ${L} are (cut|restored)`),
     holds: ({ now, was }, list = '', what) =>
       what === 'cut' ? now.cuts.size > 0 : now.cuts.size < was.cuts.size && list !== '',
   },
   {
-    words: rx(`${N} no longer leads(?: \\w+ (\\d+))?`),
+    words: rx(`${N} (?:is no longer|steps down as) the leader${FOR}`),
     holds: ({ was, now }, node = '', term) => seated(was, node, term) && !seated(now, node, term),
   },
   {
-    words: rx(`${N} no longer leads.* does not know it yet`),
+    words: rx(`${N} is no longer the leader.* does not know that yet`),
     holds: ({ now }, node = '') => believes(now, node),
   },
   {
-    words: rx(`${N} no longer believes that it leads`),
+    words: rx(`${N} no longer believes it is the leader`),
     holds: ({ was, now }, node = '') =>
       believes(was, node) && !believes(now, node) && nodeIn(now, node).up,
   },
@@ -705,18 +710,18 @@ const deeds: readonly Claim[] = [
     holds: ({ was, now }, node = '') => nodeIn(was, node).leader !== nodeIn(now, node).leader,
   },
   {
-    words: rx(`^${L} (?:is|are) made to suspect`),
+    words: rx(`^${L} (?:is|are) forced to suspect`),
     holds: ({ now }, list = '') => each(list, (id) => nodeIn(now, id).up),
   },
   {
-    words: rx(`${N} (?:.*starts an election(?: in \\w+ (\\d+))?|wants to lead)`),
+    words: rx(`${N} (?:.*starts an election${FOR}|tries to become the leader)`),
     holds: ({ witness, events }, node, key) =>
       witness.attempts.some(
         (one) => one.node === node && one.event < events && (key === '' || one.key === Number(key)),
       ),
   },
   {
-    words: rx(`${L} start elections at the same instant`),
+    words: rx(`${L} start elections at the same time`),
     holds: ({ witness, now }, list = '') =>
       each(list, (id) =>
         witness.attempts.some(
@@ -725,13 +730,19 @@ const deeds: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^${L} does not carry out the request: (it is not the leader)?`),
+    words: rx(`^The request to ${L} has no effect because (it is not the leader)?`),
     holds: ({ was, now }, nodes = '', notLeader) =>
       notLeader === '' || each(nodes, (id) => !believes(was, id) || !believes(now, id)),
   },
   {
     words: rx(
-      '^(?:A command|A client|A node was|The message that|What was chosen|Something was|From now on|Set from now|The clocks? of|The disks? of|The disk writes?|“[^”]+” from [ncs]\\d+ to [ncs]\\d+ (?:is (?:thrown|delayed|sent|chosen)|arrives)|The .* of (?:each of )?[ncs]\\d|Nothing is held|A message was|An election begins|The run begins|[ncs]\\d+ is told by hand|.* messages are delivered again|[ncs][\\d, ncs]+ are (?:told|down))',
+      [
+        '^(?:A client|From now on|The parameters change|All held events|An election begins|The run begins)',
+        "^(?:The (?:clocks|disks|disk writes) of|[ncs]\\d+'s (?:clock|disk))",
+        '^The .* message from [ncs]\\d+ to [ncs]\\d+ (?:is (?:dropped|delayed|duplicated|released)|arrives)',
+        'no longer (?:on hold|blocked)|is forced to expire|receives? the command|(?:is|are) now down',
+        ...Object.values(MISSED).map(({ sentence }) => `^${sentence}$`),
+      ].join('|'),
     ),
     holds: ({ step }) =>
       step === null || step.event.kind === 'command' || step.event.kind === 'timer',

@@ -16,10 +16,10 @@ interface Promise {
 
 const SPAN = String.raw`for another (\d+(?:\.\d+)?) (ms|s)`;
 const KEPT = new RegExp(
-  String.raw`(?:The \w+ of (n\d+)|: (n\d+) is down, but its \w+) runs ${SPAN}(?::|, and) until then nobody else may lead`,
+  String.raw`(?:(n\d+)'s|(n\d+) is down, and its) \w+ blocks all other candidates ${SPAN}`,
 );
 const CLOSED = new RegExp(
-  String.raw`(?:The old \w+ of n\d+ runs|Nobody gets the \w+|After a restart, .* cannot vote)()() ${SPAN}`,
+  String.raw`(?:old \w+ blocks all candidates|the \w+ is unavailable|After a restart, .* cannot vote)()() ${SPAN}`,
 );
 
 export class Foretold {

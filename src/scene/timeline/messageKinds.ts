@@ -6,7 +6,7 @@
 import type { AnyMessage, MessageFace } from '../../engine/protocol';
 import type { Flight, RunView } from '../../session/types';
 import { looksOf, looksOfSent } from '../messageLooks';
-import { formatMessageLabel } from '../messageName';
+import { formatMessageLabel } from '../../narration/messageName';
 
 /** One kind of message, as a person tells it from others. */
 export interface Kind {

@@ -10,7 +10,7 @@ import type { Pending } from '../../engine/protocol';
 import type { HeldKind } from '../../scenario/types';
 import { shortcut } from '../acts/pageActs';
 import { looksOf } from '../../scene/messageLooks';
-import { formatMessageLabel } from '../../scene/messageName';
+import { formatMessageLabel } from '../../narration/messageName';
 import { useApp, useTick } from '../app';
 import { Press } from '../chrome/Press';
 import { instant, number } from '../format';

@@ -2,7 +2,7 @@
 import { useTranslation } from 'react-i18next';
 import type { AnyMessage } from '../../engine/protocol';
 import { looksOf } from '../../scene/messageLooks';
-import { formatMessageLabel } from '../../scene/messageName';
+import { formatMessageLabel } from '../../narration/messageName';
 import { useApp } from '../app';
 import { spaceOf } from '../i18n/setup';
 

@@ -13,7 +13,7 @@ import { sidesOf } from '../../lib/groups';
 import { networkRulesNow } from '../../scene/networkRules';
 import { story } from '../../narration/story';
 import { looksOf } from '../../scene/messageLooks';
-import { formatMessageLabel } from '../../scene/messageName';
+import { formatMessageLabel } from '../../narration/messageName';
 import type { Flight, RunView } from '../../session/types';
 import { useApp, useTick } from '../app';
 import { instant } from '../format';
