@@ -29,7 +29,7 @@ test('an act gets another time, another is added, one goes, and undo takes each 
   await expect(crash).toHaveValue('soon');
   await crash.fill('10');
   await crash.press('Enter');
-  await expect(list).toContainText('No effect: nobody leads.');
+  await expect(list).toContainText('No effect: there is no leader.');
   await expect(crash).toHaveValue('10 ms');
   await expect(crash).toBeFocused();
   await expect.poll(actMs).toEqual([10]);

@@ -54,7 +54,7 @@ const NODE_FAULTS: readonly Fault[] = [
   {
     path: ['Clock', 'jump forward 1000 ms (no effect here)'],
     deed: { do: 'clock', node: NODE, jumpMs: 1000 },
-    seen: { says: /The clock of n2 jumps ahead/ },
+    seen: { says: /n2's clock jumps forward/ },
   },
   {
     path: ['Client request', 'get x'],
@@ -87,42 +87,42 @@ const LINK_FAULTS: readonly Fault[] = [
   {
     path: ['Cut', `only ${NODE} → ${OTHER}`],
     deed: { do: 'cut', from: NODE, to: OTHER, oneWay: true },
-    seen: { says: /The way from n2 to n4 is cut/ },
+    seen: { says: /The link from n2 to n4 is cut/ },
   },
   {
     path: ['Reconnect', 'both directions'],
     deed: { do: 'join', from: NODE, to: OTHER },
-    seen: { says: /joined again/ },
+    seen: { says: /(is|are) restored/ },
   },
   {
     path: ['Message loss', '50%'],
     deed: { do: 'set', link: { from: NODE, to: OTHER, loss: 0.5 } },
-    seen: { says: /between n2 and n4: 50 % are lost/ },
+    seen: { says: /between n2 and n4 are lost 50% of the time/ },
   },
   {
     path: ['Delay', '200 ms'],
     deed: { do: 'set', link: { from: NODE, to: OTHER, delayMs: 200 } },
-    seen: { says: /between n2 and n4: a delay of 200 ms/ },
+    seen: { says: /between n2 and n4 take 200 ms/ },
   },
   {
     path: ['Duplication', '50%'],
     deed: { do: 'set', link: { from: NODE, to: OTHER, duplicate: 0.5 } },
-    seen: { says: /between n2 and n4: 50 % arrive twice/ },
+    seen: { says: /between n2 and n4 are duplicated 50% of the time/ },
   },
   {
     path: ['Ordering', 'in order (FIFO)'],
     deed: { do: 'set', link: { from: NODE, to: OTHER, fifo: true } },
-    seen: { says: /between n2 and n4: order is kept/ },
+    seen: { says: /between n2 and n4 arrive in order/ },
   },
   {
     path: ['Block messages', 'AppendEntries'],
     deed: { do: 'block', types: ['AppendEntries'], from: [NODE, OTHER], to: [NODE, OTHER] },
-    seen: { says: /AppendEntries messages are stopped/ },
+    seen: { says: /AppendEntries messages are blocked/ },
   },
   {
     path: ['Unblock messages', /^AppendEntries/],
     deed: { do: 'unblock', types: ['AppendEntries'] },
-    seen: { says: /AppendEntries messages are delivered again/ },
+    seen: { says: /AppendEntries messages are no longer blocked/ },
   },
 ];
 
@@ -170,9 +170,9 @@ for (const way of WAYS) {
 
 /** Acts on one message each: the button of its card, the deed, and what is then said. */
 const MESSAGE_FAULTS = [
-  { button: 'Duplicate', deed: { do: 'duplicate' }, says: /is sent twice/ },
+  { button: 'Duplicate', deed: { do: 'duplicate' }, says: /is duplicated/ },
   { button: 'Delay by', deed: { do: 'delay', byMs: 50 }, says: /is delayed by 50 ms/ },
-  { button: 'Drop', deed: { do: 'drop' }, says: /dropped by hand/ },
+  { button: 'Drop', deed: { do: 'drop' }, says: /dropped manually/ },
   { button: 'Deliver now', deed: { do: 'deliver' }, says: /n\d/ },
 ] as const;
 

@@ -16,7 +16,7 @@ test(
     await toTheEnd(conclave);
     await seen;
     await expect(computing).toHaveCount(0);
-    await expect(conclave.caption).toContainText('The scenario is over.');
+    await expect(conclave.caption).toContainText('The scenario has ended.');
     expect(Number(await conclave.strip.getAttribute('aria-valuemax'))).toBeGreaterThan(HOUR_MS);
 
     await seekTo(conclave, [0.31, 0.02, 0.77, 0.5, 0.85]);

@@ -132,9 +132,9 @@ test(
       await page.keyboard.press(digit);
       await page.keyboard.press('c');
     }
-    await expect(conclave.caption).toContainText('Every node is down');
+    await expect(conclave.caption).toContainText('All nodes are down');
     const way = page.getByRole('button', { name: /^Restart n\d$/ });
     await way.click();
-    await expect(conclave.caption).not.toContainText('Every node is down');
+    await expect(conclave.caption).not.toContainText('All nodes are down');
   },
 );

@@ -24,7 +24,7 @@ test('by keyboard: pause n2, loss 35 %, crash leader', async ({ page }) => {
   await says('pause n2', /^Pause n2/);
   await expect(conclave.node('n2')).toHaveAccessibleName(/, paused$/);
   await says('loss 35%', /^All links: Message loss: 35%/);
-  await expect(conclave.caption).toContainText('35 % are lost');
+  await expect(conclave.caption).toContainText('are lost 35% of the time');
   await says('crash leader', /^Crash the leader/);
   await expect(conclave.node(leader)).toHaveAccessibleName(`${leader}: crashed`);
   await expectReplay(conclave, [

@@ -36,7 +36,7 @@ test('at rest every promise holds so far, each with what it rests on', SLOW, asy
 test('two leaders at once are spoken of before anything is called unbroken', async ({ page }) => {
   await openChecks(page, (await stateOf('two-leaders', 'raft', 5)).fragment);
   const body = page.getByRole('tabpanel');
-  await expect(body).toContainText(/n\d still believes it leads/);
+  await expect(body).toContainText(/n\d believes it is still the leader/);
   await expect(body).toContainText('The checks below show whether the algorithm allows this.');
   await expect(section(page, 'Safety')).toContainText(
     'Election Safety: at most one leader is elected in each term.',

@@ -36,7 +36,7 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
         await page.keyboard.press('End');
         return conclave.caption.textContent();
       })
-      .toContain('The scenario is over');
+      .toContain('The scenario has ended');
     await conclave.node('b1').click();
     if (!(await conclave.details.isVisible())) await conclave.button('Why').click();
     await page.getByRole('tab', { name: 'Node' }).click();

@@ -56,5 +56,5 @@ it('writes under the stage what the page says of this instant', async () => {
 it('says on the strip who led, and what its marks mean', async () => {
   const words = wordsOf(pictureOf(await torn(), { ...PLAIN, subject: 'strip' }));
   expect(words.filter((one) => / was the leader$/.test(one)).length).toBeGreaterThan(0);
-  expect(words).toEqual(expect.arrayContaining(['crash', 'the network is cut', 'no leader']));
+  expect(words).toEqual(expect.arrayContaining(['crash', 'network partition', 'no leader']));
 });

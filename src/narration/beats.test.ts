@@ -31,7 +31,7 @@ describe('beats', () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]).goOn(1e6);
     const at = beatsOf(run).all.filter(({ us }) => us === 1e6);
     expect(at.map(({ kind, node }) => [kind, node])).toEqual([['crash', run.reigns[0]?.leader]]);
-    expect(spoken(at[0] ?? null)).toBe(`${run.reigns[0]?.leader}, the leader of term 1, crashes.`);
+    expect(spoken(at[0] ?? null)).toBe(`${run.reigns[0]?.leader}, the leader for term 1, crashes.`);
     const facts = run.facts.filter(({ us }) => us === 1e6).map(({ fact }) => fact);
     expect(facts).toEqual(['crashed', 'command', 'unseated']);
   });
@@ -60,7 +60,7 @@ describe('beats', () => {
     const beat = beatsOf(run.goOn(1e6)).all.at(-1) ?? null;
     const leader = run.reigns[0]?.leader ?? '';
     expect(beat?.kind).toBe('partition');
-    expect(spoken(beat)).toContain(`${leader} has no majority left.`);
+    expect(spoken(beat)).toContain(`${leader} loses its majority.`);
     const [one, other] = run.world.groups.map((group) => group.join(', '));
     expect(spoken(beat)).toContain(`${one} on one side, ${other} on the other`);
   });
@@ -73,7 +73,7 @@ describe('beats', () => {
     const last = beatsOf(run).all.at(-1);
     expect(last?.us).toBe(run.reigns[1]?.fromUs);
     expect(spoken(last ?? null)).toBe(
-      `${run.reigns[1]?.leader} leads in term 2: a majority has accepted it.`,
+      `${run.reigns[1]?.leader} is the leader for term 2 now that a majority has accepted it.`,
     );
   });
 
@@ -91,7 +91,7 @@ describe('beats', () => {
       expect(two?.nodes).toEqual([fresh.leader, old.leader]);
       const accepted = beatsOf(run).all.find(({ us }) => us === fresh.fromUs) ?? null;
       expect(spoken(accepted)).toContain(
-        `${old.leader} still believes it leads: it has not heard of term ${fresh.attempt}`,
+        `${old.leader} believes it is still the leader. ${old.leader} has not seen term ${fresh.attempt}`,
       );
       seen++;
     }
@@ -102,7 +102,7 @@ describe('beats', () => {
     const run = runOf([{ atMs: 1000, do: 'timeout', node: 'follower' }]).goOn(1.1e6);
     const beat = beatsOf(run).all.find(({ kind }) => kind === 'unseated') ?? null;
     expect(spoken(beat)).toBe(
-      `${run.reigns[0]?.leader} no longer leads term 1: it saw a higher term.`,
+      `${run.reigns[0]?.leader} steps down as the leader for term 1 because it saw a higher term.`,
     );
   });
 
@@ -110,14 +110,14 @@ describe('beats', () => {
     const run = runOf([{ atMs: 10, do: 'crash', node: 'leader' }]).goOn(2e4);
     const beat = beatsOf(run).all.at(-1) ?? null;
     expect(beat?.kind).toBe('missed');
-    expect(spoken(beat)).toBe('A command meant the leader, but nobody leads: nothing was done.');
+    expect(spoken(beat)).toBe('The action had no effect because there is no leader.');
   });
 
   it('tell the end of a pause, with what the node does at once', () => {
     const run = runOf([{ atMs: 1000, do: 'pause', node: 'follower', forMs: 400 }]).goOn(1.4e6);
     const beat = beatsOf(run).all.find(({ us }) => us === 1.4e6) ?? null;
     expect(beat?.kind).toBe('resume');
-    expect(spoken(beat)).toMatch(/^n\d goes on after its pause/);
+    expect(spoken(beat)).toMatch(/^n\d resumes/);
   });
 
   it('are in order, their spans apart', () => {
@@ -160,7 +160,7 @@ describe('beats', () => {
     const broken = beatsOf(run).all.filter(({ kind }) => kind === 'broken');
     expect(broken.map(spoken)).toEqual([
       'two leaders in term 3.',
-      'This must never happen (M1): two leaders in term 3.',
+      'Property M1 is violated: two leaders in term 3.',
     ]);
     expect(beatsOf(run).gravest(7.9e5, 8.5e5)?.kind).toBe('broken');
     run.broken = [];

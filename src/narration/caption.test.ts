@@ -28,14 +28,16 @@ describe('captionAt', () => {
       { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] },
       { atMs: 1600, do: 'heal' },
     ]);
-    expect(say(captionAt(healed, 1_599_000, 1000).phrase, inWords)).toContain('network is torn');
+    expect(say(captionAt(healed, 1_599_000, 1000).phrase, inWords)).toContain(
+      'because of the partition',
+    );
     expect(captionAt(healed, 1_600_000, 1000).beat?.kind).toBe('heal');
   });
 
   it('tells the gravest beat of the last 1.8 s of wall time, with its instant', () => {
     const during = captionAt(run, 1e6 + 80_000, 50);
     expect(during.us).toBe(1e6);
-    expect(say(during.phrase, inWords)).toBe(`${first?.leader}, the leader of term 1, crashes.`);
+    expect(say(during.phrase, inWords)).toBe(`${first?.leader}, the leader for term 1, crashes.`);
     expect(captionAt(run, 1e6 + 89_999, 50).beat?.kind).toBe('crash');
     expect(captionAt(run, 1e6 + 90_000, 50).beat).toBeNull();
     // At a faster pace the same instants are within the window, and a new leader is graver news.
@@ -45,7 +47,7 @@ describe('captionAt', () => {
   it('announces a new leader without a count that the remaining followers would outdate', () => {
     for (const us of [fresh, fresh + 40_000]) {
       expect(say(captionAt(run, us, 50).phrase, inWords)).toBe(
-        `${second?.leader} leads in term 2: a majority has accepted it.`,
+        `${second?.leader} is the leader for term 2 now that a majority has accepted it.`,
       );
     }
   });
@@ -63,17 +65,17 @@ describe('captionAt', () => {
     const suspected = new Recording(scenarioOf(bully, { commands }), bully).goOn(1e6);
     const format = (us: number): string =>
       say(captionAt(suspected, us, 1000).phrase, plainly(bully.face.texts.en));
-    expect(format(299_000)).toBe('n5 leads: 5 of 5 nodes agree.');
+    expect(format(299_000)).toBe('n5 is the leader, and 5 of 5 nodes agree.');
     expect(format(300_500)).not.toContain('5 of 5');
   });
 
   it('says how things stand between beats', () => {
     expect(captionAt(run, 9e5, 50)).toMatchObject({ us: null, beat: null });
     expect(say(captionAt(run, 9e5, 50).phrase, inWords)).toBe(
-      `${first?.leader} leads in term 1; everyone agrees.`,
+      `${first?.leader} is the leader for term 1, and all nodes agree.`,
     );
     expect(say(captionAt(run, 1.9e6, 50).phrase, inWords)).toBe(
-      `${second?.leader} leads in term 2; everyone who is up agrees.`,
+      `${second?.leader} is the leader for term 2, and all live nodes agree.`,
     );
   });
 
@@ -116,11 +118,11 @@ describe('stateSentence', () => {
     const gone = run.reigns[0]?.leader ?? '';
     const others = run.world.candidates.filter((id) => id !== gone).join(', ');
     expect(stateAt(run, 1e6)).toBe(
-      `Nobody leads: ${gone} is down, but ${others} have not noticed yet.`,
+      `There is no leader because ${gone} is down, but ${others} have not noticed yet.`,
     );
     const winner = run.reigns[1]?.leader ?? '';
     expect(stateAt(run, (run.reigns[1]?.fromUs ?? 0) - 15_000)).toBe(
-      `Nobody leads: ${winner} wants to. Nothing is decided yet.`,
+      `There is no leader yet, but ${winner} is trying to get elected. The outcome has not been decided yet.`,
     );
   });
 
@@ -128,22 +130,22 @@ describe('stateSentence', () => {
     const run = runOf([{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }], '2');
     const [old, fresh] = run.reigns;
     expect(stateAt(run, 1e6)).toBe(
-      `${old?.leader} still believes it leads term ${old?.attempt}, but reaches only 1 of 5 nodes and needs 3.`,
+      `${old?.leader} believes it is still the leader for term ${old?.attempt}, but it can reach only 1 of 5 nodes (a majority is 3).`,
     );
     expect(stateAt(run, 3.9e6)).toBe(
-      `${fresh?.leader} leads in term ${fresh?.attempt}. ${old?.leader} still believes it leads: it has not heard of term ${fresh?.attempt}, because the network is torn between them.`,
+      `${fresh?.leader} is the leader for term ${fresh?.attempt}, but ${old?.leader} believes it is still the leader. ${old?.leader} has not seen term ${fresh?.attempt} because of the partition.`,
     );
   });
 
   it('tells a paused leader, a node alone, and everybody down', () => {
     const paused = runOf([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 60 }]);
     expect(stateAt(paused, 1e6)).toBe(
-      `${paused.reigns[0]?.leader} leads in term 1, but it is paused.`,
+      `${paused.reigns[0]?.leader} is the leader for term 1, but it is paused.`,
     );
     const all: Command = { atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3', 'n4', 'n5'] };
-    expect(stateAt(runOf([all]), 1e6)).toBe('Every node is down.');
+    expect(stateAt(runOf([all]), 1e6)).toBe('All nodes are down.');
     const one = new Recording(scenarioOf(raft, { nodes: 1 }), raft).goOn(1e6);
-    expect(stateAt(one, 9e5)).toBe('n1 leads in term 1: it is the only node.');
+    expect(stateAt(one, 9e5)).toBe('n1 is the leader for term 1 because it is the only node.');
   });
 
   it('agrees with ground truth at every fact of a run', () => {
@@ -167,7 +169,7 @@ describe('stateSentence', () => {
         seats++;
       }
       if (said.startsWith('Nobody')) expect(thinkers).toEqual([]);
-      if (said.includes('still believes it leads:')) expect(thinkers.length).toBe(2);
+      if (said.includes('believes it is still the leader.')) expect(thinkers.length).toBe(2);
     }).goOn(4e6);
     expect(seats).toBeGreaterThan(100);
   });
@@ -182,7 +184,7 @@ describe('describeNode', () => {
   it('names role, term, belief and what keeps a node from acting', () => {
     const run = runOf([{ atMs: 1000, do: 'pause', node: 'follower' }], '1', 1010);
     const leader = run.reigns[0]?.leader ?? '';
-    expect(words(run, leader)).toBe('leader, term 1, believes that it leads');
+    expect(words(run, leader)).toBe('leader, term 1, believes it is the leader');
     const held = run.world.candidates.find((id) => run.world.node(id).paused) ?? '';
     expect(words(run, held)).toBe(`follower, term 1, follows ${leader}, paused`);
   });

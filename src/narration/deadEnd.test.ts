@@ -31,7 +31,7 @@ describe('deadEnd', () => {
     const end = deadEnd(run);
     expect(end).toMatchObject({ wayOn: 'restart', node: 'n4' });
     expect(say(end?.phrase ?? { key: '' }, plainly({}))).toBe(
-      'Only 2 of 5 nodes are up and 3 must agree, so nobody can be elected. Down: n2, n4, n5.',
+      'With n2, n4 and n5 down, only 2 of 5 nodes are up. A majority is 3, so no leader can be elected.',
     );
   });
 
@@ -39,7 +39,7 @@ describe('deadEnd', () => {
     const rest: Command[] = ['n1', 'n2', 'n3'].map((node) => ({ atMs: 1000, do: 'crash', node }));
     const run = runOf(rest, { initial: { leader: 'n5' } }).goOn(1.01e6);
     expect(words(run)).toBe(
-      'Only 2 of 5 nodes are up and 3 must agree: n5 still believes it leads, but can decide nothing.',
+      'Only 2 of 5 nodes are up, but 3 are needed. n5 believes it is still the leader but cannot make progress.',
     );
     expect(deadEnd(run)).toMatchObject({ wayOn: 'restart', node: 'n3' });
     const cut = runOf(
@@ -49,7 +49,7 @@ describe('deadEnd', () => {
       },
     ).goOn(1.01e6);
     expect(words(cut)).toBe(
-      'The network is torn: no part has the 3 of 5 nodes that are needed. n5 still believes it leads, but can decide nothing.',
+      'No side of the partition has a majority (3 of 5 nodes). n5 believes it is still the leader but cannot make progress.',
     );
     expect(deadEnd(cut)).toMatchObject({ wayOn: 'heal' });
   });
@@ -57,7 +57,9 @@ describe('deadEnd', () => {
   it('names the node at which a ring is broken, and brings it back', () => {
     const scenario = { v: 2, algorithm: 'ring', nodes: 5, seed: '7', commands: [CRASH('leader')] };
     const run = new Recording(scenario as Scenario, ring).goOn(6e6);
-    expect(words(run)).toBe('The ring is broken at n5: nobody can win until it is back.');
+    expect(words(run)).toBe(
+      'The ring is broken at n5, so no election can finish until that node restarts.',
+    );
     expect(deadEnd(run)).toMatchObject({ wayOn: 'restart', node: 'n5' });
     const back: Command = { atMs: 3000, do: 'restart', node: 'n5' };
     const mended = { ...scenario, commands: [CRASH('leader'), back] } as Scenario;
@@ -205,12 +207,12 @@ describe('deadEnd without votes', () => {
     };
     const heal: Command = { atMs: 6000, do: 'heal' };
     const split = (...groups: string[][]): Command => ({ atMs: 2000, do: 'partition', groups });
-    const begins = 'Nothing is left to happen that could change this:';
+    const begins = 'No events remain.';
     expect(told(2, [split(['n1'], ['n2']), heal])).toBe(
-      `${begins} n1 and n2 both believe they lead.`,
+      `${begins} n1 and n2 both believe they are the leader.`,
     );
     expect(told(3, [split(['n1'], ['n2'], ['n3']), heal])).toBe(
-      `${begins} n1, n2, n3 all believe that they lead.`,
+      `${begins} n1, n2 and n3 all believe they are the leader.`,
     );
     expect(told(2, [{ atMs: 2000, do: 'crash', node: 'n1' }])).toBe(
       `${begins} n2 leads, because it has the highest ID.`,

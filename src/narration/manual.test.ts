@@ -53,10 +53,10 @@ describe('every command is told in its own words', () => {
         { atMs: 1, do: 'deliver', message: 'n1>n5#1' },
       ]),
     ).toEqual([
-      '“heartbeat” from n1 to n2 is thrown away.',
-      '“heartbeat” from n1 to n3 is sent twice.',
-      '“heartbeat” from n1 to n4 is delayed by 20 ms.',
-      '“heartbeat” from n1 to n5 arrives at once.',
+      'The heartbeat message from n1 to n2 is dropped.',
+      'The heartbeat message from n1 to n3 is duplicated.',
+      'The heartbeat message from n1 to n4 is delayed by 20 ms.',
+      'The heartbeat message from n1 to n5 arrives immediately.',
     ]);
   });
 
@@ -79,20 +79,20 @@ describe('every command is told in its own words', () => {
         { atMs: 430, do: 'crash', node: ['n2', 'n5'], how: 'power' },
       ]),
     ).toEqual([
-      'The clock of n2 now runs 5 % fast.',
-      'The clock of n2 jumps ahead by 1.500 s and now runs 0.01 % slow.',
-      'The clocks of n2, n3 jump back by 7.5 ms and now run true.',
-      'The clock of n2 goes on as before.',
-      'n3 crashes and its disk is emptied: all it ever wrote is gone.',
-      'The disk of n3, which is down, is emptied.',
-      'n3 restarts with an empty disk: it knows nothing of before.',
-      'n1, the leader of term 1, crashes and its disk is emptied.',
-      'n4, n5 are down now and their disks emptied: all they ever wrote is gone.',
-      'n4, n5 restart; some of their disks are empty.',
+      "n2's clock now runs 5% fast.",
+      "n2's clock jumps forward by 1.500 s and now runs 0.01% slow.",
+      'The clocks of n2 and n3 jump back by 7.5 ms and now run at the correct rate.',
+      "n2's clock is unchanged.",
+      'n3 crashes and its disk is wiped, so all of its persistent state is lost.',
+      "n3's disk is wiped while the node is down.",
+      'n3 restarts with an empty disk and no record of its earlier state.',
+      'n1, the leader for term 1, crashes and its disk is wiped.',
+      'n4 and n5 are now down and their disks are wiped, so all of their persistent state is lost.',
+      'n4 and n5 restart, at least one of them with an empty disk.',
       'n4 crashes.',
-      'n4 restarts with what its disk kept.',
+      'n4 restarts with the state saved on its disk.',
       'n4 loses power.',
-      'n2, n5 lose power.',
+      'n2 and n5 lose power.',
     ]);
   });
 
@@ -108,12 +108,12 @@ describe('every command is told in its own words', () => {
         { atMs: 150, do: 'set', params: { heartbeatMs: 40, electionTimeoutMs: [200, 400] } },
       ]),
     ).toEqual([
-      'From now on, on every link: 20 % are lost.',
-      'From now on, on every link: a delay of 20–30 ms, 1.5 % arrive twice, order is kept.',
-      'From now on, from n1 to n2: order is not kept.',
-      'From now on, between n1 and n2: a delay of about 5 ms, rarely over 90 ms.',
-      'From now on, on links of n1, n2: a delay of 7 ms.',
-      'Set from now on: heartbeatMs = 40, electionTimeoutMs = 200–400.',
+      'From now on, messages on all links are lost 20% of the time.',
+      'From now on, messages on all links take 20–30 ms, are duplicated 1.5% of the time and arrive in order.',
+      'From now on, messages from n1 to n2 may be reordered.',
+      'From now on, messages between n1 and n2 take about 5 ms (99th percentile: 90 ms).',
+      'From now on, messages on links involving n1 and n2 take 7 ms.',
+      'The parameters change to heartbeatMs = 40, electionTimeoutMs = 200–400.',
     ]);
   });
 
@@ -134,16 +134,16 @@ describe('every command is told in its own words', () => {
       { disk: { writeMs: 3 } },
     );
     expect(spokenOf).toEqual([
-      'From now on, at n2, n4, messages and timers wait until they are chosen.',
-      '“heartbeat” from n1 to n4 is chosen: nothing holds it back.',
-      'The election timer of each of n2, n4 is chosen: nothing holds them back.',
-      'What was chosen is not about to happen: nothing was done.',
-      'Nothing is held back any longer.',
-      'From now on, disk writes wait until they are chosen.',
-      'n3 is made to suspect its leader and starts an election in term 2.',
-      'The disk write of n3 is chosen: nothing holds it back.',
-      'Nothing is held back any longer.',
-      'Something was to be chosen or let go, but nothing is held back.',
+      'From now on, messages and timers at n2 and n4 are held until you release them.',
+      'The heartbeat message from n1 to n4 is released.',
+      'The election timer is no longer on hold at n2 and n4.',
+      'The action had no effect because the selected event is not pending.',
+      'All held events are released.',
+      'From now on, disk writes are held until you release them.',
+      'n3 is forced to suspect its leader and starts an election for term 2.',
+      "n3's disk write is no longer on hold.",
+      'All held events are released.',
+      'There is nothing to release because no events are on hold.',
     ]);
   });
 });
@@ -185,8 +185,10 @@ describe('a run that waits to be told what happens next', () => {
     expect(run.ended?.reason).toBe('held');
     const end = deadEnd(run);
     expect(end?.wayOn).toBe('unhold');
-    expect(say(end?.phrase ?? { key: '' }, inWords)).toMatch(/held back until it is chosen\.$/);
-    expect(spoken(beatsOf(run).all.at(-1))).toMatch(/what is left is held back\.$/);
+    expect(say(end?.phrase ?? { key: '' }, inWords)).toMatch(
+      /on hold\. Nothing will happen until you release one\.$/,
+    );
+    expect(spoken(beatsOf(run).all.at(-1))).toMatch(/^All remaining events are on hold\.$/);
   });
 });
 

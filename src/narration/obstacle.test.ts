@@ -30,7 +30,7 @@ function told(run: Session, ms: number): string {
 
 /** What is left in ms, as the caption says it; null where it says something else. */
 function leftIn(text: string, begins: string): number | null {
-  const words = / runs for another ([\d.]+) (ms|s), and until then nobody else may lead\.$/;
+  const words = / blocks all other candidates for another ([\d.]+) (ms|s)\.$/;
   const [, left, unit] = text.startsWith(begins) ? (words.exec(text) ?? []) : [];
   return left === undefined ? null : Number(left) * (unit === 's' ? 1000 : 1);
 }
@@ -44,7 +44,7 @@ describe('a disk that is stuck', () => {
 
   it('is told beside who leads', async () => {
     expect(told(await open('raft', [stuck('n1')]), 2000)).toMatch(
-      /^n[2-5] leads\. The disk of n1 is stuck, so it answers nobody\.$/,
+      /^n[2-5] is the leader, but n1 cannot respond because its disk is stalled\.$/,
     );
   });
 
@@ -77,14 +77,14 @@ describe('what is out of the ordinary under a leader', () => {
       'raft/forgotten-terms',
       /n2 is the leader\. Its log is missing an entry that n\d has committed/,
     ],
-    ['raft/removed-returns', /Nobody leads\. n5 is no voter any more/],
+    ['raft/removed-returns', /There is no leader\. n5 does not know that it is no longer a voter/],
     [
       'orchestrator/bad-leader',
       /n1 is the leader, but it is faulty[^]*n2 is the leader\. Some API servers are still stopped/,
     ],
     [
       'payments/twice',
-      /n1 leads, but it is paused\. When[^]*n2 leads\. .* it will charge the invoice[^]*has already been paid/,
+      /n1 is the leader, but it is paused\. When[^]*n2 is the leader, but .* it will charge the invoice[^]*has already been paid/,
     ],
     ['register/bottleneck', /n1 is the leader\. Requests are queuing/],
   ])('is told in %s', async (id, words) => {
@@ -100,16 +100,18 @@ it('says of a removed node that it does not know', async () => {
   const run = await open('raft', [
     { atMs: 1000, do: 'act', node: 'leader', action: 'remove', args: 'n2' },
   ]);
-  expect(told(run, 1080)).toMatch(/^n\d leads\. n2 is no voter any more and does not know it/);
+  expect(told(run, 1080)).toMatch(
+    /^n\d is the leader\. n2 does not know that it is no longer a voter/,
+  );
 });
 
 describe('whoever waits for one that is gone sees how long still', () => {
   it.each([
-    ['kubernetes', 25_000, 'Nobody leads: n1 is down, but its lease'],
-    ['etcd', 40_000, 'Nobody leads: n4 is down, but its lease'],
-    ['consul', 30_000, 'Nobody leads: n5 is down, but its session'],
-    ['zookeeper', 20_300, 'Nobody leads: n4 is down, but its session'],
-    ['chubby', 21_000, 'Nobody leads: n2 is down, but its lease'],
+    ['kubernetes', 25_000, 'There is no leader because n1 is down, and its lease'],
+    ['etcd', 40_000, 'There is no leader because n4 is down, and its lease'],
+    ['consul', 30_000, 'There is no leader because n5 is down, and its session'],
+    ['zookeeper', 20_300, 'There is no leader because n4 is down, and its session'],
+    ['chubby', 21_000, 'There is no leader because n2 is down, and its lease'],
   ] as const)('%s', async (id, ms, begins) => {
     const run = await open(id, [LEADER]);
     const left = leftIn(told(run, ms), begins) ?? 0;
@@ -124,12 +126,17 @@ describe('whoever waits for one that is gone sees how long still', () => {
 
 describe('says what a leader still waits for', () => {
   it.each([
-    ['raft', 'one-way-link', 2970, /n2 has 1 of the 3 .* reach n1, n3, n4, n5, but the answers do/],
+    [
+      'raft',
+      'one-way-link',
+      2970,
+      /n2 has only 1 of the 3 .* reach n1, n3, n4 and n5, but the replies cannot/,
+    ],
     [
       'etcd',
       'fenced',
       344,
-      /^Nobody leads: s1, which makes the leader, has just started and is not/,
+      /^There is no leader because the server, s1, has just started and will not/,
     ],
     [
       'etcd',
@@ -164,7 +171,7 @@ it('says who is missing where votes are, though somebody will be back', async ()
   const back: Command = { atMs: 60_000, do: 'restart', node: ['n1', 'n2', 'n5'] };
   const run = await open('raft', [gone, back]);
   expect(told(run, 30_000)).toBe(
-    'Only 2 of 5 nodes are up and 3 must agree, so nobody can be elected. Down: n1, n2, n5.',
+    'With n1, n2 and n5 down, only 2 of 5 nodes are up. A majority is 3, so no leader can be elected.',
   );
 });
 
@@ -172,11 +179,11 @@ it('says that a leader is cut off from what it leads by', async () => {
   const cut: Command = { atMs: 20_000, do: 'partition', groups: [['leader'], ['rest']] };
   const run = await open('kubernetes', [{ atMs: 20_000, do: 'crash', node: 's1' }]);
   expect(told(run, 22_000)).toMatch(
-    /^n1 leads, but cannot reach s1\. Unless it can renew, it loses/,
+    /^n1 is the leader, but it cannot reach s1\. Without a renewal, it will lose/,
   );
   const torn = await open('chubby', [cut]);
   expect(told(torn, 20_500)).toMatch(
-    /^n2 leads until its lease ends, in .* it reaches only 1 of 5 nodes and needs 3 to renew it\./,
+    /^n2 is the leader for at most another .* It can reach only 1 of 5 nodes but needs 3 to renew its lease\./,
   );
 });
 

@@ -34,7 +34,7 @@ describe('two believed leaders in Raft', () => {
 
   it('tells of a torn network which term the old one has not heard of', () => {
     expect(saidOf(run)).toBe(
-      `${fresh?.leader} leads in term ${term}. ${old?.leader} still believes it leads: it has not heard of term ${term}, because the network is torn between them.`,
+      `${fresh?.leader} is the leader for term ${term}, but ${old?.leader} believes it is still the leader. ${old?.leader} has not seen term ${term} because of the partition.`,
     );
   });
 
@@ -68,7 +68,9 @@ describe('two believed leaders in Raft', () => {
 
   it('says that only one way is cut, and that the old one is paused', () => {
     const oneWay = runOf(raft, [{ atMs: 1000, do: 'pause', node: 'leader' }], { seed: '2' });
-    expect(saidOf(oneWay.goOn(2e6))).toMatch(/still believes it leads: it is paused and has not/);
+    expect(saidOf(oneWay.goOn(2e6))).toMatch(
+      /believes it is still the leader\. n\d is paused and has not/,
+    );
     const cut: Command = { atMs: 1000, do: 'cut', from: 'leader', to: 'rest', oneWay: true };
     const run = runOf(raft, [cut], { seed: '2' }).goOn(1e6);
     const gone = run.reigns[0]?.leader ?? '';
@@ -90,12 +92,14 @@ describe('two believed leaders in Bully', () => {
     const healUs = Number(heal?.atMs) * 1000;
     const torn = saidOf(run.goOn(healUs - 1000));
     expect(torn).toBe(
-      'Split brain: n3 and n5 both lead, because the network is torn between them.',
+      'Split brain: n3 and n5 are both leaders because a network partition separates them.',
     );
     expect(saidOf(run.goOn(healUs + 500_000))).toBe(
-      'Split brain: n3 and n5 both lead. They could talk, but nobody tells n5 of n3.',
+      'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
     );
     const brief = rivalsInBrief(run, run.trace.length);
-    expect(say(brief ?? { key: '' }, plainly({}))).toBe('n5 and n3 both believe they lead.');
+    expect(say(brief ?? { key: '' }, plainly({}))).toBe(
+      'n5 and n3 both believe they are the leader.',
+    );
   });
 });

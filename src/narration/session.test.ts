@@ -100,7 +100,7 @@ describe('the beats of bully', () => {
     const texts = beatsOf(run).all.map(({ phrase }) => words(run, phrase));
     expect(texts).toContain('n5, the leader, crashes.');
     expect(texts).toContain(
-      'n5 restarts and takes the lead. n4 still believes it leads: it has not heard of n5 yet.',
+      'n5 restarts and becomes the leader, but n4 believes it is still the leader. n4 has not learned of the change yet.',
     );
   });
 
@@ -113,10 +113,10 @@ describe('the beats of bully', () => {
     run.seekUs(5e6);
     const texts = beatsOf(run).all.map(({ phrase }) => words(run, phrase));
     expect(texts).toContain(
-      'n3 takes the lead. n5 still believes it leads: it has not heard of n3, because the network is torn between them.',
+      'n3 becomes the leader, but n5 believes it is still the leader. n5 has not learned of the change because of the partition.',
     );
     expect(words(run, captionAt(run, 5e6, 50).phrase)).toBe(
-      'Split brain: n3 and n5 both lead. They could talk, but nobody tells n5 of n3.',
+      'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
     );
   });
 });

@@ -35,20 +35,24 @@ const torn: Scenario = {
 it('says why somebody leads from the start', () => {
   const crash = examplesOf(bully).find(({ id }) => id === 'leader-crashes');
   const session = open(bully, crash?.scenario as unknown as Scenario, 100);
-  expect(words(session, 400)).toBe('n5 leads from the start: it has the highest ID.');
+  expect(words(session, 400)).toBe('n5 is the initial leader because it has the highest ID.');
 });
 
 describe('the caption of a paused run with two believed leaders', () => {
-  it('tells the event, then who leads and why the other one has not stopped', () => {
+  it('names the leader and explains why the stale leader has not stepped down', () => {
     const session = open(raft, torn, 2900);
     const text = words(session, 400);
-    expect(text).toMatch(/^n\d .*\. n\d leads in term \d+\. n\d still believes it leads: /);
-    expect(text).toMatch(/has not heard of term \d+, because the network is torn between them\.$/);
+    expect(text).toMatch(
+      /^n\d is the leader for term \d+, but n\d believes it is still the leader\. /,
+    );
+    expect(text).toMatch(/has not seen term \d+ because of the partition\.$/);
   });
 
   it('tells them in place of an event that changed nothing, where there is no room for both', () => {
     const session = open(raft, torn, 2900);
-    expect(words(session, 120)).toMatch(/^n\d leads in term \d+\. n\d still believes it leads/);
+    expect(words(session, 120)).toMatch(
+      /^n\d is the leader for term \d+, but n\d believes it is still/,
+    );
   });
 
   it('never tells more than fits, and always tells of both', () => {
@@ -72,6 +76,8 @@ describe('the caption of a paused run with two believed leaders', () => {
   it('does not say it twice where the event itself tells it', () => {
     const session = open(raft, torn, 900);
     session.act({ do: 'partition', groups: [['leader'], ['rest']] });
-    expect(words(session, 150).match(/believes it leads/g)?.length ?? 0).toBeLessThanOrEqual(1);
+    expect(
+      words(session, 150).match(/believes it is still the leader/g)?.length ?? 0,
+    ).toBeLessThanOrEqual(1);
   });
 });

@@ -126,7 +126,7 @@ describe('sentences', () => {
     const { run } = listen(mute(raft), { untilMs: 400 });
     const timer = run.steps.find(({ event }) => event.kind === 'timer') as Step;
     expect(say(sentenceOf(timer, run), inWords)).toBe(
-      `When its election timer ends, ${timer.node ?? ''} starts an election in term 1 and sends “Vote for me?” to 4 nodes.`,
+      `When its election timer expires, ${timer.node ?? ''} starts an election for term 1 and sends RequestVote to 4 nodes.`,
     );
   });
 
@@ -140,9 +140,9 @@ describe('sentences', () => {
     expect([...said]).toEqual(
       expect.arrayContaining([
         'n1 starts.',
-        'When its patience ends, n1 takes the lead in claim 1 and sends “I lead” to 4 nodes.',
-        'n2 gets “I lead” from n1, follows n1 in claim 1 and sends “Fine” to n1.',
-        'n1 gets “Fine” from n3.',
+        'When its patience expires, n1 becomes the leader for claim 1 and sends Claim to 4 nodes.',
+        'n2 receives Claim from n1, follows n1 in claim 1 and sends Ack to n1.',
+        'n1 receives Ack from n3.',
       ]),
     );
   });

@@ -58,18 +58,22 @@ describe('the check', () => {
     );
     expect(longer.length).toBeGreaterThan(5);
     const later = spoiled((_said, text) =>
-      text.replace(/leads in term (\d+)/, (_, term: string) => `leads in term ${Number(term) + 1}`),
+      text.replace(
+        /is the leader for term (\d+)/,
+        (_, term: string) => `is the leader for term ${Number(term) + 1}`,
+      ),
     );
     expect(later.length).toBeGreaterThan(5);
   });
 
   it('finds a leader that nobody is, a wrong reason, and a name that is not there', () => {
-    const other = spoiled((_said, text) => text.replace(/^Nobody leads: (n\d+)/, '$1 leads. $1'));
+    const other = spoiled((_said, text) =>
+      text.replace(/^There is no leader.*? (n\d+)/, '$1 is the leader. $1'),
+    );
     expect(other.length).toBeGreaterThan(5);
     // Two that believe and one that has only not heard: few runs have that, the 34th is the first.
     const runs = [...seeds(60).slice(33), ...seeds(33)];
-    const tear: Spoil = (_said, text) =>
-      text.replace('yet.', 'yet, the network is torn between them.');
+    const tear: Spoil = (_said, text) => text.replace('yet.', 'because of the partition.');
     const isFound = runs.some((seed) => tellTrial(raft, seed, tear).wrong.length > 0);
     expect(isFound).toBe(true);
     const stranger = spoiled((_said, text) => text.replace(/^n1\b/, 'n77'));

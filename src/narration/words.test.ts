@@ -21,7 +21,7 @@ describe('say', () => {
   it('fills in values, and words of the face before them', () => {
     const t = plainly({ 'badge.term': 'term' });
     const said = phrase('attemptIn', { node: 'n3', word: word('badge.term'), attempt: 2 });
-    expect(say(said, t)).toBe('n3 starts an election in term 2.');
+    expect(say(said, t)).toBe('n3 starts an election for term 2.');
   });
 
   it('leaves a name without a value, and a key without a template, to be seen', () => {
@@ -43,7 +43,8 @@ describe('time and list', () => {
       '999 ms',
       '1.250 s',
     ]);
-    expect(list(['n1', 'n2'])).toBe('n1, n2');
+    expect(list(['n1'])).toBe('n1');
+    expect(list(['n1', 'n2', 'n3'])).toBe('n1, n2 and n3');
   });
 });
 

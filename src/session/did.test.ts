@@ -145,14 +145,14 @@ describe('what a command did', () => {
       50,
     );
     expect(commands.map(({ effect, did, why }) => [effect, did === '', why])).toEqual([
-      ['missed', true, 'no such message is on its way'],
-      ['missed', true, 'the message of that name is of another type'],
+      ['missed', true, 'no such message is in flight'],
+      ['missed', true, 'the message has a different type'],
       ['done', false, ''],
-      ['missed', true, 'the message has a copy or is one'],
-      ['missed', true, 'nothing is held back'],
-      ['missed', true, 'nothing is held back'],
+      ['missed', true, 'the message has already been duplicated'],
+      ['missed', true, 'no events are on hold'],
+      ['missed', true, 'no events are on hold'],
       ['done', false, ''],
-      ['missed', true, 'no such thing is about to happen'],
+      ['missed', true, 'no such event is pending'],
       ['pending', true, 'the run ended before'],
     ]);
   });

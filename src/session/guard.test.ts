@@ -35,7 +35,7 @@ it('is what the texts of the page and of the command say it is', () => {
   expect(texts.endGuardMessages).toContain(GUARD_TEXT.guardMessages);
   expect(GUARD_TEXT.guardMessages).toBe('50,000 messages in flight');
   expect(texts.endGuardEvents).toContain('5,000,000 events');
-  expect(texts.endGuardInstant).toContain('10,000 events at one instant');
+  expect(texts.endGuardInstant).toContain('10,000 events at a single instant');
 });
 
 describe('the limit of events in one run', () => {

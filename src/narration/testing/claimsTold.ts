@@ -588,10 +588,6 @@ const ends: readonly Claim[] = [
     holds: ({ now }, node = '') => now.cuts.size > 0 && seated(now, node),
   },
   {
-    words: rx(`^The network is torn\\. ${N} leads`),
-    holds: ({ now }, node = '') => now.cuts.size > 0 && seated(now, node),
-  },
-  {
     words: rx(`^${N} is the leader, but the ring is broken at ${N}`),
     holds: ({ now }, node = '', down = '') => !nodeIn(now, down).up && seated(now, node),
   },

@@ -34,7 +34,7 @@ describe('the pictures of an animation', () => {
     expect(sentences(all[0] ?? '')).toMatch(/leads/);
     const told = new Set(all.map(sentences));
     expect([...told].some((one) => / crashes/.test(one))).toBe(true);
-    expect(sentences(all.at(-1) ?? '')).toMatch(/^1,165\.6 ms n3 leads in term 2/);
+    expect(sentences(all.at(-1) ?? '')).toMatch(/^1,165\.6 ms n3 is the leader for term 2/);
     expect(await pictures(order, 10)).toEqual(all);
   });
 
