@@ -8,7 +8,7 @@ import { describeNode, stateSentence } from './state';
 import { stepSentence } from './stepSentence';
 import { Recording, scenarioOf } from './testing/record';
 import { plainly } from './testing/plainly';
-import { say } from './words';
+import { list, say } from './words';
 
 const inWords = plainly(raft.face.texts.en);
 
@@ -116,7 +116,7 @@ describe('stateSentence', () => {
   it('tells who still believes in a leader that is gone, then who wants to lead', () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]);
     const gone = run.reigns[0]?.leader ?? '';
-    const others = run.world.candidates.filter((id) => id !== gone).join(', ');
+    const others = list(run.world.candidates.filter((id) => id !== gone));
     expect(stateAt(run, 1e6)).toBe(
       `There is no leader because ${gone} is down, but ${others} have not noticed yet.`,
     );
@@ -161,14 +161,14 @@ describe('stateSentence', () => {
       const said = say(stateSentence(run, event.us), inWords);
       const { world } = run;
       const thinkers = world.candidates.filter((id) => world.node(id).belief.leader === id);
-      if (said.includes('everyone')) {
+      if (/all (live )?nodes agree/.test(said)) {
         expect(world.seats.length).toBe(1);
         for (const id of world.candidates.filter((one) => world.node(one).up)) {
           expect(world.node(id).belief.leader).toBe(world.seats[0]?.node);
         }
         seats++;
       }
-      if (said.startsWith('Nobody')) expect(thinkers).toEqual([]);
+      if (said.startsWith('There is no leader')) expect(thinkers).toEqual([]);
       if (said.includes('believes it is still the leader.')) expect(thinkers.length).toBe(2);
     }).goOn(4e6);
     expect(seats).toBeGreaterThan(100);
@@ -199,8 +199,8 @@ describe('describeNode', () => {
       1001,
     );
     const said = run.world.candidates.map((id) => words(run, id));
-    expect(said.filter((text) => text.endsWith('leads, clock 5 % fast'))).toHaveLength(1);
-    expect(said.filter((text) => text.endsWith(', clock 0.0125 % slow'))).toHaveLength(1);
+    expect(said.filter((text) => text.endsWith('leader, clock 5% fast'))).toHaveLength(1);
+    expect(said.filter((text) => text.endsWith(', clock 0.0125% slow'))).toHaveLength(1);
     expect(said.filter((text) => text.includes('clock'))).toHaveLength(2);
   });
 

@@ -114,7 +114,7 @@ describe('deadEnd', () => {
 
   it('counts in the singular', () => {
     const run = runOf([CRASH('n1', 'n2', 'n3', 'n4')], { initial: { leader: 'n1' } }).goOn(1.5e6);
-    expect(words(run)).toMatch(/^Only 1 of 5 nodes is up and 3 must agree/);
+    expect(words(run)).toMatch(/only 1 of 5 nodes is up\. A majority is 3/);
   });
 
   it('is none while a command of the scenario is still to mend it', () => {
@@ -215,7 +215,7 @@ describe('deadEnd without votes', () => {
       `${begins} n1, n2 and n3 all believe they are the leader.`,
     );
     expect(told(2, [{ atMs: 2000, do: 'crash', node: 'n1' }])).toBe(
-      `${begins} n2 leads, because it has the highest ID.`,
+      `${begins} n2 is the leader because it has the highest ID.`,
     );
   });
 

@@ -53,10 +53,10 @@ describe('every command is told in its own words', () => {
         { atMs: 1, do: 'deliver', message: 'n1>n5#1' },
       ]),
     ).toEqual([
-      'The heartbeat message from n1 to n2 is dropped.',
-      'The heartbeat message from n1 to n3 is duplicated.',
-      'The heartbeat message from n1 to n4 is delayed by 20 ms.',
-      'The heartbeat message from n1 to n5 arrives immediately.',
+      'The AppendEntries message from n1 to n2 is dropped.',
+      'The AppendEntries message from n1 to n3 is duplicated.',
+      'The AppendEntries message from n1 to n4 is delayed by 20 ms.',
+      'The AppendEntries message from n1 to n5 arrives immediately.',
     ]);
   });
 
@@ -135,7 +135,7 @@ describe('every command is told in its own words', () => {
     );
     expect(spokenOf).toEqual([
       'From now on, messages and timers at n2 and n4 are held until you release them.',
-      'The heartbeat message from n1 to n4 is released.',
+      'The AppendEntries message from n1 to n4 is released.',
       'The election timer is no longer on hold at n2 and n4.',
       'The action had no effect because the selected event is not pending.',
       'All held events are released.',
@@ -160,9 +160,7 @@ describe('a fault by hand is a beat', () => {
       ['clock', 'fault', true],
       ['set', 'fault', true],
     ]);
-    expect(say(captionAt(run, 5e5, 10).phrase, inWords)).toBe(
-      'The clock of n2 now runs 0.1 % fast.',
-    );
+    expect(say(captionAt(run, 5e5, 10).phrase, inWords)).toBe("n2's clock now runs 0.1% fast.");
   });
 
   it('an emptied disk of a live node is a crash, of a dead one is not', () => {

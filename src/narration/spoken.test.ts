@@ -9,7 +9,7 @@ import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
 import { examplesOf } from '../scenario/examples';
-import { captionNow, captionWords } from './spoken';
+import { captionNow, captionWords, splitSentences } from './spoken';
 
 function open(algorithm: Algorithm, scenario: Scenario, untilMs: number): Session {
   const session = createSession(scenario, algorithm, undefined, () => []);
@@ -36,6 +36,20 @@ it('says why somebody leads from the start', () => {
   const crash = examplesOf(bully).find(({ id }) => id === 'leader-crashes');
   const session = open(bully, crash?.scenario as unknown as Scenario, 100);
   expect(words(session, 400)).toBe('n5 is the initial leader because it has the highest ID.');
+});
+
+it('composes at most two sentences, and never puts a node name right after a number', () => {
+  const session = open(raft, torn, 1400);
+  let composed = 0;
+  for (let event = session.playhead.event; event > 0; event--) {
+    session.seekEvent(event);
+    const text = words(session, 400);
+    const { length } = splitSentences(text);
+    expect(length, text).toBeLessThanOrEqual(2);
+    expect(text).not.toMatch(/\b\d+\. n\d/);
+    if (length === 2) composed++;
+  }
+  expect(composed).toBeGreaterThan(50);
 });
 
 describe('the caption of a paused run with two believed leaders', () => {

@@ -141,8 +141,8 @@ describe('sentences', () => {
       expect.arrayContaining([
         'n1 starts.',
         'When its patience expires, n1 becomes the leader for claim 1 and sends Claim to 4 nodes.',
-        'n2 receives Claim from n1, follows n1 in claim 1 and sends Ack to n1.',
-        'n1 receives Ack from n3.',
+        'n2 receives Claim from n1, follows n1 in claim 1 and sends Fine to n1.',
+        'n1 receives Fine from n3.',
       ]),
     );
   });
