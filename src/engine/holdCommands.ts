@@ -39,6 +39,7 @@ export class HoldCommands {
     const kept = [...world.holding.change(null)];
     kept.sort((a, b) => a.time - b.time || a.seq - b.seq);
     for (const item of kept) this.release(item);
+    world.instantBacklog += kept.length;
     world.fact({ fact: 'holding', kinds: [] });
     return { actors: world.actors };
   }

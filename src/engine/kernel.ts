@@ -123,7 +123,8 @@ export class Kernel {
   private guard(): GuardReason | null {
     if (this.world.inFlight >= GUARD.messagesInFlight) return 'guardMessages';
     if (this.world.events >= GUARD.runEvents) return 'guardEvents';
-    return this.world.instantCount >= GUARD.instantEvents ? 'guardInstant' : null;
+    const { instantCount, instantBacklog } = this.world;
+    return instantCount - instantBacklog >= GUARD.instantEvents ? 'guardInstant' : null;
   }
 
   private isPast(us: Micros): boolean {
@@ -135,6 +136,7 @@ export class Kernel {
     if (us === this.world.us) return;
     this.world.us = us;
     this.world.instantCount = 0;
+    this.world.instantBacklog = 0;
   }
 
   /**

@@ -343,6 +343,7 @@ export class Stepper {
   private nextOfInbox(actor: Actor): void {
     actor.draining = false;
     const first = actor.inbox.shift() as Inboxed;
+    if (first.what === 'message' && first.flying.sent >= 0) this.world.instantBacklog++;
     switch (first.what) {
       case 'message':
         this.deliver(actor, first.flying);

@@ -82,6 +82,7 @@ export interface WorldState {
   readonly us: Micros;
   readonly events: number;
   readonly instantCount: number;
+  readonly instantBacklog: number;
   readonly sendCount: number;
   readonly inFlight: number;
   readonly seq: number;
@@ -107,6 +108,8 @@ export class World {
   events = 0;
   /** Events handled at the instant `us`. */
   instantCount = 0;
+  /** Events that had been held or queued and were released at the instant `us`. They do not count toward its limit. */
+  instantBacklog = 0;
   sendCount = 0;
   /** Messages between nodes that were sent and have been neither delivered nor dropped. */
   inFlight = 0;
@@ -279,6 +282,7 @@ export class World {
       us: this.us,
       events: this.events,
       instantCount: this.instantCount,
+      instantBacklog: this.instantBacklog,
       sendCount: this.sendCount,
       inFlight: this.inFlight,
       seq: this.seq,
@@ -303,6 +307,7 @@ export class World {
     this.us = state.us;
     this.events = state.events;
     this.instantCount = state.instantCount;
+    this.instantBacklog = state.instantBacklog;
     this.sendCount = state.sendCount;
     this.inFlight = state.inFlight;
     this.seq = state.seq;

@@ -38,6 +38,36 @@ it('is what the texts of the page and of the command say it is', () => {
   expect(texts.endGuardInstant).toContain('10,000 events at one instant');
 });
 
+it.each([
+  ['paused node', [{ atMs: 500, do: 'pause', node: 'n2', forMs: 10_000 }]],
+  [
+    'hold',
+    [
+      { atMs: 500, do: 'hold', kinds: ['messages'], nodes: 'n2' },
+      { atMs: 10_500, do: 'unhold' },
+    ],
+  ],
+] as const)(
+  'does not count the backlog of a %s toward the limit per instant',
+  async (_, commands) => {
+    await loadProperties('raft');
+    // Ten seconds of heartbeats are 200 messages.
+    Object.assign(GUARD, { instantEvents: 50 });
+    const session = createSession(
+      {
+        ...SCENARIO,
+        initial: { leader: 'n1' },
+        params: { preVote: true },
+        commands,
+        untilMs: 11_000,
+      },
+      raft,
+    );
+    session.seekUs(HOUR_US);
+    expect(session.ended?.reason).toBe('until');
+  },
+);
+
 describe('the limit of events in one run', () => {
   it('ends the run by name, just after the event that reached it', async () => {
     const session = await limited();

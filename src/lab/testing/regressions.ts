@@ -12,6 +12,11 @@ export interface FailedSeed {
 
 /** Seeds on which `check` failed. CI repeats their trials, including the liveness check that a link does not carry. */
 export const FAILED_SEEDS: readonly FailedSeed[] = [
+  {
+    algorithm: 'chubby',
+    seed: 109540337,
+    was: 'the end of a long hold reached the limit per instant',
+  },
   { algorithm: 'chubby', seed: 175461176, was: 'retries multiplied until memory ran out' },
   { algorithm: 'consul', seed: 42374340, was: 'K7 reported two leaders' },
   { algorithm: 'ring', seed: 129848326, was: 'too many events at one instant' },
