@@ -9,7 +9,7 @@ import type { Io } from './io';
 import { command } from './command';
 import * as pool from './pool';
 
-const LABELS = {
+const LABELS: Record<string, string> = {
   crash: 'Internal error',
   nondeterminism: 'Nondeterminism',
   safety: 'Safety violation',

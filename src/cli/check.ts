@@ -221,7 +221,7 @@ export async function check(args: Args, io: Io): Promise<ExitCode> {
   const teach = runs < SEEDS_MIN ? [] : await runCoverage(algorithms, seedsASide, workers, io);
   log(teach.flatMap(formatCoverage));
   if (teach.some(({ rows }) => rows.some(hasFailed))) codes.add(EXIT.weak);
-  const note = `Note: These are too few runs to judge coverage of rare rules. Use --runs ${COVERAGE_RUNS} or more.`;
+  const note = `Note: There were too few runs to judge coverage of rare rules. Use --runs ${COVERAGE_RUNS} or more.`;
   printOutput(args, io, {
     json: { swarm, teach },
     summarize: () => summarize(swarm, teach),

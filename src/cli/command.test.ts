@@ -357,6 +357,13 @@ describe('options that npm took for itself', () => {
     );
   });
 
+  it('are suspected where only the value of --format is left', async () => {
+    const said: string[] = [];
+    const io = { say: (line: string) => said.push(line) } as unknown as Io;
+    expect(await command(['run', 'x.json', 'text'], io, { npm_lifecycle_event: 'sim' })).toBe(1);
+    expect(said[1]).toContain("check that '--' follows 'sim'");
+  });
+
   it('are no matter where npm did not call, or took none of ours', async () => {
     const other = { npm_lifecycle_event: 'test', npm_config_seed: '3' };
     expect(await answer(['algorithms'], other)).toBe('0 ');

@@ -177,8 +177,16 @@ async function dispatch(argv: readonly string[], io: Io, env: Environment): Prom
     if (/^commander\.(help|version)/.test(error.code))
       return error.exitCode === 0 ? EXIT.fine : EXIT.usage;
     const help = [calledAs(), ...(parser ? [name] : []), '--help'].join(' ');
+    // npm takes --format for its own --format-package-lock, and leaves no trace of it except the value.
+    const mayLackDashes =
+      env['npm_lifecycle_event'] === 'sim' && error.code === 'commander.excessArguments';
     throw new Ended(EXIT.usage, [
       formatParseError(error, parser ?? program),
+      ...(mayLackDashes
+        ? [
+            "If you passed an option, check that '--' follows 'sim'. Otherwise npm consumes the option.",
+          ]
+        : []),
       `Run '${help}' for usage.`,
     ]);
   }

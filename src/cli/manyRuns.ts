@@ -69,7 +69,7 @@ export function formatOutcomes(report: LabReport, prefix = ''): string[] {
   const lines: readonly (readonly [string, number])[] = [
     ['The leader survived', outcomes.leaderSurvived],
     ['No leader was elected', outcomes.noLeader],
-    ['The election never finished, although there was a leader,', outcomes.unresolved],
+    ['The cluster had a leader but the election never finished', outcomes.unresolved],
     ['The requested election did not occur', outcomes.noSuchElection],
     ['The cluster never recovered from losing its leader', measures.leaderlessMs.neverRecovered],
     ['The cluster never recovered from split brain', measures.splitBrainMs.neverRecovered],

@@ -4,6 +4,7 @@ import { formatNumber } from './text';
 
 const BAR_WIDTH = 20;
 const REDRAW_MS = 100;
+const WARM_UP_MS = 5000;
 
 function formatDuration(ms: number): string {
   const seconds = Math.ceil(ms / 1000);
@@ -21,8 +22,11 @@ export function formatProgress(
   elapsedMs: number,
 ): string {
   const bar = '#'.repeat(Math.floor((BAR_WIDTH * done) / total)).padEnd(BAR_WIDTH, '-');
-  const left =
-    done === 0 ? '' : `, about ${formatDuration((elapsedMs * (total - done)) / done)} left`;
+  // The first runs are slow while the workers start, so an early estimate would be far too high.
+  const canEstimate = done > 0 && (done >= total / 10 || elapsedMs >= WARM_UP_MS);
+  const left = canEstimate
+    ? `, about ${formatDuration((elapsedMs * (total - done)) / done)} left`
+    : '';
   return `[${bar}] ${formatNumber(done)}/${formatNumber(total)} ${unit}${left}`;
 }
 

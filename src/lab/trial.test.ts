@@ -97,7 +97,7 @@ describe('a trial', () => {
     const outcome = runTrial(trial, idle, []);
     expect(outcome.verdict).toBe('liveness');
     expect(outcome.why).toContain('n1 has no leader');
-    expect(outcome.why).toContain('core n');
+    expect(outcome.why).toMatch(/^The healthy nodes .*: n1 has no leader, n2 has no leader\.$/);
   });
 
   it('notices a broken claim at its event', () => {
