@@ -57,7 +57,7 @@ it('has the course first, and solutions for nothing else', () => {
 it('finds a renamed lesson by its former title, unless another lesson has that title', () => {
   for (const [title, id] of FORMER_TITLES) {
     expect(findLessonByTitle(lessons, title)?.id).toBe(id);
-    expect(findLessonByTitle([...lessons, { id: 'file', title }], title)?.id).toBe('file');
+    expect(findLessonByTitle([{ id: 'file', title }, ...lessons], title)?.id).toBe('file');
   }
   expect(findLessonByTitle(lessons, 'No such lesson')).toBeUndefined();
 });
