@@ -37,6 +37,8 @@ export const sentences: Face['sentences'] = {
   'app:RC3': say('copies'),
   RU1: withValue('wantsToWrite'),
   RU2: say('wantsToRead'),
+  RU3: (step) =>
+    step.message?.type === 'ReadReply' ? withValue('readDone')(step) : say('writeDone')(step),
   RU4: say('isSentOn'),
   RU5: say('givesUp'),
 };

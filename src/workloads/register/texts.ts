@@ -80,6 +80,8 @@ export const en: { readonly [key: string]: string } = {
     '{{node}} stores the value from {{from}}, unless it already has a newer one.',
   'register.say.wantsToWrite': '{{node}} sends a Write with the value {{value}}.',
   'register.say.wantsToRead': '{{node}} sends a Read request.',
+  'register.say.readDone': '{{node}} reads the value {{value}} from {{from}}.',
+  'register.say.writeDone': '{{node}} receives WriteReply from {{from}}, so its write is complete.',
   'register.say.isSentOn': '{{from}} redirects {{node}} to the server it believes is the leader.',
   'register.say.givesUp':
     '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
