@@ -84,8 +84,9 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
     const { code, said } = await sim(verb, { made: OLDER, at: { event: EVENT, hash: WRONG } });
     expect(code).toBe(0);
     expect(said).toMatch(
-      /^The link was created with engine 99, algorithm 1\. This version of Conclave has engine \d+, algorithm \d+\.\nThe run diverges from the shared run before event 150\.$/m,
+      /^The link was created with engine 99, algorithm 1\. This version of Conclave has engine \d+, algorithm \d+\.$/m,
     );
+    expect(said).toMatch(/^The run diverges from the shared run before event 150\.$/m);
   });
 
   it('says so where other versions made the same run', async () => {
