@@ -132,7 +132,7 @@ export class Kernel {
   }
 
   private moveTo(us: Micros): void {
-    if (us < this.world.us) throw new Error(`Time went back from ${this.world.us} to ${us} us`);
+    if (us < this.world.us) throw new Error(`Time moved backward from ${this.world.us} to ${us} µs`);
     if (us === this.world.us) return;
     this.world.us = us;
     this.world.instantCount = 0;
@@ -153,7 +153,7 @@ export class Kernel {
       if (this.due.isLive(item)) return item;
       if (immediate.length > 0) immediate.shift();
       else if (queue.peek() === item) queue.pop();
-      else throw new Error('The queue changed under its first item');
+      else throw new Error('The event queue changed while its first item was being processed');
     }
   }
 

@@ -57,9 +57,9 @@ function verdictOf({ scene, task }: TaskRun, state: TaskState, isForeign: boolea
   const { atMost = Infinity } = task;
   const why =
     met && !solved
-      ? `The goal is met, but by ${acts} changes: ${atMost} ${atMost === 1 ? 'is' : 'are'} allowed.`
+      ? `The goal was reached with ${acts} ${acts === 1 ? 'action' : 'actions'}, but the limit is ${atMost}.`
       : !solved && isForeign
-        ? 'Another version of Conclave made it: there it may have gone another way.'
+        ? 'This answer was created with a different version of Conclave, where the run may have had a different outcome.'
         : undefined;
   return {
     ...{ task: scene.scene.title, solved },
@@ -146,10 +146,10 @@ function wordsOf(result: Result<unknown>): string {
   return first === undefined ? '' : `${first.problem} ${first.hint}`;
 }
 
-const NOT_OURS = 'This is not the run of a task of this lesson.';
+const NOT_OURS = 'This run does not belong to any task in this lesson.';
 const FOREIGN =
-  'Another version of Conclave made it, and its run cannot be compared with the task of this one.';
-const REWRITTEN = 'This is not the run of the task: what happens in it by itself was changed.';
+  'This answer was created with a different version of Conclave, so its run cannot be compared with the task.';
+const REWRITTEN = 'This run does not match the task, because the scenario itself was modified.';
 
 function* judgedRun(
   tasks: readonly TaskRun[],
@@ -178,7 +178,7 @@ function* judgedRun(
     const state = yield* task.with(scenario, eventsMax);
     const next =
       state === null
-        ? { ...unjudged('Its run is too long to be judged.'), task: task.scene.scene.title }
+        ? { ...unjudged('The run is too long to grade.'), task: task.scene.scene.title }
         : verdictOf(task, state, isForeign);
     if (next.solved) return next;
     verdict ??= next;

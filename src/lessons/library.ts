@@ -62,7 +62,7 @@ export async function shelf(): Promise<readonly ShelfLesson[]> {
         const lesson = await readLesson(document, 'link');
         if (lesson.ok) return lesson.value;
         const [first] = lesson.problems;
-        throw new Error(`The lesson ${id} is refused: ${first?.path} ${first?.problem}`);
+        throw new Error(`The lesson ${id} is invalid: ${first?.path} ${first?.problem}`);
       };
       const { title, about = '', scenes } = document;
       return { id, algorithm, title, about, scenes, load };

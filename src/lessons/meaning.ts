@@ -36,8 +36,8 @@ class Checker {
     this.moment(until, [...path, 'until']);
     const isEmpty = from && until && 'atMs' in from && 'atMs' in until && until.atMs <= from.atMs;
     if (isEmpty === true) {
-      const problem = 'The scene ends before it opens.';
-      this.found.add([...path, 'until'], problem, 'Give it a later time than "from".');
+      const problem = 'The scene must end after it starts.';
+      this.found.add([...path, 'until'], problem, 'Set "until" to a later time than "from".');
     }
     this.text(say, [...path, 'say']);
     this.text(notes, [...path, 'notes']);
@@ -51,14 +51,14 @@ class Checker {
     if ('atMs' in moment) {
       const { untilMs = Infinity } = this.run.scenario;
       if (moment.atMs <= untilMs) return;
-      const problem = `The run is over at ${untilMs} ms, before this.`;
-      this.found.add([...path, 'atMs'], problem, 'Name an earlier time.');
+      const problem = `This time is after the end of the run (${untilMs} ms).`;
+      this.found.add([...path, 'atMs'], problem, 'Use an earlier time.');
       return;
     }
     this.goal(moment, path);
     if (isAwaited(this.run, moment)) return;
-    const problem = 'This is only known when all is over, so nobody can wait for it.';
-    this.found.add(path, problem, 'Name something that happens, such as {"when": "seated"}.');
+    const problem = 'This condition can only be evaluated at the end of the scene, so it cannot start or end the scene.';
+    this.found.add(path, problem, 'Use an event, such as {"when": "seated"}.');
   }
 
   private question({ text, options }: Question, path: Path): void {
@@ -71,7 +71,7 @@ class Checker {
       const { see } = option;
       if (see === undefined || this.titles.includes(see)) continue;
       const problem = `This lesson has no scene ${quote(see)}.`;
-      this.found.add([...here, 'see'], problem, 'Write the title of one of its scenes.');
+      this.found.add([...here, 'see'], problem, 'Use the title of a scene in this lesson.');
     }
   }
 
@@ -85,15 +85,15 @@ class Checker {
   private text(text: string | undefined, path: Path): void {
     for (const name of slotsOf(text ?? '')) {
       if (this.slots.includes(name)) continue;
-      const problem = `This run has no figure ${quote(name)}.`;
-      this.found.add(path, problem, `It has ${this.slots.join(', ')}.`);
+      const problem = `This run has no metric ${quote(name)}.`;
+      this.found.add(path, problem, `Available: ${this.slots.join(', ')}.`);
     }
   }
 
   private node(id: string, path: Path): void {
     const { ids } = this.run.world;
     if (ids.includes(id)) return;
-    const hint = askNearest(id, ids, `The nodes are ${oneOf(ids)}.`);
+    const hint = askNearest(id, ids, `Use ${oneOf(ids)}.`);
     this.found.add(path, `There is no node ${quote(id)}.`, hint);
   }
 
@@ -115,8 +115,8 @@ class Checker {
     this.goals(goals, path);
     for (const [at, goal] of goals.slice(0, -1).entries()) {
       if (isAwaited(this.run, goal)) continue;
-      const problem = 'This is only known when all is over, so nothing can come after it.';
-      this.found.add([...path, at], problem, 'Put it last.');
+      const problem = 'This condition can only be evaluated at the end of the scene, so no step can follow it.';
+      this.found.add([...path, at], problem, 'Make it the last step.');
     }
   }
 
@@ -127,7 +127,7 @@ class Checker {
     }
     if (isLasting(goal)) {
       if (node === undefined || when === 'led' || when === 'rivals') return;
-      this.found.add([...path, 'node'], `${quote(when)} is about no single node.`, 'Remove this.');
+      this.found.add([...path, 'node'], `The condition ${quote(when)} does not take a node.`, 'Remove this key.');
       return;
     }
     const misfit = misfitOf(goal);
@@ -137,25 +137,25 @@ class Checker {
     const types = Object.keys(algorithm.face.messages);
     if (type !== undefined && !types.includes(type)) {
       const problem = `${algorithm.id} has no message ${quote(type)}.`;
-      this.found.add([...path, 'type'], problem, `It has ${oneOf(types)}.`);
+      this.found.add([...path, 'type'], problem, `Use ${oneOf(types)}.`);
     }
     if (rule !== undefined && !algorithm.rules.some(({ id }) => id === rule)) {
       const problem = `${algorithm.id} has no rule ${quote(rule)}.`;
-      this.found.add([...path, 'rule'], problem, 'Look it up in the table of rules on the page.');
+      this.found.add([...path, 'rule'], problem, 'See the list of rules in the app for valid rule IDs.');
     }
   }
 
   private figure({ figure, atLeast, atMost }: FigureGoal, path: Path): void {
     if (!this.figures.includes(figure)) {
-      const problem = `This run has no figure ${quote(figure)}.`;
-      this.found.add([...path, 'figure'], problem, `It has ${this.figures.join(', ')}.`);
+      const problem = `This run has no metric ${quote(figure)}.`;
+      this.found.add([...path, 'figure'], problem, `Available: ${this.figures.join(', ')}.`);
     }
     if (atLeast === undefined && atMost === undefined) {
-      const problem = 'This does not say how large the figure must be.';
+      const problem = 'The condition sets no bound on the metric.';
       this.found.add(path, problem, 'Add "atLeast", "atMost" or both.');
     } else if ((atLeast ?? 0) > (atMost ?? Infinity)) {
-      const problem = `No figure is at least ${atLeast} and at most ${atMost}.`;
-      this.found.add(path, problem, 'Put the smaller number into "atLeast".');
+      const problem = `A metric cannot be both at least ${atLeast} and at most ${atMost}.`;
+      this.found.add(path, problem, 'Put the smaller number in "atLeast".');
     }
   }
 }
@@ -163,8 +163,8 @@ class Checker {
 /** Adds what is wrong with what is said after the last scene: no run stands there that could fill in a figure. */
 export function checkEnd({ end = '' }: Lesson, found: Findings): void {
   for (const name of slotsOf(end)) {
-    const problem = `There is no run after the last scene, so ${quote(name)} has no figure.`;
-    found.add(['end'], problem, 'Say it in words, or in the last scene.');
+    const problem = `The closing text has no run, so the placeholder ${quote(name)} cannot be filled in.`;
+    found.add(['end'], problem, 'Remove the placeholder, or move it to the last scene.');
   }
 }
 
@@ -173,8 +173,8 @@ export function checkScene(lesson: Lesson, at: number, run: Session, found: Find
   const scene = lesson.scenes[at] as Scene;
   const titles = lesson.scenes.map(({ title }) => title);
   if (titles.indexOf(scene.title) < at) {
-    const problem = `Another scene is called ${quote(scene.title)} too.`;
-    found.add(['scenes', at, 'title'], problem, 'Give every scene a title of its own.');
+    const problem = `Another scene already has the title ${quote(scene.title)}.`;
+    found.add(['scenes', at, 'title'], problem, 'Give each scene a unique title.');
   }
   new Checker(run, titles, found).scene(scene, ['scenes', at]);
 }

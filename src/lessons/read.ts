@@ -63,7 +63,7 @@ export async function loadRun(scenario: Scene['scenario'], mode: Mode): Promise<
   const entry = await findEntry(scenario);
   if (entry !== null) return entry.load();
   const problem = `The library has no scenario ${quote(scenario)}.`;
-  return refuseAt('', problem, 'Write it as the library does: raft/old-leader.');
+  return refuseAt('', problem, 'Use a scenario library ID, such as raft/old-leader.');
 }
 
 /** The problems of a part of the document, with the path to it before their own. */

@@ -25,7 +25,7 @@ export interface Missing {
   readonly why: string;
 }
 
-const TOO_EARLY = 'The scene opens later than that.';
+const TOO_EARLY = 'The scene starts after that time.';
 
 /** A place that is looked for: an instant, or where a goal is met. Ends at `lastUs` at the latest. */
 interface Search {
@@ -106,8 +106,8 @@ export class Rehearsal {
     const ms = this.session.frontier.us / 1000;
     const why =
       ended === null
-        ? `This has not happened by ${ms} ms, and nobody looks further.`
-        : `This has not happened by ${ms} ms, and ${whyEnded(ended.reason)}.`;
+        ? `The condition was not met by ${ms} ms, when the search stopped.`
+        : `The condition was not met by ${ms} ms, when the run ended because ${whyEnded(ended.reason)}.`;
     this.missing = { of, why };
   }
 }

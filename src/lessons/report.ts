@@ -133,16 +133,16 @@ export function reportScene(loaded: LoadedScene, solution?: readonly Command[]):
   const problems: string[] = [];
   // What ends a task may be what somebody has to do.
   if (missing !== null && !(missing.of === 'until' && task !== undefined)) {
-    problems.push(`"${missing.of}" never comes. ${missing.why}`);
+    problems.push(`"${missing.of}" is never reached. ${missing.why}`);
   }
   const options = ask && optionReports(rehearsal);
   if (options !== undefined && until !== null) {
     const right = options.filter((option) => option.right).map(({ text }) => `"${text}"`);
-    if (right.length === 0) problems.push('No answer is right.');
-    if (right.length > 1) problems.push(`More than one answer is right: ${right.join(', ')}.`);
+    if (right.length === 0) problems.push('None of the answers is correct.');
+    if (right.length > 1) problems.push(`More than one answer is correct: ${right.join(', ')}.`);
   }
   const tried = task && from && reportTask(rehearsal, task, from, solution);
-  if (tried?.solvedByDoingNothing === true) problems.push('The task is solved by doing nothing.');
+  if (tried?.solvedByDoingNothing === true) problems.push('The task is solved without any action.');
   if (tried?.solution?.solved === false) problems.push('The solution does not solve the task.');
   return {
     title,

@@ -45,10 +45,10 @@ const has = (value: unknown, key: string): boolean =>
 const version: Field<LessonVersion> = field((value, say) => {
   if (value === 1) return 1;
   if (typeof value === 'number' && Number.isInteger(value) && value > 1) {
-    const problem = `This lesson has version ${value}, made by a newer Conclave.`;
-    return say(problem, 'Reload the page, or get the newest Conclave.');
+    const problem = `This lesson was saved by a newer version of Conclave (format version ${value}).`;
+    return say(problem, 'Update Conclave, or reload the page.');
   }
-  return say(`${quote(value)} is no version of a lesson.`, 'Write 1.');
+  return say(`${quote(value)} is not a valid lesson format version.`, 'Use 1.');
 });
 
 function goal(object: ObjectMaker, depth = GOAL_DEPTH_MAX): Field<Goal> {
@@ -77,9 +77,9 @@ function goal(object: ObjectMaker, depth = GOAL_DEPTH_MAX): Field<Goal> {
     if (kind === undefined || given.length > 1) {
       const what =
         kind === undefined
-          ? `${quote(value)} is no condition.`
-          : `A condition has only one of ${given.join(' and ')}.`;
-      return say(what, `Write an object with ${oneOf(KINDS)}.`);
+          ? `${quote(value)} is not a valid condition.`
+          : `A condition can have only one of ${given.join(' and ')}.`;
+      return say(what, `Use an object with one of these keys: ${oneOf(KINDS)}.`);
     }
     if (kind === 'figure') return simple.figure;
     if (kind === 'when') {
@@ -88,8 +88,8 @@ function goal(object: ObjectMaker, depth = GOAL_DEPTH_MAX): Field<Goal> {
       const lasts = has(value, 'forMs') || (isLastingWord(when) && when !== 'rivals');
       return lasts ? lasting : simple.when;
     }
-    const hint = `Put them no deeper than ${GOAL_DEPTH_MAX} in one another.`;
-    return joined?.[kind] ?? say('These conditions stand too deep in one another.', hint);
+    const hint = `Nest conditions at most ${GOAL_DEPTH_MAX} levels deep.`;
+    return joined?.[kind] ?? say('The conditions are nested too deeply.', hint);
   });
 }
 
@@ -113,7 +113,7 @@ function lesson(object: ObjectMaker): Field<Lesson> {
         anyJson as unknown as Field<Scenario>,
         1,
         CLUSTERS_MAX - 1,
-        'clusters beside the first',
+        'additional clusters',
       ),
     ),
     from: maybe(moment),
@@ -156,8 +156,8 @@ export function lessonShape(document: unknown, mode: Mode): Result<Lesson> {
   const plain = plainJson(document);
   if (!plain.ok) return plain;
   if (!isJsonObject(plain.value)) {
-    const problem = `A lesson is an object in { }, not ${quote(plain.value)}.`;
-    return refuseAt('', problem, 'Open the file of a lesson, or compare with one.');
+    const problem = `A lesson must be a JSON object, not ${quote(plain.value)}.`;
+    return refuseAt('', problem, 'Open a lesson file, or use one as a template.');
   }
   const written = readShape(strictLesson, looseLesson, plain.value, mode);
   if (mode === 'link' || (written.ok && written.notes === undefined)) return written;

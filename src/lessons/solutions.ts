@@ -15,9 +15,9 @@ export type Solutions = ReadonlyMap<string, readonly Command[]>;
 export function readSolutions(document: unknown, { scenes }: LoadedLesson): Result<Solutions> {
   const plain = plainJson(document);
   if (!plain.ok) return plain;
-  const hint = 'Write {"Title of the scene": [{"atMs": 1000, "do": "crash", "node": "leader"}]}.';
+  const hint = 'Example: {"Scene title": [{"atMs": 1000, "do": "crash", "node": "leader"}]}.';
   if (!isJsonObject(plain.value)) {
-    return refuseAt('', `Solutions are an object in { }, not ${quote(plain.value)}.`, hint);
+    return refuseAt('', `The solutions must be a JSON object, not ${quote(plain.value)}.`, hint);
   }
   const tasks = scenes.filter(({ scene }) => scene.task !== undefined);
   const solutions = new Map<string, readonly Command[]>();
@@ -26,8 +26,8 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
     const of = tasks.find(({ scene }) => scene.title === title);
     if (of === undefined) {
       const titles = tasks.map(({ scene }) => scene.title);
-      const known = titles.length === 0 ? 'The lesson has no task.' : `Tasks: ${oneOf(titles)}.`;
-      problems.push(problemAt([title], `No scene with a task is called ${quote(title)}.`, known));
+      const known = titles.length === 0 ? 'The lesson has no tasks.' : `Tasks: ${oneOf(titles)}.`;
+      problems.push(problemAt([title], `There is no task in a scene titled ${quote(title)}.`, known));
       continue;
     }
     const read = validate({ ...of.scenario, commands }, of.algorithm, 'link');

@@ -6,7 +6,7 @@ import { fromUtf8 } from '../lib/utf8';
 import { refuseAt } from './problems';
 import type { Result } from './types';
 
-const HINT = 'Save it as plain text in UTF-8.';
+const HINT = 'Save the file as UTF-8 plain text.';
 /** Units made into text at a time: a call takes only so many arguments. */
 const UNITS_AT_ONCE = 4096;
 
@@ -41,10 +41,10 @@ export function textIn(bytes: Uint8Array): Result<string> {
   if (read.ok && !read.text.includes('\0')) {
     return { ok: true, value: read.text.replace(/^\ufeff/, '') };
   }
-  if (bytes.includes(0)) return refuseAt('', 'It is no text, but a file of another kind.', HINT);
+  if (bytes.includes(0)) return refuseAt('', 'This is not a text file.', HINT);
   const at = read.ok ? 0 : read.at;
   const line = bytes.subarray(0, at).reduce((lines, byte) => lines + +(byte === 0x0a), 1);
   const byte = (bytes[at] ?? 0).toString(16).toUpperCase();
-  const problem = `It is no text in UTF-8: it has the byte ${byte}, as in an old code page.`;
+  const problem = `The file is not valid UTF-8 (byte 0x${byte}). It may use a legacy encoding.`;
   return refuseAt(`line ${line}`, problem, HINT);
 }

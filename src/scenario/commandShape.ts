@@ -122,8 +122,8 @@ function faults(object: ObjectMaker): { readonly [word: string]: Field<Command> 
     clock: atLeast(
       clock,
       ['ppm', 'jumpMs'],
-      'This does not say what becomes of the clock.',
-      'Write ppm (a rate), jumpMs (a jump), or both.',
+      'The clock command specifies neither a drift nor a jump.',
+      'Add "ppm" (clock drift), "jumpMs" (clock jump), or both.',
     ),
     partition: object({
       ...when,
@@ -142,12 +142,12 @@ function faults(object: ObjectMaker): { readonly [word: string]: Field<Command> 
 function requests(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
   const when = whenOf();
   const one = { message: messageName, type: maybe(label) };
-  const put = object({ put: pairOf(label, 'texts, key and value,') });
+  const put = object({ put: pairOf(label, 'strings (a key and a value)') });
   const get = object({ get: label });
   const op = either<Op>((value, say) => {
     const given = keysOf(value, ['put', 'get']);
-    const hint = 'Write {"put": ["key", "value"]} or {"get": "key"}.';
-    if (given.length !== 1) return say('A request is either a put or a get.', hint);
+    const hint = 'Use {"put": ["key", "value"]} or {"get": "key"}.';
+    if (given.length !== 1) return say('A request must be either a put or a get.', hint);
     return given[0] === 'put' ? put : get;
   });
   return {
@@ -184,8 +184,8 @@ function setting(object: ObjectMaker): Field<Command> {
       const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
       if (!isObject || keysOf(value, keys ?? Object.keys(value)).length > 0) return schema;
       return say(
-        'This sets nothing.',
-        keys === null ? 'Name a parameter.' : `Write ${oneOf(keys)}.`,
+        'This command does not change any setting.',
+        keys === null ? 'Add at least one parameter.' : `Add ${oneOf(keys)}.`,
       );
     });
   const ends = { from: targets, to: targets, oneWay: maybe(flag) };
@@ -202,8 +202,8 @@ function setting(object: ObjectMaker): Field<Command> {
       }),
       params: object({ ...when, params: some(byKey(label, anyJson), null) }),
     },
-    'A set changes one thing: the network, a link, disks, or parameters.',
-    'Write exactly one of network, link, disk and params.',
+    'A "set" command must change exactly one thing: the network, a link, a disk or the parameters.',
+    'Use exactly one of "network", "link", "disk" and "params".',
   );
 }
 
@@ -224,8 +224,8 @@ function holding(object: ObjectMaker): { readonly [word: string]: Field<Command>
         timer: object({ ...choose, node: targets, timer: label, key: maybe(label) }),
         write: object({ ...choose, node: targets, write: onlyTrue }),
       },
-      'One thing is chosen: a message, a timer, or a disk write.',
-      'Write exactly one of message, timer and write.',
+      'A "choose" command must select exactly one message, timer or disk write.',
+      'Use exactly one of "message", "timer" and "write".',
     ),
     unhold: object({ ...when, do: z.literal('unhold') }),
   };
@@ -244,17 +244,17 @@ export function commands(object: ObjectMaker): Field<Command[]> {
   const words = [...byWord.keys()];
   const command = either<Command>((value, say) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-      const hint = 'Write for example {"atMs": 1000, "do": "crash", "node": "leader"}.';
-      return say(`A command must be an object, not ${quote(value)}.`, hint);
+      const hint = 'Example: {"atMs": 1000, "do": "crash", "node": "leader"}.';
+      return say(`Expected a command object, but found ${quote(value)}.`, hint);
     }
     const word: unknown = Reflect.get(value, 'do');
     const schema = typeof word === 'string' ? byWord.get(word) : undefined;
     if (schema !== undefined) return schema;
     const problem =
       word === undefined
-        ? 'The command does not say what to do.'
+        ? 'The command has no "do" key.'
         : `Unknown command ${quote(word)}.`;
-    const others = `Write ${oneOf(words.slice(0, 5))}, or another command of this version.`;
+    const others = `Use a command such as ${oneOf(words.slice(0, 5))}.`;
     const hint = askNearest(word, words, others);
     return say(problem, hint, ['do']);
   });

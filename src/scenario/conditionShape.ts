@@ -49,15 +49,15 @@ export interface Misfit {
 export function misfitOf(condition: Condition): Misfit | null {
   const asks = ASKS[condition.when];
   for (const key of ['type', 'rule'] as const) {
-    const what = key === 'type' ? 'message' : 'rule';
+    const what = key === 'type' ? 'message type' : 'rule';
     const isGiven = condition[key] !== undefined;
     if (asks[key] === true && !isGiven) {
-      const problem = `${quote(condition.when)} does not say which ${what}.`;
-      return { key, problem, hint: `Add "${key}", or wait for something else.` };
+      const problem = `The condition ${quote(condition.when)} requires a ${what}.`;
+      return { key, problem, hint: `Add "${key}", or use a different condition.` };
     }
     if (asks[key] === undefined && isGiven) {
-      const problem = `${quote(condition.when)} is about no ${what}.`;
-      return { key, problem, hint: 'Remove this.' };
+      const problem = `The condition ${quote(condition.when)} does not take a ${what}.`;
+      return { key, problem, hint: 'Remove this key.' };
     }
   }
   return null;

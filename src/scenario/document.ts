@@ -57,11 +57,11 @@ export function unwrapped(text: string): string {
  */
 export function parseFile(text: string): Result<Json> {
   if (text.length > FILE_BYTES_MAX || utf8Bytes(text, FILE_BYTES_MAX) > FILE_BYTES_MAX) {
-    const hint = 'It should be much smaller; choose the file that Conclave saved.';
+    const hint = 'Conclave files are much smaller. Check that you chose the right file.';
     return refuseAt('', 'The file is larger than 2 MiB.', hint);
   }
   if (text.trim() === '') {
-    return refuseAt('', 'The file is empty.', 'Choose the file that Conclave saved.');
+    return refuseAt('', 'The file is empty.', 'Choose a file saved by Conclave.');
   }
   const json = strictJson(unwrapped(text));
   return typeof json === 'string' ? { ok: true, value: JSON.parse(json) as Json } : refuse([json]);

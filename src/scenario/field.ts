@@ -46,7 +46,7 @@ function schemaOf<T>(read: (value: unknown, say: Say, issues: Issues) => T | und
       const say = sayInto(issues, value);
       const made =
         value === undefined
-          ? say('This is missing.', 'Add it, or compare with a saved one.')
+          ? say('A required key is missing.', 'Add this key. A file saved by Conclave shows the expected format.')
           : read(value, say, issues);
       // Undefined only where a problem was said, and then zod throws the value away.
       return made as T;
@@ -75,11 +75,11 @@ export function either<T>(pick: (value: unknown, say: Say) => Field<T> | undefin
 export function listOf<T>(item: Field<T>, min: number, max: number, what: string): Field<T[]> {
   return schemaOf<T[]>((value, say, issues) => {
     if (!Array.isArray(value)) {
-      return say(`This must be a list of ${what}, not ${quote(value)}.`, 'Use square brackets.');
+      return say(`Expected a list of ${what}, but found ${quote(value)}.`, 'Put the items in square brackets.');
     }
-    if (value.length < min) return say(`There are no ${what} here.`, `Name at least ${min}.`);
+    if (value.length < min) return say(`The list of ${what} is empty.`, `Add at least ${min}.`);
     if (value.length > max) {
-      return say(`${value.length} ${what} are too many.`, `Use at most ${max}.`);
+      return say(`There are too many ${what} (${value.length}).`, `Use at most ${max}.`);
     }
     const list: T[] = [];
     for (let at = 0; at < value.length && issues.length <= PROBLEMS_MAX; at++) {
@@ -96,7 +96,7 @@ export function pairOf<T>(item: Field<T>, what: string): Field<[T, T]> {
   return either<[T, T]>((value, say) =>
     Array.isArray(value) && value.length === 2
       ? pair
-      : say(`This must be a list of two ${what}.`, 'Use square brackets and one comma.'),
+      : say(`Expected a list of two ${what}.`, 'Use the form [first, second].'),
   );
 }
 
@@ -104,7 +104,7 @@ export function pairOf<T>(item: Field<T>, what: string): Field<[T, T]> {
 export function byKey<T>(key: Field<string>, value: Field<T>): Field<{ [key: string]: T }> {
   return schemaOf<{ [key: string]: T }>((given, say, issues) => {
     if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-      return say(`This must be an object in { }, not ${quote(given)}.`, 'Use curly brackets.');
+      return say(`Expected an object, but found ${quote(given)}.`, 'Use the form {"key": value}.');
     }
     const made: { [key: string]: T } = {};
     for (const [name, item] of Object.entries(given)) {

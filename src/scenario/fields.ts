@@ -39,9 +39,9 @@ export function readNumber(
   path: readonly PathStep[] = [],
 ): number | undefined {
   const kind = whole ? 'a whole number' : ms ? 'a number of milliseconds' : 'a number';
-  const hint = `Write ${kind} from ${min} to ${max}.`;
+  const hint = `Use ${kind} from ${min} to ${max}.`;
   if (typeof value !== 'number')
-    return say(`This must be ${kind}, not ${quote(value)}.`, hint, path);
+    return say(`Expected ${kind}, but found ${quote(value)}.`, hint, path);
   if (whole && !Number.isInteger(value)) return say(`${value} is not a whole number.`, hint, path);
   const exact = ms ? wholeUs(value) : value;
   if (exact < min) return say(`${value} is too small.`, hint, path);
@@ -53,11 +53,11 @@ export function readNumber(
 export function readRange(value: unknown, bounds: Bounds, say: Say): Range | undefined {
   if (!Array.isArray(value)) {
     if (typeof value === 'number') return readNumber(value, bounds, say);
-    const what = `This must be a number or a range [low, high], not ${quote(value)}.`;
-    return say(what, 'Write for example 10 or [5, 15].');
+    const what = `Expected a number or a range [low, high], but found ${quote(value)}.`;
+    return say(what, 'Use a value such as 10 or [5, 15].');
   }
   if (value.length !== 2) {
-    return say(`A range has two numbers; this has ${value.length}.`, 'Write [low, high].');
+    return say(`A range must have two numbers, but this one has ${value.length}.`, 'Use the form [low, high].');
   }
   const low = readNumber(value[0], bounds, say, [0]);
   const high = readNumber(value[1], bounds, say, [1]);
@@ -91,15 +91,15 @@ export function rangeIn(bounds: Bounds): Field<Range> {
 export const flag: Field<boolean> = field((value, say) =>
   typeof value === 'boolean'
     ? value
-    : say(`This must be true or false, not ${quote(value)}.`, 'Write true or false, no quotes.'),
+    : say(`Expected true or false, but found ${quote(value)}.`, 'Use true or false, without quotes.'),
 );
 
 /** One of these words. */
 export function wordOf<const W extends string>(words: readonly W[]): Field<W> {
   return field((value, say) => {
     const word = typeof value === 'string' ? meant(value, words) : null;
-    const hint = `Write ${oneOf(words)}.`;
-    return word ?? say(`${quote(value)} is not one of the words that may stand here.`, hint);
+    const hint = `Use ${oneOf(words)}.`;
+    return word ?? say(`${quote(value)} is not a valid value.`, hint);
   });
 }
 
@@ -115,7 +115,7 @@ export function readText(
   say: Say,
 ): string | undefined {
   if (typeof value !== 'string') {
-    return say(`This must be text, not ${quote(value)}.`, 'Put it in double quotes.');
+    return say(`Expected a string, but found ${quote(value)}.`, 'Put the value in double quotes.');
   }
   // A code point is one or two units, so most texts need no counting.
   const points = value.length <= max ? value.length : countPoints(value, max);
@@ -123,7 +123,7 @@ export function readText(
     return say(`This text is longer than ${max} characters.`, `Use at most ${max} characters.`);
   }
   if ((lines ? CONTROLS_BUT_LINES : CONTROLS).test(value)) {
-    return say(`${quote(value)} holds a control character.`, 'Remove what cannot be seen.');
+    return say(`${quote(value)} contains a control character.`, 'Remove the invisible character.');
   }
   return value;
 }
@@ -155,18 +155,18 @@ const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
 /** The id of a node: a short word that is no role. */
 export function readNodeId(value: unknown, say: Say): string | undefined {
-  const hint = 'Use a letter, then letters, digits, - or _, for example n1.';
+  const hint = 'Start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
   if (typeof value !== 'string' || !NAME.test(value)) {
-    return say(`${quote(value)} cannot be the id of a node.`, hint);
+    return say(`${quote(value)} is not a valid node ID.`, hint);
   }
   if (value.length > NODE_ID_CHARACTERS_MAX) {
     return say(
-      `The id ${quote(value)} is too long.`,
-      `Use at most ${NODE_ID_CHARACTERS_MAX} letters.`,
+      `The ID ${quote(value)} is too long.`,
+      `Use at most ${NODE_ID_CHARACTERS_MAX} characters.`,
     );
   }
   if (RESERVED.includes(value)) {
-    return say(`${quote(value)} has a meaning of its own, so no node can be called that.`, hint);
+    return say(`${quote(value)} is a reserved word and cannot be used as a node ID.`, hint);
   }
   return value;
 }
@@ -178,8 +178,8 @@ export const commandId: Field<string> = field((value, say) => {
   const text = readText(value, LABEL_POINTS_MAX, false, say);
   if (text === undefined || NAME.test(text)) return text;
   return say(
-    `${quote(text)} cannot be the id of a command.`,
-    'Use a letter, then letters, digits, - or _, for example first-crash.',
+    `${quote(text)} is not a valid command ID.`,
+    'Start with a letter and use only letters, digits, hyphens and underscores, as in first-crash.',
   );
 });
 
@@ -188,14 +188,14 @@ function readTarget(value: unknown, say: Say, path: readonly PathStep[]): string
   if (typeof value === 'string' && NAME.test(value) && value.length <= NODE_ID_CHARACTERS_MAX) {
     return value;
   }
-  return say(`${quote(value)} names no node and no role.`, `Write n1, or ${oneOf(ROLES)}.`, path);
+  return say(`${quote(value)} is not a valid node ID or role.`, `Use a node ID such as n1, or a role: ${oneOf(ROLES)}.`, path);
 }
 
 /** A list of targets that is not empty. */
 function readTargetList(value: readonly unknown[], say: Say): string[] | undefined {
-  if (value.length === 0) return say('This list names nobody.', 'Name at least one node or role.');
+  if (value.length === 0) return say('The list is empty.', 'Add at least one node or role.');
   if (value.length > TARGETS_MAX) {
-    return say(`More than ${TARGETS_MAX} names.`, 'There are never more nodes than that.');
+    return say(`The list has more than ${TARGETS_MAX} entries.`, 'List each node only once.');
   }
   const targets: string[] = [];
   for (const [index, item] of value.entries()) {
@@ -215,5 +215,5 @@ export const targets: Field<Targets> = field((value, say) =>
 export const targetList: Field<string[]> = field((value, say) =>
   Array.isArray(value)
     ? readTargetList(value, say)
-    : say(`A group is a list, not ${quote(value)}.`, 'Write for example ["n1", "n2"].'),
+    : say(`Each group must be a list, not ${quote(value)}.`, 'Use a list such as ["n1", "n2"].'),
 );

@@ -88,14 +88,14 @@ function readChoiceOrNodes(spec: ParamSpec, value: Json, say: Say): Json | undef
   if (choices.some((choice) => choice === value)) return value;
   const isList = Array.isArray(value) && value.length > 0 && value.length <= NODES_MAX;
   if (isList && value.every((node) => typeof node === 'string')) return [...value];
-  const hint = `Write ${oneOf(choices)}, or a list of nodes such as ["n1", "n3"].`;
-  return say('This is neither a choice nor a list of nodes.', hint);
+  const hint = `Use ${oneOf(choices)}, or a list of nodes such as ["n1", "n3"].`;
+  return say('Expected one of the predefined values or a list of nodes.', hint);
 }
 
 /** A list of at least one number, each within bounds. */
 function readNumbers(spec: ParamSpec, value: Json, say: Say): Json | undefined {
   if (!Array.isArray(value) || value.length === 0 || value.length > NODES_MAX) {
-    return say('This must be a list of numbers.', 'Write for example [0, 15].');
+    return say('Expected a list of numbers.', 'Use a list such as [0, 15].');
   }
   const numbers: number[] = [];
   for (const [index, one] of (value as readonly Json[]).entries()) {
@@ -112,13 +112,13 @@ function readParam(spec: ParamSpec, value: Json, say: Say): Json | undefined {
     case 'flag':
       return typeof value === 'boolean'
         ? value
-        : say(`This must be true or false, not ${quote(value)}.`, 'Write true or false.');
+        : say(`Expected true or false, but found ${quote(value)}.`, 'Use true or false, without quotes.');
     case 'choice': {
       const choices = spec.choices ?? [];
       const choice = typeof value === 'string' ? meant(value, choices) : null;
       return choice !== null
         ? choice
-        : say(`${quote(value)} is not a choice here.`, `Write ${oneOf(choices)}.`);
+        : say(`${quote(value)} is not a valid value.`, `Use ${oneOf(choices)}.`);
     }
     case 'range':
       return readRange(value, paramBounds(spec), say);
@@ -174,8 +174,8 @@ class ParamFitter {
         else
           this.found.add(
             path,
-            `${quote(value)} is no variant.`,
-            askNearest(value, variantNames, `Write ${oneOf(variantNames)}.`),
+            `Unknown variant ${quote(value)}.`,
+            askNearest(value, variantNames, `Use ${oneOf(variantNames)}.`),
           );
       } else {
         const problem = `${id} has no parameter ${quote(name)}.`;
@@ -202,8 +202,8 @@ class ParamFitter {
         const problem = `${id} has no parameter ${quote(name)}.`;
         this.found.add(here, problem, askNearest(name, names, hint));
       } else if (spec?.live !== true) {
-        const problem = `${quote(name)} of ${id} cannot change during a run.`;
-        this.found.add(here, problem, names.length === 0 ? 'Remove this.' : `${oneOf(names)} can.`);
+        const problem = `The ${id} parameter ${quote(name)} cannot be changed during a run.`;
+        this.found.add(here, problem, names.length === 0 ? 'Remove this command.' : `You can change ${oneOf(names)}.`);
       } else {
         const read = readParam(spec, value, this.sayAt(here));
         if (read !== undefined) params[name] = read;
@@ -217,14 +217,14 @@ class ParamFitter {
     if (spec.shape !== 'choiceOrNodes' || !Array.isArray(value)) return value;
     for (const [index, node] of (value as readonly string[]).entries()) {
       if (this.nodes.includes(node)) continue;
-      const hint = askNearest(node, this.nodes, `The nodes are ${oneOf(this.nodes)}.`);
+      const hint = askNearest(node, this.nodes, `Use ${oneOf(this.nodes)}.`);
       this.found.add([...path, index], `There is no node ${quote(node)}.`, hint);
     }
     return value;
   }
 
   private namesOf(names: readonly string[]): string {
-    return names.length === 0 ? 'It has none; remove this.' : `It has ${oneOf(names)}.`;
+    return names.length === 0 ? 'Remove this parameter.' : `Use ${oneOf(names)}.`;
   }
 
   private sayAt(path: readonly PathStep[]): Say {
@@ -283,7 +283,7 @@ class CommandFitter {
         this.known('action', command.action, this.actions, [...path, 'action']);
         break;
       case 'request':
-        if (!this.serves) this.found.add(path, `${id} takes no requests.`, 'Remove this command.');
+        if (!this.serves) this.found.add(path, `${id} does not handle client requests.`, 'Remove this command.');
         break;
       case 'set':
         if (!('params' in command)) break;
@@ -297,7 +297,7 @@ class CommandFitter {
   point({ type, rule }: Point): void {
     this.known('message', type, this.types, ['point', 'type']);
     if (rule === undefined || this.algorithm.rules.some(({ id }) => id === rule)) return;
-    const hint = 'Look it up in the table of rules on the page.';
+    const hint = 'See the list of rules in the app for valid rule IDs.';
     const problem = `${this.algorithm.id} has no rule ${quote(rule)}.`;
     this.found.add(['point', 'rule'], problem, hint);
   }
@@ -310,7 +310,7 @@ class CommandFitter {
   ): void {
     if (name === undefined || names.includes(name)) return;
     const hint =
-      names.length === 0 ? 'It has none; remove this command.' : `It has ${oneOf(names)}.`;
+      names.length === 0 ? 'Remove this command.' : `Use ${oneOf(names)}.`;
     const problem = `${this.algorithm.id} has no ${what} ${quote(name)}.`;
     this.found.add(path, problem, askNearest(name, names, hint));
   }
@@ -321,16 +321,16 @@ export function checkFit(scenario: Scenario, whole: Algorithm, found: Findings):
   const algorithm = variantFor(whole, scenario.params);
   if (scenario.algorithm !== algorithm.id) {
     const problem = `This is a scenario for ${quote(scenario.algorithm)}, not ${algorithm.id}.`;
-    found.add(['algorithm'], problem, 'Open it with its own algorithm.');
+    found.add(['algorithm'], problem, 'Open the scenario with the algorithm it was written for.');
   }
   const { leader, logs } = scenario.initial ?? {};
   if ((leader !== undefined || logs !== undefined) && !canSeat(algorithm)) {
-    const hint = 'Remove leader and logs here.';
-    found.add(['initial'], `${algorithm.id} cannot start with a leader or logs.`, hint);
+    const hint = 'Remove "leader" and "logs" from "initial".';
+    found.add(['initial'], `${algorithm.id} does not support an initial leader or initial logs.`, hint);
   }
   const asked = scenario.workload?.kind;
   if (asked !== undefined && asked !== algorithm.workload?.id) {
-    const hint = 'Open it with its own workload.';
+    const hint = 'Open the scenario with the workload it was written for.';
     found.add(['workload', 'kind'], `The workload ${quote(asked)} is not loaded.`, hint);
   }
   const paramFitter = new ParamFitter(algorithm, nodeIds(scenario.nodes), found);

@@ -29,10 +29,10 @@ export interface LinkKind {
 
 /** Where a problem of the link itself is said to be. */
 const HERE = 'link';
-const DAMAGED = 'The link is damaged, or its end is missing.';
+const DAMAGED = 'The link is corrupted or truncated.';
 
 const again = ({ of }: LinkKind): string =>
-  `Copy the whole link again, or ask for the ${of} as a file.`;
+  `Copy the entire link again, or ask for the ${of} as a file.`;
 
 /** A text as a fragment: equal texts give equal ones. */
 export function packFragment({ prefix }: LinkKind, text: string): string {
@@ -47,12 +47,12 @@ export function packFragment({ prefix }: LinkKind, text: string): string {
 export function toFragment(kind: LinkKind, value: unknown): Result<string> {
   const fragment = packFragment(kind, JSON.stringify(value));
   if (fragment.length > LINK_CHARACTERS_MAX) {
-    const problem = `The link would have ${fragment.length} characters; many programs cut it off.`;
+    const problem = `The link would be ${fragment.length} characters long, and many apps would truncate it.`;
     return refuseAt(HERE, problem, 'Save a file instead.');
   }
   if (fragment.length <= LINK_CHARACTERS_EASY) return { ok: true, value: fragment };
-  const problem = `The link has ${fragment.length} characters; some programs may cut it off.`;
-  return { ok: true, value: fragment, notes: [problemAt(HERE, problem, 'A file is safer.')] };
+  const problem = `The link is ${fragment.length} characters long, so some apps may truncate it.`;
+  return { ok: true, value: fragment, notes: [problemAt(HERE, problem, 'Sharing a file is more reliable.')] };
 }
 
 /** The text inside a fragment, of at most so many bytes: every stage before JSON. */
@@ -67,19 +67,19 @@ export function unpackFragment(
   if (!packed.ok && /^[\w-]*$/.test(letters)) return refuseAt(HERE, DAMAGED, again(kind));
   if (!packed.ok) {
     const place = packed.at + prefix.length + 1;
-    return refuseAt(HERE, `Character ${place} of the link cannot stand there.`, again(kind));
+    return refuseAt(HERE, `The link has an invalid character at position ${place}.`, again(kind));
   }
   const inflated = inflateCapped(packed.bytes, bytesMax);
   if (!inflated.ok) {
     const problem =
       inflated.why === 'tooLarge'
-        ? `The link unpacks to more than ${bytesMax / 1024} KiB.`
+        ? `The data in the link exceeds ${bytesMax / 1024} KiB when decompressed.`
         : DAMAGED;
     return refuseAt(HERE, problem, again(kind));
   }
   const text = fromUtf8(inflated.bytes);
   if (text.ok) return { ok: true, value: text.text };
-  return refuseAt(HERE, `Byte ${text.at + 1} inside the link is no text.`, again(kind));
+  return refuseAt(HERE, `The data in the link is not valid UTF-8 (byte ${text.at + 1}).`, again(kind));
 }
 
 /** The fragment of an address or of what was pasted: from the first `#` on. */
@@ -102,11 +102,11 @@ export function fromFragment(kind: LinkKind, address: string): Result<Json> {
   // An address before the fragment costs nothing: only the fragment is ever unpacked.
   const fragment = fragmentOf(address);
   if (!fragment.startsWith(prefix) || fragment.length === prefix.length) {
-    const hint = `A link to a ${of} goes on after ${prefix}. Copy it again.`;
-    return refuseAt(HERE, `This address holds no ${of}.`, hint);
+    const hint = `A ${of} link has data after ${prefix}. Copy the entire link again.`;
+    return refuseAt(HERE, `This URL does not contain a ${of}.`, hint);
   }
   if (fragment.length > FRAGMENT_CHARACTERS_MAX) {
-    const problem = `The link has ${fragment.length} characters; at most ${FRAGMENT_CHARACTERS_MAX} are read.`;
+    const problem = `The link is ${fragment.length} characters long, but the limit is ${FRAGMENT_CHARACTERS_MAX}.`;
     return refuseAt(HERE, problem, `Ask for the ${of} as a file.`);
   }
   const text = unpackFragment(kind, fragment);

@@ -66,8 +66,8 @@ export interface FrameAddress {
 export function readFrameLink(fragment: string): Result<FrameAddress> {
   const [link = '', ...rest] = plainOf(fragment).split(/&(?:amp;)?/);
   if (link.length <= 1) {
-    const hint = 'In Conclave, press Share and copy what stands under “In a web page”.';
-    return refuse([problemAt('link', 'This frame was given no run to show.', hint)]);
+    const hint = 'In Conclave, select Share and copy the code under “Embed”.';
+    return refuse([problemAt('link', 'The embed URL does not contain a run.', hint)]);
   }
   const given = new Map(rest.map((part) => [part.split('=')[0], part.replace(/^[^=]*=?/, '')]));
   const problems: Problem[] = [];
@@ -75,7 +75,7 @@ export function readFrameLink(fragment: string): Result<FrameAddress> {
     const text = given.get(name);
     const value = text === undefined ? usual : meant(text);
     if (value !== undefined) return value;
-    problems.push(problemAt(name, `${name} is ${quote(text)}.`, `Write ${all}.`));
+    problems.push(problemAt(name, `${quote(text)} is not a valid value for "${name}".`, `Use ${all}.`));
     return usual;
   };
   const isOn = (text: string): boolean | undefined => SWITCH.get(text);
@@ -97,8 +97,8 @@ export function readFrameLink(fragment: string): Result<FrameAddress> {
   };
   const { fromMs, toMs } = look;
   if (toMs !== null && toMs <= (fromMs ?? 0)) {
-    const hint = 'Write a later time behind to=, or leave it out.';
-    problems.push(problemAt('to', 'It would end before it begins.', hint));
+    const hint = 'Set "to" to a later time, or omit it.';
+    problems.push(problemAt('to', 'The end time must be later than the start time.', hint));
   }
   return problems.length > 0 ? refuse(problems) : { ok: true, value: { link, look } };
 }

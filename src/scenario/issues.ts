@@ -16,14 +16,14 @@ export interface ShapeProblems {
 }
 
 const EXPECTED: { readonly [type: string]: string } = {
-  object: 'an object in { }',
-  record: 'an object in { }',
-  array: 'a list in [ ]',
-  string: 'text',
+  object: 'an object',
+  record: 'an object',
+  array: 'a list',
+  string: 'a string',
 };
 
 /** What is said of an unknown key that resembles none of ours. */
-const NOTHING_NEAR = 'Look for a spelling mistake, or remove it.';
+const NOTHING_NEAR = 'Check the spelling, or remove the key.';
 
 function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly hint: string } {
   if (issue.code === 'custom') {
@@ -32,20 +32,20 @@ function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly 
   }
   // Parses ask zod to report inputs; one that is not there is a key that is missing.
   if (issue.code !== 'invalid_key' && issue.input === undefined) {
-    return { problem: 'This is missing.', hint: 'Add it, or compare with a saved one.' };
+    return { problem: 'A required key is missing.', hint: 'Add this key. A file saved by Conclave shows the expected format.' };
   }
   if (issue.code === 'invalid_type') {
-    const wanted = EXPECTED[issue.expected] ?? 'something else';
+    const wanted = EXPECTED[issue.expected] ?? 'a different type of value';
     return {
-      problem: `This must be ${wanted}, not ${quote(issue.input)}.`,
-      hint: `Write ${wanted}.`,
+      problem: `Expected ${wanted}, but found ${quote(issue.input)}.`,
+      hint: `Replace the value with ${wanted}.`,
     };
   }
   if (issue.code === 'invalid_value') {
     const wanted = issue.values.map((value) => quote(value)).join(' or ');
-    return { problem: `This must be ${wanted}, not ${quote(issue.input)}.`, hint: 'Correct it.' };
+    return { problem: `Expected ${wanted}, but found ${quote(issue.input)}.`, hint: 'Correct the value.' };
   }
-  return { problem: 'This does not belong here.', hint: 'Compare it with a saved one.' };
+  return { problem: 'This value is not allowed here.', hint: 'A file saved by Conclave shows the expected format.' };
 }
 
 function pathOf(path: readonly PropertyKey[]): PathStep[] {
@@ -61,7 +61,7 @@ export function shapeProblems(issues: readonly z.core.$ZodIssue[]): ShapeProblem
     if (issue.code === 'unrecognized_keys') {
       for (const key of issue.keys.slice(0, PROBLEMS_MAX)) {
         const hint = askNearest(key, issue.message.split(' '), '') || NOTHING_NEAR;
-        unknownKeys.push(problemAt([...path, key], `The key ${quote(key)} is not known.`, hint));
+        unknownKeys.push(problemAt([...path, key], `Unknown key ${quote(key)}.`, hint));
       }
     } else if (issue.code === 'invalid_key') {
       // The key is already the last step of the path.

@@ -80,11 +80,11 @@ async function shelfOf({ kind, name }: WorkloadEntry): Promise<WorkloadShelf> {
   for (const preset of presets) {
     const id = algorithmOf(preset.scenario);
     const algorithm = id.ok ? await loadWithWorkload(id.value, kind) : null;
-    if (algorithm === null) throw new Error(`The scenario ${kind}/${preset.id} names no algorithm`);
+    if (algorithm === null) throw new Error(`The scenario ${kind}/${preset.id} does not specify a known algorithm`);
     first ??= algorithm;
     entries.push(entryOf(kind, preset, algorithm));
   }
-  if (first === null) throw new Error(`The workload ${kind} has no scenario`);
+  if (first === null) throw new Error(`The workload ${kind} has no scenarios`);
   return { kind, name, idea, algorithm: first, entries };
 }
 

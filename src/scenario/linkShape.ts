@@ -49,7 +49,7 @@ export function linkEnds(name: string): readonly [from: string, to: string] | nu
 export const linkName: Field<string> = field((value, say) =>
   typeof value === 'string' && linkEnds(value) !== null
     ? value
-    : say(`${quote(value)} is not the name of a link.`, 'Write sender>receiver: "n1>n2".'),
+    : say(`${quote(value)} is not a valid network link name.`, 'Use the form sender>receiver, as in "n1>n2".'),
 );
 
 const NUMBERED = /^([1-9][0-9]{0,8}|0)b?$/;
@@ -67,8 +67,8 @@ export const messageName: Field<string> = field((value, say) =>
   typeof value === 'string' && messageEnds(value) !== null
     ? value
     : say(
-        `${quote(value)} is not the name of a message.`,
-        'Write its link and number: "n1>n2#14"; a copy is "n1>n2#14b".',
+        `${quote(value)} is not a valid message name.`,
+        'Use the link and the message number, as in "n1>n2#14" (or "n1>n2#14b" for a duplicate).',
       ),
 );
 

@@ -59,8 +59,8 @@ export async function loadDocument(document: unknown, mode: Mode): Promise<Resul
   if (!read.ok || recorded === undefined || made !== null) return read;
   const note = problemAt(
     'made',
-    'The recorded versions cannot be read and are ignored.',
-    'Remove this key, or write it like {"engine": 2, "algorithm": 1}.',
+    'The recorded version numbers are invalid and were ignored.',
+    'Remove this key, or use the form {"engine": 2, "algorithm": 1}.',
   );
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
@@ -159,19 +159,19 @@ function inItsLine(problems: readonly Problem[], text: string, link: PastedLink)
 function othersBeside(text: string, link: PastedLink): readonly Problem[] {
   for (const { whole, fragment } of linksIn(text.slice(link.to))) {
     if (!whole || fragment === link.fragment) continue;
-    const problem = 'This text holds other links too; only the first is opened.';
-    return [problemAt('link', problem, 'Open each by itself.')];
+    const problem = 'The text contains several links. Only the first one was opened.';
+    return [problemAt('link', problem, 'Open the other links separately.')];
   }
   return [];
 }
 
 /** Why the address of a run that a device keeps opens nothing here. */
 export function refuseKept(): Result<never> {
-  const problem = 'This run was too long for a link, and this device does not have it.';
+  const problem = 'This run was too large to fit in a link, and it is not stored on this device.';
   return refuseAt(
     'link',
     problem,
-    'Ask for it as a file, or look on the device where it was open.',
+    'Ask for the run as a file, or open the link on the device where it was created.',
   );
 }
 
@@ -192,13 +192,13 @@ export async function loadFile(text: string): Promise<Result<Loaded>> {
   const { value } = document;
   const { v: version, scenario: within, made, points, clusters } = isJsonObject(value) ? value : {};
   if (version === undefined && (points ?? clusters) !== undefined) {
-    return refuseAt('', 'This is a report on several scenarios.', 'Copy one of them out of it.');
+    return refuseAt('', 'This report contains several scenarios.', 'Copy one of the scenarios into a separate file.');
   }
   if (version !== undefined || !isJsonObject(within)) return loadDocument(value, 'file');
   const read = await loadDocument({ ...within, ...(made !== undefined && { made }) }, 'file');
   if (!read.ok) return read;
-  const problem = 'This is a report; the scenario in it is opened.';
-  const note = problemAt('scenario', problem, 'What came of the run is not read.');
+  const problem = 'This file is a report, so the scenario it contains was opened.';
+  const note = problemAt('scenario', problem, 'The results in the report are ignored.');
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
 

@@ -39,7 +39,7 @@ class Checker {
     const ids = nodeIds(scenario.nodes);
     this.candidates = new Set(ids);
     this.known = new Set([...ids, ...(otherNodes ?? [])]);
-    this.hint = `The nodes are ${oneOf([...this.known])}.`;
+    this.hint = `Use ${oneOf([...this.known])}.`;
   }
 
   all(): void {
@@ -57,7 +57,7 @@ class Checker {
     this.keys(view?.seats, ['view', 'seats']);
     this.node(view?.select, ['view', 'select']);
     if (view?.windowMs !== undefined && view.windowMs[0] >= view.windowMs[1]) {
-      const problem = 'The window ends before it begins.';
+      const problem = 'The time window must end after it starts.';
       this.found.add(['view', 'windowMs'], problem, 'Put the earlier time first.');
     }
     this.point();
@@ -72,17 +72,17 @@ class Checker {
     const otherNodes = this.otherNodes ?? [];
     const who =
       this.scenario.workload === undefined
-        ? 'the algorithm brings'
-        : 'the algorithm and its workload bring';
+        ? 'the algorithm'
+        : 'the algorithm or its workload';
     const taken = otherNodes.find((id) => this.candidates.has(id));
     if (taken !== undefined) {
-      const problem = `A node is called ${taken}, as is one that ${who} along.`;
-      this.found.add(['nodes'], problem, 'Rename it.');
+      const problem = `The ID ${taken} is already used by a node that ${who} adds.`;
+      this.found.add(['nodes'], problem, 'Rename your node.');
     }
     const count = this.candidates.size + otherNodes.length;
     if (otherNodes.length > 0 && count > NODES_MAX) {
-      const problem = `These are ${count} nodes, with those that ${who} along.`;
-      this.found.add(['nodes'], problem, `Make it at most ${NODES_MAX} in all.`);
+      const problem = `The scenario has ${count} nodes, including those added by ${who}.`;
+      this.found.add(['nodes'], problem, `Use at most ${NODES_MAX} nodes in total.`);
     }
   }
 
@@ -94,13 +94,13 @@ class Checker {
     for (const [index, priority] of nodePriorities(nodes).entries()) {
       const id = nodes[index]?.id ?? '';
       if (ids.has(id)) {
-        this.found.add(['nodes', index, 'id'], `Two nodes are called ${id}.`, 'Rename one.');
+        this.found.add(['nodes', index, 'id'], `Two nodes have the ID ${id}.`, 'Rename one of them.');
       }
       ids.add(id);
       const other = priorities.get(priority);
       if (other !== undefined) {
-        const hint = 'Give each its own; without one a node has its place in the list.';
-        const problem = `${other} and ${id} have the same priority ${priority}.`;
+        const hint = 'Give each node a unique priority. The default priority is its position in the list.';
+        const problem = `${other} and ${id} have the same priority (${priority}).`;
         this.found.add(['nodes', index, 'priority'], problem, hint);
       }
       priorities.set(priority, id);
@@ -125,7 +125,7 @@ class Checker {
       this.node(from, path);
       this.node(to, path);
       if (from === to) {
-        this.found.add(path, 'A link joins two different nodes.', 'Remove this one.');
+        this.found.add(path, 'A network link must connect two different nodes.', 'Remove this link.');
       }
       this.curve(rules, path);
     }
@@ -135,12 +135,12 @@ class Checker {
     if (typeof delayMs !== 'object' || !('dist' in delayMs)) return;
     const { p50, p99, min } = delayMs;
     if (p99 <= p50) {
-      const problem = `99 of 100 delays cannot be within ${p99} ms if half are over ${p50} ms.`;
-      this.found.add([...path, 'delayMs', 'p99'], problem, 'Make p99 larger than p50.');
+      const problem = `The 99th percentile delay (${p99} ms) must be greater than the median (${p50} ms).`;
+      this.found.add([...path, 'delayMs', 'p99'], problem, 'Make p99 greater than p50.');
     }
     if (min > p50) {
-      const problem = `The smallest delay, ${min} ms, is above the median, ${p50} ms.`;
-      this.found.add([...path, 'delayMs', 'min'], problem, 'Make min at most p50.');
+      const problem = `The minimum delay (${min} ms) is greater than the median (${p50} ms).`;
+      this.found.add([...path, 'delayMs', 'min'], problem, 'Make min less than or equal to p50.');
     }
   }
 
@@ -154,7 +154,7 @@ class Checker {
       const at = terms.findIndex((term, index) => index > 0 && term < (terms[index - 1] ?? 0));
       if (at >= 0) {
         const path = ['initial', 'logs', node, at];
-        this.found.add(path, 'Terms in a log never go down.', 'Put the entries in order of terms.');
+        this.found.add(path, 'Terms in a log cannot decrease.', 'Sort the entries by term.');
         continue;
       }
       for (const [index, term] of terms.entries()) {
@@ -163,9 +163,9 @@ class Checker {
         if (known === undefined) {
           before.set(`${index} ${term}`, { term: previous, node });
         } else if (known.term !== previous) {
-          const problem = `${known.node} and ${node} share entry ${index + 1} of term ${term}, but not the entries before it.`;
+          const problem = `${known.node} and ${node} both have term ${term} at index ${index + 1}, but their earlier entries differ.`;
           const hint =
-            'One leader made that entry: make the entries before it the same, or change its term in one log.';
+            'Log Matching forbids this. Make the earlier entries identical, or change the term in one log.';
           this.found.add(['initial', 'logs', node, index], problem, hint);
           break;
         }
@@ -181,8 +181,8 @@ class Checker {
       if (first === undefined) {
         seen.set(id, index);
       } else {
-        const problem = `The id ${quote(id)} is already that of commands[${first}].`;
-        this.found.add(['commands', index, 'id'], problem, 'Rename one of the two.');
+        const problem = `The ID ${quote(id)} is already used by commands[${first}].`;
+        this.found.add(['commands', index, 'id'], problem, 'Rename one of the two commands.');
       }
     }
   }
@@ -233,7 +233,7 @@ class Checker {
     this.targets(from, [...path, 'from']);
     this.targets(to, [...path, 'to']);
     if (typeof from === 'string' && from === to && this.known.has(from)) {
-      this.found.add(path, 'A node has no link to itself.', 'Name two different nodes.');
+      this.found.add(path, 'A node has no network link to itself.', 'Specify two different nodes.');
     }
   }
 
@@ -242,8 +242,8 @@ class Checker {
     this.node(from, path);
     this.node(to, path);
     if (from === to) {
-      const hint = 'Name a message between two different nodes.';
-      this.found.add(path, 'What a node sends to itself is never under way.', hint);
+      const hint = 'Specify a message between two different nodes.';
+      this.found.add(path, 'A message that a node sends to itself is never in flight.', hint);
     }
   }
 
@@ -256,7 +256,7 @@ class Checker {
         this.target(target, here);
         if (target === 'any' || target === 'follower' || target === 'crashed') continue;
         if (once.has(target)) {
-          this.found.add(here, `The groups name ${quote(target)} twice.`, 'Name it once.');
+          this.found.add(here, `${quote(target)} appears in the groups twice.`, 'List it only once.');
         }
         once.add(target);
       }
@@ -280,8 +280,8 @@ class Checker {
   private candidate(id: string | undefined, path: readonly PathStep[]): void {
     if (id === undefined || this.candidates.has(id)) return;
     if (!this.known.has(id)) return this.node(id, path);
-    const hint = `Those that can are ${oneOf([...this.candidates])}.`;
-    this.found.add(path, `${id} can never lead.`, hint);
+    const hint = `Use a node that can be elected: ${oneOf([...this.candidates])}.`;
+    this.found.add(path, `${id} cannot become the leader.`, hint);
   }
 
   private node(id: string | undefined, path: readonly PathStep[]): void {

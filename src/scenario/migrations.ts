@@ -33,22 +33,22 @@ export function migrateSchema(
 ): Result<JsonObject> {
   const version = document['v'];
   if (version === undefined) {
-    return refuseAt('v', 'The version of the document is missing.', `Add "v": ${current}.`);
+    return refuseAt('v', 'The format version is missing.', `Add "v": ${current}.`);
   }
   if (typeof version !== 'number' || !Number.isInteger(version) || version < 1) {
-    return refuseAt('v', `${quote(version)} is no version.`, `Write "v": ${current}.`);
+    return refuseAt('v', `${quote(version)} is not a valid format version.`, `Use "v": ${current}.`);
   }
   if (version > current) {
     return refuseAt(
       'v',
-      `This was made by a newer Conclave (document version ${version}, known here: ${current}).`,
-      'Reload the page to get the newest version, then open it again.',
+      `This scenario was saved by a newer version of Conclave (format version ${version}; the latest supported is ${current}).`,
+      'Reload the page to update Conclave, then open the scenario again.',
     );
   }
   let migrated = document;
   for (let from = version; from < current; from++) {
     const step = migrations.find((migration) => migration.from === from);
-    if (step === undefined) return refuseAt('v', `Version ${from} is unknown.`, 'Make it anew.');
+    if (step === undefined) return refuseAt('v', `Format version ${from} is not supported.`, 'Recreate the scenario.');
     migrated = { ...step.change(migrated), v: from + 1 };
   }
   return { ok: true, value: migrated };

@@ -21,10 +21,10 @@ class Copier {
     if (typeof value === 'number') return this.number(value);
     if (typeof value === 'boolean' || value === null) return value;
     if (typeof value !== 'object') {
-      return this.refuse('This is nothing JSON can hold.', 'Use text, numbers, lists and objects.');
+      return this.refuse('This value cannot be represented in JSON.', 'Use only strings, numbers, lists and objects.');
     }
     if (depth >= DEPTH_MAX) {
-      return this.refuse(`Nested deeper than ${DEPTH_MAX} levels.`, 'Use fewer levels.');
+      return this.refuse(`The data is nested more than ${DEPTH_MAX} levels deep.`, 'Reduce the nesting.');
     }
     return Array.isArray(value) ? this.list(value, depth + 1) : this.object(value, depth + 1);
   }
@@ -32,20 +32,20 @@ class Copier {
   private text(value: string): Json {
     if (!LONE_HALF.test(value)) return value;
     return this.refuse(
-      `${quote(value)} holds half of a character.`,
-      'Type the text again; it was cut inside a character.',
+      `${quote(value)} contains an incomplete Unicode character.`,
+      'The text may have been truncated. Type it again.',
     );
   }
 
   private number(value: number): Json {
     // Negative zero is written as 0 by JSON: without this, reading back would change the document.
     if (Number.isFinite(value)) return value === 0 ? 0 : value;
-    return this.refuse(`${quote(value)} is not a finite number.`, 'Write an ordinary number.');
+    return this.refuse(`${quote(value)} is not a finite number.`, 'Use a finite number.');
   }
 
   private list(value: readonly unknown[], depth: number): Json {
     if (value.length > LIST_ITEMS_MAX) {
-      return this.refuse(`More than ${LIST_ITEMS_MAX} items in one list.`, 'Make it shorter.');
+      return this.refuse(`The list has more than ${LIST_ITEMS_MAX} items.`, 'Shorten the list.');
     }
     const copy: Json[] = [];
     for (let index = 0; index < value.length && this.room(); index++) {
@@ -58,13 +58,13 @@ class Copier {
     const copy: { [key: string]: Json } = {};
     const entries = Object.entries(value);
     if (entries.length > OBJECT_KEYS_MAX) {
-      return this.refuse(`More than ${OBJECT_KEYS_MAX} keys in one object.`, 'Remove some.');
+      return this.refuse(`The object has more than ${OBJECT_KEYS_MAX} keys.`, 'Remove some keys.');
     }
     for (const [key, item] of entries) {
       if (!this.room()) break;
       this.within(key, () => {
         if (FORBIDDEN_KEYS.includes(key)) {
-          return this.refuse(`The key ${quote(key)} is not allowed.`, 'Remove it.');
+          return this.refuse(`The key ${quote(key)} is not allowed.`, 'Remove this key.');
         }
         // A key with no value is the same as no key; only values built in memory can have one.
         if (item !== undefined) copy[key] = this.copy(item, depth);

@@ -80,7 +80,7 @@ export function refuseAt<T>(
 /** `a, b or c` of at most eight words, for hints. */
 export function oneOf(words: readonly string[]): string {
   const few = words.slice(0, 8).map(shown);
-  if (words.length > few.length) return `${few.join(', ')} and others`;
+  if (words.length > few.length) return `${few.join(', ')}, among others`;
   const last = few.pop() ?? '';
   return few.length === 0 ? last : `${few.join(', ')} or ${last}`;
 }

@@ -24,7 +24,7 @@ const WORDS = ['true', 'false', 'null'];
 /** What programs write where they have no value. */
 const NOTHINGS = ['NaN', 'Infinity', 'undefined', 'None', 'nil'];
 
-const SYNTAX_HINT = 'Look just before this place for a missing comma, quote or bracket.';
+const SYNTAX_HINT = 'Check for a missing comma, quote or bracket just before this position.';
 /** Spaces that come along from pages and letters. */
 const ODD_SPACE = /[\u00a0\u1680\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]/;
 const ODD_QUOTE = /['`´‘’‚“”„«»]/;
@@ -54,7 +54,7 @@ class Scanner {
   document(): void {
     this.value(0);
     this.space();
-    if (this.at < this.text.length) this.stop('There is text after the end of the document.');
+    if (this.at < this.text.length) this.stop('Unexpected text after the end of the document.');
   }
 
   private value(depth: number): void {
@@ -70,7 +70,7 @@ class Scanner {
   private number(): void {
     this.match(NUMBER, 'a number');
     if (!/[0-9]/.test(this.text.charAt(this.at))) return;
-    this.stop('A number cannot begin with 0.', 'Write 1000, not 1,000.');
+    this.stop('A number cannot have a leading zero.', 'Omit leading zeros and thousands separators: 1000, not 1,000.');
   }
 
   private object(depth: number): void {
@@ -82,22 +82,22 @@ class Scanner {
       this.space();
       if (this.isLast('}')) break;
       const key = this.key();
-      if (keys.has(key)) this.refuse('This key stands here twice.', 'Keep one of the two.', key);
+      if (keys.has(key)) this.refuse('Duplicate key.', 'Remove one of the two occurrences.', key);
       if (FORBIDDEN_KEYS.includes(key)) {
-        this.refuse(`The key ${quote(key)} is not allowed.`, 'Remove it.', key);
+        this.refuse(`The key ${quote(key)} is not allowed.`, 'Remove this key.', key);
       }
       keys.add(key);
       if (keys.size > OBJECT_KEYS_MAX) {
-        this.refuse(`More than ${OBJECT_KEYS_MAX} keys in one object.`, 'Remove some.');
+        this.refuse(`The object has more than ${OBJECT_KEYS_MAX} keys.`, 'Remove some keys.');
       }
       this.space();
-      if (!this.take(':')) this.stop('A key must be followed by a colon.');
+      if (!this.take(':')) this.stop('Expected a colon after the key.');
       this.path.push(key);
       this.value(depth);
       this.path.pop();
       this.space();
     } while (this.take(','));
-    if (!this.take('}')) this.stop('A comma or } is missing.');
+    if (!this.take('}')) this.stop('Expected a comma or }.');
   }
 
   private list(depth: number): void {
@@ -107,7 +107,7 @@ class Scanner {
     let items = 0;
     do {
       if (items === LIST_ITEMS_MAX) {
-        this.refuse(`More than ${LIST_ITEMS_MAX} items in one list.`, 'Make the list shorter.');
+        this.refuse(`The list has more than ${LIST_ITEMS_MAX} items.`, 'Shorten the list.');
       }
       this.space();
       if (items > 0 && this.isLast(']')) break;
@@ -116,13 +116,13 @@ class Scanner {
       this.path.pop();
       this.space();
     } while (this.take(','));
-    if (!this.take(']')) this.stop('A comma or ] is missing.');
+    if (!this.take(']')) this.stop('Expected a comma or ].');
   }
 
   /** Steps over the opening bracket. */
   private enter(depth: number): void {
     if (depth > DEPTH_MAX) {
-      this.refuse(`Nested deeper than ${DEPTH_MAX} levels.`, 'No scenario needs so many levels.');
+      this.refuse(`The data is nested more than ${DEPTH_MAX} levels deep.`, 'Reduce the nesting.');
     }
     this.at++;
   }
@@ -139,11 +139,11 @@ class Scanner {
   private noKey(letter: string): never {
     this.oddQuote(letter);
     if (/[0-9]/.test(letter)) {
-      this.stop('A number cannot have a comma inside.', 'Write 1000, not 1,000.');
+      this.stop('A number cannot contain a comma.', 'Write 1000, not 1,000.');
     }
     const word = this.wordHere();
-    const hint = word === '' ? SYNTAX_HINT : `Write "${word}" with its quotes.`;
-    return this.stop('A key in double quotes is missing.', hint);
+    const hint = word === '' ? SYNTAX_HINT : `Put the key in double quotes: "${word}".`;
+    return this.stop('Expected a key in double quotes.', hint);
   }
 
   /** The bare word that begins here, or ''. */
@@ -158,17 +158,17 @@ class Scanner {
     if (word === '') return;
     const small = WORDS.find((one) => one === word.toLowerCase());
     if (small !== undefined && small !== word) {
-      this.stop(`${quote(word)} has capital letters.`, `Write ${small}.`);
+      this.stop(`${quote(word)} must be lowercase.`, `Use ${small}.`);
     }
     if (NOTHINGS.includes(word)) {
-      this.stop(`JSON has no ${word}.`, 'Write a number, or leave this key out.');
+      this.stop(`JSON does not support ${word}.`, 'Use a number, or omit this key.');
     }
-    this.stop(`A value is missing before ${quote(word.charAt(0))}.`, `Text has quotes: "${word}".`);
+    this.stop(`Expected a value, but found ${quote(word.charAt(0))}.`, `Put strings in double quotes: "${word}".`);
   }
 
   private oddQuote(letter: string): void {
     if (!ODD_QUOTE.test(letter)) return;
-    this.stop(`JSON does not know the quote ${letter}.`, 'Write straight double quotes: "');
+    this.stop(`The quotation mark ${letter} is not allowed in JSON.`, 'Use straight double quotes (").');
   }
 
   private string(): void {
@@ -177,14 +177,14 @@ class Scanner {
       const code = this.text.charCodeAt(this.at);
       if (code === 0x22) break;
       if (code === 0x5c) {
-        this.match(ESCAPE, 'an escape');
+        this.match(ESCAPE, 'a valid escape sequence');
       } else if (code >= 0x20) {
         this.at++;
       } else if (Number.isNaN(code)) {
         this.at = start;
-        this.stop('A text that begins here never ends.');
+        this.stop('Unterminated string.');
       } else {
-        this.stop('A line break or control character inside a text.');
+        this.stop('A string cannot contain a line break or control character.');
       }
     }
     this.at++;
@@ -197,15 +197,15 @@ class Scanner {
         return;
       }
     }
-    if (this.at >= this.text.length) this.stop('The text ends too early.');
+    if (this.at >= this.text.length) this.stop('Unexpected end of input.');
     this.oddQuote(this.text.charAt(this.at));
     this.noValue(this.wordHere());
-    this.stop(`A value is missing before ${quote(this.text.charAt(this.at))}.`);
+    this.stop(`Expected a value, but found ${quote(this.text.charAt(this.at))}.`);
   }
 
   private match(pattern: RegExp, what: string): void {
     pattern.lastIndex = this.at;
-    if (!pattern.test(this.text)) this.stop(`This is not ${what}.`);
+    if (!pattern.test(this.text)) this.stop(`Expected ${what}.`);
     this.at = pattern.lastIndex;
   }
 
@@ -234,7 +234,7 @@ class Scanner {
     for (const [begin, end] of Object.entries(COMMENTS)) {
       if (!this.text.startsWith(begin, from)) continue;
       const last = this.text.indexOf(end, from + begin.length);
-      if (last < 0 && end !== '\n') this.stop('A comment that begins here never ends.');
+      if (last < 0 && end !== '\n') this.stop('Unterminated comment.');
       this.at = last < 0 ? this.text.length : last + end.length;
     }
     if (this.at === from) return false;
@@ -262,7 +262,7 @@ class Scanner {
   }
 
   private stop(problem: string, hint = SYNTAX_HINT): never {
-    throw new Stop(problemAt('', `Not valid JSON at ${this.place()}: ${problem}`, hint));
+    throw new Stop(problemAt('', `Invalid JSON at ${this.place()}: ${problem}`, hint));
   }
 
   private refuse(problem: string, hint: string, key?: string): never {

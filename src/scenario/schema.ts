@@ -32,21 +32,21 @@ export function algorithmOf(
   known: readonly string[] = registry.map((line) => line.id),
 ): Result<string> {
   if (typeof document !== 'object' || document === null || Array.isArray(document)) {
-    const hint = 'Open a file that Conclave saved, or compare with one.';
-    return refuseAt('', `A scenario is an object in { }, not ${quote(document)}.`, hint);
+    const hint = 'Open a file saved by Conclave, or use one as a template.';
+    return refuseAt('', `A scenario must be a JSON object, not ${quote(document)}.`, hint);
   }
   const id: unknown = Object.hasOwn(document, 'algorithm')
     ? Reflect.get(document, 'algorithm')
     : undefined;
-  const hint = `Write ${oneOf(known)}.`;
+  const hint = `Use ${oneOf(known)}.`;
   if (id === undefined && Object.hasOwn(document, 'scenes')) {
-    const way = 'Open its file on the page, or play it by the verb lesson.';
+    const way = 'Open the file in the app, or run it with the "lesson" subcommand.';
     return refuseAt('', 'This is a lesson, not a scenario.', way);
   }
-  if (id === undefined) return refuseAt('algorithm', 'The algorithm is missing.', hint);
+  if (id === undefined) return refuseAt('algorithm', 'The scenario does not specify an algorithm.', hint);
   const found = known.find((one) => one === id);
   if (found !== undefined) return { ok: true, value: found };
-  return refuseAt('algorithm', `There is no algorithm ${quote(id)}.`, askNearest(id, known, hint));
+  return refuseAt('algorithm', `Unknown algorithm ${quote(id)}.`, askNearest(id, known, hint));
 }
 
 /**
@@ -61,8 +61,8 @@ export function validate(
   const plain = plainJson(document);
   if (!plain.ok) return plain;
   if (!isJsonObject(plain.value)) {
-    const hint = 'Open a file that Conclave saved, or compare with one.';
-    return refuseAt('', `A scenario is an object in { }, not ${quote(plain.value)}.`, hint);
+    const hint = 'Open a file saved by Conclave, or use one as a template.';
+    return refuseAt('', `A scenario must be a JSON object, not ${quote(plain.value)}.`, hint);
   }
   const current = migrateSchema(plain.value);
   if (!current.ok) return current;
@@ -92,7 +92,7 @@ export function validate(
   }
   if (found.problems.length > 0) return refuse(found.problems);
   for (const doubt of algorithm === null ? [] : doubtsOf(scenario, algorithm)) {
-    notes.push(problemAt('params', doubt, 'It runs here all the same.'));
+    notes.push(problemAt('params', doubt, 'The simulation will run anyway.'));
   }
   return {
     ok: true,

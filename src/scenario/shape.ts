@@ -92,7 +92,7 @@ function scenario(object: ObjectMaker): Field<Scenario> {
     untilMs: maybe(numberIn(TIME_NOT_ZERO)),
     shiftMs: maybe(rangeIn(TIME)),
     point: maybe(object(pointFields)),
-    watch: maybe(listOf(beat, 0, WATCH_MAX, 'things to watch')),
+    watch: maybe(listOf(beat, 0, WATCH_MAX, '"watch" entries')),
     notes: maybe(proseOf(NOTES_POINTS_MAX)),
     view: maybe(
       object({
@@ -134,7 +134,7 @@ const runFrame = {
       hash: field((value, say) =>
         typeof value === 'string' && /^[0-9a-f]{32}$/.test(value)
           ? value
-          : say(`${quote(value)} is not the hash of a run.`, 'Copy the link again.'),
+          : say(`${quote(value)} is not a valid trace hash.`, 'Copy the link again.'),
       ),
     }),
   ),
@@ -147,5 +147,5 @@ export const linkFrame: Field<
 > = strictly({
   ...runFrame,
   answer: maybe(strictly({ task: textOf(), lesson: textOf(), by: maybe(textOf()) })),
-  beside: maybe(listOf(strictly(runFrame), 1, CLUSTERS_MAX - 1, 'clusters beside the first')),
+  beside: maybe(listOf(strictly(runFrame), 1, CLUSTERS_MAX - 1, 'additional clusters')),
 });

@@ -51,7 +51,7 @@ function speltKeys(
 
 /** That a key was taken for another. */
 const readAs = (path: readonly PathStep[], typed: string, key: string): Problem =>
-  problemAt([...path, typed], `The key ${quote(typed)} is read as ${quote(key)}.`, 'Write it so.');
+  problemAt([...path, typed], `The key ${quote(typed)} was interpreted as ${quote(key)}.`, 'Correct the spelling.');
 
 class Speller {
   readonly notes: Problem[] = [];

@@ -21,10 +21,10 @@ function suggestFix(command: Command): string | null {
   switch (command.do) {
     case 'set':
       if ('params' in command)
-        return 'Parameters are shared by all nodes; remove the key to set them for all.';
+        return 'Parameters are shared by all nodes. Remove the key to apply the change to every node.';
       return 'network' in command ? 'Use "link" with "from" and "to" instead of "network".' : null;
     case 'heal':
-      return 'Use "join" with "from" and "to" to restore some links only.';
+      return 'To restore only some links, use "join" with "from" and "to".';
     case 'block':
     case 'unblock':
       return 'Use "from" and "to".';
@@ -85,7 +85,7 @@ export function markUnsupportedTargets(
     const keys = fix === null ? null : findDroppedTarget(written[index], command, names);
     if (fix === null || keys === null) return command;
     const path: readonly PathStep[] = ['commands', index, ...keys];
-    const problem = `This ${quote(command.do)} cannot be limited with ${quote(keys.at(-1))}, so the command is skipped.`;
+    const problem = `A ${quote(command.do)} command cannot be restricted with ${quote(keys.at(-1))}, so it is skipped.`;
     notes.push(problemAt(path, problem, fix));
     return { ...command, unsupportedTarget: true as const };
   });

@@ -15,14 +15,14 @@ export function workloadOf(document: unknown): Result<string | undefined> {
   }
   const workload: unknown = Reflect.get(document, 'workload');
   if (workload === undefined) return { ok: true, value: undefined };
-  const hint = `Write ${oneOf(workloadKinds)}.`;
+  const hint = `Use ${oneOf(workloadKinds)}.`;
   if (typeof workload !== 'object' || workload === null || !Object.hasOwn(workload, 'kind')) {
-    return refuseAt('workload.kind', 'The kind of workload is missing.', hint);
+    return refuseAt('workload.kind', 'The workload has no "kind" key.', hint);
   }
   const kind: unknown = Reflect.get(workload, 'kind');
   const found = workloadKinds.find((one) => one === kind);
   if (found !== undefined) return { ok: true, value: found };
-  return refuseAt('workload.kind', `There is no workload ${quote(kind)}.`, hint);
+  return refuseAt('workload.kind', `Unknown workload ${quote(kind)}.`, hint);
 }
 
 /** An algorithm by id, with a workload of that kind on top if one is given. Null: no such algorithm. */

@@ -117,7 +117,7 @@ export class Details {
     if (events < from || events > event) this.replay.moveTo(from);
     this.replay.moveTo(event + 1, (step) => this.told.set(step.event.number, step));
     const step = this.told.get(event);
-    if (step === undefined) throw new Error(`Event ${event} left no step`);
+    if (step === undefined) throw new Error(`No step was recorded for event ${event}`);
     return step;
   }
 

@@ -13,7 +13,7 @@ const names = (nodes: readonly NodeId[]): string => nodes.join(', ');
 const span = (ms: number): string => `${ms} ms`;
 const range = (value: number | readonly number[]): string =>
   typeof value === 'number' ? String(value) : value.join(' to ');
-const percent = (ratio: number): string => `${Math.round(ratio * 1e6) / 1e4} %`;
+const percent = (ratio: number): string => `${Math.round(ratio * 1e6) / 1e4}%`;
 const targetNames = (targets: Targets): string =>
   typeof targets === 'string' ? targets : names(targets);
 
@@ -29,69 +29,69 @@ function rulesSaid({ delayMs, loss, duplicate, fifo }: LinkRules): string {
     if (isCurve) {
       const { dist, p50, p99, min } = delayMs;
       said.push(
-        `delay ${dist}, half within ${span(p50)}, 99 of 100 within ${span(p99)}, min ${min}`,
+        `${dist === 'longTail' ? 'long-tailed' : dist} delay (median ${span(p50)}, 99th percentile ${span(p99)}, minimum ${span(min)})`,
       );
     } else said.push(`delay ${range(delayMs)} ms`);
   }
   if (loss !== undefined) said.push(`loss ${percent(loss)}`);
-  if (duplicate !== undefined) said.push(`duplicates ${percent(duplicate)}`);
-  if (fifo !== undefined) said.push(fifo ? 'order kept' : 'order not kept');
+  if (duplicate !== undefined) said.push(`duplication ${percent(duplicate)}`);
+  if (fifo !== undefined) said.push(fifo ? 'in-order delivery' : 'reordering allowed');
   return said.join(', ');
 }
 
 function pause({ forMs, resumeFirst }: DeedOf<'pause'>, nodes: string): string {
   const until = forMs === undefined ? 'until resumed' : `for ${span(forMs)}`;
-  return `${nodes} paused ${until}; its ${resumeFirst ?? 'timers'} first on resume`;
+  return `${nodes} paused ${until} (${resumeFirst ?? 'timers'} are handled first on resume)`;
 }
 
 function clock({ ppm, jumpMs }: DeedOf<'clock'>, nodes: string): string {
   const said: string[] = [];
   if (ppm !== undefined) {
-    const rate = ppm === 0 ? 'true' : `${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}`;
+    const rate = ppm === 0 ? 'at the normal rate' : `${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}`;
     said.push(`now runs ${rate}`);
   }
   if (jumpMs !== undefined) {
-    said.push(`jumped ${span(Math.abs(jumpMs))} ${jumpMs < 0 ? 'back' : 'ahead'}`);
+    said.push(`jumped ${span(Math.abs(jumpMs))} ${jumpMs < 0 ? 'backward' : 'forward'}`);
   }
   return `clock of ${nodes} ${said.join(' and ')}`;
 }
 
 function links({ from, to, oneWay }: DeedOf<'cut' | 'join'>): string {
-  return `${targetNames(from)} to ${targetNames(to)}${oneWay === true ? ', one way' : ''}`;
+  return `${targetNames(from)} to ${targetNames(to)}${oneWay === true ? ' (one way)' : ''}`;
 }
 
 function set(deed: DeedOf<'set'>): string {
-  if ('network' in deed) return `all links from now on: ${rulesSaid(deed.network)}`;
+  if ('network' in deed) return `all links set to ${rulesSaid(deed.network)}`;
   if ('link' in deed) {
     const { link } = deed;
-    const way = link.oneWay === true ? ', one way,' : '';
+    const way = link.oneWay === true ? ' (one way)' : '';
     const ends = `${targetNames(link.from)} to ${targetNames(link.to)}${way}`;
-    return `links from ${ends} from now on: ${rulesSaid(link)}`;
+    return `links from ${ends} set to ${rulesSaid(link)}`;
   }
   if ('disk' in deed) {
     const { node, writeMs, stuck } = deed.disk;
     const said: string[] = [];
-    if (stuck !== undefined) said.push(stuck ? 'no write ends' : 'writes end again');
-    if (writeMs !== undefined) said.push(`a write takes ${range(writeMs)} ms`);
-    return `disk of ${targetNames(node)} from now on: ${said.join(', ')}`;
+    if (stuck !== undefined) said.push(stuck ? 'stalled' : 'no longer stalled');
+    if (writeMs !== undefined) said.push(`writes take ${range(writeMs)} ms`);
+    return `disk of ${targetNames(node)}: ${said.join(', ')}`;
   }
   const values = Object.entries(deed.params).map(
     ([name, value]) => `${name} ${Array.isArray(value) ? value.join(' to ') : String(value)}`,
   );
-  return `parameters from now on: ${values.join(', ')}`;
+  return `parameters changed: ${values.join(', ')}`;
 }
 
 function block({ do: word, types, from, to }: DeedOf<'block' | 'unblock'>): string {
   const sender = from === undefined ? '' : ` from ${targetNames(from)}`;
   const receiver = to === undefined ? '' : ` to ${targetNames(to)}`;
-  const done = word === 'block' ? 'blocked' : 'let through again';
+  const done = word === 'block' ? 'blocked' : 'unblocked';
   return `${types.join(', ')}${sender}${receiver} ${done}`;
 }
 
 function choice(deed: DeedOf<'choose'>, nodes: string, message: string): string {
-  if ('message' in deed) return `${message} let go`;
-  if ('write' in deed) return `disk write of ${nodes} let go`;
-  return `timer ${deed.timer} of ${nodes} let go`;
+  if ('message' in deed) return `${message} released`;
+  if ('write' in deed) return `disk write on ${nodes} released`;
+  return `${deed.timer} timer on ${nodes} released`;
 }
 
 /** The groups into which the command of this event split the network. */
@@ -101,7 +101,7 @@ function groupsAt(session: Session, event: number): string {
   );
   const { sides, between } = sidesOf(fact?.groups ?? []);
   const groups = sides.map(names).join(' | ');
-  return between.length === 0 ? groups : `${groups}; every side still reaches ${names(between)}`;
+  return between.length === 0 ? groups : `${groups} (every side can still reach ${names(between)})`;
 }
 
 /** Whom or what an action is about, where it says that in a word or a list of them. */
@@ -123,7 +123,7 @@ function done(
     case 'restart':
       return `${nodes} restarted`;
     case 'wipe':
-      return `disk of ${nodes} emptied${deed.keep === undefined ? '' : ` but for ${names(deed.keep)}`}; down now`;
+      return `${nodes} down with disk wiped${deed.keep === undefined ? '' : ` (except ${names(deed.keep)})`}`;
     case 'pause':
       return pause(deed, nodes);
     case 'resume':
@@ -131,40 +131,40 @@ function done(
     case 'clock':
       return clock(deed, nodes);
     case 'partition':
-      return `network split: ${groupsAt(session, event)}`;
+      return `network partitioned: ${groupsAt(session, event)}`;
     case 'heal':
-      return 'every link joined';
+      return 'network healed';
     case 'cut':
       return `links cut: ${links(deed)}`;
     case 'join':
-      return `links joined: ${links(deed)}`;
+      return `links restored: ${links(deed)}`;
     case 'block':
     case 'unblock':
       return block(deed);
     case 'timeout':
-      return `${deed.timer ?? 'suspicion'} timer of ${nodes} made to ring`;
+      return `${deed.timer ?? 'failure detection'} timer on ${nodes} fired manually`;
     case 'request':
       return `${nodes} asked to ${'put' in deed.op ? `put ${deed.op.put.join(' = ')}` : `get ${deed.op.get}`}`;
     case 'act':
-      return `${nodes} told: ${deed.action}${about(deed.args)}`;
+      return `action requested on ${nodes}: ${deed.action}${about(deed.args)}`;
     case 'drop':
       return `${message} dropped`;
     case 'duplicate':
-      return `${message} copied`;
+      return `${message} duplicated`;
     case 'deliver':
-      return `${message} made to arrive at once`;
+      return `${message} delivered immediately`;
     case 'delay':
       return `${message} delayed by ${span(deed.byMs)}`;
     case 'set':
       return set(deed);
     case 'hold': {
       const kinds = (deed.kinds ?? ['messages', 'timers', 'writes']).join(', ');
-      return `${kinds} held back ${deed.nodes === undefined ? 'everywhere' : `at ${nodes}`}`;
+      return `${kinds} put on hold ${deed.nodes === undefined ? 'on all nodes' : `on ${nodes}`}`;
     }
     case 'choose':
       return choice(deed, nodes, message);
     case 'unhold':
-      return 'everything let go';
+      return 'all held events released';
   }
 }
 

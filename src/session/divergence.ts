@@ -48,13 +48,13 @@ function effectText(effect: Effect): string | null {
       return `sends ${type} to ${effect.to} ${JSON.stringify(fields)}`;
     }
     case 'setTimer':
-      return `arms ${keyed(effect.name, effect.key)} for ${msText(effect.us)}`;
+      return `sets timer ${keyed(effect.name, effect.key)} for ${msText(effect.us)}`;
     case 'persist':
-      return 'writes to its disk';
+      return 'writes to disk';
     case 'becomes':
       return `becomes ${effect.role}`;
     case 'believes':
-      return `believes in ${effect.leader ?? 'nobody'} (${effect.attempt ?? 'no attempt'})`;
+      return `sets its leader to ${effect.leader ?? 'none'} (${effect.attempt ?? 'no term'})`;
     default:
       return null;
   }
@@ -133,5 +133,5 @@ export function firstDivergence(a: ComparedRun, b: ComparedRun): Divergence | nu
 
 /** The divergence as a sentence of two lines. */
 export function divergenceText({ event, a, b }: Divergence): string {
-  return `Event ${event} is the first that differs.\n  one:   ${a ?? 'has ended'}\n  other: ${b ?? 'has ended'}`;
+  return `The runs first differ at event ${event}.\n  first:  ${a ?? 'already ended'}\n  second: ${b ?? 'already ended'}`;
 }

@@ -79,12 +79,12 @@ export const RUN_FIGURES = {
   },
   splitBrainMs: {
     words: 'how long two or more believed that they led',
-    amount: 'in which two or more believe they lead',
+    amount: 'of split brain',
     at: ({ selfBeliefs }, { us }) => splitBrainUs(before(selfBeliefs, us), us) / 1000,
   },
   splitAuthorityMs: {
     words: 'how long two or more led whose operations took effect',
-    amount: 'in which the operations of two leaders take effect',
+    amount: 'with two active leaders',
     at: ({ reigns, algorithm }, { us }) =>
       splitAuthorityUs(before(reigns, us), algorithm.mandate, us) / 1000,
   },
@@ -96,7 +96,7 @@ export const RUN_FIGURES = {
   },
   leaders: {
     words: 'how often somebody became the leader',
-    amount: 'times that somebody becomes the leader',
+    amount: 'successful elections',
     at: factsOf('seated'),
   },
   crashes: { words: 'crashes', amount: 'crashes', at: factsOf('crashed') },

@@ -18,7 +18,7 @@ export function happenedAt(run: Looked, event: number): string {
   if (said.length > 0) return said.join(', ');
   const sent = trace.messageOf(event);
   const { actor, timer } = trace.event(event);
-  if (sent >= 0) return `${trace.sent(sent).type} reaches ${trace.sent(sent).to}`;
-  if (actor === null) return 'a command is carried out';
-  return timer === null ? `${actor} acts` : `the timer ${timer.name} of ${actor} rings`;
+  if (sent >= 0) return `${trace.sent(sent).to} receives ${trace.sent(sent).type}`;
+  if (actor === null) return 'a command is executed';
+  return timer === null ? `${actor} takes a step` : `the ${timer.name} timer fires on ${actor}`;
 }

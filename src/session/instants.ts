@@ -193,9 +193,9 @@ const ruleIn: Find = (run, wanted, from, to) => {
 
 /** More than one would lead: it happens, and it lasts. */
 export const RIVALS = {
-  any: 'two nodes believe they lead',
-  does: 'believes it leads beside another',
-  all: ['two nodes', 'believe they lead'],
+  any: 'two nodes both claim to be the leader',
+  does: 'claims to be the leader while another node does too',
+  all: ['two nodes', 'claim to be the leader'],
 } as const;
 
 /** In the order in which a person is offered them. */
@@ -209,8 +209,8 @@ const KINDS = {
   },
   /** A node takes a role that stands for leadership. */
   stands: {
-    any: 'a node wants to lead',
-    does: 'wants to lead',
+    any: 'a node becomes a candidate',
+    does: 'becomes a candidate',
     find: ofNode(
       (fact, { algorithm: { face } }) =>
         fact.fact === 'role' && STANDING.has(face.roles[fact.role]?.glyph ?? 'plain'),
@@ -223,13 +223,13 @@ const KINDS = {
     ready: true,
   },
   unseated: {
-    any: 'a leader no longer leads',
-    does: 'no longer leads',
+    any: 'a leader loses leadership',
+    does: 'loses leadership',
     find: ofNode(({ fact }) => fact === 'unseated'),
     ready: true,
   },
   /** By the run's own record. */
-  election: { any: 'an election begins', find: electionIn, ready: true },
+  election: { any: 'an election starts', find: electionIn, ready: true },
   /** A node begins to think that it leads while another still does. */
   rivals: {
     ...RIVALS,
@@ -239,7 +239,7 @@ const KINDS = {
     ready: true,
   },
   /** A lesson counts too. */
-  broken: { any: 'something goes wrong (Checks)', find: breachIn, ready: true, dear: true },
+  broken: { any: 'a property is violated', find: breachIn, ready: true, dear: true },
   crashes: {
     any: 'a node crashes',
     does: 'crashes',
@@ -248,15 +248,15 @@ const KINDS = {
   },
   /** A node handles anything, or a command is done to it. */
   acts: {
-    any: 'anything happens at a node',
-    at: 'anything happens at {{node}}',
-    does: 'does or meets anything',
+    any: 'any event occurs on a node',
+    at: 'any event occurs on {{node}}',
+    does: 'is involved in any event',
     find: actIn,
   },
   delivered: {
-    any: 'a message {{type}} is delivered',
-    at: 'a message {{type}} reaches {{node}}',
-    does: 'gets {{type}}',
+    any: '{{type}} is delivered',
+    at: '{{type}} is delivered to {{node}}',
+    does: 'receives {{type}}',
     find: deliveryIn,
     typed: true,
   },

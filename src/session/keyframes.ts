@@ -50,7 +50,7 @@ export class Keyframes {
       else high = middle;
     }
     const frame = this.frames[low];
-    if (frame === undefined) throw new Error('A run without its first keyframe');
+    if (frame === undefined) throw new Error('The run has no initial keyframe');
     return frame;
   }
 

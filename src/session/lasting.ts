@@ -133,8 +133,8 @@ export const LASTING: Readonly<Record<Lasting['when'], LastingState>> = {
     },
   },
   led: {
-    any: 'a node leads',
-    does: 'leads',
+    any: 'there is a leader',
+    does: 'is the leader',
     spans: ({ reigns }, named, endUs) => {
       const leaders = reigns
         .filter(({ leader }) => named === null || named.includes(leader))
@@ -143,11 +143,11 @@ export const LASTING: Readonly<Record<Lasting['when'], LastingState>> = {
     },
   },
   leaderless: {
-    any: 'nobody leads',
+    any: 'there is no leader',
     spans: ({ reigns }, _named, endUs) => leaderlessSpans(reigns, endUs),
   },
   majorityLost: {
-    any: 'no majority is up, awake and connected',
+    any: 'no majority of nodes is running and connected',
     spans: (run, _named, endUs) => withoutMajority(run, endUs),
   },
 };

@@ -10,13 +10,13 @@ export { GUARD_TEXT, isGuardReason } from '../engine/guards';
 
 /** Why a run ended, in plain words. */
 const WHY: Readonly<Record<RunEnd['reason'], string>> = {
-  until: 'the scenario is over',
-  quiet: 'no event is left, so nothing will change what holds at the end',
-  held: 'all that is left is held back, so nothing changes what holds at the end',
-  guardInstant: 'there were too many events at one instant',
-  guardEvents: 'there were too many events in one run',
-  guardMessages: 'there were too many messages in flight',
-  error: 'the simulator failed',
+  until: 'the scenario reached its end time',
+  quiet: 'no events were left to process',
+  held: 'all remaining events were on hold',
+  guardInstant: 'too many events occurred at the same instant',
+  guardEvents: 'the run reached the event limit',
+  guardMessages: 'too many messages were in flight',
+  error: 'the simulator encountered an internal error',
 };
 
 export function whyEnded(reason: RunEnd['reason']): string {

@@ -196,7 +196,7 @@ function messagesOf(trace: TraceView): Summary['messages'] {
 
 /** Why a command did nothing, in few words; empty if it did something. */
 export function whyNot(outcome: CommandRecord['outcome']): string {
-  if (outcome === null) return 'the run ended before';
+  if (outcome === null) return 'the run ended first';
   return outcome.why === '' ? '' : MISSED[outcome.why].brief;
 }
 

@@ -125,39 +125,39 @@ function emptied({ leader, others, atMs, unitMs, serves, isBacked }: Quiet): rea
 }
 
 export const faultRows: readonly FaultRow[] = [
-  row('minority-crash', 'minority crash', 'the leader and one more of five crash', (quiet) => [
+  row('minority-crash', 'minority crash', 'the leader and one other node crash (two of five)', (quiet) => [
     { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, quiet.others[0] ?? 'any'] },
     { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
   ]),
-  row('majority-crash', 'majority crash', 'the leader and two more of five crash', (quiet) => [
+  row('majority-crash', 'majority crash', 'the leader and two other nodes crash (three of five)', (quiet) => [
     { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, ...quiet.others.slice(0, 2)] },
     { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
   ]),
-  row('crash-restart', 'crash + restart, durable', 'the leader crashes and comes back', (quiet) => [
+  row('crash-restart', 'crash and restart', 'the leader crashes and restarts with its disk intact', (quiet) => [
     { atMs: quiet.atMs, do: 'crash', node: quiet.leader },
     { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
     { atMs: exact(quiet.atMs + 2.5 * quiet.unitMs), do: 'restart', node: quiet.leader },
   ]),
-  row('disk-lost', 'durable state lost', 'disks are emptied under a majority', emptied),
+  row('disk-lost', 'disk loss', 'the disks of a majority of nodes are wiped', emptied),
   row(
     'loss',
-    'loss ≤ 10 %',
-    'one message in ten is lost, through three elections',
+    'message loss ≤ 10%',
+    '10% of messages are lost over the course of three elections',
     network(() => ({ loss: 0.1 })),
   ),
   row(
     'duplicate',
-    'duplicate / reorder',
-    'three messages in ten arrive twice, any may overtake any, none is late',
+    'duplication and reordering',
+    '30% of messages are duplicated and any message may be reordered, but none arrives late',
     network(() => ({ duplicate: 0.3, delayMs: [1, 20] })),
   ),
   row(
     'delay',
     'delay > timeout',
-    'messages take up to one and a half times as long as a dead leader goes unnoticed',
+    'messages take up to 1.5 times the failure detection time to arrive',
     network(({ unitMs }) => ({ delayMs: [exact(unitMs / 20), exact(unitMs * 1.5)] })),
   ),
-  row('partition', 'symmetric partition', 'the leader and one more are cut off', (quiet) => [
+  row('partition', 'symmetric partition', 'the leader and one other node are partitioned from the rest', (quiet) => [
     {
       atMs: quiet.atMs,
       do: 'partition',
@@ -168,7 +168,7 @@ export const faultRows: readonly FaultRow[] = [
   row(
     'one-way',
     'one-way partition',
-    'nothing reaches one of them, which all others hear',
+    'one follower can send messages but cannot receive any',
     (quiet) => [
       {
         ...{ atMs: quiet.atMs, do: 'cut', oneWay: true },
@@ -177,27 +177,27 @@ export const faultRows: readonly FaultRow[] = [
       },
     ],
   ),
-  row('pause', 'pause > timeout or lease', 'the leader pauses for twice that', (quiet) => [
+  row('pause', 'pause > timeout or lease', 'the leader pauses for twice the failure detection time', (quiet) => [
     { atMs: quiet.atMs, do: 'pause', node: quiet.leader, forMs: exact(2 * quiet.unitMs) },
     { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: quiet.others[1] ?? '' },
   ]),
-  row('drift-inside', 'drift inside bound', 'clocks run 0.1 % apart', drift(-500, 500)),
+  row('drift-inside', 'clock drift within bound', 'clock rates differ by 0.1%', drift(-500, 500)),
   row(
     'drift-beyond',
-    'drift beyond bound',
-    'the leader’s clock runs at half the rate, those of the others at one and a half',
+    'clock drift beyond bound',
+    'the leader’s clock runs at half speed, and the other clocks run at 1.5 times normal speed',
     drift(-500_000, 500_000),
   ),
   row(
     'jump',
     'clock jump',
-    'the leader’s clock is set back, another one forward',
+    'the leader’s clock jumps backward, and a follower’s clock jumps forward',
     clocks(({ leader, others, atMs, unitMs }) => [
       { atMs, do: 'clock', node: leader, jumpMs: -exact(2 * unitMs) },
       { atMs, do: 'clock', node: others[1] ?? '', jumpMs: exact(2 * unitMs) },
     ]),
   ),
-  row('duplicate-ids', 'duplicate ids', 'two nodes have one name', () => [], {
+  row('duplicate-ids', 'duplicate IDs', 'two nodes have the same ID', () => [], {
     refused: { nodes: [{ id: 'n1' }, { id: 'n2' }, { id: 'n1' }] },
   }),
 ];

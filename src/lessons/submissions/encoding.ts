@@ -46,14 +46,14 @@ export function decodeCharset(bytes: Uint8Array, charset: string): string {
 /** The text of a file of answers, with a note if its encoding had to be guessed. */
 export function decodeAnswersFile(bytes: Uint8Array): Result<string> {
   if (bytes.length > ANSWERS_BYTES_MAX) {
-    const problem = `It is larger than ${ANSWERS_BYTES_MAX / 1024 / 1024} MiB.`;
+    const problem = `The file is larger than ${ANSWERS_BYTES_MAX / 1024 / 1024} MiB.`;
     return refuseAt('', problem, 'Split it into smaller files.');
   }
   const text = textIn(bytes);
   if (text.ok) return text;
   if (bytes.includes(0)) {
-    const hint = 'Save a spreadsheet as CSV and emails as .eml or mbox, and unpack ZIP archives.';
-    return refuseAt('', 'It contains NUL bytes, so it is not a text file.', hint);
+    const hint = 'Save spreadsheets as CSV and emails as .eml or mbox. Extract ZIP archives first.';
+    return refuseAt('', 'The file contains NUL bytes, so it is not a text file.', hint);
   }
   const problem = 'The file is not UTF-8, so it was read as Windows-1252.';
   const hint = 'If names look wrong, save it as UTF-8.';

@@ -57,7 +57,7 @@ function ringsRightly(memory: Memory, step: Stepped): Breach | null {
   memory.armed.delete(at);
   // Forced while the node was busy and held back since, it rings long after it was named.
   if (wasArmed || wasNamed || step.byHand) return null;
-  return breach(step, `timer ${name} of ${node} rings, which was not armed since it started`, [
+  return breach(step, `timer ${name} fired on ${node}, but it had not been set since the node started`, [
     node,
   ]);
 }
@@ -106,16 +106,16 @@ function disk(memory: Memory, step: Stepped): Breach | null {
     // Null for a node that went down at 0 ms: its first start was never observed.
     const blank: object | null = JSON.parse(memory.blank.get(node) ?? 'null');
     if (isWiped && blank !== null && left !== JSON.stringify(leftOf(blank, kept))) {
-      return breach(step, `${node} restarts with durable state from before its disk was emptied`, [
+      return breach(step, `${node} restarted with durable state from before its disk was wiped`, [
         node,
       ]);
     }
     if (!isWiped && known !== undefined && !sameFields(step.before.stable, known)) {
-      return breach(step, `${node} restarts with other durable state than it last wrote`, [node]);
+      return breach(step, `${node} restarted with durable state that differs from what it last wrote`, [node]);
     }
     const initial = memory.initial.get(node);
     if (initial !== undefined && volatileOf(step.before) !== initial) {
-      return breach(step, `${node} restarts with volatile state from before its crash`, [node]);
+      return breach(step, `${node} restarted with volatile state from before its crash`, [node]);
     }
   }
   const now = step.world.node(node).durable;
@@ -124,7 +124,7 @@ function disk(memory: Memory, step: Stepped): Breach | null {
       event.kind === 'written' ||
       step.effects.some((effect) => effect.do === 'persist' && effect.writeUs === 0);
     if (!isWrite) {
-      return breach(step, `the disk of ${node} changes though no write has ended`, [node]);
+      return breach(step, `the durable state of ${node} changed although no write had completed`, [node]);
     }
   }
   memory.durable.set(node, now);
@@ -135,7 +135,7 @@ export const cleanRestart: Property = {
   id: 'E5',
   kind: 'MUST',
   claim:
-    'A restarted node has exactly what it last wrote, or nothing if its disk was emptied; no timer of an earlier life rings.',
+    'A restarted node has exactly the state it last wrote to disk, or none if the disk was wiped. Timers set before the crash never fire.',
   assumes: '',
   source: 'the engine: crash, restart, persist',
   start: () => {

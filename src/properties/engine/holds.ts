@@ -66,11 +66,11 @@ function tooSoon(memory: Memory, step: Step, hadArrived: boolean): Breach | null
   const chosen = memory.free.get(name);
   const mayHappen = step.byHand || chosen !== undefined || memory.older.get(name) === true;
   if (!mayHappen && covers(memory, kind, node)) {
-    return breach(step, `${what} of ${node} happens though ${kind} are held back`, [node]);
+    return breach(step, `${what} was processed on ${node} while ${kind} were on hold`, [node]);
   }
   if (chosen === undefined || step.event.us >= chosen) return null;
   const early = (chosen - step.event.us) / 1000;
-  return breach(step, `${what} of ${node} was chosen and happens ${early} ms before its due`, [
+  return breach(step, `${what} on ${node} was released and processed ${early} ms before it was due`, [
     node,
   ]);
 }
@@ -93,7 +93,7 @@ function tooLate({ awaited }: Memory, step: Step): Breach | null {
   });
   if (late === undefined) return null;
   const { node, name } = late;
-  return breach(step, `timer ${name} of ${node} was chosen and has not rung when it was due`, [
+  return breach(step, `timer ${name} on ${node} was released but did not fire when it was due`, [
     node,
   ]);
 }
@@ -181,7 +181,7 @@ export const heldBack: Property = {
   id: 'E12',
   kind: 'MUST',
   claim:
-    'What is held back does not happen until it is chosen or let go; what is chosen happens then, or when it is due if that is later.',
+    'A held event does not occur until it is released. A released event occurs immediately, or at its scheduled time if that is later.',
   assumes: '',
   source: 'the engine: hold, choose, unhold',
   start: () => {

@@ -19,21 +19,21 @@ function ends(step: Step): step is Step & { readonly node: NodeId; readonly from
 function unlike(book: Book, sent: number, step: Step): string {
   const open = book.get(sent);
   if (open === undefined) {
-    return `message ${sent} ${book.hasEnded(sent) ? 'has ended before' : 'was never sent'}`;
+    return `message ${sent} ${book.hasEnded(sent) ? 'was already delivered or dropped' : 'was never sent'}`;
   }
-  if (open.waiting && step.event.kind === 'arrive') return `message ${sent} arrives twice`;
+  if (open.waiting && step.event.kind === 'arrive') return `message ${sent} arrived twice`;
   const isSame =
     (open.from === step.from || open.from === '') &&
     open.to === step.node &&
     open.type === step.message?.type;
-  return isSame ? '' : `message ${sent} is not the one that was sent under this number`;
+  return isSame ? '' : `message ${sent} differs from the message that was sent with that number`;
 }
 
 export const oneSend: Property = {
   id: 'E2',
   kind: 'MUST',
   claim:
-    'Each delivery has exactly one earlier send, or a recorded copy of one, and takes no shorter and no longer than its link allows.',
+    'Every delivery corresponds to exactly one earlier send or recorded duplicate, and its delay is within the bounds of the network link.',
   assumes: '',
   source: 'the engine: links',
   start: (run) => {
@@ -52,7 +52,7 @@ export const oneSend: Property = {
             step.byHand || step.event.kind === 'drop' || open?.waiting !== false || open.excused;
           const { min, max } = rules.delayUs();
           if (why === '' && !isInTime && (tookUs < min || tookUs > max)) {
-            why = `message ${sent} took ${tookUs} us; its link takes ${min} to ${max} us`;
+            why = `message ${sent} took ${tookUs} µs, but the link delay is ${min} to ${max} µs`;
           }
         }
         book.enter(step);
@@ -83,7 +83,7 @@ function vanished(book: Book, maxUs: Micros, world: WorldView): string {
   if (open === undefined || open.waiting) return '';
   const ageUs = world.us - open.sentUs;
   if (ageUs <= maxUs) return '';
-  return `message ${sent} from ${open.from} to ${open.to} has vanished: it is ${ageUs} us old`;
+  return `message ${sent} from ${open.from} to ${open.to} is unaccounted for ${ageUs} µs after it was sent`;
 }
 
 /** Each inbox holds at least the messages that are known to wait in it. */
@@ -96,7 +96,7 @@ function missing(book: Book, world: WorldView): string {
     const { inbox, up } = world.node(node);
     // What waited for a node that crashes ends in the events that follow.
     if (up && inbox < count)
-      return `${count} messages wait for ${node}, but its inbox holds ${inbox}`;
+      return `${count} messages are waiting for ${node}, but its inbox contains ${inbox}`;
   }
   return '';
 }
@@ -105,7 +105,7 @@ export const conservation: Property = {
   id: 'E3',
   kind: 'MUST',
   claim:
-    'Nothing vanishes: what was sent or copied has been delivered, was dropped for a reason, or is on its way.',
+    'Every message that was sent or duplicated has been delivered, has been dropped for a recorded reason, or is still in flight.',
   assumes: '',
   source: 'the engine: links',
   start: (run) => {
@@ -115,11 +115,11 @@ export const conservation: Property = {
       let next = book.length;
       for (const effect of step.effects) {
         if (effect.do !== 'send' || effect.sent < 0) continue;
-        if (effect.sent !== next) return `message ${effect.sent} is sent where ${next} is next`;
+        if (effect.sent !== next) return `a sent message was numbered ${effect.sent} instead of ${next}`;
         next += 1;
       }
       if (first === book.length && end === next) return '';
-      return `the event counts sends ${first} to ${end}, its effects ${book.length} to ${next}`;
+      return `the event records sends ${first} to ${end}, but its effects contain sends ${book.length} to ${next}`;
     };
     const rules = linkBook(run);
     /** When a hold last ended or changed: what it kept back happens in the events of that instant. */
@@ -147,9 +147,9 @@ export const conservation: Property = {
 export const closedDoors: Property = {
   id: 'E4',
   kind: 'MUST',
-  claim: 'Nothing is delivered to a node that is down or paused, and nothing crosses a cut.',
+  claim: 'No message is delivered to a crashed or paused node, or over a network link that is down.',
   assumes: '',
-  source: 'the engine: a cut and a crash are looked at when a message arrives',
+  source: 'the engine: cut links and crashes are checked when a message arrives',
   start: () => {
     const waiting = arrivals();
     return remembering([waiting.memory], {
@@ -160,10 +160,10 @@ export const closedDoors: Property = {
           const hadArrived = waiting.has(step.event.message ?? -1);
           const { up, paused } = world.node(node);
           if (!hadArrived && !world.linked(from, node))
-            why = `a message crosses the cut ${from}>${node}`;
-          if (step.event.kind === 'deliver' && !up) why = `${node} is down and handles a message`;
+            why = `a message crossed the link ${from}>${node} while it was down`;
+          if (step.event.kind === 'deliver' && !up) why = `${node} handled a message while it was down`;
           if (step.event.kind === 'deliver' && paused)
-            why = `${node} is paused and handles a message`;
+            why = `${node} handled a message while it was paused`;
         }
         waiting.note(step);
         return why === '' ? null : breach(step, why, step.node === null ? [] : [step.node]);

@@ -9,7 +9,7 @@ export const orderedTime: Property = {
   id: 'E1',
   kind: 'MUST',
   claim:
-    'Time never goes back, events are numbered without a gap, and what is due at one instant comes in the order in which it was planned, unless a person chose another.',
+    'Time never moves backward, events are numbered consecutively, and simultaneous events occur in the order they were scheduled, unless the user reorders them.',
   assumes: '',
   source: 'the engine: one queue ordered by time and sequence number',
   start: () => {
@@ -30,13 +30,13 @@ export const orderedTime: Property = {
         lastUs.now = us;
         lastSent.now = isDirect ? message : earlier;
         if (us < beforeUs) {
-          return breach(step, `time went back from ${beforeUs} to ${us} us`, []);
+          return breach(step, `time moved backward from ${beforeUs} to ${us} µs`, []);
         }
         if (number !== wanted) {
-          return breach(step, `event ${number} comes where ${wanted} was due`, []);
+          return breach(step, `event ${number} occurred when event ${wanted} was expected`, []);
         }
         if (isDirect && message >= 0 && message < earlier) {
-          const why = `message ${message} is handled after message ${earlier}, which was due at the same instant but planned later`;
+          const why = `message ${message} was handled after message ${earlier}, which was due at the same instant but scheduled later`;
           return breach(step, why, []);
         }
         return null;
@@ -49,7 +49,7 @@ export const keptOrder: Property = {
   id: 'E6',
   kind: 'MUST',
   claim:
-    'A link that keeps order delivers messages in the order in which they were sent, but for those that a person took in hand.',
+    'A FIFO link delivers messages in the order they were sent, except for messages that the user has manipulated.',
   assumes: '',
   source: 'the engine: FIFO links',
   start: (run) => {
@@ -68,7 +68,7 @@ export const keptOrder: Property = {
         latest.set(link, message);
         return null;
       }
-      const why = `on ${link}, message ${message} comes after message ${before}`;
+      const why = `message ${message} was delivered after message ${before} on the link ${link}`;
       return breach(step, why, [from, node]);
     };
     return remembering([latest, ...rules.memory], {

@@ -14,7 +14,7 @@ export const heldBreath: Property = {
   id: 'E11',
   kind: 'MUST',
   claim:
-    'A paused node handles nothing and keeps its inbox; timers that become due meanwhile wait in it too. After the pause it takes up first what the pause said.',
+    'A paused node handles no events. Messages and expired timers wait in its inbox, and are handled on resume in the order that the pause command specified.',
   assumes: '',
   source: 'the engine: pause and resume',
   start: () => {
@@ -27,14 +27,14 @@ export const heldBreath: Property = {
       const before = held.get(node) ?? 0;
       held.delete(node);
       if (inbox < before) {
-        return breach(step, `the inbox of ${node} fell from ${before} to ${inbox} in its pause`, [
+        return breach(step, `the inbox of ${node} shrank from ${before} to ${inbox} during its pause`, [
           node,
         ]);
       }
       // What is held back is due as well, and waits elsewhere.
       const due = step.world.holding.includes('timers') ? 0 : overdue(step, node);
       if (inbox >= due) return null;
-      return breach(step, `${due} timers of ${node} became due in its pause, ${inbox} wait`, [
+      return breach(step, `${due} timers expired on ${node} during its pause, but its inbox contains ${inbox}`, [
         node,
       ]);
     };
@@ -53,12 +53,12 @@ export const heldBreath: Property = {
       // A node that is paused in the instant of its start still runs its start handler.
       const isStarting = step.event.kind === 'start' || step.event.kind === 'restart';
       if (step.before !== null && !isStarting) {
-        return breach(step, `${node} is paused and handles a ${step.event.kind} event`, [node]);
+        return breach(step, `${node} handled a ${step.event.kind} event while it was paused`, [node]);
       }
       const { inbox } = step.world.node(node);
       held.set(node, inbox);
       if (inbox >= before) return null;
-      return breach(step, `the inbox of paused ${node} fell from ${before} to ${inbox}`, [node]);
+      return breach(step, `the inbox of ${node} shrank from ${before} to ${inbox} while the node was paused`, [node]);
     };
     return remembering([held, ...order.memory], {
       see: (step, facts) => {

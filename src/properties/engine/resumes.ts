@@ -67,13 +67,13 @@ export function resumeOrder(): ResumeOrder {
     else waited.set(node, after);
     const [overtaken] = timers;
     if (tookUp && event.kind === 'deliver' && first === 'timers' && overtaken !== undefined) {
-      const why = `${node} handles a message before its timer ${overtaken.name}, which its pause put first`;
+      const why = `${node} handled a message before its ${overtaken.name} timer, although the pause specified timers first`;
       return breach(step, why, [node]);
     }
     if (event.kind !== 'timer' || first !== 'messages' || step.byHand) return null;
     const { name, key } = event.timer ?? { name: '', key: '' };
     if (!timers.some((timer) => timer.name === name && timer.key === key)) return null;
-    const why = `${node} handles its timer ${name} before ${messages} messages, which its pause put first`;
+    const why = `${node} handled its ${name} timer before ${messages} waiting messages, although the pause specified messages first`;
     return breach(step, why, [node]);
   };
 
