@@ -88,10 +88,10 @@ test(
     );
 
     await votes.uncheck();
-    await add('any node', 'gets RequestVoteReply');
+    await add('any node', 'receives RequestVoteReply');
     await conclave.button('Play').click();
     await expect(conclave.caption).toContainText(
-      'Paused at a breakpoint: a message RequestVoteReply is delivered.',
+      'Paused at a breakpoint: RequestVoteReply is delivered.',
     );
     await expect.poll(() => conclave.ms()).toBeGreaterThan(vote.us / 1000);
 
@@ -121,8 +121,8 @@ test(
     });
     const sheet = await openStops(conclave);
     await expect(sheet.getByRole('option', { name: /grants/ })).toHaveCount(0);
-    await expect(sheet.getByRole('option', { name: 'gets COORDINATOR' })).toHaveCount(1);
-    await sheet.getByRole('checkbox', { name: 'something goes wrong (Checks)' }).check();
+    await expect(sheet.getByRole('option', { name: 'receives COORDINATOR' })).toHaveCount(1);
+    await sheet.getByRole('checkbox', { name: 'a property is violated' }).check();
     const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
     await page.keyboard.press('Escape');
@@ -130,7 +130,7 @@ test(
     for (let step = 0; step < 16; step++) await page.keyboard.press('+');
     await page.keyboard.press('Space');
     await expect(conclave.caption).toContainText(
-      'Paused at a breakpoint: something goes wrong (Checks).',
+      'Paused at a breakpoint: a property is violated.',
       {
         timeout: 20_000,
       },

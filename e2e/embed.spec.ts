@@ -110,9 +110,9 @@ test(
     await expect(page.getByRole('slider')).toHaveCount(0);
 
     const problems = [
-      ['', 'This frame was given no run to show.'],
-      [`${link.slice(0, 30)}`, 'The link is damaged'],
-      [`${link}&from=soon`, 'Write a time in ms'],
+      ['', 'The embed URL does not contain a run.'],
+      [`${link.slice(0, 30)}`, 'The link is corrupted'],
+      [`${link}&from=soon`, 'Use a time in ms'],
       [`${link}&loop=yes`, 'This run has no end'],
     ] as const;
     for (const [fragment, said] of problems) {

@@ -330,8 +330,8 @@ test(
       .locator('input[type=file]')
       .setInputFiles({ name: 'long.json', mimeType: 'application/json', buffer });
     await expect(conclave.nodes).toHaveCount(7);
-    await expect(conclave.notices).toContainText('Name: The key "Name" is read as "name".');
-    await expect(conclave.notices).toContainText('tint: The key "tint" is not known.');
+    await expect(conclave.notices).toContainText('Name: The key "Name" was interpreted as "name".');
+    await expect(conclave.notices).toContainText('tint: Unknown key "tint".');
     await expect.poll(() => new URL(page.url()).hash).toMatch(/^#kept=/);
     await expect(conclave.notices).toContainText('too large for a share link');
 
@@ -367,7 +367,7 @@ test(
     await expect.poll(() => conclave.address()?.document['name']).toBe('É');
     await give(Buffer.from(text('É', 3), 'latin1'));
     await expect(page.getByRole('alert')).toContainText(
-      /it has the byte C9, as in an old code page\..*line 2/s,
+      /not valid UTF-8 \(byte 0xC9\)\..*line 2/s,
     );
     await page.getByRole('button', { name: 'Keep my work' }).click();
     await expect(conclave.nodes).toHaveCount(7);
@@ -377,6 +377,6 @@ test(
       Buffer.from(`${JSON.stringify({ v: 1, title: 'A lesson', scenes: [scene] })} // end`),
     );
     await expect(conclave.nodes).toHaveCount(5);
-    await expect(conclave.notices).toContainText('scenes[0].sya: The key "sya" is not known.');
+    await expect(conclave.notices).toContainText('scenes[0].sya: Unknown key "sya".');
   },
 );

@@ -204,7 +204,7 @@ describe('run', () => {
     const outcome = await sim(['run', '-'], { '-': JSON.stringify({ ...RAFT, colour: 'red' }) });
     expect(outcome.code).toBe(0);
     expect(outcome.said).toBe(
-      'Note: colour: The key "colour" is not known. Look for a spelling mistake, or remove it.',
+      'Note: colour: Unknown key "colour". Check the spelling, or remove the key.',
     );
   });
 });
@@ -407,11 +407,11 @@ describe('what goes wrong', () => {
       /^Unknown algorithm or workload 'tao'\. Choose from: raft, bully, ring\b/,
     ],
     [['algorithms', 'x'], 1, /^Too many arguments for 'algorithms'/],
-    [['open', 'http://127.0.0.1/#kept=ab1'], 2, /too long for a link, and this device does not/],
+    [['open', 'http://127.0.0.1/#kept=ab1'], 2, /too large to fit in a link, and it is not stored/],
     [['open', '#s=AAAA'], 2, /^The link cannot be opened:\n {2}link: The link/],
-    [['run', 'bad.json'], 2, /^bad\.json cannot be opened:\n {2}Not valid JSON at line 2/],
+    [['run', 'bad.json'], 2, /^bad\.json cannot be opened:\n {2}Invalid JSON at line 2/],
     [['link', 'zero.json'], 2, /\n {2}nodes: 0 is too small\./],
-    [['run', 'binary.json'], 2, /It is no text in UTF-8/],
+    [['run', 'binary.json'], 2, /The file is not valid UTF-8/],
     [['run', 'huge.json'], 2, /The file is larger than 2 MiB/],
     [['link', 'long.json'], 2, /Save a file instead/],
   ])('%j', async (argv, code, words) => {

@@ -67,7 +67,7 @@ it('refuses what is no lesson, two things from stdin, and more than it reads', a
   expect(await sim(['-', '-'], '')).toMatchObject({ code: 1, out: '' });
   const huge = await sim(['lesson.json', '-'], 'x'.repeat((32 << 20) + 1));
   expect(huge).toMatchObject({ code: 2, out: '' });
-  expect(huge.said).toContain('It is larger than 32 MiB. Split it into smaller files.');
+  expect(huge.said).toContain('The file is larger than 32 MiB. Split it into smaller files.');
 });
 
 it.each(['', 'Nobody did it.', 'Name,Link\nAda,\n'])(

@@ -74,7 +74,7 @@ it('prints instant and event of each scene, the right answer, and what the solut
           solution: {
             solved: true,
             acts: 1,
-            by: { atMs: 500, what: 'n5 no longer leads, n5 crashes' },
+            by: { atMs: 500, what: 'n5 loses leadership, n5 crashes' },
           },
         },
       },
@@ -88,7 +88,7 @@ it('ends with 14 and says what does not hold', async () => {
   const lesson = { ...LESSON, scenes: [{ ...first, until }, second] };
   const { code, said, out } = await sim(['-'], { '-': lesson });
   expect(code).toBe(14);
-  expect(said).toMatch(/^Who leads\?: "until" never comes\. This has not happened by \d+ ms/);
+  expect(said).toMatch(/^Who leads\?: "until" is never reached\. The condition was not met by \d+ ms/);
   expect(JSON.parse(out)).toMatchObject({ holds: false, scenes: [{ until: null }, {}] });
 });
 
@@ -99,7 +99,7 @@ it('ends with 2 for what is no lesson, and for solutions of something else', asy
   const files = { a: LESSON, b: { Mine: [] } };
   const other = await sim(['a', '--solutions', 'b'], files);
   expect(other).toMatchObject({ code: 2, out: '' });
-  expect(other.said).toContain('No scene with a task is called "Mine".');
+  expect(other.said).toContain('There is no task in a scene titled "Mine".');
 });
 
 it('opens a link as it opens a file, and says what is wrong with one', async () => {
@@ -109,5 +109,5 @@ it('opens a link as it opens a file, and says what is wrong with one', async () 
   expect([code, JSON.parse(out)]).toMatchObject([0, { title: 'Two sides', holds: true }]);
   const broken = await sim([link.slice(0, -9)], {});
   expect(broken).toMatchObject({ code: 2, out: '' });
-  expect(broken.said).toContain('Copy the whole link again, or ask for the lesson as a file.');
+  expect(broken.said).toContain('Copy the entire link again, or ask for the lesson as a file.');
 });

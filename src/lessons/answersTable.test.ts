@@ -4,7 +4,7 @@ import { formatAnswersCsv } from './answersTable';
 
 it('has a row for each answer, safe to open in a spreadsheet', () => {
   const right = { task: 'Crash it', solved: true, event: 12, atMs: -1.5, acts: 1, link: '#s=a' };
-  const why = 'The link is damaged, or its end is missing.';
+  const why = 'The link is corrupted, so it was not graded.';
   const none = {
     task: null,
     solved: false,

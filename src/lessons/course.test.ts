@@ -139,14 +139,14 @@ describe('a condition that is false', () => {
   });
 
   it('is seen in "from" and in "until"', async () => {
-    expect(await problemsOf({ ...SCENE, from: NEVER })).toContain('"from" never comes.');
-    expect(await problemsOf({ ...SCENE, until: NEVER })).toContain('"until" never comes.');
+    expect(await problemsOf({ ...SCENE, from: NEVER })).toContain('"from" is never reached.');
+    expect(await problemsOf({ ...SCENE, until: NEVER })).toContain('"until" is never reached.');
   });
 
   it('is seen in "right", and so is one that is true too often', async () => {
-    expect(await problemsOf(answers({ right: NEVER }, {}))).toBe('No answer is right.');
+    expect(await problemsOf(answers({ right: NEVER }, {}))).toBe('None of the answers is correct.');
     expect(await problemsOf(answers({}, { right: { not: NEVER } }))).toBe(
-      'More than one answer is right: "yes", "no".',
+      'More than one answer is correct: "yes", "no".',
     );
   });
 
@@ -154,7 +154,7 @@ describe('a condition that is false', () => {
     const task = TASK.task as NonNullable<Scene['task']>;
     const withGoal = (goal: typeof task.goal): Scene => ({ ...TASK, task: { ...task, goal } });
     expect(await problemsOf(withGoal(NEVER))).toBe('The solution does not solve the task.');
-    expect(await problemsOf(withGoal({ not: NEVER }))).toBe('The task is solved by doing nothing.');
+    expect(await problemsOf(withGoal({ not: NEVER }))).toBe('The task is solved without any action.');
     const { scenes } = await lessonOf(TASK);
     const twice = [{ atMs: 400, do: 'crash', node: 'n1' } as const, ...CRASH];
     expect(reportScene(scenes[0] as LoadedScene, twice).problems).toEqual([

@@ -56,7 +56,7 @@ it('judges a whole class, line by line', async () => {
   expect({ found, isCut }).toEqual({ found: expected.length, isCut: false });
   // Seven could not do it, and eight say goodbye under their link.
   expect(skippedLines).toHaveLength(15);
-  const damaged = answers.filter(({ why }) => why?.includes('damaged'));
+  const damaged = answers.filter(({ why }) => why?.includes('corrupted'));
   expect(damaged[0]).toMatchObject({ note: 'Student 4', why: expect.stringMatching(/Copy the/) });
 });
 
@@ -85,7 +85,7 @@ describe('what a link says of itself', () => {
     }));
     expect(one(smuggled)).toMatchObject({
       ...{ task: null, solved: false, acts: null },
-      why: expect.stringMatching(/happens in it by itself was changed/) as string,
+      why: expect.stringMatching(/the scenario itself was modified/) as string,
     });
     const easier = changed(answerTo(lesson, two, [TEAR]), (content) => ({
       ...content,
@@ -102,7 +102,7 @@ it('says where the goal was met, as the page counts events, and by how many chan
   const busy = answerTo(lesson, two, [{ atMs: 400, do: 'pause', node: 'n1', forMs: 1 }, TEAR]);
   expect(one(busy)).toMatchObject({
     ...{ solved: false, acts: 2 },
-    why: 'The goal is met, but by 2 changes: 1 is allowed.',
+    why: 'The goal was reached with 2 actions, but the limit is 1.',
   });
 });
 
@@ -120,7 +120,7 @@ it('says of a run of another version that it may have gone another way', () => {
     changed(link, (content) => ({ ...content, made: { ...content.made, engine: 999 } }));
   expect(one(older(answerTo(lesson, two, [TEAR])))).toMatchObject({ solved: true });
   const wrong = one(older(answerTo(lesson, two, [CRASH])));
-  expect(wrong).toMatchObject({ solved: false, why: expect.stringMatching(/^Another version/) });
+  expect(wrong).toMatchObject({ solved: false, why: expect.stringMatching(/a different version of Conclave/) });
 });
 
 it('gives up a run that is too long, and judges no more answers than it may', () => {
@@ -132,7 +132,7 @@ it('gives up a run that is too long, and judges no more answers than it may', ()
   expect(grading).toMatchObject({ found: 2, isCut: true });
   expect(grading.answers.map(({ why }) => why)).toEqual([
     undefined,
-    'Its run is too long to be judged.',
+    'The run is too long to grade.',
   ]);
 });
 

@@ -170,7 +170,7 @@ describe('a rehearsal', () => {
     const late = { from: { when: 'seated' }, until: { atMs: 1 } } as const;
     const rehearsal = rehearse(await load({ ...TASK, ...late }));
     while (!rehearsal.goOn());
-    expect(rehearsal.missing).toEqual({ of: 'until', why: 'The scene opens later than that.' });
+    expect(rehearsal.missing).toEqual({ of: 'until', why: 'The scene starts after that time.' });
   });
 });
 

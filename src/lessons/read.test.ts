@@ -25,17 +25,17 @@ async function problemsOf(document: unknown, mode?: 'link'): Promise<readonly Pr
 type Case = readonly [name: string, document: unknown, path: string, words: RegExp];
 
 const FORM: readonly Case[] = [
-  ['no object', [], '', /A lesson is an object in \{ \}, not a list/],
-  ['no version', { title: 'x', scenes: [SCENE] }, 'v', /This is missing/],
-  ['no such version', { ...lesson(SCENE), v: 'x' }, 'v', /no version of a lesson.*Write 1/],
-  ['a newer version', { ...lesson(SCENE), v: 2 }, 'v', /newer Conclave.*Reload the page/],
-  ['no scenes', lesson(), 'scenes', /no scenes here/],
+  ['no object', [], '', /A lesson must be a JSON object, not a list/],
+  ['no version', { title: 'x', scenes: [SCENE] }, 'v', /A required key is missing/],
+  ['no such version', { ...lesson(SCENE), v: 'x' }, 'v', /not a valid lesson format version.*Use 1/],
+  ['a newer version', { ...lesson(SCENE), v: 2 }, 'v', /newer version of Conclave.*reload the page/],
+  ['no scenes', lesson(), 'scenes', /too few scenes \(0\)/],
   ['a scene without a scenario', lesson({ title: 'x' }), 'scenes[0].scenario', /missing/],
   [
     'one answer',
     scene({ ask: { text: 'a', options: [RIGHT] } }),
     'scenes[0].ask.options',
-    /no answers.*at least 2/,
+    /too few answers \(1\).*at least 2/,
   ],
   [
     'no command allowed',
@@ -43,8 +43,8 @@ const FORM: readonly Case[] = [
     'scenes[0].task.atMost',
     /0 is too small/,
   ],
-  ['no condition', goal('x'), 'scenes[0].task.goal', /"x" is no condition.*when, figure, all/],
-  ['an empty condition', goal({}), 'scenes[0].task.goal', /an object is no condition/],
+  ['no condition', goal('x'), 'scenes[0].task.goal', /"x" is not a valid condition.*when, figure, all/],
+  ['an empty condition', goal({}), 'scenes[0].task.goal', /an object is not a valid condition/],
   [
     'two in one',
     goal({ when: 'crashes', not: CRASH }),
@@ -55,17 +55,17 @@ const FORM: readonly Case[] = [
     'no such event',
     goal({ when: 'explodes' }),
     'scenes[0].task.goal.when',
-    /"explodes" is not one of the words/,
+    /"explodes" is not a valid value/,
   ],
   ['no duration', goal({ when: 'leaderless' }), 'scenes[0].task.goal.forMs', /missing/],
   [
     'an event with a duration',
     goal({ when: 'seated', forMs: 5 }),
     'scenes[0].task.goal.when',
-    /"seated" is not.*Write led/,
+    /"seated" is not.*Use led/,
   ],
-  ['an empty list', goal({ all: [] }), 'scenes[0].task.goal.all', /no conditions here/],
-  ['too deep', goal(nested(5)), 'scenes[0].task.goal.not.not.not.not', /too deep in one another/],
+  ['an empty list', goal({ all: [] }), 'scenes[0].task.goal.all', /too few conditions \(0\)/],
+  ['too deep', goal(nested(5)), 'scenes[0].task.goal.not.not.not.not', /nested too deeply/],
 ];
 
 const MEANING: readonly Case[] = [
@@ -86,39 +86,39 @@ const MEANING: readonly Case[] = [
     'a scenario of nothing',
     scene({ scenario: 5 }),
     'scenes[0].scenario',
-    /A scenario is an object in \{ \}, not 5/,
+    /A scenario must be a JSON object, not 5/,
   ],
-  ['twins', lesson(SCENE, SCENE), 'scenes[1].title', /Another scene is called "One" too/],
+  ['twins', lesson(SCENE, SCENE), 'scenes[1].title', /Another scene already has the title "One"/],
   ['no such scene', option({ see: 'Two' }), 'scenes[0].ask.options[0].see', /no scene "Two"/],
   [
     'a wait for the end',
     scene({ from: { not: CRASH } }),
     'scenes[0].from',
-    /only known when all is over/,
+    /only be evaluated at the end/,
   ],
   [
     'a wait for an upper bound',
     scene({ until: { figure: 'crashes', atMost: 1 } }),
     'scenes[0].until',
-    /only known when/,
+    /only be evaluated at the end/,
   ],
   [
     'something after the end',
     goal({ then: [{ not: CRASH }, CRASH] }),
     'scenes[0].task.goal.then[0]',
-    /nothing can come after it.*Put it last/,
+    /no step can follow it.*Make it the last step/,
   ],
   [
     'an end before the start',
     scene({ from: { atMs: 5 }, until: { atMs: 5 } }),
     'scenes[0].until',
-    /ends before it opens/,
+    /must end after it starts/,
   ],
   [
     'an instant after the end',
     scene({ scenario: { ...BULLY, untilMs: 100 }, until: { atMs: 200 } }),
     'scenes[0].until.atMs',
-    /over at 100 ms/,
+    /after the end of the run \(100 ms\)/,
   ],
   [
     'no such node',
@@ -136,13 +136,13 @@ const MEANING: readonly Case[] = [
     'a node for nobody',
     goal({ when: 'leaderless', forMs: 1, node: 'n1' }),
     'scenes[0].task.goal.node',
-    /about no single node/,
+    /does not take a node/,
   ],
   [
     'no type',
     goal({ when: 'delivered' }),
     'scenes[0].task.goal.type',
-    /does not say which message/,
+    /requires a message type/,
   ],
   [
     'no such message',
@@ -160,9 +160,9 @@ const MEANING: readonly Case[] = [
     'no such figure',
     goal({ figure: 'doubleCharges', atLeast: 1 }),
     'scenes[0].task.goal.figure',
-    /no figure "doubleCharges".*leaderlessMs/,
+    /no metric "doubleCharges".*leaderlessMs/,
   ],
-  ['a figure without a bound', goal({ figure: 'crashes' }), 'scenes[0].task.goal', /how large/],
+  ['a figure without a bound', goal({ figure: 'crashes' }), 'scenes[0].task.goal', /sets no bound/],
   [
     'an empty range',
     goal({ figure: 'crashes', atLeast: 2, atMost: 1 }),
@@ -173,19 +173,19 @@ const MEANING: readonly Case[] = [
     'no such figure in a text',
     scene({ say: 'It took {{timeMs}}.' }),
     'scenes[0].say',
-    /no figure "timeMs".*leader/,
+    /no metric "timeMs".*leader/,
   ],
   [
     'no such figure in what is said of a solved task',
     scene({ task: { text: 'x', goal: CRASH, done: '{{timeMs}}' } }),
     'scenes[0].task.done',
-    /no figure "timeMs"/,
+    /no metric "timeMs"/,
   ],
   [
     'a figure after the last scene',
     { ...scene({}), end: 'It took {{lengthMs}}.' },
     'end',
-    /no run after the last scene/,
+    /closing text has no run/,
   ],
 ];
 
@@ -293,10 +293,10 @@ it('reads keys of another case in a file, and names the nearest of one that is m
     },
   });
   expect(read.ok && read.notes?.map(({ problem, hint }) => `${problem} ${hint}`)).toEqual([
-    'The key "About" is read as "about". Write it so.',
-    'The key "Title" is read as "title". Write it so.',
-    'The key "saay" is not known. Did you mean "say"?',
-    'The key "Seed" is read as "seed". Write it so.',
+    'The key "About" was interpreted as "about". Correct the spelling.',
+    'The key "Title" was interpreted as "title". Correct the spelling.',
+    'Unknown key "saay". Did you mean "say"?',
+    'The key "Seed" was interpreted as "seed". Correct the spelling.',
   ]);
   expect(await readLesson(written, 'link')).toMatchObject({ ok: false });
 });

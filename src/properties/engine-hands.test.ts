@@ -244,7 +244,7 @@ describe('every new claim can fail', () => {
           ),
       }));
     const { found } = run(spec, deaf);
-    expect(found[0]?.why).toMatch(/^(message \d+|timer \w+) of n\d happens though \w+ are held/);
+    expect(found[0]?.why).toMatch(/^(message \d+|timer \w+) was processed on n\d while \w+ were on hold/);
   });
 
   it('E12 what is chosen does not wait for its due, or waits for longer', () => {
@@ -257,7 +257,7 @@ describe('every new claim can fail', () => {
     const rings = (step: Step): boolean => step.event.kind === 'timer' && step.node === 'n3';
     const hasty: Tamper = (step) =>
       rings(step) ? { ...step, event: { ...step.event, us: 2001 } } : step;
-    expect(foundBy('E12', spec, hasty)).toMatch(/was chosen and happens \d+(\.\d+)? ms before/);
+    expect(foundBy('E12', spec, hasty)).toMatch(/was released and processed \d+(\.\d+)? ms before/);
 
     // The chosen timer never rings: nothing of it is shown, and its node still has it armed.
     const armed = { part: 'raft', name: 'election', key: '', setUs: 0, dueUs: 150_000 };
@@ -273,7 +273,7 @@ describe('every new claim can fail', () => {
       const event = { ...step.event, kind: 'act', timer: null } as const;
       return rings(step) ? { ...step, event, effects: [], world } : { ...step, world };
     };
-    expect(foundBy('E12', spec, forgetful)).toMatch(/has not rung when it was due/);
+    expect(foundBy('E12', spec, forgetful)).toMatch(/did not fire when it was due/);
   });
 
   it('E11 a pause takes up what waited in the other order', () => {
@@ -296,8 +296,8 @@ describe('every new claim can fail', () => {
       );
       expect(run(spec, liar).found[0]?.why).toMatch(
         told === 'timers'
-          ? /handles a message before its timer election/
-          : /handles its timer election before \d+ messages/,
+          ? /handled a message before its election timer/
+          : /handled its election timer before \d+ waiting messages/,
       );
     }
   });
@@ -313,7 +313,7 @@ describe('every new claim can fail', () => {
       const stable = { ...step.before.stable, currentTerm: 1 };
       return { ...step, before: { ...step.before, stable } };
     };
-    expect(foundBy('E5', spec, kept)).toMatch(/from before its disk was emptied/);
+    expect(foundBy('E5', spec, kept)).toMatch(/from before its disk was wiped/);
   });
 
   it('E5 a command that forces no timer excuses none', () => {
@@ -324,7 +324,7 @@ describe('every new claim can fail', () => {
       const effects = step.effects.filter((effect) => effect.do !== 'setTimer');
       return armed ? step : { ...step, effects };
     };
-    expect(foundBy('E5', spec, unarmed)).toMatch(/which was not armed/);
+    expect(foundBy('E5', spec, unarmed)).toMatch(/had not been set/);
   });
 
   it('E2 delays follow the rules as they are set, and no others', () => {
@@ -332,7 +332,7 @@ describe('every new claim can fail', () => {
     const spec = specOf(raft, [slow]);
     expect(foundBy('E2', spec)).toBeNull();
     const deaf = misled('E2', (fact) => (fact.fact === 'rules' ? null : fact));
-    expect(run(spec, deaf).found[0]?.why).toMatch(/took 60000 us; its link takes 5000 to 15000/);
+    expect(run(spec, deaf).found[0]?.why).toMatch(/took 60000 µs, but the link delay is 5000 to 15000/);
   });
 
   it('E2 and E3 a message that is late by hand is no other’s excuse', () => {
@@ -342,7 +342,7 @@ describe('every new claim can fail', () => {
     ]);
     const blame: Tamper = (step) => ({ ...step, byHand: false });
     expect(foundBy('E2', spec)).toBeNull();
-    expect(foundBy('E2', spec, blame)).toMatch(/its link takes/);
+    expect(foundBy('E2', spec, blame)).toMatch(/the link delay is/);
     expect(foundBy('E3', spec)).toBeNull();
   });
 
@@ -356,6 +356,6 @@ describe('every new claim can fail', () => {
     const told = misled('E6', (fact) =>
       fact.fact === 'rules' ? { ...fact, rules: { fifo: true } } : fact,
     );
-    expect(run(ordered, told).found[0]?.why).toMatch(/^on n\d>n\d, message \d+ comes after/);
+    expect(run(ordered, told).found[0]?.why).toMatch(/^message \d+ was delivered after .* on the link n\d>n\d/);
   });
 });

@@ -168,13 +168,13 @@ describe('every checker can fail', () => {
       'E1 time goes back',
       'E1',
       once(after(100_000, is('deliver')), (step) => withEvent(step, { us: 5 })),
-      /time went back/,
+      /time moved backward/,
     ],
     [
       'E1 an event is missing',
       'E1',
       once(after(100_000, is('timer')), (step) => withEvent(step, { number: 1_000_000 })),
-      /comes where/,
+      /occurred when event \d+ was expected/,
     ],
     [
       'E2 a message nobody sent',
@@ -186,25 +186,25 @@ describe('every checker can fail', () => {
       'E2 another message under its number',
       'E2',
       once(is('deliver'), (step) => ({ ...step, from: step.node })),
-      /not the one that was sent/,
+      /differs from the message that was sent/,
     ],
     [
       'E2 it was too fast',
       'E2',
       once(is('deliver'), (step) => withEvent(step, { us: step.event.us - 50_000 })),
-      /its link takes 1000 to 40000 us/,
+      /the link delay is 1000 to 40000 µs/,
     ],
     [
       'E2 it was too slow',
       'E2',
       once(is('deliver'), (step) => withEvent(step, { us: step.event.us + 40_000 })),
-      /its link takes/,
+      /the link delay is/,
     ],
     [
       'E3 a delivery is never told: the message vanishes',
       'E3',
       once(is('deliver'), (step) => withEvent(step, { kind: 'timer', message: null })),
-      /has vanished/,
+      /is unaccounted for/,
     ],
     [
       'E3 a send is not shown',
@@ -213,25 +213,25 @@ describe('every checker can fail', () => {
         (step) => step.effects.some((effect) => effect.do === 'send'),
         (step) => ({ ...step, effects: step.effects.filter((effect) => effect.do !== 'send') }),
       ),
-      /the event counts sends/,
+      /the event records sends/,
     ],
     [
       'E4 across a cut',
       'E4',
       once(is('deliver'), (step) => withWorld(step, { linked: () => false })),
-      /crosses the cut/,
+      /crossed the link .* while it was down/,
     ],
     [
       'E4 to a node that is down',
       'E4',
       once(is('deliver'), (step) => withNode(step, { up: false })),
-      /is down and handles/,
+      /handled a message while it was down/,
     ],
     [
       'E4 to a node that is paused',
       'E4',
       once(is('deliver'), (step) => withNode(step, { paused: true })),
-      /is paused and handles/,
+      /handled a .* while it was paused/,
     ],
     [
       'E5 a timer of an earlier life',
@@ -241,7 +241,7 @@ describe('every checker can fail', () => {
         step.node !== null && step.world.node(step.node).incarnation > 1
           ? { ...step, effects: step.effects.filter((effect) => effect.do !== 'setTimer') }
           : step,
-      /which was not armed/,
+      /had not been set/,
     ],
     [
       'E5 the disk forgets',
@@ -250,7 +250,7 @@ describe('every checker can fail', () => {
         ...step,
         before: { ...step.before, stable: { ...step.before?.stable, currentTerm: 99 } },
       })),
-      /other durable state/,
+      /durable state that differs/,
     ],
     [
       'E5 memory survives',
@@ -271,7 +271,7 @@ describe('every checker can fail', () => {
         ),
         (step) => withNode(step, { durable: {} }),
       ),
-      /though no write has ended/,
+      /although no write had completed/,
     ],
   ])('%s', (_, id, tamper, why) => {
     expect(foundBy(id, (step) => step)).toBeNull();
@@ -299,7 +299,7 @@ describe('every checker can fail', () => {
     };
 
     expect(check(steps)).toEqual([]);
-    expect(check(swapped)[0]).toMatch(/was due at the same instant but planned later/);
+    expect(check(swapped)[0]).toMatch(/was due at the same instant but scheduled later/);
   });
 
   it('E6 an ordered link delivers out of order', () => {
@@ -308,14 +308,14 @@ describe('every checker can fail', () => {
     const claimsOrder = { ...factsOf(spec), keepsOrder: () => true };
     const { found } = run(spec, [property?.start(claimsOrder) as Checker], (step) => step);
 
-    expect(found[0]?.why).toMatch(/^on n\d>n\d, message \d+ comes after message \d+$/);
+    expect(found[0]?.why).toMatch(/^message \d+ was delivered after message \d+ on the link n\d>n\d$/);
   });
 
   it('E11 a paused node works, or loses what it holds', () => {
     const isPaused = (step: Step): boolean =>
       step.node !== null && step.world.node(step.node).paused;
     const works = once(isPaused, (step) => ({ ...step, before: { stable: {} } }));
-    expect(foundBy('E11', works())).toMatch(/is paused and handles/);
+    expect(foundBy('E11', works())).toMatch(/handled a .* while it was paused/);
 
     let arrivals = 0;
     const loses = (step: Step): Step => {
@@ -323,7 +323,7 @@ describe('every checker can fail', () => {
       arrivals += 1;
       return arrivals < 2 ? step : withNode(step, { inbox: 0 });
     };
-    expect(foundBy('E11', loses)).toMatch(/the inbox of paused n\d fell from \d+ to 0/);
+    expect(foundBy('E11', loses)).toMatch(/the inbox of n\d shrank from \d+ to 0 while the node was paused/);
     expect(foundBy('E11', (step) => step)).toBeNull();
   });
 });

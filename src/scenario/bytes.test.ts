@@ -31,8 +31,8 @@ describe('a file', () => {
       problems: [
         {
           path: 'line 2',
-          problem: 'It is no text in UTF-8: it has the byte C9, as in an old code page.',
-          hint: 'Save it as plain text in UTF-8.',
+          problem: 'The file is not valid UTF-8 (byte 0xC9). It may use a legacy encoding.',
+          hint: 'Save the file as UTF-8 plain text.',
         },
       ],
     });
@@ -41,7 +41,7 @@ describe('a file', () => {
   it('that is no text is called so', () => {
     const picture = Uint8Array.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0, 0, 0x0d]);
     expect(textIn(picture)).toMatchObject({
-      problems: [{ problem: 'It is no text, but a file of another kind.' }],
+      problems: [{ problem: 'This is not a text file.' }],
     });
   });
 });

@@ -36,14 +36,14 @@ describe('parseFile', () => {
   it('says line and column of what is no JSON', () => {
     const result = parseFile('{\n  "v": 2,\n  "nodes": 5,,\n}');
     expect(result.ok ? '' : result.problems[0]?.problem).toBe(
-      'Not valid JSON at line 3, column 14: A key in double quotes is missing.',
+      'Invalid JSON at line 3, column 14: Expected a key in double quotes.',
     );
   });
 
   it('says so when it is given a picture or a page', () => {
     expect(parseFile('\u0089PNG\r\n\u001a\n')).toMatchObject({ ok: false });
     expect(parseFile('<!doctype html><title>x</title>')).toMatchObject({
-      problems: [{ problem: 'Not valid JSON at line 1, column 1: A value is missing before "<".' }],
+      problems: [{ problem: 'Invalid JSON at line 1, column 1: Expected a value, but found "<".' }],
     });
   });
 });

@@ -77,7 +77,7 @@ export function listOf<T>(item: Field<T>, min: number, max: number, what: string
     if (!Array.isArray(value)) {
       return say(`Expected a list of ${what}, but found ${quote(value)}.`, 'Put the items in square brackets.');
     }
-    if (value.length < min) return say(`The list of ${what} is empty.`, `Add at least ${min}.`);
+    if (value.length < min) return say(`There are too few ${what} (${value.length}).`, `Provide at least ${min}.`);
     if (value.length > max) {
       return say(`There are too many ${what} (${value.length}).`, `Use at most ${max}.`);
     }

@@ -47,12 +47,12 @@ describe('the address of a frame', () => {
   });
 
   it('says what is wrong and what to write', () => {
-    expect(problemOf('')).toContain('press Share');
+    expect(problemOf('')).toContain('select Share');
     expect(problemOf(`${LINK}&theme=pink`)).toBe(
-      'theme is "pink". Write theme=light, theme=dark or theme=auto.',
+      '"pink" is not a valid value for "theme". Use theme=light, theme=dark or theme=auto.',
     );
     expect(problemOf(`${LINK}&from=soon`)).toContain('a time in ms');
-    expect(problemOf(`${LINK}&from=9&to=5`)).toContain('end before it begins');
+    expect(problemOf(`${LINK}&from=9&to=5`)).toContain('later than the start time');
     expect(problemOf(`${LINK}&loop=maybe`)).toContain('loop=yes or loop=no');
   });
 });

@@ -32,13 +32,13 @@ describe('a scenario', () => {
     const report = JSON.stringify({ scenario, algorithm: 'raft', seed: '1', events: 3 });
     expect(await opened(report)).toEqual({
       scenario,
-      notes: ['This is a report; the scenario in it is opened.'],
+      notes: ['This file is a report, so the scenario it contains was opened.'],
     });
   });
 
   it('is asked for where a report has several', async () => {
     expect(await opened(JSON.stringify({ over: 'nodes', points: [{ scenario }] }))).toEqual([
-      'This is a report on several scenarios. Copy one of them out of it.',
+      'This report contains several scenarios. Copy one of the scenarios into a separate file.',
     ]);
   });
 
@@ -49,17 +49,17 @@ describe('a scenario', () => {
 });
 
 it.each([
-  ['{"atMs": 1,000, "do": 1}', 'column 12: A number cannot have a comma inside. Write 1000, not'],
-  ['[[1,000]]', 'column 6: A number cannot begin with 0. Write 1000, not 1,000.'],
-  ['{v: 2}', 'column 2: A key in double quotes is missing. Write "v" with its quotes.'],
-  ['{“v”: 2}', 'column 2: JSON does not know the quote “. Write straight double quotes: "'],
-  ['{"v": \'x\'}', "column 7: JSON does not know the quote '. Write straight double quotes"],
-  ['{"v": True}', 'column 7: "True" has capital letters. Write true.'],
-  ['{"v": NaN}', 'column 7: JSON has no NaN. Write a number, or leave this key out.'],
-  ['{"v": leader}', 'column 7: A value is missing before "l". Text has quotes: "leader".'],
-  ['{"v": 2 /* so }', 'column 9: A comment that begins here never ends.'],
-  ['/* so', 'column 1: A comment that begins here never ends.'],
-  ['{"v": 2,,}', 'column 9: A key in double quotes is missing.'],
+  ['{"atMs": 1,000, "do": 1}', 'column 12: A number cannot contain a comma. Write 1000, not'],
+  ['[[1,000]]', 'column 6: A number cannot have a leading zero. Omit leading zeros and thousands separators: 1000, not 1,000.'],
+  ['{v: 2}', 'column 2: Expected a key in double quotes. Put the key in double quotes: "v".'],
+  ['{“v”: 2}', 'column 2: The quotation mark “ is not allowed in JSON. Use straight double quotes (").'],
+  ['{"v": \'x\'}', "column 7: The quotation mark ' is not allowed in JSON. Use straight double quotes"],
+  ['{"v": True}', 'column 7: "True" must be lowercase. Use true.'],
+  ['{"v": NaN}', 'column 7: JSON does not support NaN. Use a number, or omit this key.'],
+  ['{"v": leader}', 'column 7: Expected a value, but found "l". Put strings in double quotes: "leader".'],
+  ['{"v": 2 /* so }', 'column 9: Unterminated comment.'],
+  ['/* so', 'column 1: Unterminated comment.'],
+  ['{"v": 2,,}', 'column 9: Expected a key in double quotes.'],
 ])('what cannot be read is named by its cause: %s', (text, said) => {
   const read = parseFile(text);
   const { problem = '', hint = '' } = (read.ok ? undefined : read.problems[0]) ?? {};
@@ -69,6 +69,6 @@ it.each([
 it('a place is told as it is in the text that was copied', () => {
   const read = parseFile('Look:\n```json\n{\n  "v": 2;\n}\n```\n');
   expect(read).toMatchObject({
-    problems: [{ problem: 'Not valid JSON at line 4, column 9: A comma or } is missing.' }],
+    problems: [{ problem: 'Invalid JSON at line 4, column 9: Expected a comma or }.' }],
   });
 });

@@ -115,7 +115,7 @@ describe('length', () => {
   it('says from 2,000 characters on that a file is safer', () => {
     const link = encodeLink({ scenario: { ...SMALL, commands: commands(350) }, made: MADE });
     expect(link.ok && link.value.length).toBeGreaterThan(2000);
-    expect(link.ok && link.notes?.[0]?.hint).toBe('A file is safer.');
+    expect(link.ok && link.notes?.[0]?.hint).toBe('Sharing a file is more reliable.');
     expect(encodeLink(FRAME)).not.toHaveProperty('notes');
   });
 
@@ -145,62 +145,62 @@ describe('a broken link', () => {
 
   it('says that there is no scenario in the address', () => {
     for (const address of ['', '#', '#s=', '#x=abc', 'https://example.org/', 's=abc']) {
-      expect(problemOf(address)).toMatch(/^link: This address holds no scenario\./);
+      expect(problemOf(address)).toMatch(/^link: This URL does not contain a scenario\./);
     }
   });
 
   it('says which character cannot stand there', () => {
     expect(problemOf(`${link.slice(0, 10)}!${link.slice(11)}`)).toMatch(
-      /^link: Character 11 of the link cannot stand there\. Copy the whole link again/,
+      /^link: The link has an invalid character at position 11\. Copy the entire link again/,
     );
   });
 
   it('says that it is longer than what is read', () => {
-    expect(problemOf(LINK_PREFIX + 'A'.repeat(32_768))).toMatch(/32771 characters; at most 32768/);
+    expect(problemOf(LINK_PREFIX + 'A'.repeat(32_768))).toMatch(/32771 characters long, but the limit is 32768/);
   });
 
   it('says that it is damaged', () => {
-    expect(problemOf(`${LINK_PREFIX}AAAA`)).toMatch(/^link: The link is damaged/);
-    expect(problemOf(`${LINK_PREFIX}____`)).toMatch(/^link: The link is damaged/);
+    expect(problemOf(`${LINK_PREFIX}AAAA`)).toMatch(/^link: The link is corrupted/);
+    expect(problemOf(`${LINK_PREFIX}____`)).toMatch(/^link: The link is corrupted/);
   });
 
   it('stops a bomb while it unpacks', () => {
     for (const size of [300_000, 1 << 20, 20 << 20]) {
       const bomb = linkOf(Buffer.alloc(size, 0x20));
       expect(bomb.length).toBeLessThan(32_768);
-      expect(problemOf(bomb)).toMatch(/^link: The link unpacks to more than 256 KiB\./);
+      expect(problemOf(bomb)).toMatch(/^link: The data in the link exceeds 256 KiB when decompressed\./);
     }
   });
 
   it('says that bytes are no text', () => {
     expect(problemOf(linkOf(Uint8Array.from([0x22, 0xff, 0x22])))).toMatch(
-      /^link: Byte 2 inside the link is no text\./,
+      /^link: The data in the link is not valid UTF-8 \(byte 2\)\./,
     );
   });
 
   it('says where the JSON breaks', () => {
-    expect(problemOf(linkOf('{"scenario":'))).toMatch(/^link: Not valid JSON at line 1, column 13/);
-    expect(problemOf(linkOf('['.repeat(100_000)))).toMatch(/Nested deeper than 16 levels/);
-    expect(problemOf(linkOf('{"made":1,"made":2}'))).toMatch(/^made: This key stands here twice/);
+    expect(problemOf(linkOf('{"scenario":'))).toMatch(/^link: Invalid JSON at line 1, column 13/);
+    expect(problemOf(linkOf('['.repeat(100_000)))).toMatch(/The data is nested more than 16 levels deep/);
+    expect(problemOf(linkOf('{"made":1,"made":2}'))).toMatch(/^made: Duplicate key/);
     expect(problemOf(linkOf('{"__proto__":{"a":1}}'))).toMatch(/"__proto__" is not allowed/);
   });
 
   it('says what the content lacks', () => {
     const link = (value: unknown) => linkOf(JSON.stringify(value));
-    expect(problemOf(link(7))).toMatch(/^: This must be an object/);
+    expect(problemOf(link(7))).toMatch(/^: Expected an object/);
     expect(problemOf(link({ scenario: SMALL }))).toMatch(/^made: /);
     expect(problemOf(link({ ...FRAME, at: { event: -1, hash: 'x' } }))).toMatch(/^at\.event: /);
-    expect(problemOf(link({ ...FRAME, more: 1 }))).toMatch(/^more: The key "more" is not known/);
-    expect(problemOf(link({ made: MADE }))).toMatch(/^scenario: This is missing/);
-    expect(problemOf(link({ made: MADE, scenario: {} }))).toMatch(/^algorithm: The algorithm is/);
+    expect(problemOf(link({ ...FRAME, more: 1 }))).toMatch(/^more: Unknown key "more"/);
+    expect(problemOf(link({ made: MADE }))).toMatch(/^scenario: A required key is missing/);
+    expect(problemOf(link({ made: MADE, scenario: {} }))).toMatch(/^algorithm: The scenario does not specify/);
     const other = { ...SMALL, algorithm: 'paxos2' };
     expect(problemOf(link({ made: MADE, scenario: other }))).toMatch(
-      /^algorithm: There is no algorithm "paxos2"\. Write toy or bare\./,
+      /^algorithm: Unknown algorithm "paxos2"\. Use toy or bare\./,
     );
     const newer = { ...SMALL, v: 3 };
     expect(problemOf(link({ made: MADE, scenario: newer }))).toMatch(/^v: .*newer.*Reload/);
     const odd = { ...SMALL, colour: 'red' };
-    expect(problemOf(link({ made: MADE, scenario: odd }))).toMatch(/^colour: The key "colour"/);
+    expect(problemOf(link({ made: MADE, scenario: odd }))).toMatch(/^colour: Unknown key "colour"/);
   });
 
   it('reads numbers that JSON lets grow beyond all bounds', () => {

@@ -179,7 +179,7 @@ describe('what a file or a clipboard holds', () => {
       made: { engine: 1, algorithm: 1 },
     });
     const two = await loadText(`${link}\n${other.ok && other.value}`);
-    expect(two).toMatchObject({ ok: true, notes: [{ problem: expect.stringMatching(/other/) }] });
+    expect(two).toMatchObject({ ok: true, notes: [{ problem: expect.stringMatching(/several links/) }] });
     expect(await loadText(`${link} ${link}`)).not.toHaveProperty('notes');
   });
 
@@ -187,7 +187,7 @@ describe('what a file or a clipboard holds', () => {
     const damaged = await loadText(`Hello,\nhere it is: https://example.org/${link.slice(0, 90)}.`);
     expect(damaged).toMatchObject({
       ok: false,
-      problems: [{ path: 'line 2, link', problem: 'The link is damaged, or its end is missing.' }],
+      problems: [{ path: 'line 2, link', problem: 'The link is corrupted or truncated.' }],
     });
   });
 });

@@ -61,7 +61,7 @@ describe('schema migrations', () => {
 
   it('refuse where a step is missing rather than guess', () => {
     expect(migrateSchema({ v: 1 }, CHAIN.slice(1), 3)).toMatchObject({
-      problems: [{ problem: 'Version 1 is unknown.' }],
+      problems: [{ problem: 'Format version 1 is not supported.' }],
     });
   });
 });

@@ -56,13 +56,13 @@ describe('nodes beside the candidates', () => {
       'commands[0].node: There is no node "c3".',
     ]);
     expect(problemsOf({ initial: { leader: 'c1' } })).toEqual([
-      'initial.leader: c1 can never lead.',
+      'initial.leader: c1 cannot become the leader.',
     ]);
     expect(problemsOf({ nodes: [{ id: 'c1' }, { id: 'n2' }] })).toEqual([
-      'nodes: A node is called c1, as is one that the algorithm brings along.',
+      'nodes: The ID c1 is already used by a node that the algorithm adds.',
     ]);
     expect(problemsOf({ nodes: 40, params: { clients: 15 } })).toEqual([
-      'nodes: These are 55 nodes, with those that the algorithm brings along.',
+      'nodes: The scenario has 55 nodes, including those added by the algorithm.',
     ]);
   });
 

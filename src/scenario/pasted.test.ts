@@ -148,11 +148,11 @@ describe('what is no whole link', () => {
   });
 
   it('is told as damaged, not as having a full stop in it', () => {
-    expect(problemIn(`See (${ADDRESS.slice(0, -20)}).`)).toMatch(/damaged, or its end is missing/);
+    expect(problemIn(`See (${ADDRESS.slice(0, -20)}).`)).toMatch(/corrupted or truncated/);
     expect(problemIn(`${ADDRESS.slice(0, 60)}*${ADDRESS.slice(61)}`)).toMatch(
-      /^Character 39 of the link cannot stand there/,
+      /^The link has an invalid character at position 39/,
     );
-    expect(problemIn(`${HOST}#s=`)).toMatch(/holds no scenario/);
+    expect(problemIn(`${HOST}#s=`)).toMatch(/does not contain a scenario/);
     expect(problemIn(`${HOST}#s=${'A'.repeat(40_000)}`)).toMatch(/40003 characters/);
   });
 });

@@ -53,7 +53,7 @@ describe('paths and lists', () => {
   it('lists a few words and says that there are more', () => {
     expect(oneOf(['a'])).toBe('a');
     expect(oneOf(['a', 'b', 'c'])).toBe('a, b or c');
-    expect(oneOf([...'abcdefghij'])).toBe('a, b, c, d, e, f, g, h and others');
+    expect(oneOf([...'abcdefghij'])).toBe('a, b, c, d, e, f, g, h, among others');
     expect(oneOf([])).toBe('');
   });
 });

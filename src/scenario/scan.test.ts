@@ -39,7 +39,7 @@ describe('scanJson', { timeout: timeoutOf(RUNS.numRuns) }, () => {
         const text = pieces.join('');
         const problem = scanJson(text);
         // The scan refuses one thing more than the grammar: a key given twice.
-        if (problem?.problem.startsWith('This key stands here twice') !== true) {
+        if (problem?.problem.startsWith('Duplicate key') !== true) {
           expect(problem === null).toBe(parses(text));
         }
       }),
@@ -48,26 +48,26 @@ describe('scanJson', { timeout: timeoutOf(RUNS.numRuns) }, () => {
   });
 
   it.each([
-    ['{"a": 1,}', 'line 1, column 9: A key in double quotes is missing.'],
-    ['{"a" 1}', 'line 1, column 6: A key must be followed by a colon.'],
-    ['{"a": 1 "b": 2}', 'line 1, column 9: A comma or } is missing.'],
-    ['[1 2]', 'line 1, column 4: A comma or ] is missing.'],
-    ['{\n  "a": tru\n}', 'line 2, column 8: A value is missing before "t".'],
-    ['[1]\n\nx', 'line 3, column 1: There is text after the end of the document.'],
-    ['["abc', 'line 1, column 2: A text that begins here never ends.'],
-    ['["a\nb"]', 'line 1, column 4: A line break or control character inside a text.'],
-    ['["\\x"]', 'line 1, column 3: This is not an escape.'],
-    ['[-]', 'line 1, column 2: This is not a number.'],
-    ['[', 'line 1, column 2: The text ends too early.'],
-    ['', 'line 1, column 1: The text ends too early.'],
+    ['{"a": 1,}', 'line 1, column 9: Expected a key in double quotes.'],
+    ['{"a" 1}', 'line 1, column 6: Expected a colon after the key.'],
+    ['{"a": 1 "b": 2}', 'line 1, column 9: Expected a comma or }.'],
+    ['[1 2]', 'line 1, column 4: Expected a comma or ].'],
+    ['{\n  "a": tru\n}', 'line 2, column 8: Expected a value, but found "t".'],
+    ['[1]\n\nx', 'line 3, column 1: Unexpected text after the end of the document.'],
+    ['["abc', 'line 1, column 2: Unterminated string.'],
+    ['["a\nb"]', 'line 1, column 4: A string cannot contain a line break or control character.'],
+    ['["\\x"]', 'line 1, column 3: Expected a valid escape sequence.'],
+    ['[-]', 'line 1, column 2: Expected a number.'],
+    ['[', 'line 1, column 2: Unexpected end of input.'],
+    ['', 'line 1, column 1: Unexpected end of input.'],
   ])('%j', (text, said) => {
-    expect(scanJson(text)?.problem).toBe(`Not valid JSON at ${said}`);
+    expect(scanJson(text)?.problem).toBe(`Invalid JSON at ${said}`);
   });
 
   it('names the key that stands twice, however it is written', () => {
     expect(scanJson('{"list": [1, {"a": 1, "\\u0061": 2}]}')).toMatchObject({
       path: 'list[1].a',
-      problem: 'This key stands here twice. (line 1, column 31)',
+      problem: 'Duplicate key. (line 1, column 31)',
     });
   });
 
@@ -80,14 +80,14 @@ describe('scanJson', { timeout: timeoutOf(RUNS.numRuns) }, () => {
   it('stops at 16 levels, 10,000 items and 5,000 keys', () => {
     const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
     expect(scanJson(nested(16))).toBeNull();
-    expect(scanJson(nested(17))?.problem).toMatch(/^Nested deeper than 16 levels/);
-    expect(scanJson('['.repeat(1_000_000))?.problem).toMatch(/^Nested deeper than 16 levels/);
+    expect(scanJson(nested(17))?.problem).toMatch(/^The data is nested more than 16 levels deep/);
+    expect(scanJson('['.repeat(1_000_000))?.problem).toMatch(/^The data is nested more than 16 levels deep/);
     const list = (items: number) => JSON.stringify(new Array<number>(items).fill(0));
     expect(scanJson(list(10_000))).toBeNull();
     expect(scanJson(`{"a":${list(10_001)}}`)).toMatchObject({ path: 'a' });
     const keys = (count: number) =>
       `{${Array.from({ length: count }, (_, index) => `"k${index}":0`).join()}}`;
     expect(scanJson(keys(5000))).toBeNull();
-    expect(scanJson(keys(5001))?.problem).toMatch(/^More than 5000 keys/);
+    expect(scanJson(keys(5001))?.problem).toMatch(/^The object has more than 5000 keys/);
   });
 });

@@ -201,15 +201,15 @@ describe('what it refuses', () => {
     const plain = { ...SMALL, algorithm: 'bare' };
     const seated = { ...plain, initial: { leader: 'n1' } };
     expect(problemsOf(seated, bare)).toMatchObject([
-      { path: 'initial', problem: 'bare cannot start with a leader or logs.' },
+      { path: 'initial', problem: 'bare does not support an initial leader or initial logs.' },
     ]);
     expect(problemsOf({ ...plain, initial: { timers: 'random' } }, bare)).toEqual([]);
     const request = { atMs: 1, do: 'request', node: 'n1', op: { get: 'x' } };
     expect(problemsOf({ ...plain, commands: [request] }, bare)).toMatchObject([
-      { path: 'commands[0]', problem: 'bare takes no requests.' },
+      { path: 'commands[0]', problem: 'bare does not handle client requests.' },
     ]);
     expect(problemsOf({ ...plain, params: { variant: 'x' } }, bare)).toMatchObject([
-      { path: 'params.variant', hint: 'It has none; remove this.' },
+      { path: 'params.variant', hint: 'Remove this parameter.' },
     ]);
   });
 });
@@ -221,11 +221,11 @@ describe('algorithmOf', () => {
   });
 
   it.each([
-    ['no object', 'toy', '', /A scenario is an object/],
-    ['none', {}, 'algorithm', /The algorithm is missing/],
-    ['an unknown one', { algorithm: 'tao' }, 'algorithm', /no algorithm "tao"/],
-    ['no text', { algorithm: 7 }, 'algorithm', /no algorithm 7/],
-    ['an inherited one', Object.create({ algorithm: 'toy' }), 'algorithm', /is missing/],
+    ['no object', 'toy', '', /A scenario must be a JSON object/],
+    ['none', {}, 'algorithm', /does not specify an algorithm/],
+    ['an unknown one', { algorithm: 'tao' }, 'algorithm', /Unknown algorithm "tao"/],
+    ['no text', { algorithm: 7 }, 'algorithm', /Unknown algorithm 7/],
+    ['an inherited one', Object.create({ algorithm: 'toy' }), 'algorithm', /does not specify an algorithm/],
   ])('refuses %s', (_, document: unknown, path, words) => {
     const result = algorithmOf(document, known);
     expect(result.ok ? [] : result.problems).toMatchObject([{ path }]);

@@ -42,11 +42,11 @@ describe('keys', () => {
       ],
     });
     expect(said).toEqual([
-      'commands[0].atms: The key "atms" is read as "atMs". Write it so.',
-      'commands[0].oneway: The key "oneway" is read as "oneWay". Write it so.',
-      'commands[1].forms: The key "forms" is read as "forMs". Write it so.',
-      'params.heartbeatMS: The key "heartbeatMS" is read as "heartbeatMs". Write it so.',
-      'commands[2].params.HeartbeatMs: The key "HeartbeatMs" is read as "heartbeatMs". Write it so.',
+      'commands[0].atms: The key "atms" was interpreted as "atMs". Correct the spelling.',
+      'commands[0].oneway: The key "oneway" was interpreted as "oneWay". Correct the spelling.',
+      'commands[1].forms: The key "forms" was interpreted as "forMs". Correct the spelling.',
+      'params.heartbeatMS: The key "heartbeatMS" was interpreted as "heartbeatMs". Correct the spelling.',
+      'commands[2].params.HeartbeatMs: The key "HeartbeatMs" was interpreted as "heartbeatMs". Correct the spelling.',
     ]);
   });
 
@@ -54,16 +54,16 @@ describe('keys', () => {
     const { scenario, said } = await read({ ...RAFT, network: { delaysMs: [50, 60] }, tint: 1 });
     expect(scenario).toEqual({ ...RAFT, network: {} });
     expect(said).toEqual([
-      'network.delaysMs: The key "delaysMs" is not known. Did you mean "delayMs"?',
-      'tint: The key "tint" is not known. Look for a spelling mistake, or remove it.',
+      'network.delaysMs: Unknown key "delaysMs". Did you mean "delayMs"?',
+      'tint: Unknown key "tint". Check the spelling, or remove the key.',
     ]);
   });
 
   it('that are missing are refused beside the one that was misspelt', async () => {
     const { said } = await read({ ...RAFT, commands: [{ attMs: 5, do: 'heal' }] });
     expect(said).toEqual([
-      'commands[0].atMs: This is missing. Add it, or compare with a saved one.',
-      'commands[0].attMs: The key "attMs" is not known. Did you mean "atMs"?',
+      'commands[0].atMs: A required key is missing. Add this key. A file saved by Conclave shows the expected format.',
+      'commands[0].attMs: Unknown key "attMs". Did you mean "atMs"?',
     ]);
   });
 
@@ -71,7 +71,7 @@ describe('keys', () => {
     expect((await read({ ...RAFT, Seed: '8', seed: '7' })).scenario?.seed).toBe('7');
     const { scenario, said } = await read({ ...RAFT, Notes: { by: 'Ada' } });
     expect(scenario).toEqual(RAFT);
-    expect(said).toEqual(['Notes: The key "Notes" is not known. Did you mean "notes"?']);
+    expect(said).toEqual(['Notes: Unknown key "Notes". Did you mean "notes"?']);
   });
 });
 
@@ -111,7 +111,7 @@ describe('names', () => {
     const nodes = [{ id: 'alpha' }, { id: 'gamma' }];
     const { said } = await read({ ...command({ do: 'crash', node: 'gama' }), nodes });
     expect(said).toEqual([
-      'commands[0].node: There is no node "gama". Did you mean "gamma"? The nodes are alpha or gamma.',
+      'commands[0].node: There is no node "gama". Did you mean "gamma"? Use alpha or gamma.',
     ]);
     expect((await read(command({ do: 'crush', node: 'n1' }))).said[0]).toMatch(/mean "crash"\?/);
     expect((await read({ ...RAFT, algorithm: 'raaft' })).said[0]).toMatch(/mean "raft"\?/);

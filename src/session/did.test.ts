@@ -27,48 +27,48 @@ const NODES: readonly (readonly [Given, string])[] = [
   [{ atMs: 10, do: 'request', node: 'n1', op: { put: ['x', '1'] } }, 'n1 asked to put x = 1'],
   [{ atMs: 20, do: 'request', node: 'n1', op: { get: 'x' } }, 'n1 asked to get x'],
   [{ atMs: 100, do: 'crash', node: ['n2', 'n3'] }, 'n2, n3 crashed'],
-  [{ atMs: 110, do: 'wipe', node: 'n2' }, 'disk of n2 emptied; down now'],
+  [{ atMs: 110, do: 'wipe', node: 'n2' }, 'n2 down with disk wiped'],
   [{ atMs: 120, do: 'restart', node: ['n2', 'n3'] }, 'n2, n3 restarted'],
   [
     { atMs: 200, do: 'pause', node: 'n3', forMs: 800 },
-    'n3 paused for 800 ms; its timers first on resume',
+    'n3 paused for 800 ms (timers are handled first on resume)',
   ],
   [
     { atMs: 201, do: 'pause', node: 'n4', resumeFirst: 'messages' },
-    'n4 paused until resumed; its messages first on resume',
+    'n4 paused until resumed (messages are handled first on resume)',
   ],
   [{ atMs: 300, do: 'resume', node: 'n4' }, 'n4 resumed'],
   [
     { atMs: 310, do: 'clock', node: 'n5', ppm: -500, jumpMs: 20 },
-    'clock of n5 now runs 500 ppm slow and jumped 20 ms ahead',
+    'clock of n5 now runs 500 ppm slow and jumped 20 ms forward',
   ],
-  [{ atMs: 320, do: 'clock', node: ['n4', 'n5'], ppm: 0 }, 'clock of n4, n5 now runs true'],
-  [{ atMs: 330, do: 'clock', node: 'n5', jumpMs: -1.5 }, 'clock of n5 jumped 1.5 ms back'],
-  [{ atMs: 340, do: 'timeout', node: 'n4' }, 'suspicion timer of n4 made to ring'],
+  [{ atMs: 320, do: 'clock', node: ['n4', 'n5'], ppm: 0 }, 'clock of n4, n5 now runs at the normal rate'],
+  [{ atMs: 330, do: 'clock', node: 'n5', jumpMs: -1.5 }, 'clock of n5 jumped 1.5 ms backward'],
+  [{ atMs: 340, do: 'timeout', node: 'n4' }, 'failure detection timer on n4 fired manually'],
   [
     { atMs: 350, do: 'timeout', node: 'n5', timer: 'heartbeat' },
-    'heartbeat timer of n5 made to ring',
+    'heartbeat timer on n5 fired manually',
   ],
 ];
 
 const LINKS: readonly (readonly [Given, string])[] = [
   [
     { atMs: 100, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
-    'network split: n1, n2 | n3, n4, n5',
+    'network partitioned: n1, n2 | n3, n4, n5',
   ],
-  [{ atMs: 110, do: 'heal' }, 'every link joined'],
+  [{ atMs: 110, do: 'heal' }, 'network healed'],
   [
     { atMs: 120, do: 'cut', from: 'n1', to: ['n2', 'n3'], oneWay: true },
-    'links cut: n1 to n2, n3, one way',
+    'links cut: n1 to n2, n3 (one way)',
   ],
-  [{ atMs: 130, do: 'join', from: 'n1', to: 'n2' }, 'links joined: n1 to n2'],
+  [{ atMs: 130, do: 'join', from: 'n1', to: 'n2' }, 'links restored: n1 to n2'],
   [
     { atMs: 140, do: 'block', types: ['RequestVote'], from: 'n1', to: 'n2' },
     'RequestVote from n1 to n2 blocked',
   ],
   [
     { atMs: 150, do: 'unblock', types: ['RequestVote'], from: 'n1', to: 'n2' },
-    'RequestVote from n1 to n2 let through again',
+    'RequestVote from n1 to n2 unblocked',
   ],
   [
     {
@@ -76,11 +76,11 @@ const LINKS: readonly (readonly [Given, string])[] = [
       do: 'set',
       network: { delayMs: [20, 30], loss: 0.2, duplicate: 0.015, fifo: true },
     },
-    'all links from now on: delay 20 to 30 ms, loss 20 %, duplicates 1.5 %, order kept',
+    'settings changed on all links: delay 20 to 30 ms, loss 20%, duplication 1.5%, in-order delivery',
   ],
   [
     { atMs: 170, do: 'set', link: { from: 'n1', to: 'n2', oneWay: true, fifo: false } },
-    'links from n1 to n2, one way, from now on: order not kept',
+    'settings changed on links from n1 to n2 (one way): reordering allowed',
   ],
   [
     {
@@ -88,33 +88,33 @@ const LINKS: readonly (readonly [Given, string])[] = [
       do: 'set',
       network: { delayMs: { dist: 'longTail', p50: 5, p99: 90, min: 1 } },
     },
-    'all links from now on: delay longTail, half within 5 ms, 99 of 100 within 90 ms, min 1',
+    'settings changed on all links: long-tailed delay (median 5 ms, 99th percentile 90 ms, minimum 1 ms)',
   ],
   [
     { atMs: 190, do: 'set', params: { electionTimeoutMs: [200, 400], heartbeatMs: 40 } },
-    'parameters from now on: electionTimeoutMs 200 to 400, heartbeatMs 40',
+    'parameters changed: electionTimeoutMs 200 to 400, heartbeatMs 40',
   ],
 ];
 
 const MESSAGES: readonly (readonly [Given, string])[] = [
   [{ atMs: 1, do: 'drop', message: 'n1>n2#1' }, 'n1>n2#1 (AppendEntries) dropped'],
-  [{ atMs: 1, do: 'duplicate', message: 'n1>n3#1' }, 'n1>n3#1 (AppendEntries) copied'],
+  [{ atMs: 1, do: 'duplicate', message: 'n1>n3#1' }, 'n1>n3#1 (AppendEntries) duplicated'],
   [
     { atMs: 1, do: 'delay', message: 'n1>n4#1', byMs: 20 },
     'n1>n4#1 (AppendEntries) delayed by 20 ms',
   ],
   [
     { atMs: 1, do: 'deliver', message: 'n1>n5#1' },
-    'n1>n5#1 (AppendEntries) made to arrive at once',
+    'n1>n5#1 (AppendEntries) delivered immediately',
   ],
   [
     { atMs: 2, do: 'hold', kinds: ['messages', 'timers'], nodes: ['n2', 'n4'] },
-    'messages, timers held back at n2, n4',
+    'messages, timers put on hold on n2, n4',
   ],
-  [{ atMs: 3, do: 'choose', message: 'n1>n4#1' }, 'n1>n4#1 (AppendEntries) let go'],
-  [{ atMs: 4, do: 'choose', node: 'n2', timer: 'election' }, 'timer election of n2 let go'],
-  [{ atMs: 900, do: 'unhold' }, 'everything let go'],
-  [{ atMs: 910, do: 'hold' }, 'messages, timers, writes held back everywhere'],
+  [{ atMs: 3, do: 'choose', message: 'n1>n4#1' }, 'n1>n4#1 (AppendEntries) released'],
+  [{ atMs: 4, do: 'choose', node: 'n2', timer: 'election' }, 'election timer on n2 released'],
+  [{ atMs: 900, do: 'unhold' }, 'all held events released'],
+  [{ atMs: 910, do: 'hold' }, 'messages, timers, writes put on hold on all nodes'],
 ];
 
 describe('what a command did', () => {
@@ -153,7 +153,7 @@ describe('what a command did', () => {
       ['missed', true, 'no events are on hold'],
       ['done', false, ''],
       ['missed', true, 'no such event is pending'],
-      ['pending', true, 'the run ended before'],
+      ['pending', true, 'the run ended first'],
     ]);
   });
 });

@@ -61,12 +61,12 @@ function links({ from, to, oneWay }: DeedOf<'cut' | 'join'>): string {
 }
 
 function set(deed: DeedOf<'set'>): string {
-  if ('network' in deed) return `all links set to ${rulesSaid(deed.network)}`;
+  if ('network' in deed) return `settings changed on all links: ${rulesSaid(deed.network)}`;
   if ('link' in deed) {
     const { link } = deed;
     const way = link.oneWay === true ? ' (one way)' : '';
     const ends = `${targetNames(link.from)} to ${targetNames(link.to)}${way}`;
-    return `links from ${ends} set to ${rulesSaid(link)}`;
+    return `settings changed on links from ${ends}: ${rulesSaid(link)}`;
   }
   if ('disk' in deed) {
     const { node, writeMs, stuck } = deed.disk;

@@ -74,10 +74,10 @@ describe('a broken engine', () => {
     const broken = withWrongDraw(1, () => recordRun(spec));
     const divergence = firstDivergence(comparedRecord(recordRun(spec)), comparedRecord(broken));
     expect(divergence?.event).toBe(0);
-    expect(divergence?.a).toMatch(/^0 ms n1 start: .*arms election for [\d.]+ ms/);
-    expect(divergence?.b).toMatch(/^0 ms n1 start: .*arms election for [\d.]+ ms/);
+    expect(divergence?.a).toMatch(/^0 ms n1 start: .*sets timer election for [\d.]+ ms/);
+    expect(divergence?.b).toMatch(/^0 ms n1 start: .*sets timer election for [\d.]+ ms/);
     expect(divergence === null ? '' : divergenceText(divergence)).toMatch(
-      /^Event 0 is the first that differs\.\n {2}one: {3}0 ms n1 .*\n {2}other: 0 ms n1 /,
+      /^The runs first differ at event 0\.\n {2}first: {2}0 ms n1 .*\n {2}second: 0 ms n1 /,
     );
   });
 });

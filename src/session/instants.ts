@@ -263,7 +263,7 @@ const KINDS = {
   lost: {
     any: 'a message is lost',
     at: 'a message to {{node}} is lost',
-    does: 'misses a message',
+    does: 'fails to receive a message',
     find: lossIn,
   },
   /** By the id of the rule; whoever names one knows the algorithm's table. */

@@ -105,7 +105,7 @@ describe('a command that a file limits with an unsupported key', () => {
     const { scenario, commands, traceHash } = summarise(await runDocument(document));
     expect(commands).toMatchObject([{ effect: 'missed', why: MISSED.unsupportedTarget.brief }]);
     const loaded = await loadDocument(document, 'file');
-    expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('the command is skipped');
+    expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('so it is skipped');
     expect(await loadDocument(scenario, 'link')).toMatchObject({ ok: true });
     expect(summarise(await runDocument(scenario)).traceHash).toBe(traceHash);
   });

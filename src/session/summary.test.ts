@@ -113,7 +113,7 @@ describe('a run in which no event is left', () => {
     expect(summary.splitBrainMs).toBeCloseTo(togetherMs, 6);
     expect(summary.splitAuthorityMs).toBeCloseTo(togetherMs, 6);
     expect(summary).toMatchObject({ endMs: 20_000, lastEventMs: 6000, ended: 'quiet' });
-    expect(summary.endedWhy).toMatch(/nothing will change/);
+    expect(summary.endedWhy).toMatch(/no events were left/);
   });
 
   it('counts the time without a leader to its end too', async () => {
@@ -190,7 +190,7 @@ describe('commands', () => {
         did: '',
         why: 'no crashed node is down',
       },
-      { index: 1, atMs: 3000, target: [], effect: 'pending', did: '', why: 'the run ended before' },
+      { index: 1, atMs: 3000, target: [], effect: 'pending', did: '', why: 'the run ended first' },
     ]);
   });
 });

@@ -111,7 +111,7 @@ export async function drawWalk(number: number): Promise<Walk | null> {
     const sworn = await Sworn.of(scenario);
     return { name, form: kind.name, run, sworn, fragment, us, draws };
   } catch (error) {
-    if (/characters; many programs/.test(String(error))) return null;
+    if (/characters long, and many apps/.test(String(error))) return null;
     throw error;
   }
 }

@@ -87,7 +87,7 @@ describe('what can be chosen', () => {
 
 describe('a goal', () => {
   it.each<readonly [Goal, readonly string[]]>([
-    [{ when: 'rivals', forMs: 1000 }, ['two nodes', 'believe they lead', '1 s']],
+    [{ when: 'rivals', forMs: 1000 }, ['two nodes', 'claim to be the leader', '1 s']],
     [{ when: 'seated', node: 'n3' }, ['n3', 'becomes the leader', 'for the first time']],
     [{ when: 'crashes', nth: 3 }, ['a node', 'crashes', 'for the 3rd time']],
     [
@@ -100,15 +100,15 @@ describe('a goal', () => {
     [{ figure: 'crashes' }, ['any number of', 'crashes']],
     [
       { when: 'delivered', type: 'RequestVote', node: 'n2' },
-      ['n2', 'gets a message', 'of type RequestVote', 'for the first time'],
+      ['n2', 'receives a message', 'of type RequestVote', 'for the first time'],
     ],
-    [{ when: 'led', node: ['n1', 'n2'], forMs: 1 }, ['one of', 'leads', '1 ms']],
+    [{ when: 'led', node: ['n1', 'n2'], forMs: 1 }, ['one of', 'is the leader', '1 ms']],
     [
       { then: [{ when: 'crashes' }, { not: { any: [{ when: 'election' }, { when: 'lost' }] } }] },
       [
         ...['a node', 'crashes', 'for the first time', 'then'],
-        ...['an election begins', 'for the first time', 'or'],
-        ...['a node', 'misses a message', 'of any type', 'for the first time'],
+        ...['an election starts', 'for the first time', 'or'],
+        ...['a node', 'fails to receive a message', 'of any type', 'for the first time'],
       ],
     ],
   ])('%j is shown whole', (goal, said) => {

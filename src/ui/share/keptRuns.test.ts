@@ -74,7 +74,7 @@ describe('a run that is too long for a link', () => {
     const [second, third] = [keepRun(LONG, '').fragment, keepRun(LONG, '').fragment];
     expect(await loadKept(first)).toMatchObject({
       ok: false,
-      problems: [{ problem: expect.stringContaining('this device does not have it') as string }],
+      problems: [{ problem: expect.stringContaining('it is not stored on this device') as string }],
     });
     for (const kept of [second, third]) expect(await loadKept(kept)).toMatchObject({ ok: true });
   });
@@ -106,7 +106,7 @@ it('what a file leaves unclear is told on the page, a few in full', async () => 
   expect(others).toEqual([]);
   const said = i18next.t(notice!.key, notice!.values);
   expect(said).toMatch(
-    /^one: The key "one" is not known\. .*three: .* There are 2 more warnings\.$/,
+    /^one: Unknown key "one"\. .*three: .* There are 2 more warnings\.$/,
   );
   expect(said).not.toContain('four');
 });

@@ -65,8 +65,8 @@ describe('applying the set-up', () => {
     expect([live, anew]).toEqual([null, null]);
     expect(problems.get('electionTimeoutMs')).toMatchObject({
       path: 'params.electionTimeoutMs[1]',
-      problem: 'This must be a number of milliseconds, not "x".',
-      hint: 'Write a number of milliseconds from 0.001 to 14400000.',
+      problem: 'Expected a number of milliseconds, but found "x".',
+      hint: 'Use a number of milliseconds from 0.001 to 14400000.',
     });
     const empty = await plan(RAFT, { electionTimeoutMs: [300, 200] });
     expect(empty.problems.get('electionTimeoutMs')?.problem).toBe('The range [300, 200] is empty.');
@@ -152,8 +152,8 @@ describe('what the leader is for', () => {
     const full = await planWith('payments', { customers: 20 }, { nodes: 40 });
     expect(full.problems.get('')).toMatchObject({
       path: 'nodes',
-      problem: 'These are 62 nodes, with those that the algorithm and its workload bring along.',
-      hint: 'Make it at most 50 in all.',
+      problem: 'The scenario has 62 nodes, including those added by the algorithm or its workload.',
+      hint: 'Use at most 50 nodes in total.',
     });
   });
 });
