@@ -366,9 +366,7 @@ test(
     await expect(conclave.nodes).toHaveCount(7);
     await expect.poll(() => conclave.address()?.document['name']).toBe('É');
     await give(Buffer.from(text('É', 3), 'latin1'));
-    await expect(page.getByRole('alert')).toContainText(
-      /not valid UTF-8 \(byte 0xC9\)\..*line 2/s,
-    );
+    await expect(page.getByRole('alert')).toContainText(/not valid UTF-8 \(byte 0xC9\)\..*line 2/s);
     await page.getByRole('button', { name: 'Keep my work' }).click();
     await expect(conclave.nodes).toHaveCount(7);
 

@@ -52,7 +52,9 @@ test('one thing is changed step by step, beside the curve of the paper', SLOW, a
   expect(violations.map(({ id }) => id)).toEqual([]);
   await dialog.getByLabel('Values').fill('[150,200], nonsense');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(dialog.getByRole('alert')).toContainText('a range [low, high], but found "nonsense"');
+  await expect(dialog.getByRole('alert')).toContainText(
+    'a range [low, high], but found "nonsense"',
+  );
 });
 
 test('whoever stops it keeps what is known, as a table too', SLOW, async ({ page }) => {

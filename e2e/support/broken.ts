@@ -46,8 +46,16 @@ export async function brokenLinks(): Promise<readonly Broken[]> {
       fragment: `${good.slice(0, 20)}*${good.slice(21)}`,
       says: /position 21/,
     },
-    { kind: 'one bit off', fragment: flipped(good, 12), says: /corrupted|not valid UTF-8|scenario|link/ },
-    { kind: 'no text', fragment: packed(new Uint8Array([0xff, 0xfe, 0x80])), says: /not valid UTF-8/ },
+    {
+      kind: 'one bit off',
+      fragment: flipped(good, 12),
+      says: /corrupted|not valid UTF-8|scenario|link/,
+    },
+    {
+      kind: 'no text',
+      fragment: packed(new Uint8Array([0xff, 0xfe, 0x80])),
+      says: /not valid UTF-8/,
+    },
     { kind: 'no JSON', fragment: holding('{"scenario": '), says: /./ },
     { kind: 'a newer version', fragment: scenario({ v: 99 }), says: /version|99/ },
     { kind: 'an unknown algorithm', fragment: scenario({ algorithm: 'cuckoo' }), says: /cuckoo/ },

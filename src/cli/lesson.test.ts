@@ -88,7 +88,9 @@ it('ends with 14 and says what does not hold', async () => {
   const lesson = { ...LESSON, scenes: [{ ...first, until }, second] };
   const { code, said, out } = await sim(['-'], { '-': lesson });
   expect(code).toBe(14);
-  expect(said).toMatch(/^Who leads\?: "until" is never reached\. The condition was not met by \d+ ms/);
+  expect(said).toMatch(
+    /^Who leads\?: "until" is never reached\. The condition was not met by \d+ ms/,
+  );
   expect(JSON.parse(out)).toMatchObject({ holds: false, scenes: [{ until: null }, {}] });
 });
 

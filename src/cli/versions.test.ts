@@ -58,7 +58,11 @@ it.each([
     { workload: { kind: 'payments' }, made: { ...NOW, workload: 1 } },
     'the payments workload (version 1, now',
   ],
-  ['versions that cannot be read', { made: 'by me' }, 'made: The recorded version numbers are invalid'],
+  [
+    'versions that cannot be read',
+    { made: 'by me' },
+    'made: The recorded version numbers are invalid',
+  ],
 ])('opens a file with %s and says so', async (_, keys, message) => {
   const { code, stderr } = await runCli(['link', 'a.json'], { 'a.json': { ...SCENARIO, ...keys } });
   expect(stderr).toContain(message);

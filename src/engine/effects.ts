@@ -318,7 +318,9 @@ export class Effects implements Host {
     }
     const { world } = this;
     if (!Number.isSafeInteger(duration) || duration < 0) {
-      throw new Error(`${actor.id} set timer ${name} to ${duration}, which is not a valid duration`);
+      throw new Error(
+        `${actor.id} set timer ${name} to ${duration}, which is not a valid duration`,
+      );
     }
     const first = world.starting && world.spec.initial.timers === 'random';
     const us = first ? world.init.between(0, duration) : duration;

@@ -132,7 +132,8 @@ export class Kernel {
   }
 
   private moveTo(us: Micros): void {
-    if (us < this.world.us) throw new Error(`Time moved backward from ${this.world.us} to ${us} µs`);
+    if (us < this.world.us)
+      throw new Error(`Time moved backward from ${this.world.us} to ${us} µs`);
     if (us === this.world.us) return;
     this.world.us = us;
     this.world.instantCount = 0;

@@ -120,7 +120,10 @@ it('says of a run of another version that it may have gone another way', () => {
     changed(link, (content) => ({ ...content, made: { ...content.made, engine: 999 } }));
   expect(one(older(answerTo(lesson, two, [TEAR])))).toMatchObject({ solved: true });
   const wrong = one(older(answerTo(lesson, two, [CRASH])));
-  expect(wrong).toMatchObject({ solved: false, why: expect.stringMatching(/a different version of Conclave/) });
+  expect(wrong).toMatchObject({
+    solved: false,
+    why: expect.stringMatching(/a different version of Conclave/),
+  });
 });
 
 it('gives up a run that is too long, and judges no more answers than it may', () => {

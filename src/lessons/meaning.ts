@@ -57,7 +57,8 @@ class Checker {
     }
     this.goal(moment, path);
     if (isAwaited(this.run, moment)) return;
-    const problem = 'This condition can only be evaluated at the end of the scene, so it cannot start or end the scene.';
+    const problem =
+      'This condition can only be evaluated at the end of the scene, so it cannot start or end the scene.';
     this.found.add(path, problem, 'Use an event, such as {"when": "seated"}.');
   }
 
@@ -115,7 +116,8 @@ class Checker {
     this.goals(goals, path);
     for (const [at, goal] of goals.slice(0, -1).entries()) {
       if (isAwaited(this.run, goal)) continue;
-      const problem = 'This condition can only be evaluated at the end of the scene, so no step can follow it.';
+      const problem =
+        'This condition can only be evaluated at the end of the scene, so no step can follow it.';
       this.found.add([...path, at], problem, 'Make it the last step.');
     }
   }
@@ -127,7 +129,11 @@ class Checker {
     }
     if (isLasting(goal)) {
       if (node === undefined || when === 'led' || when === 'rivals') return;
-      this.found.add([...path, 'node'], `The condition ${quote(when)} does not take a node.`, 'Remove this key.');
+      this.found.add(
+        [...path, 'node'],
+        `The condition ${quote(when)} does not take a node.`,
+        'Remove this key.',
+      );
       return;
     }
     const misfit = misfitOf(goal);
@@ -141,7 +147,11 @@ class Checker {
     }
     if (rule !== undefined && !algorithm.rules.some(({ id }) => id === rule)) {
       const problem = `${algorithm.id} has no rule ${quote(rule)}.`;
-      this.found.add([...path, 'rule'], problem, 'See the list of rules in the app for valid rule IDs.');
+      this.found.add(
+        [...path, 'rule'],
+        problem,
+        'See the list of rules in the app for valid rule IDs.',
+      );
     }
   }
 

@@ -27,8 +27,18 @@ type Case = readonly [name: string, document: unknown, path: string, words: RegE
 const FORM: readonly Case[] = [
   ['no object', [], '', /A lesson must be a JSON object, not a list/],
   ['no version', { title: 'x', scenes: [SCENE] }, 'v', /A required key is missing/],
-  ['no such version', { ...lesson(SCENE), v: 'x' }, 'v', /not a valid lesson format version.*Use 1/],
-  ['a newer version', { ...lesson(SCENE), v: 2 }, 'v', /newer version of Conclave.*reload the page/],
+  [
+    'no such version',
+    { ...lesson(SCENE), v: 'x' },
+    'v',
+    /not a valid lesson format version.*Use 1/,
+  ],
+  [
+    'a newer version',
+    { ...lesson(SCENE), v: 2 },
+    'v',
+    /newer version of Conclave.*reload the page/,
+  ],
   ['no scenes', lesson(), 'scenes', /too few scenes \(0\)/],
   ['a scene without a scenario', lesson({ title: 'x' }), 'scenes[0].scenario', /missing/],
   [
@@ -43,7 +53,12 @@ const FORM: readonly Case[] = [
     'scenes[0].task.atMost',
     /0 is too small/,
   ],
-  ['no condition', goal('x'), 'scenes[0].task.goal', /"x" is not a valid condition.*when, figure, all/],
+  [
+    'no condition',
+    goal('x'),
+    'scenes[0].task.goal',
+    /"x" is not a valid condition.*when, figure, all/,
+  ],
   ['an empty condition', goal({}), 'scenes[0].task.goal', /an object is not a valid condition/],
   [
     'two in one',
@@ -138,12 +153,7 @@ const MEANING: readonly Case[] = [
     'scenes[0].task.goal.node',
     /does not take a node/,
   ],
-  [
-    'no type',
-    goal({ when: 'delivered' }),
-    'scenes[0].task.goal.type',
-    /requires a message type/,
-  ],
+  ['no type', goal({ when: 'delivered' }), 'scenes[0].task.goal.type', /requires a message type/],
   [
     'no such message',
     goal({ when: 'lost', type: 'Hello' }),

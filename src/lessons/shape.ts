@@ -109,12 +109,7 @@ function lesson(object: ObjectMaker): Field<Lesson> {
     part: maybe(title),
     scenario,
     beside: maybe(
-      listOf(
-        anyJson as unknown as Field<Scenario>,
-        1,
-        CLUSTERS_MAX - 1,
-        'additional clusters',
-      ),
+      listOf(anyJson as unknown as Field<Scenario>, 1, CLUSTERS_MAX - 1, 'additional clusters'),
     ),
     from: maybe(moment),
     until: maybe(moment),

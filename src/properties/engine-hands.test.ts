@@ -244,7 +244,9 @@ describe('every new claim can fail', () => {
           ),
       }));
     const { found } = run(spec, deaf);
-    expect(found[0]?.why).toMatch(/^(message \d+|timer \w+) was processed on n\d while \w+ were on hold/);
+    expect(found[0]?.why).toMatch(
+      /^(message \d+|timer \w+) was processed on n\d while \w+ were on hold/,
+    );
   });
 
   it('E12 what is chosen does not wait for its due, or waits for longer', () => {
@@ -332,7 +334,9 @@ describe('every new claim can fail', () => {
     const spec = specOf(raft, [slow]);
     expect(foundBy('E2', spec)).toBeNull();
     const deaf = misled('E2', (fact) => (fact.fact === 'rules' ? null : fact));
-    expect(run(spec, deaf).found[0]?.why).toMatch(/took 60000 µs, but the link delay is 5000 to 15000/);
+    expect(run(spec, deaf).found[0]?.why).toMatch(
+      /took 60000 µs, but the link delay is 5000 to 15000/,
+    );
   });
 
   it('E2 and E3 a message that is late by hand is no other’s excuse', () => {
@@ -356,6 +360,8 @@ describe('every new claim can fail', () => {
     const told = misled('E6', (fact) =>
       fact.fact === 'rules' ? { ...fact, rules: { fifo: true } } : fact,
     );
-    expect(run(ordered, told).found[0]?.why).toMatch(/^message \d+ was delivered after .* on the link n\d>n\d/);
+    expect(run(ordered, told).found[0]?.why).toMatch(
+      /^message \d+ was delivered after .* on the link n\d>n\d/,
+    );
   });
 });

@@ -308,7 +308,9 @@ describe('every checker can fail', () => {
     const claimsOrder = { ...factsOf(spec), keepsOrder: () => true };
     const { found } = run(spec, [property?.start(claimsOrder) as Checker], (step) => step);
 
-    expect(found[0]?.why).toMatch(/^message \d+ was delivered after message \d+ on the link n\d>n\d$/);
+    expect(found[0]?.why).toMatch(
+      /^message \d+ was delivered after message \d+ on the link n\d>n\d$/,
+    );
   });
 
   it('E11 a paused node works, or loses what it holds', () => {
@@ -323,7 +325,9 @@ describe('every checker can fail', () => {
       arrivals += 1;
       return arrivals < 2 ? step : withNode(step, { inbox: 0 });
     };
-    expect(foundBy('E11', loses)).toMatch(/the inbox of n\d shrank from \d+ to 0 while the node was paused/);
+    expect(foundBy('E11', loses)).toMatch(
+      /the inbox of n\d shrank from \d+ to 0 while the node was paused/,
+    );
     expect(foundBy('E11', (step) => step)).toBeNull();
   });
 });

@@ -251,9 +251,7 @@ export function commands(object: ObjectMaker): Field<Command[]> {
     const schema = typeof word === 'string' ? byWord.get(word) : undefined;
     if (schema !== undefined) return schema;
     const problem =
-      word === undefined
-        ? 'The command has no "do" key.'
-        : `Unknown command ${quote(word)}.`;
+      word === undefined ? 'The command has no "do" key.' : `Unknown command ${quote(word)}.`;
     const others = `Use a command such as ${oneOf(words.slice(0, 5))}.`;
     const hint = askNearest(word, words, others);
     return say(problem, hint, ['do']);

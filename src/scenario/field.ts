@@ -46,7 +46,10 @@ function schemaOf<T>(read: (value: unknown, say: Say, issues: Issues) => T | und
       const say = sayInto(issues, value);
       const made =
         value === undefined
-          ? say('A required key is missing.', 'Add this key. A file saved by Conclave shows the expected format.')
+          ? say(
+              'A required key is missing.',
+              'Add this key. A file saved by Conclave shows the expected format.',
+            )
           : read(value, say, issues);
       // Undefined only where a problem was said, and then zod throws the value away.
       return made as T;
@@ -75,9 +78,13 @@ export function either<T>(pick: (value: unknown, say: Say) => Field<T> | undefin
 export function listOf<T>(item: Field<T>, min: number, max: number, what: string): Field<T[]> {
   return schemaOf<T[]>((value, say, issues) => {
     if (!Array.isArray(value)) {
-      return say(`Expected a list of ${what}, but found ${quote(value)}.`, 'Put the items in square brackets.');
+      return say(
+        `Expected a list of ${what}, but found ${quote(value)}.`,
+        'Put the items in square brackets.',
+      );
     }
-    if (value.length < min) return say(`There are too few ${what} (${value.length}).`, `Provide at least ${min}.`);
+    if (value.length < min)
+      return say(`There are too few ${what} (${value.length}).`, `Provide at least ${min}.`);
     if (value.length > max) {
       return say(`There are too many ${what} (${value.length}).`, `Use at most ${max}.`);
     }

@@ -57,7 +57,10 @@ export function readRange(value: unknown, bounds: Bounds, say: Say): Range | und
     return say(what, 'Use a value such as 10 or [5, 15].');
   }
   if (value.length !== 2) {
-    return say(`A range must have two numbers, but this one has ${value.length}.`, 'Use the form [low, high].');
+    return say(
+      `A range must have two numbers, but this one has ${value.length}.`,
+      'Use the form [low, high].',
+    );
   }
   const low = readNumber(value[0], bounds, say, [0]);
   const high = readNumber(value[1], bounds, say, [1]);
@@ -91,7 +94,10 @@ export function rangeIn(bounds: Bounds): Field<Range> {
 export const flag: Field<boolean> = field((value, say) =>
   typeof value === 'boolean'
     ? value
-    : say(`Expected true or false, but found ${quote(value)}.`, 'Use true or false, without quotes.'),
+    : say(
+        `Expected true or false, but found ${quote(value)}.`,
+        'Use true or false, without quotes.',
+      ),
 );
 
 /** One of these words. */
@@ -155,7 +161,8 @@ const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
 /** The id of a node: a short word that is no role. */
 export function readNodeId(value: unknown, say: Say): string | undefined {
-  const hint = 'Start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
+  const hint =
+    'Start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
   if (typeof value !== 'string' || !NAME.test(value)) {
     return say(`${quote(value)} is not a valid node ID.`, hint);
   }
@@ -188,7 +195,11 @@ function readTarget(value: unknown, say: Say, path: readonly PathStep[]): string
   if (typeof value === 'string' && NAME.test(value) && value.length <= NODE_ID_CHARACTERS_MAX) {
     return value;
   }
-  return say(`${quote(value)} is not a valid node ID or role.`, `Use a node ID such as n1, or a role: ${oneOf(ROLES)}.`, path);
+  return say(
+    `${quote(value)} is not a valid node ID or role.`,
+    `Use a node ID such as n1, or a role: ${oneOf(ROLES)}.`,
+    path,
+  );
 }
 
 /** A list of targets that is not empty. */

@@ -112,7 +112,10 @@ function readParam(spec: ParamSpec, value: Json, say: Say): Json | undefined {
     case 'flag':
       return typeof value === 'boolean'
         ? value
-        : say(`Expected true or false, but found ${quote(value)}.`, 'Use true or false, without quotes.');
+        : say(
+            `Expected true or false, but found ${quote(value)}.`,
+            'Use true or false, without quotes.',
+          );
     case 'choice': {
       const choices = spec.choices ?? [];
       const choice = typeof value === 'string' ? meant(value, choices) : null;
@@ -203,7 +206,11 @@ class ParamFitter {
         this.found.add(here, problem, askNearest(name, names, hint));
       } else if (spec?.live !== true) {
         const problem = `The ${id} parameter ${quote(name)} cannot be changed during a run.`;
-        this.found.add(here, problem, names.length === 0 ? 'Remove this command.' : `You can change ${oneOf(names)}.`);
+        this.found.add(
+          here,
+          problem,
+          names.length === 0 ? 'Remove this command.' : `You can change ${oneOf(names)}.`,
+        );
       } else {
         const read = readParam(spec, value, this.sayAt(here));
         if (read !== undefined) params[name] = read;
@@ -283,7 +290,8 @@ class CommandFitter {
         this.known('action', command.action, this.actions, [...path, 'action']);
         break;
       case 'request':
-        if (!this.serves) this.found.add(path, `${id} does not handle client requests.`, 'Remove this command.');
+        if (!this.serves)
+          this.found.add(path, `${id} does not handle client requests.`, 'Remove this command.');
         break;
       case 'set':
         if (!('params' in command)) break;
@@ -309,8 +317,7 @@ class CommandFitter {
     path: readonly PathStep[],
   ): void {
     if (name === undefined || names.includes(name)) return;
-    const hint =
-      names.length === 0 ? 'Remove this command.' : `Use ${oneOf(names)}.`;
+    const hint = names.length === 0 ? 'Remove this command.' : `Use ${oneOf(names)}.`;
     const problem = `${this.algorithm.id} has no ${what} ${quote(name)}.`;
     this.found.add(path, problem, askNearest(name, names, hint));
   }
@@ -326,7 +333,11 @@ export function checkFit(scenario: Scenario, whole: Algorithm, found: Findings):
   const { leader, logs } = scenario.initial ?? {};
   if ((leader !== undefined || logs !== undefined) && !canSeat(algorithm)) {
     const hint = 'Remove "leader" and "logs" from "initial".';
-    found.add(['initial'], `${algorithm.id} does not support an initial leader or initial logs.`, hint);
+    found.add(
+      ['initial'],
+      `${algorithm.id} does not support an initial leader or initial logs.`,
+      hint,
+    );
   }
   const asked = scenario.workload?.kind;
   if (asked !== undefined && asked !== algorithm.workload?.id) {

@@ -52,7 +52,11 @@ export function toFragment(kind: LinkKind, value: unknown): Result<string> {
   }
   if (fragment.length <= LINK_CHARACTERS_EASY) return { ok: true, value: fragment };
   const problem = `The link is ${fragment.length} characters long, so some apps may truncate it.`;
-  return { ok: true, value: fragment, notes: [problemAt(HERE, problem, 'Sharing a file is more reliable.')] };
+  return {
+    ok: true,
+    value: fragment,
+    notes: [problemAt(HERE, problem, 'Sharing a file is more reliable.')],
+  };
 }
 
 /** The text inside a fragment, of at most so many bytes: every stage before JSON. */
@@ -79,7 +83,11 @@ export function unpackFragment(
   }
   const text = fromUtf8(inflated.bytes);
   if (text.ok) return { ok: true, value: text.text };
-  return refuseAt(HERE, `The data in the link is not valid UTF-8 (byte ${text.at + 1}).`, again(kind));
+  return refuseAt(
+    HERE,
+    `The data in the link is not valid UTF-8 (byte ${text.at + 1}).`,
+    again(kind),
+  );
 }
 
 /** The fragment of an address or of what was pasted: from the first `#` on. */

@@ -75,7 +75,9 @@ export function readFrameLink(fragment: string): Result<FrameAddress> {
     const text = given.get(name);
     const value = text === undefined ? usual : meant(text);
     if (value !== undefined) return value;
-    problems.push(problemAt(name, `${quote(text)} is not a valid value for "${name}".`, `Use ${all}.`));
+    problems.push(
+      problemAt(name, `${quote(text)} is not a valid value for "${name}".`, `Use ${all}.`),
+    );
     return usual;
   };
   const isOn = (text: string): boolean | undefined => SWITCH.get(text);

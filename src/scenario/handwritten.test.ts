@@ -50,13 +50,25 @@ describe('a scenario', () => {
 
 it.each([
   ['{"atMs": 1,000, "do": 1}', 'column 12: A number cannot contain a comma. Write 1000, not'],
-  ['[[1,000]]', 'column 6: A number cannot have a leading zero. Omit leading zeros and thousands separators: 1000, not 1,000.'],
+  [
+    '[[1,000]]',
+    'column 6: A number cannot have a leading zero. Omit leading zeros and thousands separators: 1000, not 1,000.',
+  ],
   ['{v: 2}', 'column 2: Expected a key in double quotes. Put the key in double quotes: "v".'],
-  ['{“v”: 2}', 'column 2: The quotation mark “ is not allowed in JSON. Use straight double quotes (").'],
-  ['{"v": \'x\'}', "column 7: The quotation mark ' is not allowed in JSON. Use straight double quotes"],
+  [
+    '{“v”: 2}',
+    'column 2: The quotation mark “ is not allowed in JSON. Use straight double quotes (").',
+  ],
+  [
+    '{"v": \'x\'}',
+    "column 7: The quotation mark ' is not allowed in JSON. Use straight double quotes",
+  ],
   ['{"v": True}', 'column 7: "True" must be lowercase. Use true.'],
   ['{"v": NaN}', 'column 7: JSON does not support NaN. Use a number, or omit this key.'],
-  ['{"v": leader}', 'column 7: Expected a value, but found "l". Put strings in double quotes: "leader".'],
+  [
+    '{"v": leader}',
+    'column 7: Expected a value, but found "l". Put strings in double quotes: "leader".',
+  ],
   ['{"v": 2 /* so }', 'column 9: Unterminated comment.'],
   ['/* so', 'column 1: Unterminated comment.'],
   ['{"v": 2,,}', 'column 9: Expected a key in double quotes.'],

@@ -32,7 +32,10 @@ function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly 
   }
   // Parses ask zod to report inputs; one that is not there is a key that is missing.
   if (issue.code !== 'invalid_key' && issue.input === undefined) {
-    return { problem: 'A required key is missing.', hint: 'Add this key. A file saved by Conclave shows the expected format.' };
+    return {
+      problem: 'A required key is missing.',
+      hint: 'Add this key. A file saved by Conclave shows the expected format.',
+    };
   }
   if (issue.code === 'invalid_type') {
     const wanted = EXPECTED[issue.expected] ?? 'a different type of value';
@@ -43,9 +46,15 @@ function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly 
   }
   if (issue.code === 'invalid_value') {
     const wanted = issue.values.map((value) => quote(value)).join(' or ');
-    return { problem: `Expected ${wanted}, but found ${quote(issue.input)}.`, hint: 'Correct the value.' };
+    return {
+      problem: `Expected ${wanted}, but found ${quote(issue.input)}.`,
+      hint: 'Correct the value.',
+    };
   }
-  return { problem: 'This value is not allowed here.', hint: 'A file saved by Conclave shows the expected format.' };
+  return {
+    problem: 'This value is not allowed here.',
+    hint: 'A file saved by Conclave shows the expected format.',
+  };
 }
 
 function pathOf(path: readonly PropertyKey[]): PathStep[] {

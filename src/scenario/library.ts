@@ -80,7 +80,8 @@ async function shelfOf({ kind, name }: WorkloadEntry): Promise<WorkloadShelf> {
   for (const preset of presets) {
     const id = algorithmOf(preset.scenario);
     const algorithm = id.ok ? await loadWithWorkload(id.value, kind) : null;
-    if (algorithm === null) throw new Error(`The scenario ${kind}/${preset.id} does not specify a known algorithm`);
+    if (algorithm === null)
+      throw new Error(`The scenario ${kind}/${preset.id} does not specify a known algorithm`);
     first ??= algorithm;
     entries.push(entryOf(kind, preset, algorithm));
   }

@@ -156,7 +156,9 @@ describe('a broken link', () => {
   });
 
   it('says that it is longer than what is read', () => {
-    expect(problemOf(LINK_PREFIX + 'A'.repeat(32_768))).toMatch(/32771 characters long, but the limit is 32768/);
+    expect(problemOf(LINK_PREFIX + 'A'.repeat(32_768))).toMatch(
+      /32771 characters long, but the limit is 32768/,
+    );
   });
 
   it('says that it is damaged', () => {
@@ -168,7 +170,9 @@ describe('a broken link', () => {
     for (const size of [300_000, 1 << 20, 20 << 20]) {
       const bomb = linkOf(Buffer.alloc(size, 0x20));
       expect(bomb.length).toBeLessThan(32_768);
-      expect(problemOf(bomb)).toMatch(/^link: The data in the link exceeds 256 KiB when decompressed\./);
+      expect(problemOf(bomb)).toMatch(
+        /^link: The data in the link exceeds 256 KiB when decompressed\./,
+      );
     }
   });
 
@@ -180,7 +184,9 @@ describe('a broken link', () => {
 
   it('says where the JSON breaks', () => {
     expect(problemOf(linkOf('{"scenario":'))).toMatch(/^link: Invalid JSON at line 1, column 13/);
-    expect(problemOf(linkOf('['.repeat(100_000)))).toMatch(/The data is nested more than 16 levels deep/);
+    expect(problemOf(linkOf('['.repeat(100_000)))).toMatch(
+      /The data is nested more than 16 levels deep/,
+    );
     expect(problemOf(linkOf('{"made":1,"made":2}'))).toMatch(/^made: Duplicate key/);
     expect(problemOf(linkOf('{"__proto__":{"a":1}}'))).toMatch(/"__proto__" is not allowed/);
   });
@@ -192,7 +198,9 @@ describe('a broken link', () => {
     expect(problemOf(link({ ...FRAME, at: { event: -1, hash: 'x' } }))).toMatch(/^at\.event: /);
     expect(problemOf(link({ ...FRAME, more: 1 }))).toMatch(/^more: Unknown key "more"/);
     expect(problemOf(link({ made: MADE }))).toMatch(/^scenario: A required key is missing/);
-    expect(problemOf(link({ made: MADE, scenario: {} }))).toMatch(/^algorithm: The scenario does not specify/);
+    expect(problemOf(link({ made: MADE, scenario: {} }))).toMatch(
+      /^algorithm: The scenario does not specify/,
+    );
     const other = { ...SMALL, algorithm: 'paxos2' };
     expect(problemOf(link({ made: MADE, scenario: other }))).toMatch(
       /^algorithm: Unknown algorithm "paxos2"\. Use toy or bare\./,

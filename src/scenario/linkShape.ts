@@ -49,7 +49,10 @@ export function linkEnds(name: string): readonly [from: string, to: string] | nu
 export const linkName: Field<string> = field((value, say) =>
   typeof value === 'string' && linkEnds(value) !== null
     ? value
-    : say(`${quote(value)} is not a valid network link name.`, 'Use the form sender>receiver, as in "n1>n2".'),
+    : say(
+        `${quote(value)} is not a valid network link name.`,
+        'Use the form sender>receiver, as in "n1>n2".',
+      ),
 );
 
 const NUMBERED = /^([1-9][0-9]{0,8}|0)b?$/;

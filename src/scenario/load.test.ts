@@ -179,7 +179,10 @@ describe('what a file or a clipboard holds', () => {
       made: { engine: 1, algorithm: 1 },
     });
     const two = await loadText(`${link}\n${other.ok && other.value}`);
-    expect(two).toMatchObject({ ok: true, notes: [{ problem: expect.stringMatching(/several links/) }] });
+    expect(two).toMatchObject({
+      ok: true,
+      notes: [{ problem: expect.stringMatching(/several links/) }],
+    });
     expect(await loadText(`${link} ${link}`)).not.toHaveProperty('notes');
   });
 

@@ -192,7 +192,11 @@ export async function loadFile(text: string): Promise<Result<Loaded>> {
   const { value } = document;
   const { v: version, scenario: within, made, points, clusters } = isJsonObject(value) ? value : {};
   if (version === undefined && (points ?? clusters) !== undefined) {
-    return refuseAt('', 'This report contains several scenarios.', 'Copy one of the scenarios into a separate file.');
+    return refuseAt(
+      '',
+      'This report contains several scenarios.',
+      'Copy one of the scenarios into a separate file.',
+    );
   }
   if (version !== undefined || !isJsonObject(within)) return loadDocument(value, 'file');
   const read = await loadDocument({ ...within, ...(made !== undefined && { made }) }, 'file');

@@ -71,9 +71,7 @@ class Checker {
   private guests(): void {
     const otherNodes = this.otherNodes ?? [];
     const who =
-      this.scenario.workload === undefined
-        ? 'the algorithm'
-        : 'the algorithm or its workload';
+      this.scenario.workload === undefined ? 'the algorithm' : 'the algorithm or its workload';
     const taken = otherNodes.find((id) => this.candidates.has(id));
     if (taken !== undefined) {
       const problem = `The ID ${taken} is already used by a node that ${who} adds.`;
@@ -94,12 +92,17 @@ class Checker {
     for (const [index, priority] of nodePriorities(nodes).entries()) {
       const id = nodes[index]?.id ?? '';
       if (ids.has(id)) {
-        this.found.add(['nodes', index, 'id'], `Two nodes have the ID ${id}.`, 'Rename one of them.');
+        this.found.add(
+          ['nodes', index, 'id'],
+          `Two nodes have the ID ${id}.`,
+          'Rename one of them.',
+        );
       }
       ids.add(id);
       const other = priorities.get(priority);
       if (other !== undefined) {
-        const hint = 'Give each node a unique priority. The default priority is its position in the list.';
+        const hint =
+          'Give each node a unique priority. The default priority is its position in the list.';
         const problem = `${other} and ${id} have the same priority (${priority}).`;
         this.found.add(['nodes', index, 'priority'], problem, hint);
       }
@@ -125,7 +128,11 @@ class Checker {
       this.node(from, path);
       this.node(to, path);
       if (from === to) {
-        this.found.add(path, 'A network link must connect two different nodes.', 'Remove this link.');
+        this.found.add(
+          path,
+          'A network link must connect two different nodes.',
+          'Remove this link.',
+        );
       }
       this.curve(rules, path);
     }
@@ -256,7 +263,11 @@ class Checker {
         this.target(target, here);
         if (target === 'any' || target === 'follower' || target === 'crashed') continue;
         if (once.has(target)) {
-          this.found.add(here, `${quote(target)} appears in the groups twice.`, 'List it only once.');
+          this.found.add(
+            here,
+            `${quote(target)} appears in the groups twice.`,
+            'List it only once.',
+          );
         }
         once.add(target);
       }

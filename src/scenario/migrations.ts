@@ -36,7 +36,11 @@ export function migrateSchema(
     return refuseAt('v', 'The format version is missing.', `Add "v": ${current}.`);
   }
   if (typeof version !== 'number' || !Number.isInteger(version) || version < 1) {
-    return refuseAt('v', `${quote(version)} is not a valid format version.`, `Use "v": ${current}.`);
+    return refuseAt(
+      'v',
+      `${quote(version)} is not a valid format version.`,
+      `Use "v": ${current}.`,
+    );
   }
   if (version > current) {
     return refuseAt(
@@ -48,7 +52,8 @@ export function migrateSchema(
   let migrated = document;
   for (let from = version; from < current; from++) {
     const step = migrations.find((migration) => migration.from === from);
-    if (step === undefined) return refuseAt('v', `Format version ${from} is not supported.`, 'Recreate the scenario.');
+    if (step === undefined)
+      return refuseAt('v', `Format version ${from} is not supported.`, 'Recreate the scenario.');
     migrated = { ...step.change(migrated), v: from + 1 };
   }
   return { ok: true, value: migrated };

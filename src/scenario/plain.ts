@@ -21,10 +21,16 @@ class Copier {
     if (typeof value === 'number') return this.number(value);
     if (typeof value === 'boolean' || value === null) return value;
     if (typeof value !== 'object') {
-      return this.refuse('This value cannot be represented in JSON.', 'Use only strings, numbers, lists and objects.');
+      return this.refuse(
+        'This value cannot be represented in JSON.',
+        'Use only strings, numbers, lists and objects.',
+      );
     }
     if (depth >= DEPTH_MAX) {
-      return this.refuse(`The data is nested more than ${DEPTH_MAX} levels deep.`, 'Reduce the nesting.');
+      return this.refuse(
+        `The data is nested more than ${DEPTH_MAX} levels deep.`,
+        'Reduce the nesting.',
+      );
     }
     return Array.isArray(value) ? this.list(value, depth + 1) : this.object(value, depth + 1);
   }

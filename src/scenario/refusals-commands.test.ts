@@ -51,8 +51,18 @@ const INITIAL: readonly Case[] = [
 const COMMANDS: readonly Case[] = [
   ['commands in an object', { ...SMALL, commands: {} }, 'commands', /Expected a list of commands/],
   ['10,001 commands', { ...SMALL, commands: heals(10_001) }, 'commands', /more than 10000 items/],
-  ['a command in words', { ...SMALL, commands: ['crash'] }, 'commands[0]', /Expected a command object/],
-  ['no time', { ...SMALL, commands: [{ do: 'heal' }] }, 'commands[0].atMs', /A required key is missing/],
+  [
+    'a command in words',
+    { ...SMALL, commands: ['crash'] },
+    'commands[0]',
+    /Expected a command object/,
+  ],
+  [
+    'no time',
+    { ...SMALL, commands: [{ do: 'heal' }] },
+    'commands[0].atMs',
+    /A required key is missing/,
+  ],
   ['no word', command({}), 'commands[0].do', /has no "do" key/],
   ['no such command', command({ do: 'explode' }), 'commands[0].do', /Unknown command "explode"/],
   ['a word that is inherited', command({ do: 'toString' }), 'commands[0].do', /Unknown command/],
@@ -64,7 +74,12 @@ const COMMANDS: readonly Case[] = [
     'commands[0].node[1]',
     /no node/,
   ],
-  ['no name at all', command({ do: 'crash', node: '' }), 'commands[0].node', /not a valid node ID or role/],
+  [
+    'no name at all',
+    command({ do: 'crash', node: '' }),
+    'commands[0].node',
+    /not a valid node ID or role/,
+  ],
   ['an empty list', command({ do: 'crash', node: [] }), 'commands[0].node', /list is empty/],
   [
     'a pause of nothing',
@@ -72,7 +87,12 @@ const COMMANDS: readonly Case[] = [
     'commands[0].forMs',
     /too small/,
   ],
-  ['no groups', command({ do: 'partition', groups: [] }), 'commands[0].groups', /too few groups \(0\)/],
+  [
+    'no groups',
+    command({ do: 'partition', groups: [] }),
+    'commands[0].groups',
+    /too few groups \(0\)/,
+  ],
   [
     'a group that is no list',
     command({ do: 'partition', groups: ['n1'] }),
@@ -127,12 +147,7 @@ const COMMANDS: readonly Case[] = [
     'commands[0].op.put',
     /list of two/,
   ],
-  [
-    'an id of digits',
-    command({ do: 'heal', id: '7' }),
-    'commands[0].id',
-    /not a valid command ID/,
-  ],
+  ['an id of digits', command({ do: 'heal', id: '7' }), 'commands[0].id', /not a valid command ID/],
   [
     'one id twice',
     {
@@ -180,7 +195,12 @@ const LATER_COMMANDS: readonly Case[] = [
   ['no message', one({}), `${HERE}.message`, /A required key is missing/],
   ['a message by number', one({ message: 14 }), `${HERE}.message`, /not a valid message name/],
   ['no number', one({ message: 'n1>n2' }), `${HERE}.message`, /"n1>n2#14"/],
-  ['a number too many', one({ message: 'n1>n2#1#2' }), `${HERE}.message`, /not a valid message name/],
+  [
+    'a number too many',
+    one({ message: 'n1>n2#1#2' }),
+    `${HERE}.message`,
+    /not a valid message name/,
+  ],
   ['half a number', one({ message: 'n1>n2#1.5' }), `${HERE}.message`, /not a valid message name/],
   ['a third copy', one({ message: 'n1>n2#14c' }), `${HERE}.message`, /not a valid message name/],
   [
@@ -218,8 +238,18 @@ const LATER_COMMANDS: readonly Case[] = [
   ],
   ['nothing set', set({}), HERE, /exactly one of "network", "link", "disk" and "params"/],
   ['two things set', set({ network: { loss: 0 }, params: { tries: 1 } }), HERE, /exactly one/],
-  ['no rule of the network', set({ network: {} }), `${HERE}.network`, /does not change any setting.*delayMs/],
-  ['no rule of a link', set({ link: { from: 'n1', to: 'n2' } }), `${HERE}.link`, /does not change any setting/],
+  [
+    'no rule of the network',
+    set({ network: {} }),
+    `${HERE}.network`,
+    /does not change any setting.*delayMs/,
+  ],
+  [
+    'no rule of a link',
+    set({ link: { from: 'n1', to: 'n2' } }),
+    `${HERE}.link`,
+    /does not change any setting/,
+  ],
   ['no parameter', set({ params: {} }), `${HERE}.params`, /does not change any setting/],
   ['a loss over 1', set({ network: { loss: 2 } }), `${HERE}.network.loss`, /too large/],
   [
@@ -283,7 +313,12 @@ const PARAMETERS: readonly Case[] = [
     'params.variant',
     /Unknown variant.*first or second/,
   ],
-  ['a time in words', params({ everyMs: 'soon' }), 'params.everyMs', /milliseconds, but found "soon"/],
+  [
+    'a time in words',
+    params({ everyMs: 'soon' }),
+    'params.everyMs',
+    /milliseconds, but found "soon"/,
+  ],
   ['no range where a number is', params({ everyMs: [1, 2] }), 'params.everyMs', /but found a list/],
   ['an empty range', params({ waitMs: [3, 2] }), 'params.waitMs', /is empty/],
   ['below its bound', params({ tickMs: 0.5 }), 'params.tickMs', /too small.*1 to 100/],
@@ -308,7 +343,12 @@ const POINT: readonly Case[] = [
     'point.node[1]',
     /no node/,
   ],
-  ['no message named', { ...SMALL, point: { when: 'delivered' } }, 'point.type', /requires a message type/],
+  [
+    'no message named',
+    { ...SMALL, point: { when: 'delivered' } },
+    'point.type',
+    /requires a message type/,
+  ],
   ['no rule named', { ...SMALL, point: { when: 'applies' } }, 'point.rule', /requires a rule/],
   [
     'a message for nothing',

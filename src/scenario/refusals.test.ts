@@ -65,9 +65,19 @@ const TEXTS: readonly Case[] = [
   ['a long label', { ...SMALL, name: 'x'.repeat(81) }, 'name', /longer than 80 characters/],
   ['81 wide signs', { ...SMALL, name: '🗳'.repeat(81) }, 'name', /longer than 80 characters/],
   ['a huge label', { ...SMALL, name: 'x'.repeat(1 << 20) }, 'name', /longer than 80/],
-  ['a control character', { ...SMALL, name: 'a\u0007b' }, 'name', /"a\\u\{7\}b" contains a control/],
+  [
+    'a control character',
+    { ...SMALL, name: 'a\u0007b' },
+    'name',
+    /"a\\u\{7\}b" contains a control/,
+  ],
   ['a line break in a label', { ...SMALL, name: 'a\nb' }, 'name', /control character/],
-  ['a seed that is a number', { ...SMALL, seed: 7 }, 'seed', /Expected a string, but found 7.*double quotes/],
+  [
+    'a seed that is a number',
+    { ...SMALL, seed: 7 },
+    'seed',
+    /Expected a string, but found 7.*double quotes/,
+  ],
   ['long notes', { ...SMALL, notes: 'x'.repeat(10_001) }, 'notes', /longer than 10000/],
 ];
 
@@ -129,18 +139,8 @@ const NETWORK: readonly Case[] = [
     'network.links["n1>n2"].delayMs.p99',
     /must be greater than the median/,
   ],
-  [
-    'no such inbox',
-    network({ crashedInbox: 'eaten' }),
-    'network.crashedInbox',
-    /Use lost or kept/,
-  ],
-  [
-    'a network in words',
-    { ...SMALL, network: 'fast' },
-    'network',
-    /an object, but found "fast"/,
-  ],
+  ['no such inbox', network({ crashedInbox: 'eaten' }), 'network.crashedInbox', /Use lost or kept/],
+  ['a network in words', { ...SMALL, network: 'fast' }, 'network', /an object, but found "fast"/],
   ['a negative write', { ...SMALL, disk: { writeMs: -1 } }, 'disk.writeMs', /too small/],
   ['a clock of nobody', { ...SMALL, clocks: { n7: {} } }, 'clocks.n7', /no node "n7"/],
   ['a mad clock', { ...SMALL, clocks: { n1: { ppm: 500_001 } } }, 'clocks.n1.ppm', /too large/],

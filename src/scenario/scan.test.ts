@@ -81,7 +81,9 @@ describe('scanJson', { timeout: timeoutOf(RUNS.numRuns) }, () => {
     const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
     expect(scanJson(nested(16))).toBeNull();
     expect(scanJson(nested(17))?.problem).toMatch(/^The data is nested more than 16 levels deep/);
-    expect(scanJson('['.repeat(1_000_000))?.problem).toMatch(/^The data is nested more than 16 levels deep/);
+    expect(scanJson('['.repeat(1_000_000))?.problem).toMatch(
+      /^The data is nested more than 16 levels deep/,
+    );
     const list = (items: number) => JSON.stringify(new Array<number>(items).fill(0));
     expect(scanJson(list(10_000))).toBeNull();
     expect(scanJson(`{"a":${list(10_001)}}`)).toMatchObject({ path: 'a' });

@@ -70,7 +70,10 @@ class Scanner {
   private number(): void {
     this.match(NUMBER, 'a number');
     if (!/[0-9]/.test(this.text.charAt(this.at))) return;
-    this.stop('A number cannot have a leading zero.', 'Omit leading zeros and thousands separators: 1000, not 1,000.');
+    this.stop(
+      'A number cannot have a leading zero.',
+      'Omit leading zeros and thousands separators: 1000, not 1,000.',
+    );
   }
 
   private object(depth: number): void {
@@ -163,12 +166,18 @@ class Scanner {
     if (NOTHINGS.includes(word)) {
       this.stop(`JSON does not support ${word}.`, 'Use a number, or omit this key.');
     }
-    this.stop(`Expected a value, but found ${quote(word.charAt(0))}.`, `Put strings in double quotes: "${word}".`);
+    this.stop(
+      `Expected a value, but found ${quote(word.charAt(0))}.`,
+      `Put strings in double quotes: "${word}".`,
+    );
   }
 
   private oddQuote(letter: string): void {
     if (!ODD_QUOTE.test(letter)) return;
-    this.stop(`The quotation mark ${letter} is not allowed in JSON.`, 'Use straight double quotes (").');
+    this.stop(
+      `The quotation mark ${letter} is not allowed in JSON.`,
+      'Use straight double quotes (").',
+    );
   }
 
   private string(): void {

@@ -225,7 +225,12 @@ describe('algorithmOf', () => {
     ['none', {}, 'algorithm', /does not specify an algorithm/],
     ['an unknown one', { algorithm: 'tao' }, 'algorithm', /Unknown algorithm "tao"/],
     ['no text', { algorithm: 7 }, 'algorithm', /Unknown algorithm 7/],
-    ['an inherited one', Object.create({ algorithm: 'toy' }), 'algorithm', /does not specify an algorithm/],
+    [
+      'an inherited one',
+      Object.create({ algorithm: 'toy' }),
+      'algorithm',
+      /does not specify an algorithm/,
+    ],
   ])('refuses %s', (_, document: unknown, path, words) => {
     const result = algorithmOf(document, known);
     expect(result.ok ? [] : result.problems).toMatchObject([{ path }]);

@@ -43,7 +43,8 @@ export function algorithmOf(
     const way = 'Open the file in the app, or run it with the "lesson" subcommand.';
     return refuseAt('', 'This is a lesson, not a scenario.', way);
   }
-  if (id === undefined) return refuseAt('algorithm', 'The scenario does not specify an algorithm.', hint);
+  if (id === undefined)
+    return refuseAt('algorithm', 'The scenario does not specify an algorithm.', hint);
   const found = known.find((one) => one === id);
   if (found !== undefined) return { ok: true, value: found };
   return refuseAt('algorithm', `Unknown algorithm ${quote(id)}.`, askNearest(id, known, hint));

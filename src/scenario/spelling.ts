@@ -51,7 +51,11 @@ function speltKeys(
 
 /** That a key was taken for another. */
 const readAs = (path: readonly PathStep[], typed: string, key: string): Problem =>
-  problemAt([...path, typed], `The key ${quote(typed)} was interpreted as ${quote(key)}.`, 'Correct the spelling.');
+  problemAt(
+    [...path, typed],
+    `The key ${quote(typed)} was interpreted as ${quote(key)}.`,
+    'Correct the spelling.',
+  );
 
 class Speller {
   readonly notes: Problem[] = [];

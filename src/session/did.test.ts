@@ -42,7 +42,10 @@ const NODES: readonly (readonly [Given, string])[] = [
     { atMs: 310, do: 'clock', node: 'n5', ppm: -500, jumpMs: 20 },
     'clock of n5 now runs 500 ppm slow and jumped 20 ms forward',
   ],
-  [{ atMs: 320, do: 'clock', node: ['n4', 'n5'], ppm: 0 }, 'clock of n4, n5 now runs at the normal rate'],
+  [
+    { atMs: 320, do: 'clock', node: ['n4', 'n5'], ppm: 0 },
+    'clock of n4, n5 now runs at the normal rate',
+  ],
   [{ atMs: 330, do: 'clock', node: 'n5', jumpMs: -1.5 }, 'clock of n5 jumped 1.5 ms backward'],
   [{ atMs: 340, do: 'timeout', node: 'n4' }, 'failure detection timer on n4 fired manually'],
   [
@@ -103,10 +106,7 @@ const MESSAGES: readonly (readonly [Given, string])[] = [
     { atMs: 1, do: 'delay', message: 'n1>n4#1', byMs: 20 },
     'n1>n4#1 (AppendEntries) delayed by 20 ms',
   ],
-  [
-    { atMs: 1, do: 'deliver', message: 'n1>n5#1' },
-    'n1>n5#1 (AppendEntries) delivered immediately',
-  ],
+  [{ atMs: 1, do: 'deliver', message: 'n1>n5#1' }, 'n1>n5#1 (AppendEntries) delivered immediately'],
   [
     { atMs: 2, do: 'hold', kinds: ['messages', 'timers'], nodes: ['n2', 'n4'] },
     'messages, timers put on hold on n2, n4',

@@ -47,7 +47,8 @@ function pause({ forMs, resumeFirst }: DeedOf<'pause'>, nodes: string): string {
 function clock({ ppm, jumpMs }: DeedOf<'clock'>, nodes: string): string {
   const said: string[] = [];
   if (ppm !== undefined) {
-    const rate = ppm === 0 ? 'at the normal rate' : `${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}`;
+    const rate =
+      ppm === 0 ? 'at the normal rate' : `${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}`;
     said.push(`now runs ${rate}`);
   }
   if (jumpMs !== undefined) {

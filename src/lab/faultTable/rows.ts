@@ -125,19 +125,34 @@ function emptied({ leader, others, atMs, unitMs, serves, isBacked }: Quiet): rea
 }
 
 export const faultRows: readonly FaultRow[] = [
-  row('minority-crash', 'minority crash', 'the leader and one other node crash (two of five)', (quiet) => [
-    { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, quiet.others[0] ?? 'any'] },
-    { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
-  ]),
-  row('majority-crash', 'majority crash', 'the leader and two other nodes crash (three of five)', (quiet) => [
-    { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, ...quiet.others.slice(0, 2)] },
-    { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
-  ]),
-  row('crash-restart', 'crash and restart', 'the leader crashes and restarts with its disk intact', (quiet) => [
-    { atMs: quiet.atMs, do: 'crash', node: quiet.leader },
-    { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
-    { atMs: exact(quiet.atMs + 2.5 * quiet.unitMs), do: 'restart', node: quiet.leader },
-  ]),
+  row(
+    'minority-crash',
+    'minority crash',
+    'the leader and one other node crash (two of five)',
+    (quiet) => [
+      { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, quiet.others[0] ?? 'any'] },
+      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
+    ],
+  ),
+  row(
+    'majority-crash',
+    'majority crash',
+    'the leader and two other nodes crash (three of five)',
+    (quiet) => [
+      { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, ...quiet.others.slice(0, 2)] },
+      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
+    ],
+  ),
+  row(
+    'crash-restart',
+    'crash and restart',
+    'the leader crashes and restarts with its disk intact',
+    (quiet) => [
+      { atMs: quiet.atMs, do: 'crash', node: quiet.leader },
+      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
+      { atMs: exact(quiet.atMs + 2.5 * quiet.unitMs), do: 'restart', node: quiet.leader },
+    ],
+  ),
   row('disk-lost', 'disk loss', 'the disks of a majority of nodes are wiped', emptied),
   row(
     'loss',
@@ -157,14 +172,19 @@ export const faultRows: readonly FaultRow[] = [
     'messages take up to 1.5 times the failure detection time to arrive',
     network(({ unitMs }) => ({ delayMs: [exact(unitMs / 20), exact(unitMs * 1.5)] })),
   ),
-  row('partition', 'symmetric partition', 'the leader and one other node are partitioned from the rest', (quiet) => [
-    {
-      atMs: quiet.atMs,
-      do: 'partition',
-      groups: [[quiet.leader, quiet.others[0] ?? ''], quiet.others.slice(1)],
-    },
-    { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: quiet.others[1] ?? '' },
-  ]),
+  row(
+    'partition',
+    'symmetric partition',
+    'the leader and one other node are partitioned from the rest',
+    (quiet) => [
+      {
+        atMs: quiet.atMs,
+        do: 'partition',
+        groups: [[quiet.leader, quiet.others[0] ?? ''], quiet.others.slice(1)],
+      },
+      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: quiet.others[1] ?? '' },
+    ],
+  ),
   row(
     'one-way',
     'one-way partition',
@@ -177,10 +197,15 @@ export const faultRows: readonly FaultRow[] = [
       },
     ],
   ),
-  row('pause', 'pause > timeout or lease', 'the leader pauses for twice the failure detection time', (quiet) => [
-    { atMs: quiet.atMs, do: 'pause', node: quiet.leader, forMs: exact(2 * quiet.unitMs) },
-    { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: quiet.others[1] ?? '' },
-  ]),
+  row(
+    'pause',
+    'pause > timeout or lease',
+    'the leader pauses for twice the failure detection time',
+    (quiet) => [
+      { atMs: quiet.atMs, do: 'pause', node: quiet.leader, forMs: exact(2 * quiet.unitMs) },
+      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: quiet.others[1] ?? '' },
+    ],
+  ),
   row('drift-inside', 'clock drift within bound', 'clock rates differ by 0.1%', drift(-500, 500)),
   row(
     'drift-beyond',

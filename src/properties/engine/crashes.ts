@@ -57,9 +57,11 @@ function ringsRightly(memory: Memory, step: Stepped): Breach | null {
   memory.armed.delete(at);
   // Forced while the node was busy and held back since, it rings long after it was named.
   if (wasArmed || wasNamed || step.byHand) return null;
-  return breach(step, `timer ${name} fired on ${node}, but it had not been set since the node started`, [
-    node,
-  ]);
+  return breach(
+    step,
+    `timer ${name} fired on ${node}, but it had not been set since the node started`,
+    [node],
+  );
 }
 
 function noteTimers(memory: Memory, step: Stepped): void {
@@ -111,7 +113,11 @@ function disk(memory: Memory, step: Stepped): Breach | null {
       ]);
     }
     if (!isWiped && known !== undefined && !sameFields(step.before.stable, known)) {
-      return breach(step, `${node} restarted with durable state that differs from what it last wrote`, [node]);
+      return breach(
+        step,
+        `${node} restarted with durable state that differs from what it last wrote`,
+        [node],
+      );
     }
     const initial = memory.initial.get(node);
     if (initial !== undefined && volatileOf(step.before) !== initial) {
@@ -124,7 +130,9 @@ function disk(memory: Memory, step: Stepped): Breach | null {
       event.kind === 'written' ||
       step.effects.some((effect) => effect.do === 'persist' && effect.writeUs === 0);
     if (!isWrite) {
-      return breach(step, `the durable state of ${node} changed although no write had completed`, [node]);
+      return breach(step, `the durable state of ${node} changed although no write had completed`, [
+        node,
+      ]);
     }
   }
   memory.durable.set(node, now);

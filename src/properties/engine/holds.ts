@@ -70,9 +70,11 @@ function tooSoon(memory: Memory, step: Step, hadArrived: boolean): Breach | null
   }
   if (chosen === undefined || step.event.us >= chosen) return null;
   const early = (chosen - step.event.us) / 1000;
-  return breach(step, `${what} on ${node} was released and processed ${early} ms before it was due`, [
-    node,
-  ]);
+  return breach(
+    step,
+    `${what} on ${node} was released and processed ${early} ms before it was due`,
+    [node],
+  );
 }
 
 /** Chosen timers that ought to have rung by now: their node could have handled them. */

@@ -115,7 +115,8 @@ export const conservation: Property = {
       let next = book.length;
       for (const effect of step.effects) {
         if (effect.do !== 'send' || effect.sent < 0) continue;
-        if (effect.sent !== next) return `a sent message was numbered ${effect.sent} instead of ${next}`;
+        if (effect.sent !== next)
+          return `a sent message was numbered ${effect.sent} instead of ${next}`;
         next += 1;
       }
       if (first === book.length && end === next) return '';
@@ -147,7 +148,8 @@ export const conservation: Property = {
 export const closedDoors: Property = {
   id: 'E4',
   kind: 'MUST',
-  claim: 'No message is delivered to a crashed or paused node, or over a network link that is down.',
+  claim:
+    'No message is delivered to a crashed or paused node, or over a network link that is down.',
   assumes: '',
   source: 'the engine: cut links and crashes are checked when a message arrives',
   start: () => {
@@ -161,7 +163,8 @@ export const closedDoors: Property = {
           const { up, paused } = world.node(node);
           if (!hadArrived && !world.linked(from, node))
             why = `a message crossed the link ${from}>${node} while it was down`;
-          if (step.event.kind === 'deliver' && !up) why = `${node} handled a message while it was down`;
+          if (step.event.kind === 'deliver' && !up)
+            why = `${node} handled a message while it was down`;
           if (step.event.kind === 'deliver' && paused)
             why = `${node} handled a message while it was paused`;
         }

@@ -27,16 +27,20 @@ export const heldBreath: Property = {
       const before = held.get(node) ?? 0;
       held.delete(node);
       if (inbox < before) {
-        return breach(step, `the inbox of ${node} shrank from ${before} to ${inbox} during its pause`, [
-          node,
-        ]);
+        return breach(
+          step,
+          `the inbox of ${node} shrank from ${before} to ${inbox} during its pause`,
+          [node],
+        );
       }
       // What is held back is due as well, and waits elsewhere.
       const due = step.world.holding.includes('timers') ? 0 : overdue(step, node);
       if (inbox >= due) return null;
-      return breach(step, `${due} timers expired on ${node} during its pause, but its inbox contains ${inbox}`, [
-        node,
-      ]);
+      return breach(
+        step,
+        `${due} timers expired on ${node} during its pause, but its inbox contains ${inbox}`,
+        [node],
+      );
     };
     /** A message that waits may be dropped by hand: it leaves the inbox before the event it ends in. */
     const robbed = (step: Step, fact: Fact & { readonly fact: 'command' }): void => {
@@ -53,12 +57,18 @@ export const heldBreath: Property = {
       // A node that is paused in the instant of its start still runs its start handler.
       const isStarting = step.event.kind === 'start' || step.event.kind === 'restart';
       if (step.before !== null && !isStarting) {
-        return breach(step, `${node} handled a ${step.event.kind} event while it was paused`, [node]);
+        return breach(step, `${node} handled a ${step.event.kind} event while it was paused`, [
+          node,
+        ]);
       }
       const { inbox } = step.world.node(node);
       held.set(node, inbox);
       if (inbox >= before) return null;
-      return breach(step, `the inbox of ${node} shrank from ${before} to ${inbox} while the node was paused`, [node]);
+      return breach(
+        step,
+        `the inbox of ${node} shrank from ${before} to ${inbox} while the node was paused`,
+        [node],
+      );
     };
     return remembering([held, ...order.memory], {
       see: (step, facts) => {

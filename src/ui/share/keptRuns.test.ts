@@ -105,8 +105,6 @@ it('what a file leaves unclear is told on the page, a few in full', async () => 
   const [notice, ...others] = noticeStore.getState().notices;
   expect(others).toEqual([]);
   const said = i18next.t(notice!.key, notice!.values);
-  expect(said).toMatch(
-    /^one: Unknown key "one"\. .*three: .* There are 2 more warnings\.$/,
-  );
+  expect(said).toMatch(/^one: Unknown key "one"\. .*three: .* There are 2 more warnings\.$/);
   expect(said).not.toContain('four');
 });
