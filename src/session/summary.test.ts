@@ -188,7 +188,7 @@ describe('commands', () => {
         target: [],
         effect: 'missed',
         did: '',
-        why: 'no crashed node is down',
+        why: 'no crashed node is still down',
       },
       { index: 1, atMs: 3000, target: [], effect: 'pending', did: '', why: 'the run ended first' },
     ]);
