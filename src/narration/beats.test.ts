@@ -62,7 +62,7 @@ describe('beats', () => {
     expect(beat?.kind).toBe('partition');
     expect(spoken(beat)).toContain(`${leader} loses its majority.`);
     const [one, other] = run.world.groups.map((group) => group.join(', '));
-    expect(spoken(beat)).toContain(`${one} on one side, ${other} on the other`);
+    expect(spoken(beat)).toContain(`[${one}] and [${other}]`);
   });
 
   it('tell an election whole: opened, tried, decided, accepted', () => {

@@ -67,7 +67,8 @@ export function serversChoose(run: RunView): Phrase | null {
   const all = serversOf(run);
   const live = all.filter((id) => world.node(id).up);
   const glyphs = live.map((id) => roles[world.node(id).role]?.glyph);
-  if (glyphs.includes('keeps')) return null;
+  // A server that has not started has no role, and is not part of any election.
+  if (glyphs.includes('keeps') || glyphs.includes(undefined)) return null;
   if (glyphs.some((glyph) => glyph !== 'plain')) return phrase('serversChoose');
   const first = firstDue(run, live, () => true);
   // The only server needs nobody's vote, but lets its patience end as any other does.

@@ -80,7 +80,8 @@ export function captionWords(
   }
   if (stands === null) return text;
   // A story event comes first, and the cluster's state is shortened to fit. A routine event comes last or is left out.
-  const state = say(stands);
+  const full = say(stands);
+  const state = VOTE_COUNT.test(text) && VOTE_COUNT.test(full) ? mainClause(full) : full;
   const brief = firstSentence(state);
   if (isStory())
     return join(text, state) ?? join(text, brief) ?? join(text, mainClause(brief)) ?? text;
@@ -90,6 +91,9 @@ export function captionWords(
 }
 
 const SENTENCES_MAX = 2;
+
+/** An event and the cluster's state may both count the votes; once is enough. */
+const VOTE_COUNT = /\d+ of the \d+ votes/;
 
 export function splitSentences(text: string): readonly string[] {
   return text.split(/(?<=\.) /);

@@ -52,7 +52,7 @@ const states = {
   leadsFromStart: '{{node}} is the initial leader because {{why}}.',
   leadsFromStartIn: '{{node}} is the initial leader for {{word}} {{attempt}} because {{why}}.',
   whyGiven: 'the scenario specifies it',
-  whyFromStart: 'the scenario made it the initial leader',
+  whyFromStart: 'it was given that role at the start',
   stateMinority:
     '{{node}} believes it is still the leader, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
   stateMinorityIn:

@@ -323,7 +323,7 @@ const standing: readonly Claim[] = [
     holds: ({ now }, node = '') => seated(now, node),
   },
   {
-    words: rx(`${N} is the leader because the scenario made it the initial leader`),
+    words: rx(`${N} is the leader because it was given that role at the start`),
     holds: ({ witness, now }, node = '') =>
       seated(now, node) && witness.after[(witness.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
   },

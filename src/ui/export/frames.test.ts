@@ -31,7 +31,7 @@ describe('the pictures of an animation', () => {
     run.seekUs(order.toUs);
     const seconds = secondsOf(run, order) - REST_SECONDS;
     expect(Math.abs(all.length / 10 - seconds)).toBeLessThan(1);
-    expect(sentences(all[0] ?? '')).toMatch(/leads/);
+    expect(sentences(all[0] ?? '')).toMatch(/is the leader/);
     const told = new Set(all.map(sentences));
     expect([...told].some((one) => / crashes/.test(one))).toBe(true);
     expect(sentences(all.at(-1) ?? '')).toMatch(/^1,165\.6 ms n3 is the leader for term 2/);

@@ -1,0 +1,39 @@
+/** Style rules for the caption templates of narration, every algorithm and every workload. */
+import { expect, it } from 'vitest';
+import { registry } from '../algorithms/registry';
+import { variantsOf } from '../engine/variants';
+import { workloads } from '../workloads/registry';
+import { splitSentences } from './spoken';
+import { texts } from './texts';
+
+/** Keys of an algorithm's or a workload's texts that are captions, as opposed to labels and help. */
+const CAPTION_KEY = /(?:^|[.:])(?:say|quiet|awaits|under|stranded)\./;
+
+/** Placeholders for node names. Any other placeholder that ends a sentence counts as a number. */
+const NODE = String.raw`\{\{(?:nodes?|others?|leaders?|from|to|who|whom|of|next|holder|owner|master|servers?|clients?|askers?|target|transferee|initiator|votedFor|gap|missing|between)\}\}`;
+const NUMBER_BEFORE_NODE = new RegExp(String.raw`(?:\b\d+|\}\})(?<!${NODE})\. ${NODE}`);
+
+async function loadCaptions(): Promise<readonly string[]> {
+  const algorithms = await Promise.all(registry.map(({ load }) => load()));
+  const loaded = await Promise.all(workloads.map(({ load }) => load()));
+  const faces = [
+    ...algorithms.flatMap(({ algorithm }) => variantsOf(algorithm)).map(({ face }) => face),
+    ...loaded.map(({ workload }) => workload.face),
+  ];
+  const own = faces
+    .flatMap((face) => Object.entries(face.texts.en))
+    .filter(([key]) => CAPTION_KEY.test(key));
+  return [...new Set([...Object.values(texts), ...own.map(([, text]) => text)])];
+}
+
+const captions = await loadCaptions();
+
+it('keeps every caption to two sentences', () => {
+  expect(captions.length).toBeGreaterThan(new Set(Object.values(texts)).size + 300);
+  expect(captions.filter((text) => splitSentences(text).length > 2)).toEqual([]);
+});
+
+it('never ends a sentence on a number right before a node name', () => {
+  expect('{{node}} wins term {{term}}. {{leader}} steps down.').toMatch(NUMBER_BEFORE_NODE);
+  expect(captions.filter((text) => NUMBER_BEFORE_NODE.test(text))).toEqual([]);
+});
