@@ -498,6 +498,10 @@ const standing: readonly Claim[] = [
 /** Where the cluster is stuck. */
 const ends: readonly Claim[] = [
   {
+    words: rx(`^(?:The ring is broken at )?${N}(?:, so no election can| is down, and the other)`),
+    holds: (court, node = '') => !nodeIn(court.now, node).up && leaders(court).length === 0,
+  },
+  {
     words: rx('too few voters are (up|running)'),
     holds: ({ now }, what) =>
       (now.voters ?? []).some((group) => {
