@@ -42,37 +42,37 @@ function carrying(face: MessageFace, value: unknown): MessageFace {
 const unlessGone =
   (face: MessageFace) =>
   ({ done }: AnyMessage): MessageFace =>
-    done === true ? face : look('SessionRenewReply.gone', 'X', 'refusal', 'no');
+    done === true ? face : look('SessionRenewReply.gone', face.initial, 'refusal', 'no');
 
 const messages: Face['messages'] = {
-  SessionCreate: () => look('SessionCreate', 'S', 'request', 'ask'),
+  SessionCreate: () => look('SessionCreate', 'SC', 'request', 'ask'),
   SessionCreateReply: ({ session }) =>
-    carrying(look('SessionCreateReply', 'S', 'grant', 'yes'), session),
-  SessionRenew: () => look('SessionRenew', 'R', 'routine', 'quiet'),
-  SessionRenewReply: unlessGone(look('SessionRenewReply', 'R', 'routine', 'quiet')),
+    carrying(look('SessionCreateReply', 'SCR', 'grant', 'yes'), session),
+  SessionRenew: () => look('SessionRenew', 'SR', 'routine', 'quiet'),
+  SessionRenewReply: unlessGone(look('SessionRenewReply', 'SRR', 'routine', 'quiet')),
   SessionDestroy: ({ session }) =>
-    carrying(look('SessionDestroy', 'D', 'announce', 'ask'), session),
-  SessionDestroyReply: unlessGone(look('SessionDestroyReply', 'D', 'answer', 'yes')),
+    carrying(look('SessionDestroy', 'SD', 'announce', 'ask'), session),
+  SessionDestroyReply: unlessGone(look('SessionDestroyReply', 'SDR', 'answer', 'yes')),
   Acquire: () => look('Acquire', 'A', 'request', 'ask'),
   AcquireReply: (message) =>
     message['done'] === true
-      ? carrying(look('AcquireReply.yes', 'Y', 'grant', 'yes'), message['lockIndex'])
-      : look('AcquireReply.no', 'N', 'refusal', 'no'),
-  Release: () => look('Release', 'F', 'announce', 'ask'),
+      ? carrying(look('AcquireReply.yes', 'AR', 'grant', 'yes'), message['lockIndex'])
+      : look('AcquireReply.no', 'AR', 'refusal', 'no'),
+  Release: () => look('Release', 'R', 'announce', 'ask'),
   ReleaseReply: ({ done }) =>
     done === true
-      ? look('ReleaseReply', 'F', 'answer', 'yes')
-      : look('ReleaseReply.no', 'N', 'refusal', 'no'),
+      ? look('ReleaseReply', 'RR', 'answer', 'yes')
+      : look('ReleaseReply.no', 'RR', 'refusal', 'no'),
   Query: ({ index }) =>
     Number(index) > 0
       ? look('Query.blocking', 'Q', 'request', 'quiet')
-      : look('Query', '?', 'request', 'ask'),
+      : look('Query', 'Q', 'request', 'ask'),
   QueryReply: ({ holder }: AnyMessage) =>
     typeof holder === 'string'
-      ? carrying(look('QueryReply', 'H', 'answer', 'quiet'), holder)
-      : look('QueryReply.free', 'F', 'answer', 'lead'),
-  NotLeader: () => look('NotLeader', 'N', 'refusal', 'no'),
-  Closed: () => look('Closed', 'X', 'refusal', 'no'),
+      ? carrying(look('QueryReply', 'QR', 'answer', 'quiet'), holder)
+      : look('QueryReply.free', 'QR', 'answer', 'lead'),
+  NotLeader: () => look('NotLeader', 'NL', 'refusal', 'no'),
+  Closed: () => look('Closed', 'CLD', 'refusal', 'no'),
   ...raft.messages,
 };
 

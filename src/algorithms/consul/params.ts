@@ -11,7 +11,7 @@ export const params: readonly ParamSpec[] = [
   {
     ...{ name: 'ttlMs', unit: 'ms', shape: 'number', default: 15_000, min: 0.001, max: LONGEST_MS },
     trial: 4000,
-    source: 'consul api/lock.go: 15 s; 10 s to 24 h are allowed',
+    source: 'consul api/lock.go: 15 s by default; Consul allows 10 s to 24 h',
     help: 'param.ttlMs',
   },
   {
@@ -22,13 +22,13 @@ export const params: readonly ParamSpec[] = [
   },
   {
     ...{ name: 'careful', unit: 'flag', shape: 'flag', default: false },
-    source: 'consul api/lock.go: off, as in the library; its documentation asks programs for it',
+    source: 'consul api/lock.go: the library does not do this, but the documentation recommends it',
     help: 'param.careful',
   },
   {
     ...{ name: 'retryMs', unit: 'ms', shape: 'number', default: 5000, min: 1, max: LONGEST_MS },
     trial: 1300,
-    source: 'consul api/lock.go: DefaultLockRetryTime is 5 s, and fixed',
+    source: 'consul api/lock.go: DefaultLockRetryTime is fixed at 5 s',
     help: 'param.retryMs',
   },
   {
@@ -40,31 +40,31 @@ export const params: readonly ParamSpec[] = [
   {
     ...{ name: 'replicas', unit: 'count', shape: 'number', default: 1, min: 1, max: REPLICAS_MAX },
     typical: 3,
-    source: 'our choice: one server for a first lesson; 3 or 5 are a real cluster',
+    source: 'chosen for simplicity; production clusters have 3 or 5 servers',
     help: 'param.replicas',
   },
   {
     ...{ name: 'electionTimeoutMs', unit: 'ms', shape: 'range', default: [5000, 10_000] },
     ...{ min: 0.001, max: LONGEST_MS, trial: [1000, 2000] },
     source:
-      'hashicorp/raft: 1 s, drawn up to twice as long; Consul takes 5 times that (raft_multiplier)',
+      'hashicorp/raft: randomized between 1 s and 2 s; Consul multiplies this by 5 (raft_multiplier)',
     help: 'param.electionTimeoutMs',
   },
   {
     ...{ name: 'heartbeatMs', unit: 'ms', shape: 'number', default: 500, min: 0.001 },
     ...{ max: LONGEST_MS, trial: 100 },
-    source: 'hashicorp/raft: from a tenth of the heartbeat timeout on, which is 5 s in Consul',
+    source: 'hashicorp/raft: at least one tenth of the heartbeat timeout, which is 5 s in Consul',
     help: 'param.heartbeatMs',
   },
   {
     ...{ name: 'checkQuorum', unit: 'flag', shape: 'flag', default: true },
     source:
-      'hashicorp/raft: a leader that reaches no quorum for its lease steps down; 2.5 s in Consul',
+      'hashicorp/raft: a leader steps down if it cannot reach a quorum within its lease (2.5 s in Consul)',
     help: 'param.checkQuorum',
   },
   {
     ...{ name: 'preVote', unit: 'flag', shape: 'flag', default: true },
-    source: 'hashicorp/raft: on since 1.7.0',
+    source: 'hashicorp/raft: on by default since 1.7.0',
     help: 'param.preVote',
   },
 ];

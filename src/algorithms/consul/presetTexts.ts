@@ -1,39 +1,39 @@
 /** The words of the examples. */
 export const presetTexts: { readonly [key: string]: string } = {
-  'preset.typical.title': 'The leader crashes',
+  'preset.typical.title': 'Leader crash',
   'preset.typical.watch':
-    'Its session is kept for twice its TTL, then the lock is free, then the lock-delay runs. Only after that somebody gets it.',
-  'preset.best.title': 'The leader lets go',
+    'Consul keeps the crashed leader’s session for twice its TTL, then frees the lock. Another candidate can acquire the lock only after the lock-delay has also passed.',
+  'preset.best.title': 'Voluntary release',
   'preset.best.watch':
-    'A voluntary release has no lock-delay: a waiting query is answered, and the next one has the lock at once.',
-  'preset.worst.title': 'The store leader dies while a session runs out',
+    'There is no lock-delay when the leader releases the lock itself. The other candidates’ blocking queries return, and one of them acquires the lock immediately.',
+  'preset.worst.title': 'Raft failover delays session expiry',
   'preset.worst.watch':
-    'Timers of sessions are in one server’s memory only. Its successor gives every session its whole time again.',
-  'preset.lock-delay.title': 'A session is ended by hand',
+    'The leader crashes, and the Raft leader crashes before the leader’s session expires. Session timers exist only in the Raft leader’s memory, so its successor restarts them all from the beginning.',
+  'preset.lock-delay.title': 'Lock-delay after a destroyed session',
   'preset.lock-delay.watch':
-    'The lock is free at once, and still nobody gets it: the change is announced before the lock-delay ends, so they have to try again.',
-  'preset.cut-off.title': 'The leader is cut off',
+    'Destroying the leader’s session frees the lock immediately, and the other candidates are notified. Their requests are denied during the lock-delay, so they have to retry.',
+  'preset.cut-off.title': 'Stale leader after a partition',
   'preset.cut-off.watch':
-    'Its session cannot be renewed, and Consul’s library tells nobody. Another gets the lock, and both lead until TCP gives up the dead connection. Switch on “careful”: the old leader stops after one TTL, long before.',
-  'preset.pause.title': 'A long pause',
+    'The partitioned leader cannot renew its session, and Consul’s client library does not report the failure. Another candidate acquires the lock, and the split brain lasts until the old leader’s TCP connection times out. Turn on “careful” to make the old leader step down much earlier, after one TTL.',
+  'preset.pause.title': 'Session expiry during a pause',
   'preset.pause.watch':
-    'The leader stands still until session and lock-delay are over. When it goes on it believes to lead for a moment, beside the new one. It is careful, and that does not help here.',
-  'preset.drift.title': 'A slow clock',
+    'The leader is paused until its session has expired and the lock-delay has passed. Another candidate takes over while the paused node still believes it is the leader. “careful” is on, but it cannot help while the process is paused.',
+  'preset.drift.title': 'Slow clock',
   'preset.drift.watch':
-    'The leader’s clock runs at half the rate and it is cut off. It is careful and stops after its TTL, but by that clock twice the TTL has gone for the server, and there is no lock-delay.',
-  'preset.store-leader.title': 'The store leader crashes',
+    'The partitioned leader’s clock runs at half speed. With “careful” on, it steps down after one TTL, but by then more than two TTLs have passed on the server. There is no lock-delay to cover the difference, so split brain occurs.',
+  'preset.store-leader.title': 'Raft leader crash',
   'preset.store-leader.watch':
-    'The client that leads loses the connection that would tell it of a change, so it stops. The servers elect another, which knows its session: it finds that the lock is still its own, and leads on under the same LockIndex.',
-  'preset.stale-store.title': 'Released at a server that is cut off',
+    'The crash breaks the elected candidate’s blocking query, so the candidate steps down. Its session survives the Raft election, so it finds that it still holds the lock and resumes as leader with the same LockIndex.',
+  'preset.stale-store.title': 'Release sent to a stale Raft leader',
   'preset.stale-store.watch':
-    'The old store leader writes the release into its log and can never commit it. The others go on without, and overwrite it when they meet again.',
-  'preset.all-restart.title': 'All servers restart',
+    'The partitioned Raft leader appends the release to its log but can never commit it. The other servers elect a new Raft leader, which overwrites the entry after the partition heals.',
+  'preset.all-restart.title': 'Full cluster restart',
   'preset.all-restart.watch':
-    'Sessions and lock are in the log and come back with it; the timers begin anew. Who led stops, and leads again once it has read that the lock is still its own. The network loses a fifth of all messages, so much is asked twice.',
-  'preset.pre-vote.title': 'A server that missed something asks first',
+    'The sessions and the lock are restored from the Raft log, and the session timers are reset. The leader steps down, then resumes once it confirms that it still holds the lock. The network loses 20% of messages, so many requests are retried.',
+  'preset.pre-vote.title': 'PreVote after a partition',
   'preset.pre-vote.watch':
-    'It was cut off while the lock changed hands. With PreVote it is told that its log is too old before it begins a term, and disturbs nobody.',
-  'preset.delete.title': 'The key is deleted with its session',
+    'One server is partitioned while the lock changes hands. When it rejoins, its PreVote is rejected because its log is out of date, so it does not start a new term or disrupt the cluster.',
+  'preset.delete.title': 'Key deleted with its session',
   'preset.delete.watch':
-    'With delete the LockIndex begins anew at 1, and so is no token by itself. The lock-delay holds all the same.',
+    'With the “delete” behavior, the LockIndex restarts at 1, so it cannot serve as a fencing token on its own. The lock-delay still applies.',
 };

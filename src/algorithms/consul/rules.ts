@@ -25,8 +25,7 @@ const keptMs = ({ params }: OnServer): Values => ({ wholeMs: 2 * ms(params.ttlUs
 
 /** What a request asks for. */
 function askedFor({ step }: OnServer): Values {
-  const type = step.message?.type ?? '';
-  return { what: { SessionCreate: 'a session', Acquire: 'the lock' }[type] ?? 'a change' };
+  return { what: step.message?.type ?? 'a request' };
 }
 
 /** What the last entry of a step did that changed who holds the lock. */
@@ -41,62 +40,62 @@ function turned({ step }: OnServer): Values {
   return turn;
 }
 
-const onApplied = { group: 'An entry is committed' };
-const onAny = { group: 'On any request', source: SERVER };
+const onApplied = { group: 'When a log entry is committed' };
+const onAny = { group: 'On a client request', source: SERVER };
 const onRenew = { group: 'On SessionRenew', source: TTL };
 const onQuery = { group: 'On Query{index}', source: QUERY };
 
 const server = {
   SV1: {
-    group: 'A server starts',
+    group: 'On server start',
     source: SERVER,
-    do: 'the log is on disk; start Raft',
+    do: 'load the log from disk; start Raft',
     say: {
       by: 'call',
       start: '{{node}} starts with an empty log.',
-      restart: '{{node}} is back: what it knows comes from the log on its disk.',
+      restart: '{{node}} restarts and will rebuild its state from the log on its disk.',
     },
   },
   SV2: {
-    group: 'Leading',
+    group: 'On becoming the Raft leader',
     source: SERVER,
-    if: 'the first entry of my term is applied',
-    do: ['every session: timer := now + 2 x ttlMs'],
-    say: '{{node}} is the head of the servers now. Every session has its whole {{wholeMs}} ms again.',
+    if: 'the first entry of the current term has been applied',
+    do: ['for each session: timer := now + 2 x ttlMs'],
+    say: '{{node}} is now the Raft leader and resets every session timer to {{wholeMs}} ms.',
     tell: keptMs,
   },
   SV3: {
-    group: 'Leading no more',
+    group: 'On losing Raft leadership',
     source: SERVER,
-    do: 'drop the timers; let go of blocked queries',
-    say: '{{node}} is no longer the head of the servers.',
+    do: 'cancel the session timers; reply NotLeader to all blocking queries',
+    say: '{{node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onAny,
-    if: 'I do not lead, or not yet',
-    do: 'NotLeader{leader}',
+    if: 'this server is not the Raft leader or is not ready yet',
+    do: 'reply NotLeader{leader}',
     say: {
       by: 'knows',
-      true: '{{node}} is not the head of the servers and sends {{from}} on to {{leader}}, the head.',
-      false: '{{node}} cannot help {{from}}: the servers have no head that it knows of.',
+      true: '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
+      false: '{{node}} rejects {{from}}’s request because it knows of no active Raft leader.',
     },
     tell: ({ values }) => ({ knows: typeof values['leader'] === 'string' }),
   },
   SV5: {
     ...onAny,
-    do: 'else, if it changes something: into the log',
-    say: '{{from}} asks for {{what}}: {{node}} writes that into the log first.',
+    do: 'else, if the request is a write: append it to the log',
+    say: '{{node}} receives {{what}} from {{from}} and appends it to the Raft log.',
     tell: askedFor,
   },
   AP1: {
     ...onApplied,
     source: SERVER,
-    do: 'apply it to the database',
+    do: 'apply the entry to the database',
     say: {
       by: 'turn',
-      stored: '{{node}} stores that {{holder}} holds the lock.',
-      freed: '{{node}} stores that {{holder}} has let go of the lock.',
-      lost: '{{node}} stores that the session of {{holder}}, which held the lock, has ended.',
+      stored: '{{node}} records that {{holder}} holds the lock.',
+      freed: '{{node}} records that {{holder}} has released the lock.',
+      lost: '{{node}} records that {{holder}}’s session has ended, which frees the lock.',
     },
     tell: turned,
   },
@@ -104,61 +103,61 @@ const server = {
     group: 'On Acquire',
     source: KVS,
     if: 'now < freeAt',
-    do: 'AcquireReply{no}, and nothing goes into the log',
-    say: '{{node}} refuses {{from}}: after a lost leader, nobody gets the lock for a while (lock-delay).',
+    do: 'reply AcquireReply{false} without writing to the log',
+    say: '{{node}} denies {{from}} the lock because the lock-delay is still in effect.',
   },
   LD2: {
     ...onApplied,
     source: KVS,
-    if: 'a session ended that held the lock',
-    do: ['release or delete the key', 'freeAt := now + lockDelayMs'],
-    say: 'The session that held the lock has ended: {{node}} gives the lock to nobody for {{delayMs}} ms (lock-delay).',
+    if: 'the lock holder’s session was invalidated',
+    do: ['release the lock or delete the key', 'freeAt := now + lockDelayMs'],
+    say: 'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs}} ms.',
     tell: ({ params }) => ({ delayMs: ms(params.lockDelayUs) }),
   },
   SE1: {
     ...onRenew,
-    if: 'the session is known',
+    if: 'the session exists',
     do: 'timer := now + 2 x ttlMs',
-    say: '{{node}} keeps the session of {{from}} for another {{wholeMs}} ms.',
+    say: '{{node}} renews {{from}}’s session for another {{wholeMs}} ms.',
     tell: keptMs,
   },
   SE2: {
     ...onRenew,
-    do: 'else: there is no such session',
-    say: '{{node}} cannot renew the session of {{from}}: it is over.',
+    do: 'else: reply that the session does not exist',
+    say: '{{node}} cannot renew {{from}}’s session because the session has already ended.',
   },
-  SE3: { ...onApplied, source: TTL, if: 'sessions ended that have timers', do: 'drop those' },
+  SE3: { ...onApplied, source: TTL, if: 'an invalidated session still has a timer', do: 'cancel that timer' },
   SE4: {
-    group: 'Session timer',
+    group: 'When a session timer fires',
     source: TTL,
     if: 'now >= timer',
-    do: 'its end into the log',
-    say: 'A session was not renewed for {{wholeMs}} ms: {{node}} ends it.',
+    do: 'append the session’s invalidation to the log',
+    say: 'A session has not been renewed for {{wholeMs}} ms, so {{node}} invalidates it.',
     tell: keptMs,
   },
   BQ1: {
     ...onQuery,
-    if: 'it waits for no change, or the key has changed since',
-    do: 'answer',
-    say: '{{node}} tells {{from}} who holds the lock.',
+    if: 'the query is non-blocking or the key has changed since the given index',
+    do: 'reply immediately',
+    say: '{{node}} replies to {{from}} with the current state of the lock.',
   },
   BQ2: {
     ...onQuery,
-    do: 'else: hold it until the key changes, or its wait is over',
-    say: '{{node}} will answer {{from}} as soon as the lock changes hands.',
+    do: 'else: block until the key changes or the wait time expires',
+    say: '{{node}} holds {{from}}’s blocking query and will reply when the lock changes.',
   },
   BQ3: {
     ...onApplied,
     source: QUERY,
-    if: ['the key has changed', 'queries wait for that'],
-    do: 'answer them',
+    if: ['the key has changed', 'blocking queries are pending'],
+    do: 'reply to each query',
   },
   BQ4: {
-    group: 'Wait over',
+    group: 'When a blocking query times out',
     source: QUERY,
-    if: 'the query is still held',
-    do: 'answer, unchanged',
-    say: '{{node}} answers after a long wait: the lock has not changed hands.',
+    if: 'the query is still pending',
+    do: 'reply with the unchanged key',
+    say: 'A blocking query times out, so {{node}} replies that the lock has not changed.',
   },
 } satisfies Rules<ServerState, ConsulParams>;
 
@@ -172,186 +171,186 @@ const ttlMs = ({ params }: OnClient): Json => ms(params.ttlUs);
 const onRenewed = { group: 'On SessionRenewReply', source: SESSION };
 const onAcquired = { group: 'On AcquireReply', source: LOCK };
 const onRead = { group: 'On QueryReply', source: LOCK };
-const isAnswer = 'it answers what I asked last';
+const isAnswer = 'the reply matches my latest request';
 
 const client = {
   CL1: {
-    group: 'A client starts',
+    group: 'On client start',
     source: SESSION,
-    do: 'SessionCreate',
-    say: '{{node}} starts and asks for a session.',
+    do: 'send SessionCreate',
+    say: '{{node}} starts and sends SessionCreate to open a session.',
   },
   CL2: {
     group: 'On SessionCreateReply',
     source: SESSION,
     if: [isAnswer, 'now < tSend + ttlMs'],
-    do: ['sessionEnd := tSend + ttlMs', 'Acquire'],
-    say: '{{node}} has a session and asks for the lock.',
+    do: ['sessionEnd := tSend + ttlMs', 'send Acquire'],
+    say: '{{node}} now has a session and sends Acquire to request the lock.',
   },
   CL3: {
     group: 'Every ttlMs / 2',
     source: SESSION,
-    if: 'no renewal is under way',
-    do: 'SessionRenew',
-    say: '{{node}} renews its session.',
+    if: 'no renewal is pending',
+    do: 'send SessionRenew',
+    say: '{{node}} sends SessionRenew to keep its session alive.',
   },
   CL4: {
     ...onRenewed,
-    if: ['it answers my renewal', 'the session is renewed'],
+    if: ['the reply matches my pending renewal', 'the renewal succeeded'],
     do: 'sessionEnd := tSend + ttlMs',
-    say: '{{node}} may trust its session for {{ttlMs}} ms from when it asked to renew it.',
+    say: '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs}} ms from when it sent the request.',
     tell: (told) => ({ ttlMs: ttlMs(told) }),
   },
   CL5: {
     ...onRenewed,
-    if: 'I do not lead, or am careful',
+    if: 'I am not the leader, or “careful” is on',
     lines: [
-      'else, if I do not lead, or am careful: lock and session are gone',
-      '  lead no more; SessionCreate',
+      'else, if I am not the leader or “careful” is on:',
+      '  discard the session and the lock; send SessionCreate',
     ],
-    say: 'The session of {{node}} is gone. It asks for another.',
+    say: '{{node}} learns that its session was invalidated and requests a new one.',
   },
   CL6: {
     group: 'Before every step',
     source: SESSION,
-    if: ['my session is renewed', 'now >= sessionEnd', 'I do not lead, or am careful'],
+    if: ['the session is still being renewed', 'now >= sessionEnd', 'I am not the leader, or “careful” is on'],
     lines: [
-      'if now >= sessionEnd, and I do not lead, or am careful:',
-      '  lock and session may be gone: lead no more; SessionCreate',
+      'if now >= sessionEnd and (I am not the leader or “careful” is on):',
+      '  discard the session and the lock; send SessionCreate',
     ],
-    say: '{{node}} could not renew its session for {{ttlMs}} ms by its own clock, so it gives it up.',
+    say: '{{node}} has been unable to renew its session for {{ttlMs}} ms by its own clock, so it abandons the session.',
     tell: (told) => ({ ttlMs: ttlMs(told) }),
   },
   CL7: {
     group: 'Before every step',
     source: 'hashicorp/consul api/session.go: RenewPeriodic, api/lock.go; issue 18271',
-    do: 'else (session over or unknown, and I lead): stop renewing, and lead on',
+    do: 'else, if the session is expired or unknown: stop renewing it, but keep acting as leader',
     say: {
       by: 'why',
-      over: '{{node}} could not renew its session for {{ttlMs}} ms. The library gives up and does not tell the program: {{node}} leads on.',
+      over: 'After {{ttlMs}} ms without a renewal, the client library silently gives up. {{node}} keeps acting as leader.',
       unknown:
-        'The session of {{node}} is gone. The library does not tell the program: {{node}} leads on.',
+        '{{node}}’s session was invalidated, but the client library does not report this. {{node}} keeps acting as leader.',
     },
     tell: (told) => ({ ttlMs: ttlMs(told) }),
   },
   CN1: {
-    group: 'No answer',
+    group: 'On request timeout',
     source: SESSION,
-    do: 'ask the next server',
-    say: '{{node}} got no answer in time, so it asks {{store}}.',
+    do: 'resend the request to the next server',
+    say: '{{node}}’s request times out, so it retries with {{store}}.',
     tell: store,
   },
   CN2: {
     group: 'On NotLeader{leader}',
     source: SESSION,
-    if: 'my server names another',
-    do: 'ask that one',
-    say: '{{node}} hears that {{store}} is the head of the servers, and asks it.',
+    if: 'my server names another server as the Raft leader',
+    do: 'resend the request to that server',
+    say: '{{node}} learns that {{store}} is the Raft leader and resends its request there.',
     tell: store,
   },
   CN3: {
     group: 'On Closed',
-    source: 'TCP: the machine of a process that ended closes its connections',
-    if: 'I wait for an answer of that server',
-    do: 'ask the next server',
-    say: '{{from}} has crashed, so {{node}} asks {{store}} instead.',
+    source: 'TCP: the operating system closes a crashed process’s connections',
+    if: 'a request to that server is pending',
+    do: 'resend the request to the next server',
+    say: '{{from}} has crashed, so {{node}} retries with {{store}}.',
     tell: store,
   },
   LK1: {
     ...onAcquired,
-    if: [isAnswer, 'I have the lock'],
-    do: ['lead under LockIndex', 'Query{modifyIndex}'],
-    say: '{{node}} has the lock, so it leads.',
+    if: [isAnswer, 'the lock was granted'],
+    do: ['become the leader with this LockIndex', 'send Query{modifyIndex}'],
+    say: '{{node}} acquires the lock and becomes the leader.',
   },
   LK2: {
     ...onAcquired,
-    do: 'else: Query{0}, to see why',
-    say: '{{node}} does not get the lock and asks who holds it.',
+    do: 'else: send Query{0} to find the current holder',
+    say: '{{node}} is denied the lock and sends Query to find out who holds it.',
   },
   LK3: {
     ...onRead,
     if: [isAnswer, 'my session holds the lock'],
-    do: 'lead (on); Query{modifyIndex}',
-    say: '{{node}} hears that it holds the lock: it leads.',
+    do: 'become or remain the leader; send Query{modifyIndex}',
+    say: '{{node}} confirms that its session holds the lock, so it is the leader.',
   },
   LK4: {
     ...onRead,
-    if: 'another session holds it',
-    do: 'Query{modifyIndex}',
+    if: 'another session holds the lock',
+    do: 'send Query{modifyIndex}',
     say: {
       by: 'own',
-      true: '{{node}} hears that its session from before still holds the lock, and waits until that has ended.',
-      false: '{{node}} hears that {{holder}} holds the lock, and waits.',
+      true: '{{node}} learns that its previous session still holds the lock, so it waits for that session to expire.',
+      false: '{{node}} learns that {{holder}} holds the lock and sends a blocking query to wait for a change.',
     },
     tell: ({ values, step }) => ({ own: values['holder'] === step.node }),
   },
   LK5: {
     ...onRead,
-    if: 'it is free, and I was not refused it just now',
-    do: 'Acquire',
-    say: '{{node}} hears that the lock is free, and asks for it.',
+    if: 'the lock is free and I was not just denied it',
+    do: 'send Acquire',
+    say: '{{node}} learns that the lock is free and sends Acquire.',
   },
   LK6: {
     ...onRead,
-    if: 'I led',
-    do: 'lead no more: my session does not hold the lock',
-    say: '{{node}} no longer leads: it has lost the lock.',
+    if: 'I was the leader',
+    do: 'step down, because my session no longer holds the lock',
+    say: '{{node}} learns that it has lost the lock and steps down.',
   },
   LK7: {
     ...onRead,
-    do: 'else (free, and I was refused it or have let go of it): look again after retryMs',
-    say: 'Nobody holds the lock, but {{node}} waits {{retryMs}} ms before it asks again.',
+    do: 'else (I was just denied the free lock or have released it): check again after retryMs',
+    say: 'The lock is free, but {{node}} waits {{retryMs}} ms before trying again.',
     tell: ({ params }) => ({ retryMs: ms(params.retryUs) }),
   },
   LK8: {
-    group: 'The query of a leader fails',
+    group: 'When the leader’s blocking query fails',
     source: 'hashicorp/consul api/lock.go: monitorLock',
     lines: [
-      'if its server died, or its answer is so late that TCP gives up (20 x ttlMs): the query fails',
-      '  lead no more; Query{0}',
+      'if the server crashed or the TCP connection timed out (20 x ttlMs):',
+      '  step down; send Query{0}',
     ],
     say: {
       by: 'why',
       closed:
-        '{{from}} has crashed, and {{node}} has lost its connection: {{node}} stops leading and asks who holds the lock.',
+        '{{from}} has crashed, so {{node}}’s blocking query fails. {{node}} steps down because it may have lost the lock.',
       silent:
-        'The answer that {{node}} waits for is {{tcpMs}} ms late: TCP gives up the connection, and only now {{node}} stops leading.',
+        'The reply to {{node}}’s blocking query is {{tcpMs}} ms overdue. The TCP connection times out, and {{node}} finally steps down.',
     },
     tell: ({ params }) => ({ tcpMs: ms(params.tcpUs) }),
   },
   LK9: {
-    group: 'At the retry',
+    group: 'When the retry timer fires',
     source: LOCK,
-    do: 'Query{0}',
-    say: '{{node}} looks again whether the lock is free.',
+    do: 'send Query{0}',
+    say: '{{node}} checks again whether the lock is free.',
   },
   RL1: {
-    group: 'Asked to let go',
+    group: 'To release the lock',
     source: LOCK,
     if: 'I hold the lock',
-    do: 'lead no more; Release',
-    say: '{{node}} stops leading and lets go of the lock.',
+    do: 'step down; send Release',
+    say: '{{node}} steps down and sends Release to give up the lock.',
   },
   RL2: {
-    group: 'Asked to end the session',
+    group: 'To destroy the session',
     source: SESSION,
     if: 'I have a session',
-    do: 'lead no more; SessionDestroy',
-    say: '{{node}} ends its own session.',
+    do: 'step down; send SessionDestroy',
+    say: '{{node}} sends SessionDestroy to end its session.',
   },
   RL3: {
     group: 'On ReleaseReply',
     source: LOCK,
     if: isAnswer,
-    do: 'Query{0}',
-    say: '{{node}} hears that its lock is free again.',
+    do: 'send Query{0}',
+    say: '{{node}} receives ReleaseReply, which confirms that it no longer holds the lock.',
   },
   RL4: {
     group: 'On SessionDestroyReply',
     source: SESSION,
     if: isAnswer,
-    do: 'SessionCreate',
-    say: '{{node}} hears that its session has ended, and asks for another.',
+    do: 'send SessionCreate',
+    say: '{{node}} learns that its session has been destroyed and requests a new one.',
   },
 } satisfies Rules<ClientState, ConsulParams>;
 
@@ -365,7 +364,7 @@ function withLease(rule: RuleText): RuleText {
   return {
     ...rule,
     source,
-    lines: ['if checkQuorum: each time min / 2 has gone by as leader:', ...rest],
+    lines: ['if checkQuorum: as leader, every half of the minimum election timeout:', ...rest],
   };
 }
 

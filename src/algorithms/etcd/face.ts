@@ -39,50 +39,50 @@ function looks(word: string, initial: string, look: Look): () => MessageFace {
 }
 
 /** A yes or a no, by one field of the message. */
-function answers(word: string): (message: AnyMessage) => MessageFace {
+function answers(word: string, initial: string): (message: AnyMessage) => MessageFace {
   return ({ done }) =>
     done === true
-      ? { word: `word.${word}.yes`, initial: 'Y', ...TELL }
-      : { word: `word.${word}.no`, initial: 'N', ...NO };
+      ? { word: `word.${word}.yes`, initial, ...TELL }
+      : { word: `word.${word}.no`, initial, ...NO };
 }
 
-const gone = (word: string): MessageFace => ({ word: `word.${word}.gone`, initial: 'X', ...NO });
+const gone = (word: string, initial: string): MessageFace => ({ word: `word.${word}.gone`, initial, ...NO });
 
 const messages: Face['messages'] = {
-  LeaseGrant: looks('LeaseGrant', 'L', ASK),
-  LeaseGrantReply: looks('LeaseGrantReply', 'L', TELL),
-  LeaseKeepAlive: looks('LeaseKeepAlive', 'K', QUIET),
+  LeaseGrant: looks('LeaseGrant', 'LG', ASK),
+  LeaseGrantReply: looks('LeaseGrantReply', 'LGR', TELL),
+  LeaseKeepAlive: looks('LeaseKeepAlive', 'KA', QUIET),
   LeaseKeepAliveReply: ({ ttl }) =>
     ttl === 0
-      ? gone('LeaseKeepAliveReply')
-      : { word: 'word.LeaseKeepAliveReply', initial: 'K', ...QUIET },
-  LeaseRevoke: looks('LeaseRevoke', 'E', ASK),
-  LeaseRevokeReply: looks('LeaseRevokeReply', 'E', TELL),
+      ? gone('LeaseKeepAliveReply', 'KAR')
+      : { word: 'word.LeaseKeepAliveReply', initial: 'KAR', ...QUIET },
+  LeaseRevoke: looks('LeaseRevoke', 'LR', ASK),
+  LeaseRevokeReply: looks('LeaseRevokeReply', 'LRR', TELL),
   Campaign: looks('Campaign', 'C', ASK),
   CampaignReply: ({ rev }) =>
-    rev === 0 ? gone('CampaignReply') : { word: 'word.CampaignReply', initial: 'C', ...TELL },
-  Range: looks('Range', '?', ASK),
+    rev === 0 ? gone('CampaignReply', 'CR') : { word: 'word.CampaignReply', initial: 'CR', ...TELL },
+  Range: looks('Range', 'RG', ASK),
   RangeReply: ({ before, mine, owner }) => {
-    if (mine !== true) return gone('RangeReply');
+    if (mine !== true) return gone('RangeReply', 'RGR');
     return before === 0
-      ? { word: 'word.RangeReply.first', initial: '1', shape: 'grant', colour: 'lead' }
-      : { word: 'word.RangeReply', initial: 'B', ...TELL, carries: String(owner) };
+      ? { word: 'word.RangeReply.first', initial: 'RGR', shape: 'grant', colour: 'lead' }
+      : { word: 'word.RangeReply', initial: 'RGR', ...TELL, carries: String(owner) };
   },
   Proclaim: looks('Proclaim', 'P', ASK),
-  ProclaimReply: answers('ProclaimReply'),
-  Resign: looks('Resign', 'R', ASK),
-  ResignReply: answers('ResignReply'),
+  ProclaimReply: answers('ProclaimReply', 'PR'),
+  Resign: looks('Resign', 'RS', ASK),
+  ResignReply: answers('ResignReply', 'RSR'),
   Watch: looks('Watch', 'W', ASK),
   Deleted: looks('Deleted', 'D', { shape: 'announce', colour: 'lead' }),
   Leader: ({ owner }) =>
     owner === null
-      ? { word: 'word.Leader.none', initial: 'N', shape: 'announce', colour: 'quiet' }
+      ? { word: 'word.Leader.none', initial: 'L', shape: 'announce', colour: 'quiet' }
       : {
-          ...{ word: 'word.Leader', initial: 'O', shape: 'announce', colour: 'quiet' },
+          ...{ word: 'word.Leader', initial: 'L', shape: 'announce', colour: 'quiet' },
           carries: String(owner),
         },
-  NotLeader: looks('NotLeader', 'S', NO),
-  Closed: looks('Closed', 'X', NO),
+  NotLeader: looks('NotLeader', 'NL', NO),
+  Closed: looks('Closed', 'CLD', NO),
   ...raft.messages,
 };
 
@@ -179,7 +179,7 @@ const ms = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`)
 
 function sessionOf({ lease, isDone }: ClientState): Json {
   if (lease === null) return null;
-  return isDone ? 'over, and nobody has looked' : 'goes on';
+  return isDone ? 'ended (not noticed)' : 'active';
 }
 
 function clientVariables(state: PartState): ReturnType<Face['variables']> {

@@ -16,7 +16,7 @@ import { rules, table } from './rules';
 export const algorithm: Algorithm = {
   id: 'etcd',
   version: 2,
-  idea: 'A key with a lease each, in a store that Raft replicates; the oldest key leads, the next waits for its end (etcd 3.5 and later).',
+  idea: 'Each candidate creates a key with a lease and watches its predecessor. The oldest key wins. Based on etcd 3.5 and later.',
   mandate: 'granted',
   // Who does not watch `session.Done()` goes on without a session for ever.
   rejoinsBy: ({ careful }) => (careful === true ? null : 'restart'),

@@ -17,18 +17,18 @@ export const params: readonly ParamSpec[] = [
   {
     ...{ name: 'keepAliveMs', unit: 'ms', shape: 'numberOrNull', default: null, min: 0.001 },
     ...{ max: LONGEST_MS, typical: 1000 },
-    source: 'etcd 3.5, client/v3/lease.go: null is a third of the lease',
+    source: 'etcd 3.5, client/v3/lease.go: one third of the TTL',
     help: 'param.keepAliveMs',
   },
   {
     ...{ name: 'replicas', unit: 'count', shape: 'number', default: 1, min: 1, max: 5, typical: 3 },
-    source: 'our choice: one replica for a first lesson; 3 or 5 are a real store',
+    source: 'chosen for simplicity; production clusters have 3 or 5 servers',
     help: 'param.replicas',
   },
   {
     ...{ name: 'electionTimeoutMs', unit: 'ms', shape: 'range', default: [1000, 2000] },
     ...{ min: 0.001, max: LONGEST_MS },
-    source: 'etcd 3.5: 10 ticks of 100 ms; the timeout is drawn from E to 2E - 1 ticks',
+    source: 'etcd 3.5: E = 10 ticks of 100 ms, and each timeout is randomized between E and 2E - 1 ticks',
     help: 'param.electionTimeoutMs',
   },
   {
@@ -39,7 +39,7 @@ export const params: readonly ParamSpec[] = [
   },
   {
     ...{ name: 'tickMs', unit: 'ms', shape: 'numberOrNull', default: 100, min: 1, max: LONGEST_MS },
-    source: 'etcd 3.5: a tick is one heartbeat; null: continuous timers',
+    source: 'etcd 3.5: one tick per heartbeat interval',
     help: 'param.tickMs',
   },
   {
@@ -49,24 +49,24 @@ export const params: readonly ParamSpec[] = [
   },
   {
     ...{ name: 'preVote', unit: 'flag', shape: 'flag', default: true },
-    source: 'etcd 3.5, server/embed/config.go: on since 3.5.0',
+    source: 'etcd 3.5, server/embed/config.go: on by default since 3.5.0',
     help: 'param.preVote',
   },
   {
     ...{ name: 'careful', unit: 'flag', shape: 'flag', default: false },
     source:
-      'etcd 3.5, client/v3/concurrency/session.go: Done() is there to be watched; Campaign does not look',
+      'etcd 3.5, client/v3/concurrency/session.go: Campaign does not check Done(), so the application must',
     help: 'param.careful',
   },
   {
     ...{ name: 'checkKey', unit: 'flag', shape: 'flag', default: false },
     source:
-      'etcd 3.5, client/v3/concurrency: mutex.go looks at its own key, election.go and key.go do not',
+      'etcd 3.5, client/v3/concurrency: mutex.go checks its own key, but election.go and key.go do not',
     help: 'param.checkKey',
   },
   {
     ...{ name: 'wallClock', unit: 'flag', shape: 'flag', default: false },
-    source: 'etcd-io/etcd#7565, #12291: off since etcd 3.5; before Go 1.9 there was no other clock',
+    source: 'etcd-io/etcd#7565, #12291: off since etcd 3.5; Go had no monotonic clock before version 1.9',
     help: 'param.wallClock',
   },
 ];

@@ -1,61 +1,61 @@
 /** What etcd's examples show. */
 export const presetTexts: { readonly [key: string]: string } = {
-  'preset.typical.title': 'The leader crashes',
+  'preset.typical.title': 'Leader crash',
   'preset.typical.watch':
-    'Watch the lease of the leader run out at the store. Only then is its key deleted, and exactly one candidate woken: the next in line.',
-  'preset.best.title': 'The leader resigns',
+    'etcd waits for the crashed leader’s lease to expire, then deletes its key. Only the next candidate in the queue is watching that key, and it becomes the leader.',
+  'preset.best.title': 'Leader resignation',
   'preset.best.watch':
-    'Watch how quickly the next in line leads: nothing has to run out. The one that resigned stands at the end of the queue.',
-  'preset.worst.title': 'The store leader dies while a lease is about to end',
+    'The leader deletes its own key, so the next candidate takes over without waiting for a lease to expire. The old leader rejoins at the back of the queue.',
+  'preset.worst.title': 'Raft failover delays lease expiry',
   'preset.worst.watch':
-    'Watch the leader crash, and the store leader just before the lease is over. The new store leader gives every lease its full time again, so everybody waits twice.',
-  'preset.pause.title': 'A pause longer than the lease',
+    'The leader crashes, and just before its lease expires, the Raft leader also crashes. The new Raft leader resets every lease to its full TTL, so the candidates have to wait a second time.',
+  'preset.pause.title': 'Lease expiry during a pause',
   'preset.pause.watch':
-    'Watch the leader sleep through the end of its lease, and the next one lead. Awake again, the sleeper has no session any more and still believes that it leads, for its program does not watch session.Done(). Set “careful” and it stops at once.',
-  'preset.mid-queue.title': 'A candidate in the middle of the queue dies',
+    'The leader is paused until after its lease expires, and the next candidate takes over. When the old leader resumes, it still believes it is the leader because the application does not watch session.Done(). Turn on “careful” to make it step down immediately.',
+  'preset.mid-queue.title': 'Crash in the middle of the queue',
   'preset.mid-queue.watch':
-    'Watch who is woken: only the one behind it. The leader stays, and the one that was woken looks again and finds another key before its own.',
-  'preset.cut-off.title': 'The leader is cut off',
+    'Only the candidate directly behind the crashed one is notified. It checks the queue again, finds another key ahead of its own, and keeps waiting. The leader does not change.',
+  'preset.cut-off.title': 'Partitioned leader',
   'preset.cut-off.watch':
-    'Watch the leader lose its store. It is careful, but counts its lease from when the last answer came, and looks only once a second: the next one leads a little before it stops.',
-  'preset.store-cut.title': 'The store has no majority',
+    'The leader is partitioned from etcd. Even with “careful” on, it measures its lease from the last reply it received and checks only once a second, so the next candidate takes over shortly before it steps down.',
+  'preset.store-cut.title': 'Loss of quorum',
   'preset.store-cut.watch':
-    'Watch the store leader step down: without a majority nothing can be renewed. The programs are careful here: when no answer has come for a whole lease, the leader of the election stops.',
-  'preset.proclaim.title': 'A new word from the leader',
+    'A partition leaves the etcd cluster without a majority, so the Raft leader steps down and leases can no longer be renewed. With “careful” on, the elected candidate also steps down after a full TTL without a reply.',
+  'preset.proclaim.title': 'Value update with Proclaim',
   'preset.proclaim.watch':
-    'Watch the leader write another value under its create revision: every session hears of it, and nobody else moves.',
-  'preset.stale-store.title': 'Asking a store leader that leads no more',
+    'The leader writes a new value to its key, and every candidate is notified. The key’s create revision stays the same, so the leader does not change.',
+  'preset.stale-store.title': 'Request to a stale Raft leader',
   'preset.stale-store.watch':
-    'Watch a store leader that is cut off from the others and not from the candidates: it takes requests that it can never commit.',
+    'The Raft leader is partitioned from the other servers, but the candidates can still reach it. It accepts requests that it can never commit.',
 
-  'preset.just-too-late.title': 'Awake just too late',
+  'preset.just-too-late.title': 'Late keep-alive',
   'preset.just-too-late.watch':
-    'Watch the leader wake when its lease has run out and is not yet revoked: its keep-alive has to wait for the revocation, and then fails.',
-  'preset.fenced.title': 'The old leader writes after its time',
+    'The paused leader resumes after its lease has expired but before the lease is revoked. The server holds its keep-alive until the revocation is committed, then rejects it.',
+  'preset.fenced.title': 'Fenced write from a stale leader',
   'preset.fenced.watch':
-    'Watch a leader oversleep its lease. It still believes, but its write names a create revision that is gone: the store refuses it, and only now does it notice.',
-  'preset.drift.title': 'Woken without a key',
+    'The leader’s lease expires during a pause, but it still believes it is the leader. Its next write is conditional on the create revision of a deleted key, so etcd rejects the write. Only then does the stale leader step down.',
+  'preset.drift.title': 'Leader without a key',
   'preset.drift.watch':
-    'Watch n2 sleep through the end of its own lease while it waits. When the leader dies, the store says that no key is before its own, and it leads without having one, beside the real leader.',
-  'preset.own-key.title': 'Woken without a key, and it looks',
+    'n2 is paused while waiting in the queue, and its lease expires. After the leader crashes, n2 finds no older key and starts acting as leader, even though its own key is gone and n3 is the real leader.',
+  'preset.own-key.title': 'Key check before taking over',
   'preset.own-key.watch':
-    'Watch the same, with “checkKey” on: before n2 leads, it looks whether its own key is still there, as the library does for a lock. It is not, so n2 begins a new session.',
-  'preset.split-vote.title': 'The store elects: a split vote',
+    'This repeats “Leader without a key” with “checkKey” on. Before taking over, n2 checks that its own key still exists, as the client library’s Mutex does. The key is gone, so n2 starts a new session.',
+  'preset.split-vote.title': 'Split vote among the servers',
   'preset.split-vote.watch':
-    'Watch the replicas, not the candidates: all three vote for themselves, and nobody can have a lease until Raft has a leader.',
-  'preset.left-behind.title': 'A replica stands in an old term',
+    'All three etcd servers vote for themselves. No candidate can get a lease until the servers elect a Raft leader.',
+  'preset.left-behind.title': 'Vote request with a stale term',
   'preset.left-behind.watch':
-    'Watch s1, cut off while the other replicas vote. PreVote is off, as before etcd 3.5, so it asks for votes at once, in a term that the others are past: they refuse.',
-  'preset.written-before.title': 'The store leader dies with a request half done',
+    's1 is partitioned while the other servers hold elections. PreVote is off, as it was before etcd 3.5, so s1 requests votes as soon as it times out. Its term is out of date, and the other servers reject the request.',
+  'preset.written-before.title': 'Raft leader crash with an uncommitted request',
   'preset.written-before.watch':
-    'Watch the request of n3: it is on every disk when the store leader dies, but no answer got through. The next store leader has it, and commits it only together with an entry of its own term.',
-  'preset.stuck-disk.title': 'A disk of the store is stuck',
+    'n3’s request is on every server’s disk, but the Raft leader crashes before receiving any acknowledgment. The next Raft leader has the entry and commits it together with an entry from its own term.',
+  'preset.stuck-disk.title': 'Stalled disk on the Raft leader',
   'preset.stuck-disk.watch':
-    'The disk of s3, the head of the servers, gets stuck. Nobody notices until n1 resigns: that has to be written, so s3 waits for its disk and does nothing else, not even say that it is alive. The other servers choose a new head, and only then can n2 lead. Reports of etcd losing its leader to a slow disk describe just this.',
-  'preset.all-restart.title': 'The whole store restarts, and messages are lost',
+    'The disk on s3, the Raft leader, stalls. This has no effect until n1 resigns, which requires a write. While s3 waits for its disk, it stops sending heartbeats, so the other servers elect a new Raft leader. Only then can n2 take over. etcd users have reported losing the Raft leader to a slow disk in the same way.',
+  'preset.all-restart.title': 'Full cluster restart on a lossy network',
   'preset.all-restart.watch':
-    'Watch the database come back from the log when Raft has a leader again. Leases begin anew with their full time.',
-  'preset.pre-vote.title': 'A replica returns and asks first',
+    'All three servers restart. Once they elect a Raft leader, they rebuild the database from the log, and every lease is reset to its full TTL.',
+  'preset.pre-vote.title': 'PreVote after a partition',
   'preset.pre-vote.watch':
-    'Watch the replica that was cut off: with PreVote it asks whether it would be elected, is refused, and the store leader stays.',
+    'A partitioned server rejoins and sends PreVote to check whether it could win an election. The other servers reject it, so the Raft leader is not disrupted.',
 };

@@ -11,96 +11,96 @@ const LESSOR = 'server/lease/lessor.go';
 const SERVER = 'server/etcdserver/v3_server.go';
 
 const onKeepAlive = { group: 'On LeaseKeepAlive', source: LESSOR };
-const onRequest = { group: 'On a request', source: SERVER };
+const onRequest = { group: 'On a client request', source: SERVER };
 
 export const storeRules = {
   SV1: {
-    group: 'A replica starts',
+    group: 'On server start',
     source: SERVER,
-    do: 'Raft starts; the database is made from its log',
+    do: 'start Raft; rebuild the database from the log',
   },
   SV2: {
-    group: 'Raft made me leader',
+    group: 'On becoming the Raft leader',
     source: LESSOR,
-    do: 'primary lessor: every lease gets its full ttl',
-    say: '{{node}} is the head of the servers now. Every lease has its full time again.',
+    do: 'become the primary lessor; reset every lease to its full TTL',
+    say: '{{node}} is now the Raft leader and resets every lease to its full TTL.',
   },
   SV3: {
-    group: 'Raft leads elsewhere',
+    group: 'On losing Raft leadership',
     source: LESSOR,
-    do: 'no lease ends by my clock',
-    say: '{{node}} is no longer the head of the servers.',
+    do: 'stop tracking lease expiry',
+    say: '{{node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onRequest,
-    if: 'I do not lead the store',
-    do: 'NotLeader{leader}',
+    if: 'this server is not the Raft leader',
+    do: 'reply NotLeader{leader}',
     say: {
       by: 'leader',
-      null: '{{node}} is not the head of the servers and does not know who is.',
+      null: '{{node}} is not the Raft leader and does not know which server is.',
       other:
-        '{{node}} is not the head of the servers and sends {{from}} on to {{leader}}, the head.',
+        '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
     },
     tell: ({ before }) => ({ leader: before.leader }),
   },
   SV5: {
     ...onRequest,
-    do: 'else: propose it; answer when it is applied',
-    say: '{{node}} puts the request of {{from}} into its log.',
+    do: 'else: propose the request to Raft; reply once it is applied',
+    say: '{{node}} appends {{from}}’s request to its Raft log.',
   },
   AP1: {
-    group: 'An entry is committed',
+    group: 'When a log entry is committed',
     source: SERVER,
-    do: 'apply it to the database; revision += 1 if keys change',
+    do: 'apply the entry to the database; if any key changed: revision += 1',
   },
   LK1: {
     ...onKeepAlive,
-    if: 'there is no such lease',
-    do: 'ttl := 0',
-    say: '{{node}} cannot renew the lease of {{from}}: it is over.',
+    if: 'the lease does not exist',
+    do: 'reply with ttl = 0',
+    say: '{{node}} cannot renew {{from}}’s lease because the lease no longer exists.',
   },
   LK2: {
     ...onKeepAlive,
-    if: 'it has run out',
-    do: 'answer when it is revoked',
-    say: 'The lease of {{from}} has run out: {{node}} ends it before it answers.',
+    if: 'the lease has expired',
+    do: 'reply once it has been revoked',
+    say: '{{from}}’s lease has already expired, so {{node}} will not reply until the lease is revoked.',
   },
   LK3: {
     ...onKeepAlive,
     do: 'else: leaseEnd := now + ttl',
-    say: '{{node}} renews the lease of {{from}}.',
+    say: '{{node}} renews {{from}}’s lease.',
   },
   LE1: {
     group: 'Every 500 ms',
     source: LESSOR,
-    if: 'leases have run out',
-    do: 'propose their revocation',
+    if: 'any leases have expired',
+    do: 'propose revoking them',
     say: {
       by: 'what',
-      leases_one: '{{node}} finds a lease that has run out.',
-      leases_other: '{{node}} finds {{count}} leases that have run out.',
+      leases_one: '{{node}} finds an expired lease and starts revoking it.',
+      leases_other: '{{node}} finds {{count}} expired leases and starts revoking them.',
     },
     tell: () => ({ what: 'leases' }),
   },
   LE2: {
-    group: 'A lease is revoked',
+    group: 'When a lease is revoked',
     source: LESSOR,
-    if: 'leases are gone',
-    do: 'their keys go with them, at one revision',
+    if: 'the entry revokes any leases',
+    do: 'delete their keys in a single revision',
   },
   WA1: {
     group: 'On Watch{rev}',
     source: ELECTION,
     if: 'no key has this createRev',
-    do: 'Deleted at once',
-    say: 'Whom {{from}} waits for has left the queue already.',
+    do: 'reply Deleted immediately',
+    say: 'The key that {{from}} wants to watch has already been deleted.',
   },
   WA2: {
-    group: 'A key is deleted',
+    group: 'When a key is deleted',
     source: ELECTION,
-    if: 'somebody watches it',
-    do: 'Deleted to those who do',
-    say: 'Somebody has left the queue: {{node}} tells {{woken}}.',
+    if: 'any client is watching the key',
+    do: 'send Deleted to each watcher',
+    say: 'A watched key has been deleted, so {{node}} notifies {{woken}}.',
     // One step can apply several entries, and wake somebody with each.
     tell: ({ step }) => {
       const woken = step.effects.flatMap((effect) =>
@@ -110,14 +110,14 @@ export const storeRules = {
     },
   },
   OB1: {
-    group: 'The first key changes',
+    group: 'When the first key changes',
     source: ELECTION,
-    if: 'sessions observe it',
-    do: 'Leader{rev} to all of them',
+    if: 'any client is observing the election',
+    do: 'send Leader{rev} to each observer',
     say: {
       by: 'rev',
-      null: 'The queue is empty: {{node}} tells all that nobody leads.',
-      other: '{{owner}} is first in the queue now: {{node}} tells all.',
+      null: 'The queue is empty, so {{node}} notifies its clients that there is no leader.',
+      other: '{{node}} notifies its clients that {{owner}} is first in the queue.',
     },
     tell: ({ after }) => {
       const first = head(after.database);

@@ -11,9 +11,9 @@ import { believers, clientOf, forgotten, isBirth, nowOf, paramsOf, sends } from 
 export const trustedSessions: Property = {
   id: 'K5',
   kind: 'MUST',
-  claim: 'A careful leader acts only while it knows that its session is still good.',
+  claim: 'With “careful” on, a candidate acts as leader only while it knows that its session is valid.',
   assumes: '',
-  source: 'consul docs, sessions: the TTL is a lower bound; api/lock.go does not look at it',
+  source: 'consul docs, sessions: the TTL is a lower bound; api/lock.go does not enforce it',
   start: () => {
     /** By client and number of the request: when it was sent. */
     const sent = history<string, Micros>();
@@ -37,9 +37,9 @@ export const trustedSessions: Property = {
         }
         if (after.role !== 'leader' || !paramsOf(step).careful) return null;
         const last = granted.get(node);
-        if (last === undefined) return breach(step, `${node} leads without a session`, [node]);
+        if (last === undefined) return breach(step, `${node} is acting as leader without a session`, [node]);
         if (now - last < paramsOf(step).ttlUs) return null;
-        const why = `${node} leads ${(now - last) / 1000} ms after it asked for its session`;
+        const why = `${node} is still acting as leader ${(now - last) / 1000} ms after sending its last successful session request`;
         return breach(step, why, [node]);
       },
     });
@@ -57,12 +57,12 @@ function isGranted(
 
 /** Why two may believe that they lead; empty if they may not. */
 function overlaps(ledger: Ledger, params: ConsulParams): string {
-  if (ledger.byHand > 0) return 'a person decided when messages or timers happened';
+  if (ledger.byHand > 0) return 'messages or timers were controlled manually';
   const heldUs = (params.ttlUs * 1_000_000) / ledger.slowestPpm;
   const keptUs = (2 * params.ttlUs * 1_000_000) / ledger.fastestPpm;
-  if (heldUs >= keptUs) return 'clocks ran at rates further apart than twice';
+  if (heldUs >= keptUs) return 'clock rates differed by a factor of two or more';
   if (heldUs + ledger.pauseUsMax >= keptUs)
-    return 'a node was paused, or its disk stuck, for too long';
+    return 'a node was paused or its disk stalled for too long';
   return forgotten(ledger) || staleServer(params, ledger) || unnoticed(params, ledger);
 }
 
@@ -71,29 +71,29 @@ function unnoticed({ careful, lockDelayUs, replicas }: ConsulParams, ledger: Led
   if (careful) return '';
   const { lost, blocked, cut, crashes, pauseUsMax, delayUsMax, writeUsMax } = ledger;
   if (lost + blocked + cut + crashes + pauseUsMax > 0) {
-    return 'a leader that is not careful could not renew its session, or was not told of its loss';
+    return '“careful” is off, and a fault may have kept the leader from learning that it lost the lock';
   }
   // The next one has the lock two messages and a write after the lock-delay at the earliest.
   const isTold = delayUsMax + (replicas > 1 ? writeUsMax : 0) < lockDelayUs;
-  return isTold ? '' : 'the lock-delay was over before a message could tell of it';
+  return isTold ? '' : 'the lock-delay was too short for the old leader to be notified in time';
 }
 
 /** Why a server may go on serving that the others have replaced; empty if none may. */
 function staleServer(params: ConsulParams, ledger: Ledger): string {
   if (params.replicas === 1) return '';
-  if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost on their way';
+  if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
   const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
   const slow = isSlow(ledger.delayUsMax) || isSlow(ledger.writeUsMax);
-  return slow ? 'messages or disks were slow for the election timeout of the servers' : '';
+  return slow ? 'messages or disk writes were too slow for the Raft election timeout' : '';
 }
 
 export const oneBeliever: Property = {
   id: 'K7',
   kind: 'IF',
-  claim: 'Two nodes never believe at the same time that they lead.',
+  claim: 'At most one candidate believes it is the leader at any time.',
   assumes:
-    'Leaders are careful: they stop when they cannot renew their session. Clocks run at similar speed, nobody pauses for long, and no server is cut off.',
-  source: 'consul docs, sessions: the TTL is a lower bound, the server keeps twice as long',
+    '“careful” is on, so a leader steps down when it cannot renew its session. Clocks run at similar rates, no node pauses for long, and no server is partitioned.',
+  source: 'consul docs, sessions: the TTL is a lower bound, and the server waits twice as long',
   start: (run) =>
     remembering([], {
       see: (step) => {
@@ -101,7 +101,7 @@ export const oneBeliever: Property = {
         if (seen === null || seen.after.role !== 'leader') return null;
         const all = believers(step.world, run.candidates);
         if (all.length < 2) return null;
-        return breach(step, `${all.join(' and ')} both believe that they lead`, all);
+        return breach(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
       assumed: (ledger): Assumed => {
         const why = overlaps(ledger, run.params as ConsulParams);
@@ -125,13 +125,13 @@ function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
 function unfit(world: WorldView): string {
   const all = serversOf(world);
   const live = all.filter((id) => runs(world, id));
-  if (live.length * 2 <= all.length) return 'no majority of the servers is up';
+  if (live.length * 2 <= all.length) return 'fewer than a majority of the servers are up';
   if (!live.every((a) => live.every((b) => bothWays(world, a, b)))) {
-    return 'the servers are not fully linked';
+    return 'some servers cannot reach each other';
   }
   const isAble = (id: NodeId): boolean =>
     runs(world, id) && all.every((one) => bothWays(world, id, one));
-  return world.candidates.some(isAble) ? '' : 'no candidate is up and linked with the servers';
+  return world.candidates.some(isAble) ? '' : 'no running candidate can reach all of the servers';
 }
 
 /** Why messages, disks or clocks were not quick enough; empty if they were. */
@@ -139,21 +139,21 @@ function tooSlow(params: ConsulParams, ledger: Ledger): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, ttlUs, answerUs } = params;
   const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
   if (trip * 5 > electionTimeoutUsMin) {
-    return 'messages or disks are slow for the election timeout';
+    return 'messages or disk writes are too slow for the election timeout';
   }
   if ((heartbeatUs + trip) * 12 > electionTimeoutUsMin * 10) {
-    return 'heartbeats are too rare for the election timeout';
+    return 'the heartbeat interval is too long for the election timeout';
   }
   if (params.checkQuorum && (heartbeatUs + trip) * 12 > (params.quorumUs ?? Infinity) * 10) {
-    return 'heartbeats are too rare for the check of the quorum';
+    return 'the heartbeat interval is too long for the quorum check';
   }
   if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * trip) {
-    return 'the election timeouts lie so close together that votes keep splitting';
+    return 'the election timeout range is too narrow to prevent repeated split votes';
   }
-  if (3 * trip > answerUs) return 'answers take longer than candidates wait for them';
-  if (ttlUs / 2 + 2 * answerUs > ttlUs) return 'renewals take too long for the session';
+  if (3 * trip > answerUs) return 'replies take too long for the candidates’ request timeout';
+  if (ttlUs / 2 + 2 * answerUs > ttlUs) return 'renewals take too long for the session TTL';
   const isApart = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
-  return isApart ? 'clocks ran at rates more than a tenth apart' : '';
+  return isApart ? 'clock rates differed by more than 10%' : '';
 }
 
 /** True if the step lost a message that could have arrived. */
@@ -170,9 +170,9 @@ export const leaderInTime: Property = {
   kind: 'IF',
   liveness: true,
   claim:
-    'After a fault there is a leader again as soon as old sessions and the lock-delay are over.',
+    'After a fault, a new leader is elected once the old sessions have expired and the lock-delay has passed.',
   assumes:
-    'A majority of servers is up and can be reached, nothing is lost or held back, and messages are quick.',
+    'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'consul docs: sessions, application leader election',
   start: (run) => {
     const lost = cell<Micros>(0);
@@ -189,12 +189,12 @@ export const leaderInTime: Property = {
         // A session of somebody who is gone, and that of one whose answers were lost.
         const handOverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
         if (waitedUs <= handOverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
-        const why = `no leader for ${waitedUs / 1000} ms though the servers can serve`;
+        const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
       assumed: (ledger, world): Assumed => {
-        const held = world.holding.length > 0 ? 'a person holds back what falls due' : '';
-        const hand = ledger.byHand > 0 ? 'a person decided when messages or timers happened' : '';
+        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
+        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const why = unfit(world) || held || hand || tooSlow(params, ledger);
         return { held: why === '', why };
       },

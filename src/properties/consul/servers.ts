@@ -12,7 +12,7 @@ import { DURABLE, forgotten, isBirth, nowOf, paramsOf, sends, serverOf } from '.
 export const oneHistory: Property = {
   id: 'K1',
   kind: 'MUST',
-  claim: 'All servers that have got equally far hold the same data.',
+  claim: 'Servers that have applied the same number of log entries hold the same data.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'consul agent/consul/fsm: one deterministic state machine',
@@ -28,7 +28,7 @@ export const oneHistory: Property = {
         const known = databases.get(applied);
         if (known === undefined) databases.set(applied, text);
         if (known === undefined || known === text) return null;
-        const why = `${seen.node} has another database after ${applied} entries than another had`;
+        const why = `${seen.node}’s database after ${applied} entries differs from the one previously seen at that point`;
         return breach(step, why, [seen.node]);
       },
     });
@@ -59,7 +59,7 @@ const timerOf = ({ timers }: ServerState, session: number) =>
 export const keptSessions: Property = {
   id: 'K2',
   kind: 'MUST',
-  claim: 'No session ends before twice its TTL has passed, by the clock of the server.',
+  claim: 'A session never expires before twice its TTL has elapsed on the server’s clock.',
   assumes: '',
   source: 'consul agent/consul/session_ttl.go: the timer is twice the TTL',
   start: () => {
@@ -87,7 +87,7 @@ export const keptSessions: Property = {
           if (rung !== String(session) || timerOf(after, session)?.ending === false) continue;
           const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
           if (waitedUs >= 2 * paramsOf(step).ttlUs) continue;
-          const why = `${node} ends session ${session} after ${waitedUs / 1000} ms`;
+          const why = `${node} invalidated session ${session} after only ${waitedUs / 1000} ms`;
           return breach(step, why, [node]);
         }
         return null;
@@ -112,9 +112,9 @@ function losesLock({ before, after }: { before: ServerState; after: ServerState 
 export const lockDelay: Property = {
   id: 'K3',
   kind: 'MUST',
-  claim: 'After a leader was lost, nobody gets the lock before the lock-delay is over.',
+  claim: 'After the lock holder’s session is invalidated, no candidate can acquire the lock until the lock-delay has passed.',
   assumes: '',
-  source: 'consul agent/consul/kvs_endpoint.go: the lock-delay is looked at before the log',
+  source: 'consul agent/consul/kvs_endpoint.go: the lock-delay is checked before the request is logged',
   start: () => {
     /** By server: when it learned that the lock was lost. */
     const lostAt = history<NodeId, Micros>();
@@ -133,7 +133,7 @@ export const lockDelay: Property = {
         if (logOf(step.within?.after) <= logOf(step.within?.before)) return null;
         const { lockDelayUs } = paramsOf(step);
         if (since === undefined || now - since >= lockDelayUs) return null;
-        const why = `${node} lets ${step.from ?? ''} ask for the lock ${(now - since) / 1000} ms after it was lost`;
+        const why = `${node} accepted an Acquire from ${step.from ?? ''} only ${(now - since) / 1000} ms into the lock-delay`;
         return breach(step, why, [node]);
       },
     });
@@ -143,7 +143,7 @@ export const lockDelay: Property = {
 export const oneToken: Property = {
   id: 'K4',
   kind: 'MUST',
-  claim: 'Every new holder of the lock has a higher number.',
+  claim: 'Each new lock holder gets a higher fencing token than the previous holder.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'consul agent/consul/state/kvs.go: kvsLockTxn',
@@ -164,13 +164,13 @@ export const oneToken: Property = {
           if (first === undefined) sessionOf.set(token, session);
           const nodes = [seen.node, to];
           if (first !== undefined && first !== session) {
-            const why = `token ${token} is given to session ${session} and to ${first}`;
+            const why = `token ${token} was issued to both session ${first} and session ${session}`;
             return breach(step, why, nodes);
           }
           const newest = tokens.get('newest') ?? 0;
           const newestAt = tokens.get('at') ?? 0;
           if (lockedAt > newestAt && token <= newest) {
-            return breach(step, `token ${token} comes after ${newest}`, nodes);
+            return breach(step, `token ${token} was issued after token ${newest}`, nodes);
           }
           if (lockedAt <= newestAt) continue;
           tokens.set('newest', token);

@@ -65,9 +65,9 @@ export function believers(world: WorldView, clients: readonly NodeId[]): readonl
   });
 }
 
-export const DURABLE = 'No disk is emptied: what the servers have written survives every crash.';
+export const DURABLE = 'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Why a promise made to a disk is worth nothing in this run; empty if it is. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied, so a server forgot what it had written' : '';
+  return wiped > 0 ? 'a disk was wiped, so a server lost data that it had written' : '';
 }

@@ -35,7 +35,7 @@ function crowned(step: Step): { readonly node: NodeId; readonly reply: RangeRepl
 export const firstInLine: Property = {
   id: 'K9',
   kind: 'MUST',
-  claim: 'Nobody leads before the store has said that it is first in the queue.',
+  claim: 'A candidate becomes the leader only after etcd reports that no key precedes its own.',
   assumes: '',
   source: 'etcd: client/v3/concurrency/election.go and key.go, waitDeletes',
   start: () =>
@@ -43,17 +43,17 @@ export const firstInLine: Property = {
       const found = crowned(step);
       if (found === null) return null;
       const { node, reply } = found;
-      if (reply === null) return breach(step, `${node} leads without having asked`, [node]);
+      if (reply === null) return breach(step, `${node} became the leader without checking the queue`, [node]);
       if (reply.before === 0) return null;
-      return breach(step, `${node} leads though key ${reply.before} is before its own`, [node]);
+      return breach(step, `${node} became the leader although key ${reply.before} precedes its own`, [node]);
     }),
 };
 
 export const checkedLeaders: Property = {
   id: 'K5',
   kind: 'IF',
-  claim: 'Nobody leads before the store has said that it still has its place in the queue.',
-  assumes: 'Who waited looks at its own key before it leads (`checkKey`).',
+  claim: 'A candidate becomes the leader only after etcd confirms that its key still exists.',
+  assumes: 'Each candidate checks its own key before becoming the leader (`checkKey`).',
   source: 'etcd: client/v3/concurrency/mutex.go; etcd-io/etcd#11007, #19597',
   start: () => {
     const unchecked = cell<NodeId | null>(null);
@@ -64,11 +64,11 @@ export const checkedLeaders: Property = {
         const { node, reply } = found;
         if (!paramsOf(step).checkKey) unchecked.now ??= node;
         if (reply?.mine === true) return null;
-        return breach(step, `${node} leads though it has lost its place in the queue`, [node]);
+        return breach(step, `${node} became the leader although its key had been deleted`, [node]);
       },
       assumed: () => ({
         held: unchecked.now === null,
-        why: unchecked.now === null ? '' : `${unchecked.now} did not look at its own key`,
+        why: unchecked.now === null ? '' : `${unchecked.now} did not check its own key`,
       }),
     });
   },
@@ -96,15 +96,15 @@ function heedless(): { readonly who: Cell<NodeId | null>; see(step: Step): void;
       const seen = clientOf(step);
       if (seen?.after.isDone === true) who.now ??= seen.node;
     },
-    why: () => (who.now === null ? '' : `the program of ${who.now} did not watch session.Done()`),
+    why: () => (who.now === null ? '' : `the application on ${who.now} did not watch session.Done()`),
   };
 }
 
 export const stopsInTime: Property = {
   id: 'K8',
   kind: 'IF',
-  claim: 'Who notices that its session is over stops leading.',
-  assumes: 'Programs watch `session.Done()` (`careful`).',
+  claim: 'A leader steps down when its client library detects that the session has ended.',
+  assumes: 'Applications watch `session.Done()` (`careful`).',
   source: 'etcd: client/v3/lease.go; client/v3/concurrency/session.go, Done',
   start: () => {
     const lost = heedless();
@@ -113,7 +113,7 @@ export const stopsInTime: Property = {
         lost.see(step);
         const seen = bereft(step);
         if (seen === null || seen.after.role !== 'leader') return null;
-        return breach(step, `${seen.node} leads on though its session is over`, [seen.node]);
+        return breach(step, `${seen.node} is still acting as leader although its session has ended`, [seen.node]);
       },
       assumed: () => ({ held: lost.why() === '', why: lost.why() }),
     });
@@ -124,16 +124,16 @@ export const stopsInTime: Property = {
 function clocksFail(ledger: Ledger): string {
   if (ledger.jumpUsMax > 0) return 'a clock jumped';
   if (ledger.fastestPpm > ledger.slowestPpm) return 'clocks ran at different rates';
-  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stuck';
-  return ledger.byHand + ledger.timersForced > 0 ? 'a person decided when things happened' : '';
+  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  return ledger.byHand + ledger.timersForced > 0 ? 'messages or timers were controlled manually' : '';
 }
 
 export const oneBeliever: Property = {
   id: 'K7',
   kind: 'IF',
-  claim: 'Two nodes never believe at the same time that they lead.',
+  claim: 'At most one candidate believes it is the leader at any time.',
   assumes:
-    'Nobody pauses, clocks run at the same speed, no message is lost or late, and programs stop when their session is over.',
+    'No node pauses, clocks run at the same rate, no messages are lost or delayed, and applications step down when their session ends.',
   source: 'etcd: client/v3/lease.go; Jepsen on etcd 3.4',
   start: (run) => {
     const lost = heedless();
@@ -146,7 +146,7 @@ export const oneBeliever: Property = {
         if (all.length < 2) return null;
         // One may have gone on since before this was asked.
         lost.who.now ??= all.find((id) => stateOf(step.world, id).isDone) ?? null;
-        return breach(step, `${all.join(' and ')} both believe that they lead`, all);
+        return breach(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
       assumed: (ledger, world): Assumed => {
         const params = run.params as EtcdParams;
@@ -185,17 +185,17 @@ function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
 function unfit(world: WorldView): string {
   const all = replicasOf(world);
   const live = core(world);
-  if (live.length * 2 <= all.length) return 'no majority of the replicas is up and linked';
+  if (live.length * 2 <= all.length) return 'no majority of the servers is up and connected';
   const others = all.filter((id) => world.node(id).up && !world.node(id).paused);
   if (!others.every((a) => others.every((b) => bothWays(world, a, b)))) {
-    return 'the replicas are not fully linked';
+    return 'some servers cannot reach each other';
   }
   const isAble = (id: NodeId): boolean =>
     world.node(id).up && !world.node(id).paused && all.every((one) => bothWays(world, id, one));
   const able = world.candidates.filter(isAble);
-  if (able.length === 0) return 'no candidate is up and linked with the replicas';
+  if (able.length === 0) return 'no running candidate can reach all of the servers';
   const isLost = able.every((id) => stateOf(world, id).isDone);
-  return isLost ? 'the programs did not watch session.Done(), and none has a session' : '';
+  return isLost ? 'every available candidate has lost its session and is not watching session.Done()' : '';
 }
 
 /** Why messages, disks or clocks were not quick enough; empty if they were. */
@@ -203,20 +203,20 @@ function tooSlow(params: EtcdParams, ledger: Ledger): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, tickUs, keepAliveUs } = params;
   const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
   const least = electionTimeoutUsMin - (tickUs ?? 0);
-  if (trip * 5 > least) return 'messages or disks are slow for the election timeout';
+  if (trip * 5 > least) return 'messages or disk writes are too slow for the election timeout';
   if (Math.max(heartbeatUs, tickUs ?? 0) * 12 + trip * 12 > least * 10) {
-    return 'heartbeats are too rare for the election timeout';
+    return 'the heartbeat interval is too long for the election timeout';
   }
   if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * Math.max(tickUs ?? 0, trip)) {
-    return 'the election timeouts lie so close together that votes keep splitting';
+    return 'the election timeout range is too narrow to prevent repeated split votes';
   }
-  if (3 * trip > params.answerUs) return 'answers take longer than candidates wait for them';
+  if (3 * trip > params.answerUs) return 'replies take too long for the candidates’ request timeout';
   const ttlUs = Math.max(params.ttlUs, params.ttlLeastUs);
   if (Math.min(keepAliveUs, ttlUs / 3) + 2 * trip > ttlUs / 2) {
-    return 'renewals take too long for the lease';
+    return 'keep-alives take too long for the lease TTL';
   }
   const isApart = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
-  return isApart ? 'clocks ran at rates more than a tenth apart' : '';
+  return isApart ? 'clock rates differed by more than 10%' : '';
 }
 
 /** True if the step lost a message that could have arrived. */
@@ -233,9 +233,9 @@ export const leaderInTime: Property = {
   kind: 'IF',
   liveness: true,
   claim:
-    'After a fault there is a leader again as soon as old leases have run out and the store works.',
+    'After a fault, a new leader is elected once etcd is available and the old leases have expired.',
   assumes:
-    'A majority of replicas is up and can be reached, nothing is lost or held back, and messages are quick.',
+    'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'etcd: client/v3/concurrency/election.go; server/lease/lessor.go',
   start: (run) => {
     const lost = cell<Micros>(0);
@@ -251,12 +251,12 @@ export const leaderInTime: Property = {
         // A lease of somebody who is gone, and that of a session whose answers were lost.
         const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
         if (waitedUs <= leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
-        const why = `no leader for ${waitedUs / 1000} ms though the store can serve`;
+        const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
       assumed: (ledger, world): Assumed => {
-        const held = world.holding.length > 0 ? 'a person holds back what falls due' : '';
-        const hand = ledger.byHand > 0 ? 'a person decided when messages or timers happened' : '';
+        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
+        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const params = run.params as EtcdParams;
         const why = unfit(world) || held || hand || tooSlow(params, ledger);
         return { held: why === '', why };

@@ -21,19 +21,19 @@ function lineOf({ revision, keys, leases }: Database): string {
 /** What is wrong with a database by itself; empty if nothing is. */
 function unsound({ keys, leases, revision }: Database): string {
   const orphan = keys.find(({ lease }) => !leases.some((one) => one.lease === lease));
-  if (orphan !== undefined) return `key ${orphan.createRev} outlives its lease ${orphan.lease}`;
+  if (orphan !== undefined) return `key ${orphan.createRev} still exists after lease ${orphan.lease} was revoked`;
   const twice = keys.find((one, place) =>
     keys.slice(place + 1).some(({ createRev }) => createRev <= one.createRev),
   );
-  if (twice !== undefined) return `a key after ${twice.createRev} has no higher create revision`;
+  if (twice !== undefined) return `a key that follows key ${twice.createRev} does not have a higher create revision`;
   const late = keys.find(({ modRev }) => modRev > revision);
-  return late === undefined ? '' : `key ${late.createRev} is of revision ${late.modRev}`;
+  return late === undefined ? '' : `key ${late.createRev} was modified at revision ${late.modRev}, which does not exist yet`;
 }
 
 export const oneHistory: Property = {
   id: 'K1',
   kind: 'MUST',
-  claim: 'All replicas that have got equally far hold the same data.',
+  claim: 'Servers that have applied the same number of log entries hold the same data.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'etcd: data model; server/lease/lessor.go, Revoke',
@@ -46,16 +46,16 @@ export const oneHistory: Property = {
         const { node, before, after } = seen;
         if (after.applied === before.applied) return null;
         if (after.applied > before.applied && after.database.revision < before.database.revision) {
-          const why = `${node} goes back to revision ${after.database.revision}`;
+          const why = `${node} went back to revision ${after.database.revision}`;
           return breach(step, why, [node]);
         }
         const wrong = unsound(after.database);
-        if (wrong !== '') return breach(step, `at ${node}, ${wrong}`, [node]);
+        if (wrong !== '') return breach(step, `on ${node}, ${wrong}`, [node]);
         const line = lineOf(after.database);
         const first = known.get(after.applied);
         if (first === undefined) known.set(after.applied, line);
         if (first === undefined || first === line) return null;
-        const why = `${node} holds another database after entry ${after.applied} than was held before`;
+        const why = `${node}’s database after entry ${after.applied} differs from the one previously seen at that entry`;
         return breach(step, why, [node]);
       },
     });
@@ -74,7 +74,7 @@ function expiredIn(step: Step, node: NodeId): readonly number[] {
 export const wholeLeases: Property = {
   id: 'K2',
   kind: 'MUST',
-  claim: 'No lease is taken away before its time is over, by the clock of the store leader.',
+  claim: 'A lease never expires before its TTL has elapsed on the Raft leader’s clock.',
   assumes: '',
   source: 'etcd: server/lease/lessor.go',
   start: () => {
@@ -109,7 +109,7 @@ export const wholeLeases: Property = {
           // It was proposed before, and its entry is still the last of the log.
           const isOpen = before.expiries.find((one) => one.lease === lease)?.revoking === false;
           if (!isOpen || fromUs === undefined || now - fromUs >= ttlUs) continue;
-          const why = `${node} revokes lease ${lease} ${(now - fromUs) / 1000} ms after it was renewed for ${ttlUs / 1000} ms`;
+          const why = `${node} revoked lease ${lease} only ${(now - fromUs) / 1000} ms after renewing it for ${ttlUs / 1000} ms`;
           return breach(step, why, [node]);
         }
         note(seen, step, now);
@@ -122,7 +122,7 @@ export const wholeLeases: Property = {
 export const queueOrder: Property = {
   id: 'K3',
   kind: 'MUST',
-  claim: 'Nobody jumps the queue: every new leader has a higher number.',
+  claim: 'Each new leader’s key has a higher create revision than the previous leader’s key.',
   assumes: DURABLE,
   unless: forgotten,
   source: 'etcd: client/v3/concurrency/election.go, Campaign',
@@ -139,7 +139,7 @@ export const queueOrder: Property = {
         const was = newest.now.head;
         newest.now = { applied: seen.after.applied, head: head ?? was };
         if (head === null || head >= was) return null;
-        return breach(step, `key ${head} is first after key ${was}`, [seen.node]);
+        return breach(step, `key ${head} reached the front of the queue after the newer key ${was}`, [seen.node]);
       },
     });
   },
@@ -148,7 +148,7 @@ export const queueOrder: Property = {
 export const guardedWrites: Property = {
   id: 'K4',
   kind: 'MUST',
-  claim: 'Who has lost its place in the queue can no longer write as a leader.',
+  claim: 'A candidate whose key has been deleted can no longer write as the leader.',
   assumes: '',
   source: 'etcd: client/v3/concurrency/election.go, Proclaim and Resign',
   start: () =>
@@ -161,7 +161,7 @@ export const guardedWrites: Property = {
           const { done, rev } = message;
           const isKnown = hasKey(before.database, rev) || hasKey(after.database, rev);
           if (!done || isKnown || rev > before.database.revision) continue;
-          const why = `${node} accepts a write of ${to} under revision ${rev}, whose key is gone`;
+          const why = `${node} accepted a write from ${to} although the key with create revision ${rev} had been deleted`;
           return breach(step, why, [node, to]);
         }
       }

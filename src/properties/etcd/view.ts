@@ -78,11 +78,11 @@ export function replicasOf(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'replica');
 }
 
-export const DURABLE = 'No disk is emptied: what the replicas have written survives every crash.';
+export const DURABLE = 'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Why a promise made to a disk is worth nothing in this run; empty if it is. */
 export function forgotten({ wiped }: Ledger): string {
-  return wiped > 0 ? 'a disk was emptied, so a replica forgot what it had written' : '';
+  return wiped > 0 ? 'a disk was wiped, so a server lost data that it had written' : '';
 }
 
 /**
@@ -90,10 +90,10 @@ export function forgotten({ wiped }: Ledger): string {
  * may not.
  */
 export function lateNews(params: EtcdParams, ledger: Ledger): string {
-  if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost on their way';
+  if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
   const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
   if (isSlow(ledger.delayUsMax) || isSlow(ledger.writeUsMax)) {
-    return 'messages or disks were slow for the election timeout of the store';
+    return 'messages or disk writes were too slow for the Raft election timeout';
   }
   return '';
 }

@@ -37,8 +37,8 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
 
 const cutOff = cell({
   id: 'consul/cut-off',
-  what: 'Two believe that they lead: nobody tells the old one that its session was not renewed.',
-  fault: 'a leader that is not careful is cut off; on the other side it is careful',
+  what: 'Split brain occurs because the old leader is never told that its session renewal failed.',
+  fault: 'the leader is partitioned with “careful” off (control: with “careful” on)',
   properties: [...SAFE, 'K7'],
   scenario: (seed, isFaulty) =>
     three(seed, 8000, [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }], {
@@ -49,8 +49,8 @@ const cutOff = cell({
 
 const pause = cell({
   id: 'consul/pause',
-  what: 'Two believe that they lead: the old one stood still while its session ended.',
-  fault: 'the leader is paused for four TTLs; on the other side for a third of one',
+  what: 'Split brain occurs because the old leader’s session expires while it is paused.',
+  fault: 'the leader is paused for more than four TTLs (control: for about a third of a TTL)',
   properties: [...SAFE, 'K7'],
   scenario: (seed, isFaulty) =>
     three(seed, 8000, [
@@ -61,9 +61,9 @@ const pause = cell({
 
 const drift = cell({
   id: 'consul/drift',
-  what: 'Two believe that they lead: by the clock of the old one its session is not over.',
+  what: 'Split brain occurs because the old leader’s slow clock shows that its session is still valid.',
   fault:
-    'the clock of a leader that is cut off runs at half the rate, that of the server at one and a half, without a lock-delay; on the other side 10 % off',
+    'the partitioned leader’s clock is 50% slow and the server’s is 50% fast, with no lock-delay (control: 10% each)',
   properties: [...SAFE, 'K7'],
   scenario: (seed, isFaulty) =>
     three(
@@ -81,8 +81,8 @@ const drift = cell({
 
 const alone = cell({
   id: 'consul/no-majority',
-  what: 'Nobody leads: no session can be renewed where the servers have no leader.',
-  fault: 'two of three servers are down; on the other side one',
+  what: 'There is no leader, because sessions cannot be renewed without a Raft leader.',
+  fault: 'two of three servers are down (control: one)',
   scenario: (seed, isFaulty) =>
     three(
       seed,

@@ -10,6 +10,6 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'consul',
     row: 'drift-beyond',
-    why: 'The leader is cut off from the other candidates, to whom it never talks: it goes on renewing at the server. Cut off from that as well, two lead (the example “A slow clock”).',
+    why: 'The leader is partitioned only from the other candidates, which it never contacts, so it keeps renewing its session. If it is also partitioned from the server, split brain occurs (see the scenario “Slow clock”).',
   },
 ];

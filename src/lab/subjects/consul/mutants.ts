@@ -112,21 +112,21 @@ export const seeds = 60;
 export const mutants: readonly Mutant[] = [
   serverMutant(
     'consul-no-lock-delay',
-    'The lock of a lost session is free at once',
+    'The lock is available immediately after its session is invalidated',
     ['K3'],
     noDelay,
   ),
-  serverMutant('consul-once-ttl', 'A server keeps a session for its TTL only', ['K2'], onceTtl),
+  serverMutant('consul-once-ttl', 'A server expires a session after one TTL instead of two', ['K2'], onceTtl),
   serverMutant(
     'consul-own-clock',
-    'Each server writes its own time into the key',
+    'Each server writes its local time into the key',
     ['K1'],
     ownClock,
   ),
-  serverMutant('consul-same-index', 'A lock that was free begins to count anew', ['K4'], sameIndex),
+  serverMutant('consul-same-index', 'The LockIndex restarts whenever the lock is freed', ['K4'], sameIndex),
   mutant(
     'consul-trusts-twice',
-    'A client trusts its session as long as servers keep it',
+    'A client treats its session as valid for two TTLs, as the servers do',
     ['K5'],
     trustsTwice,
   ),

@@ -42,8 +42,8 @@ function ledLongTogether({ facts, kernel }: ObservedRun): boolean {
 
 const pause = cell({
   id: 'etcd/pause',
-  what: 'Two believe that they lead: the sleeper has not noticed that its lease is over.',
-  fault: 'the leader pauses for longer than its lease; on the other side for less',
+  what: 'Split brain occurs because the old leader’s lease expires while it is paused.',
+  fault: 'the leader pauses for longer than its lease TTL (control: for less than the TTL)',
   scenario: (seed, isFaulty) =>
     store(seed, 11_000, [
       { atMs: [4000, 5000], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 1000 },
@@ -53,9 +53,9 @@ const pause = cell({
 
 const drift = cell({
   id: 'etcd/drift',
-  what: 'Two believe for long that they lead, both by their own clocks.',
+  what: 'Split brain lasts a long time because the old leader’s slow clock shows that its lease is still valid.',
   fault:
-    'the clock of a leader that is cut off runs at half its rate; on the other side it is right',
+    'the partitioned leader’s clock runs at half speed (control: at normal speed)',
   scenario: (seed, isFaulty) =>
     store(seed, 11_000, [
       { atMs: 4000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 },
@@ -66,9 +66,9 @@ const drift = cell({
 
 const heedless = cell({
   id: 'etcd/heedless',
-  what: 'Two believe that they lead, and nothing ends it: the session of one is over, and its program does not look.',
+  what: 'Split brain lasts indefinitely because the application never notices that its session has ended.',
   fault:
-    'a leader is cut off whose program does not watch session.Done(); on the other side it does',
+    'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
   scenario: (seed, isFaulty) =>
     store(seed, 12_000, [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }], {
       careful: !isFaulty,
@@ -78,9 +78,9 @@ const heedless = cell({
 
 const unchecked = cell({
   id: 'etcd/unchecked',
-  what: 'Somebody leads whose own key is gone.',
+  what: 'A candidate becomes the leader although its key has been deleted.',
   fault:
-    'a candidate sleeps through the end of its session, and the leader dies; on the other side it looks at its key',
+    'a candidate’s session expires during a pause, and then the leader crashes (control: with “checkKey” on)',
   properties: [...SAFE, 'K5'],
   scenario: (seed, isFaulty) => ({
     ...store(
@@ -100,8 +100,8 @@ const unchecked = cell({
 
 const majority = cell({
   id: 'etcd/no-majority',
-  what: 'Nobody leads: without a majority of the replicas no lease is renewed and no key deleted.',
-  fault: 'two of three replicas are down; on the other side one',
+  what: 'There is no leader, because etcd cannot renew leases or delete keys without a majority of its servers.',
+  fault: 'two of three servers are down (control: one)',
   scenario: (seed, isFaulty) =>
     store(
       seed,
@@ -114,8 +114,8 @@ const majority = cell({
 
 const renewed = cell({
   id: 'etcd/leases-anew',
-  what: 'The lease of a dead leader lasts longer: a new store leader gives it its full time again.',
-  fault: 'the store leader crashes two seconds after the leader did; on the other side it stays',
+  what: 'A crashed leader’s lease lasts longer because a new Raft leader resets it to its full TTL.',
+  fault: 'the Raft leader crashes two seconds after the leader (control: the Raft leader stays up)',
   scenario: (seed, isFaulty) =>
     store(
       seed,

@@ -11,6 +11,6 @@ export const reasons: readonly Reason[] = [
   {
     columns: 'etcd',
     row: 'drift-beyond',
-    why: 'The leader is cut off from the other candidates, to whom it never talks: it goes on renewing at the store. Cut off from that as well, two lead.',
+    why: 'The leader is partitioned only from the other candidates, which it never contacts, so it keeps renewing its lease. If it is also partitioned from etcd, split brain occurs.',
   },
 ];

@@ -24,27 +24,27 @@ const key = (court: Court) => server(court).database.key;
 
 const servers: readonly Claim[] = [
   {
-    words: rx(`^${S} cannot help ${N}: the servers have no head`),
+    words: rx(`^${S} rejects ${N}’s request because it knows of no active Raft leader`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && nodeIn(court.now, node).leader === null,
   },
   {
-    words: rx(`^${N} asked ${S}, which (could not help: it was not the head|was not ready yet)`),
+    words: rx(`^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`),
     holds: (court, node = '', from = '', why = '') =>
       acted(court, node, from) &&
       came(court)?.type === 'NotLeader' &&
-      (why.startsWith('could') || !court.now.nodes.has('s2')),
+      (why === 'the Raft leader' || !court.now.nodes.has('s2')),
   },
   {
     words: rx(`^${S} starts with an empty log`),
     holds: (court, node = '') => acted(court, node) && court.step?.event.kind === 'start',
   },
   {
-    words: rx(`^${S} is back: what it knows`),
+    words: rx(`^${S} restarts and will rebuild its state from the log`),
     holds: (court, node = '') => acted(court, node) && court.step?.event.kind === 'restart',
   },
   {
-    words: rx(`^${S} is the head of the servers now\\. Every session has its whole ${MS}`),
+    words: rx(`^${S} is now the Raft leader and resets every session timer to ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       server(court).ready &&
@@ -57,46 +57,46 @@ const servers: readonly Claim[] = [
       usOf(ms) === 2 * params(court).ttlUs,
   },
   {
-    words: rx(`^${S} is no longer the head of the servers`),
+    words: rx(`^${S} is no longer the Raft leader`),
     holds: (court, node = '') => acted(court, node) && server(court).role !== 'leader',
   },
   {
-    words: rx(`^${S} is not the head of the servers and sends ${N} on to ${S}`),
+    words: rx(`^${S} is not the Raft leader, so it redirects ${N} to ${S}`),
     holds: (court, node = '', from = '', leader = '') =>
       acted(court, node, from) &&
       sentTo(court, 'NotLeader', (m) => m['leader'] === leader).includes(from),
   },
   {
-    words: rx(`^${N} asks for (?:a session|the lock|a change): ${S} writes that into the log`),
-    holds: (court, from = '', node = '') =>
-      acted(court, node, from) && wasServer(court).role === 'leader',
+    words: rx(`^${S} receives (\\w+) from ${N} and appends it to the Raft log`),
+    holds: (court, node = '', type = '', from = '') =>
+      acted(court, node, from) && came(court)?.type === type && wasServer(court).role === 'leader',
   },
   {
-    words: rx(`^${S} stores that ${N} holds the lock`),
+    words: rx(`^${S} records that ${N} holds the lock`),
     holds: (court, node = '', holder = '') => acted(court, node) && key(court)?.holder === holder,
   },
   {
-    words: rx(`^${S} stores that ${N} has let go of the lock`),
+    words: rx(`^${S} records that ${N} has released the lock`),
     holds: (court, node = '') => acted(court, node) && (key(court)?.holder ?? null) === null,
   },
   {
-    words: rx(`^${S} stores that the session of ${N}, which held the lock, has ended`),
+    words: rx(`^${S} records that ${N}’s session has ended, which frees the lock`),
     holds: (court, node = '') => acted(court, node) && (key(court)?.holder ?? null) === null,
   },
   {
-    words: rx(`^${S} refuses ${N}: after a lost leader`),
+    words: rx(`^${S} denies ${N} the lock because the lock-delay`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       now(court) < (wasServer(court).freeAt ?? 0) &&
       sentTo(court, 'AcquireReply', (m) => m['done'] === false).includes(from),
   },
   {
-    words: rx(`^The session that held the lock has ended: ${S} gives the lock to nobody for ${MS}`),
+    words: rx(`^The lock holder’s session has ended, so ${S} starts a lock-delay of ${MS}`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) && params(court).lockDelayUs === usOf(ms),
   },
   {
-    words: rx(`^${S} keeps the session of ${N} for another ${MS}`),
+    words: rx(`^${S} renews ${N}’s session for another ${MS}`),
     holds: (court, node = '', from = '', ms = '') =>
       acted(court, node, from) &&
       server(court).timers.some(
@@ -104,7 +104,7 @@ const servers: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^${S} cannot renew the session of ${N}: it is over`),
+    words: rx(`^${S} cannot renew ${N}’s session because the session has already ended`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       !wasServer(court).timers.some(
@@ -112,7 +112,7 @@ const servers: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^A session was not renewed for ${MS}: ${S} ends it`),
+    words: rx(`^A session has not been renewed for ${MS}, so ${S} invalidates it`),
     holds: (court, ms = '', node = '') =>
       acted(court, node) &&
       wasServer(court).timers.some(
@@ -122,17 +122,17 @@ const servers: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^${S} tells ${N} who holds the lock`),
+    words: rx(`^${S} replies to ${N} with the current state of the lock`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && sentTo(court, 'QueryReply').includes(from),
   },
   {
-    words: rx(`^${S} will answer ${N} as soon as`),
+    words: rx(`^${S} holds ${N}’s blocking query`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && server(court).blocked.some((one) => one.client === from),
   },
   {
-    words: rx(`^${S} answers after a long wait`),
+    words: rx(`^A blocking query times out, so ${S} replies`),
     holds: (court, node = '') => acted(court, node) && sentTo(court, 'QueryReply').length === 1,
   },
 ];
@@ -150,32 +150,32 @@ const asks = (court: Court, type: string): boolean => sentTo(court, type).length
 
 const clients: readonly Claim[] = [
   {
-    words: rx(`^${N} starts and asks for a session`),
+    words: rx(`^${N} starts and sends SessionCreate`),
     holds: (court, node = '') => acted(court, node) && asks(court, 'SessionCreate'),
   },
   {
-    words: rx(`^${N} has a session and asks for the lock`),
+    words: rx(`^${N} now has a session and sends Acquire`),
     holds: (court, node = '') =>
       acted(court, node) && client(court).session !== null && asks(court, 'Acquire'),
   },
   {
-    words: rx(`^${N} renews its session`),
+    words: rx(`^${N} sends SessionRenew`),
     holds: (court, node = '') =>
       acted(court, node) &&
       sentTo(court, 'SessionRenew', (m) => m['session'] === client(court).session).length === 1,
   },
   {
-    words: rx(`^${N} may trust its session for ${MS} from when it asked`),
+    words: rx(`^${N}’s renewal succeeded, so its session is valid for ${MS} from when it sent`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) && params(court).ttlUs === usOf(ms) && field(court, 'done') === true,
   },
   {
-    words: rx(`^The session of ${N} is gone\\. It asks for another`),
+    words: rx(`^${N} learns that its session was invalidated and requests a new one`),
     holds: (court, node = '') =>
       acted(court, node) && wasClient(court).session !== null && asks(court, 'SessionCreate'),
   },
   {
-    words: rx(`^${N} could not renew its session for ${MS} by its own clock`),
+    words: rx(`^${N} has been unable to renew its session for ${MS} by its own clock`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       wasClient(court).session !== null &&
@@ -184,29 +184,29 @@ const clients: readonly Claim[] = [
       nodeIn(court.now, node).leader === null,
   },
   {
-    words: rx(`^${N} got no answer in time, so it asks ${S}`),
+    words: rx(`^${N}’s request times out, so it retries with ${S}`),
     holds: (court, node = '', to = '') => acted(court, node) && client(court).store === to,
   },
   {
-    words: rx(`^${N} hears that ${S} is the head of the servers, and asks it`),
+    words: rx(`^${N} learns that ${S} is the Raft leader and resends its request there`),
     holds: (court, node = '', to = '') =>
       acted(court, node) && field(court, 'leader') === to && client(court).store === to,
   },
   {
-    words: rx(`^${N} has the lock, so it leads`),
+    words: rx(`^${N} acquires the lock and becomes the leader`),
     holds: (court, node = '') => believes(court.now, node) && field(court, 'done') === true,
   },
   {
-    words: rx(`^${N} does not get the lock and asks`),
+    words: rx(`^${N} is denied the lock and sends Query`),
     holds: (court, node = '') =>
       acted(court, node) && field(court, 'done') === false && asks(court, 'Query'),
   },
   {
-    words: rx(`^${N} hears that it holds the lock: it leads`),
+    words: rx(`^${N} confirms that its session holds the lock, so it is the leader`),
     holds: (court, node = '') => believes(court.now, node) && field(court, 'holder') === node,
   },
   {
-    words: rx(`^${N} hears that its session from before still holds the lock`),
+    words: rx(`^${N} learns that its previous session still holds the lock`),
     holds: (court, node = '') =>
       acted(court, node) &&
       field(court, 'holder') === node &&
@@ -214,17 +214,17 @@ const clients: readonly Claim[] = [
       asks(court, 'Query'),
   },
   {
-    words: rx(`^${N} hears that ${N} holds the lock, and waits`),
+    words: rx(`^${N} learns that ${N} holds the lock and sends a blocking query`),
     holds: (court, node = '', holder = '') =>
       acted(court, node) && field(court, 'holder') === holder && asks(court, 'Query'),
   },
   {
-    words: rx(`^${N} hears that the lock is free, and asks for it`),
+    words: rx(`^${N} learns that the lock is free and sends Acquire`),
     holds: (court, node = '') =>
       acted(court, node) && field(court, 'session') === null && asks(court, 'Acquire'),
   },
   {
-    words: rx(`^${N} looks again whether the lock is free`),
+    words: rx(`^${N} checks again whether the lock is free`),
     holds: (court, node = '') =>
       acted(court, node) &&
       wasClient(court).awaited === null &&
@@ -232,19 +232,19 @@ const clients: readonly Claim[] = [
   },
   {
     words: rx(
-      `^${N} could not renew its session for ${MS}\\. The library gives up .*: ${N} leads on`,
+      `^After ${MS} without a renewal, the client library silently gives up\\. ${N} keeps acting as leader`,
     ),
-    holds: (court, node = '', ms = '') =>
+    holds: (court, ms = '', node = '') =>
       leadsOn(court, node) &&
       params(court).ttlUs === usOf(ms) &&
       now(court) >= (wasClient(court).sessionEnd ?? Infinity),
   },
   {
-    words: rx(`^The session of ${N} is gone\\. The library .*: ${N} leads on`),
+    words: rx(`^${N}’s session was invalidated, but .*\\. \\1 keeps acting as leader`),
     holds: (court, node = '') => leadsOn(court, node) && field(court, 'done') === false,
   },
   {
-    words: rx(`^${S} has crashed, so ${N} asks ${S} instead`),
+    words: rx(`^${S} has crashed, so ${N} retries with ${S}`),
     holds: (court, from = '', node = '', to = '') =>
       acted(court, node, from) &&
       came(court)?.type === 'Closed' &&
@@ -253,44 +253,44 @@ const clients: readonly Claim[] = [
       (court.step?.effects ?? []).some((effect) => effect.do === 'send' && effect.to === to),
   },
   {
-    words: rx(`^${S} has crashed, and ${N} has lost its connection: ${N} stops leading`),
+    words: rx(`^${S} has crashed, so ${N}’s blocking query fails\\. \\2 steps down`),
     holds: (court, from = '', node = '') =>
       acted(court, node, from) && came(court)?.type === 'Closed' && stopsLeading(court, node),
   },
   {
-    words: rx(`^The answer that ${N} waits for is ${MS} late: .* only now ${N} stops leading`),
+    words: rx(`^The reply to ${N}’s blocking query is ${MS} overdue\\. .* \\1 finally steps down`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) && params(court).tcpUs === usOf(ms) && stopsLeading(court, node),
   },
   {
-    words: rx(`^${N} no longer leads: it has lost the lock`),
+    words: rx(`^${N} learns that it has lost the lock and steps down`),
     holds: (court, node = '') =>
       believes(court.was, node) &&
       (field(court, 'session') === null || field(court, 'session') !== client(court).session),
   },
   {
-    words: rx(`^Nobody holds the lock, but ${N} waits ${MS} before`),
+    words: rx(`^The lock is free, but ${N} waits ${MS} before`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) && field(court, 'session') === null && params(court).retryUs === usOf(ms),
   },
   {
-    words: rx(`^${N} stops leading and lets go of the lock`),
+    words: rx(`^${N} steps down and sends Release`),
     holds: (court, node = '') =>
       acted(court, node) && !believes(court.now, node) && asks(court, 'Release'),
   },
   {
-    words: rx(`^${N} ends its own session`),
+    words: rx(`^${N} sends SessionDestroy`),
     holds: (court, node = '') =>
       acted(court, node) &&
       sentTo(court, 'SessionDestroy', (m) => m['session'] === wasClient(court).session).length ===
         1,
   },
   {
-    words: rx(`^${N} hears that its lock is free again`),
+    words: rx(`^${N} receives ReleaseReply`),
     holds: (court, node = '') => acted(court, node) && came(court)?.type === 'ReleaseReply',
   },
   {
-    words: rx(`^${N} hears that its session has ended, and asks`),
+    words: rx(`^${N} learns that its session has been destroyed and requests`),
     holds: (court, node = '') => acted(court, node) && asks(court, 'SessionCreate'),
   },
 ];

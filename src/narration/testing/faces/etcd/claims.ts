@@ -56,7 +56,7 @@ const hasEnded = (court: Court): boolean =>
 
 const replicas: readonly Claim[] = [
   {
-    words: rx(`^${S} is the head of the servers now\\. Every lease has its full time again`),
+    words: rx(`^${S} is now the Raft leader and resets every lease to its full TTL`),
     holds: (court, node = '') => {
       const { role, database, expiries } = store(court);
       const isWhole = expiries.every(({ fromUs, endUs, lease }) =>
@@ -67,30 +67,30 @@ const replicas: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^${N} has no answer from ${S} and asks it again`),
+    words: rx(`^${N} gets no reply from ${S}, so it retries`),
     holds: (court, node = '', to = '') =>
       acted(court, node) &&
       (court.step?.effects ?? []).some((effect) => effect.do === 'send' && effect.to === to),
   },
   {
-    words: rx(`^${N} asked ${S}, which (could not help: it was not the head|was not ready yet)`),
+    words: rx(`^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`),
     holds: (court, node = '', from = '', why = '') =>
       acted(court, node, from) &&
       court.step?.message?.type === 'NotLeader' &&
-      (why.startsWith('could') || !court.now.nodes.has('s2')),
+      (why === 'the Raft leader' || !court.now.nodes.has('s2')),
   },
   {
-    words: rx(`^${S} will tell ${N} when the one before it leaves the queue`),
+    words: rx(`^${S} will notify ${N} when the key ahead of it in the queue is deleted`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && court.step?.message?.type === 'Watch',
   },
   {
-    words: rx(`^${S} looks whether a lease has run out: none has`),
+    words: rx(`^${S} checks for newly expired leases and finds none`),
     holds: (court, node = '') =>
       acted(court, node) && !(court.step?.effects ?? []).some((effect) => effect.do === 'send'),
   },
   {
-    words: rx(`^${S} is no longer the head of the servers`),
+    words: rx(`^${S} is no longer the Raft leader`),
     holds: (court, node = '') =>
       acted(court, node) &&
       wasStore(court).role === 'leader' &&
@@ -98,19 +98,19 @@ const replicas: readonly Claim[] = [
       store(court).expiries.length === 0,
   },
   {
-    words: rx(`^${S} is not the head of the servers and (?:does not know|sends ${N} on to ${S})`),
+    words: rx(`^${S} is not the Raft leader(?: and does not know|, so it redirects ${N} to ${S})`),
     holds: (court, node = '', _from = '', leader = '') =>
       acted(court, node) &&
       store(court).role !== 'leader' &&
       asked(court, 'NotLeader', 'leader', leader === '' ? null : leader),
   },
   {
-    words: rx(`^${S} puts the request of ${N} into its log`),
+    words: rx(`^${S} appends ${N}’s request to its Raft log`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) && wasStore(court).role === 'leader',
   },
   {
-    words: rx(`^${S} renews the lease of ${N}`),
+    words: rx(`^${S} renews ${N}’s lease`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       store(court).expiries.some(
@@ -119,14 +119,14 @@ const replicas: readonly Claim[] = [
       sentTo(court, 'LeaseKeepAliveReply', ({ ttl }) => Number(ttl) > 0).includes(from),
   },
   {
-    words: rx(`^${S} cannot renew the lease of ${N}: it is over`),
+    words: rx(`^${S} cannot renew ${N}’s lease because the lease no longer exists`),
     holds: (court, node = '', from = '') =>
       acted(court, node, from) &&
       !wasStore(court).expiries.some((one) => one.lease === field(court, 'lease')) &&
       sentTo(court, 'LeaseKeepAliveReply', ({ ttl }) => ttl === 0).includes(from),
   },
   {
-    words: rx(`^The lease of ${N} has run out: ${S} ends it before`),
+    words: rx(`^${N}’s lease has already expired, so ${S} will not reply until`),
     holds: (court, from = '', node = '') =>
       acted(court, node, from) &&
       wasStore(court).expiries.some(
@@ -135,21 +135,21 @@ const replicas: readonly Claim[] = [
       store(court).parked.some((one) => one.lease === field(court, 'lease') && one.from === from),
   },
   {
-    words: rx(`^${S} finds (?:(a) lease|${COUNT} leases) that ha(?:s|ve) run out`),
+    words: rx(`^${S} finds (?:(an)|${COUNT}) expired leases? and starts revoking`),
     holds: (court, node = '', one = '', count = '') =>
       acted(court, node) &&
       wasStore(court).expiries.filter((known) => !known.revoking && isOver(court, known)).length ===
         (one === '' ? Number(count) : 1),
   },
   {
-    words: rx(`^Whom ${N} waits for has left the queue already`),
+    words: rx(`^The key that ${N} wants to watch has already been deleted`),
     holds: (court, from = '') => {
       const rev = field(court, 'rev') ?? field(court, 'waits');
       return !hasKey(court, rev) && sentTo(court, 'Deleted').includes(from);
     },
   },
   {
-    words: rx(`^Somebody has left the queue: ${S} tells (.*)\\.$`),
+    words: rx(`^A watched key has been deleted, so ${S} notifies (.*)\\.$`),
     holds: (court, node = '', list = '') =>
       acted(court, node) &&
       list.split(', ').every((id) => {
@@ -158,14 +158,14 @@ const replicas: readonly Claim[] = [
       }),
   },
   {
-    words: rx(`^${N} is first in the queue now: ${S} tells all`),
-    holds: (court, owner = '', node = '') =>
+    words: rx(`^${S} notifies its clients that ${N} is first in the queue`),
+    holds: (court, node = '', owner = '') =>
       acted(court, node) &&
       keys(court)[0]?.owner === owner &&
       tellsAll(court, keys(court)[0]?.createRev ?? 0),
   },
   {
-    words: rx(`^The queue is empty: ${S} tells all`),
+    words: rx(`^The queue is empty, so ${S} notifies its clients`),
     holds: (court, node = '') =>
       acted(court, node) && keys(court).length === 0 && tellsAll(court, 0),
   },
@@ -173,14 +173,14 @@ const replicas: readonly Claim[] = [
 
 const sessions: readonly Claim[] = [
   {
-    words: rx(`^${N} (starts|is back without a session) and asks for a lease`),
+    words: rx(`^${N} (starts|restarts without a session) and sends LeaseGrant`),
     holds: (court, node = '', how = '') =>
       acted(court, node) &&
       asksForLease(court) &&
       court.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
   },
   {
-    words: rx(`^${N} has a lease for ${MS} and joins the queue`),
+    words: rx(`^${N} is granted a lease with a TTL of ${MS} and sends Campaign`),
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       client(court).lease !== null &&
@@ -188,19 +188,19 @@ const sessions: readonly Claim[] = [
       asked(court, 'Campaign', 'lease', client(court).lease),
   },
   {
-    words: rx(`^${N} asks ${S} to renew its lease`),
+    words: rx(`^${N} sends LeaseKeepAlive to ${S} to renew its lease`),
     holds: (court, node = '', to = '') =>
       acted(court, node) &&
       sentTo(court, 'LeaseKeepAlive', (one) => one['lease'] === client(court).lease).join() === to,
   },
   {
-    words: rx(`^The lease of ${N} is renewed`),
+    words: rx(`^${N} receives confirmation that its lease was renewed`),
     holds: (court, node = '') =>
       acted(court, node) && client(court).lease !== null && Number(field(court, 'ttl')) > 0,
   },
   {
     words: rx(
-      `^The session of ${N} is over\\. Its program sees that(, stops leading)? and asks for a new lease`,
+      `^${N} notices that its session has ended(\\. It steps down)? and requests a new lease`,
     ),
     holds: (court, node = '', stops = '') =>
       endsLease(court, node) &&
@@ -209,7 +209,7 @@ const sessions: readonly Claim[] = [
   },
   {
     words: rx(
-      `^The session of ${N} is over, but its program does not look: it (still believes that it leads|goes on)`,
+      `^${N}’s session has ended, but the application does not check(?:\\. It| and) (still believes it is the leader|keeps running)`,
     ),
     holds: (court, node = '', how = '') =>
       acted(court, node) &&
@@ -219,19 +219,19 @@ const sessions: readonly Claim[] = [
       believes(court.now, node) === how.startsWith('still'),
   },
   {
-    words: rx(`^${N} has no session any more and asks for a new lease`),
+    words: rx(`^${N} no longer has a session, so it requests a new lease`),
     holds: (court, node = '') => endsLease(court, node) && wasClient(court).lease !== null,
   },
   {
-    words: rx(`^${S} has closed its connection to ${N}, which (?:turns to ${S}|knows no other)`),
-    holds: (court, from = '', node = '', to = '') =>
+    words: rx(`^${N} loses its connection to ${S} and (?:switches to ${S}|has no other server)`),
+    holds: (court, node = '', from = '', to = '') =>
       acted(court, node, from) &&
       came(court)?.type === 'Closed' &&
       wasClient(court).store === from &&
       client(court).store === (to === '' ? from : to),
   },
   {
-    words: rx(`^${N} has no answer from ${S} and turns to ${S}`),
+    words: rx(`^${N} gets no reply from ${S}, so it switches to ${S}`),
     holds: (court, node = '', old = '', to = '') =>
       acted(court, node) &&
       wasClient(court).store === old &&
@@ -239,7 +239,7 @@ const sessions: readonly Claim[] = [
       (wasClient(court).awaited !== null || wasClient(court).isRenewing),
   },
   {
-    words: rx(`^${S} is not the head of the servers\\. ${N} turns to ${S}`),
+    words: rx(`^${S} is not the Raft leader, so ${N} switches to ${S}`),
     holds: (court, from = '', node = '', to = '') =>
       acted(court, node, from) && field(court, 'leader') === to && client(court).store === to,
   },
@@ -247,12 +247,12 @@ const sessions: readonly Claim[] = [
 
 const campaigns: readonly Claim[] = [
   {
-    words: rx(`^${N} has a place in the queue`),
+    words: rx(`^${N} now has a key in the queue`),
     holds: (court, node = '') =>
       acted(court, node) && client(court).rev !== null && field(court, 'rev') === client(court).rev,
   },
   {
-    words: rx(`^${N} waits behind ${N} in the queue`),
+    words: rx(`^${N} is behind ${N} in the queue, so it watches \\2’s key`),
     holds: (court, node = '', owner = '') =>
       acted(court, node) &&
       field(court, 'owner') === owner &&
@@ -260,46 +260,46 @@ const campaigns: readonly Claim[] = [
       !believes(court.now, node),
   },
   {
-    words: rx(`^${N} is first in the queue, so it leads`),
+    words: rx(`^${N}’s key has the lowest create revision, so \\1 becomes the leader`),
     holds: (court, node = '') =>
       believes(court.now, node) && field(court, 'before') === 0 && field(court, 'mine') === true,
   },
   {
     words: rx(
-      `^${N} has lost its place in the queue, so it does not lead\\. It asks for a new lease`,
+      `^${N} finds that its own key was deleted, so it requests a new lease instead`,
     ),
     holds: (court, node = '') => endsLease(court, node) && field(court, 'mine') === false,
   },
   {
-    words: rx(`^Nobody is before ${N}, so it believes that it leads\\. It does not see`),
+    words: rx(`^${N} finds no older key and believes it is the leader\\. It has not noticed`),
     holds: (court, node = '') =>
       believes(court.now, node) && field(court, 'before') === 0 && field(court, 'mine') === false,
   },
   {
-    words: rx(`^${N} wants its entry in the queue to say "([^"]*)"`),
+    words: rx(`^${N} sends Proclaim to set the value of its key to "([^"]*)"`),
     holds: (court, node = '', value = '') =>
       acted(court, node) && asked(court, 'Proclaim', 'value', value),
   },
   {
-    words: rx(`^The entry of ${N} says "([^"]*)" now`),
+    words: rx(`^${N}’s key now has the value "([^"]*)"`),
     holds: (court, node = '', value = '') =>
       acted(court, node) && field(court, 'done') === true && wasClient(court).wanted === value,
   },
   {
-    words: rx(`^${N} has lost its place in the queue: its write was refused`),
+    words: rx(`^${N}’s Proclaim is rejected because its key no longer exists`),
     holds: (court, node = '') =>
       endsLease(court, node) && wasClient(court).rev !== null && field(court, 'done') === false,
   },
   {
-    words: rx(`^${N} (resigns: it stops leading|stops waiting), and then leaves`),
+    words: rx(`^${N} (steps down as leader|stops waiting) and asks etcd to remove it`),
     holds: (court, node = '', how = '') =>
-      believes(court.was, node) === how.startsWith('resigns') &&
+      believes(court.was, node) === how.startsWith('steps down') &&
       acted(court, node) &&
       !believes(court.now, node) &&
       sentTo(court, 'Resign').length + sentTo(court, 'LeaseRevoke').length === 1,
   },
   {
-    words: rx(`^${N} hears that ${N} is first in the queue`),
+    words: rx(`^${N} learns that ${N} is first in the queue`),
     holds: (court, node = '', owner = '') => acted(court, node) && field(court, 'owner') === owner,
   },
 ];
