@@ -78,8 +78,12 @@ test('a difference from the real system is announced and listed', SLOW, async ({
   const { fragment } = await stepAt(scenario, ({ event }) => event.us > 25_000_000);
   const conclave = new Conclave(page);
   await conclave.open(fragment);
-  await expect(conclave.notices).toContainText('a leader with a stuck disk stays leader');
+  await expect(conclave.notices).toContainText(
+    'a Raft leader with a stalled disk keeps its leadership',
+  );
   await conclave.button('Why').click();
   await page.getByRole('tab', { name: 'Checks' }).click();
-  await expect(page.getByRole('tabpanel')).toContainText('a leader with a stuck disk stays leader');
+  await expect(page.getByRole('tabpanel')).toContainText(
+    'a Raft leader with a stalled disk keeps its leadership',
+  );
 });

@@ -91,7 +91,7 @@ test(
     await expect(line).toHaveText(/^Crash the service’s leader \(s\d\)/);
     await page.keyboard.press('Enter');
     await expect.poll(() => conclave.acts()).toMatchObject([{ do: 'crash', node: 'store-leader' }]);
-    const stores = conclave.stage.getByRole('button', { name: /^s\d: head of the servers/ });
+    const stores = conclave.stage.getByRole('button', { name: /^s\d: Raft leader/ });
     await expect(stores).toHaveCount(0);
     await conclave.expectLeader(first);
     // The store's own election is no event of the story: it is played.

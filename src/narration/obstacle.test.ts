@@ -142,7 +142,7 @@ describe('says what a leader still waits for', () => {
       'etcd',
       'own-key',
       5008,
-      /the lease of n1 runs .*, and n2, the next in the queue, is paused\.$/,
+      /n1’s lease lasts another .*, and the next candidate, n2, is paused\.$/,
     ],
     [
       'chubby',

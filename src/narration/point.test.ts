@@ -96,10 +96,7 @@ const STATES: readonly Claim[] = [
 /** What has just happened: the picture shows it at that instant. */
 const EVENTS: readonly Claim[] = [
   [/(n\d) (?:takes the lead|becomes the leader)/g, isCrowned],
-  [
-    /takes the lead beside it|takes over before n\d has stepped down/g,
-    (seen) => crownsOf(seen) === 2,
-  ],
+  [/takes over before n\d has stepped down/g, (seen) => crownsOf(seen) === 2],
   [/(n\d)[^.:,]* (?:steps down|stops leading)/g, (seen, node) => !isCrowned(seen, node)],
   [/takes over from (n\d)/g, (seen, node) => !isCrowned(seen, node)],
   [

@@ -22,7 +22,7 @@ const STANDS = new RegExp(
     // What it takes to win, and what is out of the ordinary under a leader.
     String.raw`^A (?:node|replica) (?:wins|becomes the) |^The winner is known|^A quorum must vote for the same|^The most recent log wins|^Votes are ranked by|^The outcome has not been decided|^The service decides which`,
     String.raw`^The membership is changing|^${NODE}'s log is \d+ entries behind|^Its log is missing an entry|^${NODE} is (?:a learner,|not a member of the)`,
-    String.raw`^${NODE} has a stalled disk|^${NODE} has lost its place in the queue, and has not noticed`,
+    String.raw`^${NODE} has a stalled disk|^${NODE} has not noticed that its lease has expired and its key is gone`,
     String.raw`^Requests are queuing|^Some API servers are still stopped|^${NODE} is the leader, but it is faulty\.|^It orders all API servers to stop|^When \w+ resumes, `,
     // Beside a cut: who leads, and what the others can do without it.
     String.raw`^A minority \(`,

@@ -15,7 +15,7 @@ import { rules, table } from './rules';
 export const algorithm: Algorithm = {
   id: 'consul',
   version: 3,
-  idea: 'The candidate whose session holds the lock is the leader. If that session expires, a lock-delay holds off the next leader. Based on Consul 1.20 and later, with raft_multiplier 5 and hashicorp/raft 1.7.',
+  idea: 'The candidate whose session holds the lock is the leader. If that session expires, its successor must wait out a lock-delay. Based on Consul 1.20 and later, with raft_multiplier 5 and hashicorp/raft 1.7.',
   mandate: 'granted',
   variantNames: [],
   params,

@@ -65,7 +65,7 @@ export const points: Points = {
   'pre-vote': {
     when: 'applies',
     rule: 'raft:PV3',
-    say: 'The servers reject s1’s PreVote because its log is out of date. n1 is still the leader.',
+    say: 'The other servers reject s1’s PreVote because its log is out of date. n1 is still the leader.',
   },
   delete: {
     when: 'applies',

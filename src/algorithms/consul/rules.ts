@@ -126,7 +126,12 @@ const server = {
     do: 'else: reply that the session does not exist',
     say: '{{node}} cannot renew {{from}}’s session because the session has already ended.',
   },
-  SE3: { ...onApplied, source: TTL, if: 'an invalidated session still has a timer', do: 'cancel that timer' },
+  SE3: {
+    ...onApplied,
+    source: TTL,
+    if: 'an invalidated session still has a timer',
+    do: 'cancel that timer',
+  },
   SE4: {
     group: 'When a session timer fires',
     source: TTL,
@@ -213,7 +218,11 @@ const client = {
   CL6: {
     group: 'Before every step',
     source: SESSION,
-    if: ['the session is still being renewed', 'now >= sessionEnd', 'I am not the leader, or “careful” is on'],
+    if: [
+      'the session is still being renewed',
+      'now >= sessionEnd',
+      'I am not the leader, or “careful” is on',
+    ],
     lines: [
       'if now >= sessionEnd and (I am not the leader or “careful” is on):',
       '  discard the session and the lock; send SessionCreate',
@@ -280,7 +289,8 @@ const client = {
     say: {
       by: 'own',
       true: '{{node}} learns that its previous session still holds the lock, so it waits for that session to expire.',
-      false: '{{node}} learns that {{holder}} holds the lock and sends a blocking query to wait for a change.',
+      false:
+        '{{node}} learns that {{holder}} holds the lock and sends a blocking query to wait for a change.',
     },
     tell: ({ values, step }) => ({ own: values['holder'] === step.node }),
   },

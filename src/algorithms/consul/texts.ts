@@ -29,7 +29,8 @@ export const en: { readonly [key: string]: string } = {
   'word.QueryReply.free': 'Lock is free',
   'quiet.word.NotLeader':
     '{{node}}’s request was rejected because {{from}} was not the Raft leader.',
-  'quiet.word.NotLeader.alone': '{{node}}’s request was rejected because {{from}} was not ready yet.',
+  'quiet.word.NotLeader.alone':
+    '{{node}}’s request was rejected because {{from}} was not ready yet.',
   'word.NotLeader': 'Not Raft leader',
   'word.Closed': 'Connection closed',
 
@@ -58,20 +59,23 @@ export const en: { readonly [key: string]: string } = {
 
   'param.ttlMs':
     'How long a session is guaranteed to last without a renewal. The servers actually wait twice this long before invalidating it.',
-  'param.lockDelayMs': 'How long the lock stays unavailable after the session that held it is invalidated.',
+  'param.lockDelayMs':
+    'How long the lock stays unavailable after the session that held it is invalidated.',
   'param.behavior':
     'What happens to a locked key when its session is invalidated. Consul either releases the lock and keeps the key, or deletes the key.',
   'param.replicas': 'The number of servers in the Consul cluster, usually 1, 3 or 5.',
   'param.careful':
     'When on, a leader steps down if it cannot renew its session within the TTL, as the Consul documentation recommends. When off, it relies on the client library, which detects a lost lock only when a blocking query returns or fails.',
   'param.retryMs': 'How long a client waits before trying again after it is denied the lock.',
-  'param.electionTimeoutMs': 'How long a server waits to hear from the Raft leader before starting an election.',
+  'param.electionTimeoutMs':
+    'How long a server waits to hear from the Raft leader before starting an election.',
   'param.heartbeatMs': 'The time between heartbeats from the Raft leader.',
   'doubt.noLeader':
     'The heartbeat interval is at least half the minimum election timeout, which is how often the Raft leader checks its quorum. Every Raft leader will fail that check and step down. Consul sends ten heartbeats per election timeout.',
   'param.checkQuorum':
     'When on, a Raft leader steps down if it has not heard from a majority for half the minimum election timeout.',
-  'param.preVote': 'When on, a server checks that it could win a Raft election before starting a new term.',
+  'param.preVote':
+    'When on, a server checks that it could win a Raft election before starting a new term.',
 
   'about.assumes.1':
     'A majority of the servers are up and connected, with their disks intact. Sessions expire according to the Raft leader’s clock.',
@@ -107,9 +111,10 @@ export const en: { readonly [key: string]: string } = {
   'why.destroyed': 'its session was destroyed',
 
   'var.id': 'This node’s ID.',
-  'var.storeLeader': 'The server that this server believes is the Raft leader.',
+  'var.storeLeader': 'The current Raft leader, as far as this server knows.',
   'var.applied': 'The number of log entries applied to this server’s database.',
-  'var.ready': 'Whether this server is the Raft leader and has applied all entries committed in earlier terms.',
+  'var.ready':
+    'Whether this server is the Raft leader and has applied all entries committed in earlier terms.',
   'var.index': 'A counter that increases with every change to the database.',
   'var.sessions': 'The ID and client of each session.',
   'var.holder': 'The candidate that holds the lock.',
@@ -121,7 +126,7 @@ export const en: { readonly [key: string]: string } = {
   'var.store': 'The server that this candidate sends its requests to.',
   'var.session': 'This candidate’s session ID.',
   'var.sessionEnd': 'The local time until which this candidate considers its session valid.',
-  'var.held': 'The LockIndex with which this candidate holds the lock.',
+  'var.held': 'The LockIndex of the lock that this candidate holds.',
   'var.token': 'The fencing token that this candidate attaches to its work as leader.',
   'var.request': 'The request that is still waiting for a reply.',
 };

@@ -79,8 +79,7 @@ export const clientRules = {
       by: 'role',
       leader:
         '{{node}}’s session has ended, but the application does not check. It still believes it is the leader.',
-      other:
-        '{{node}}’s session has ended, but the application does not check and keeps running.',
+      other: '{{node}}’s session has ended, but the application does not check and keeps running.',
     },
     tell: ({ before }) => ({ role: before.role }),
   },

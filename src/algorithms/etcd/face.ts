@@ -46,7 +46,11 @@ function answers(word: string, initial: string): (message: AnyMessage) => Messag
       : { word: `word.${word}.no`, initial, ...NO };
 }
 
-const gone = (word: string, initial: string): MessageFace => ({ word: `word.${word}.gone`, initial, ...NO });
+const gone = (word: string, initial: string): MessageFace => ({
+  word: `word.${word}.gone`,
+  initial,
+  ...NO,
+});
 
 const messages: Face['messages'] = {
   LeaseGrant: looks('LeaseGrant', 'LG', ASK),
@@ -60,7 +64,9 @@ const messages: Face['messages'] = {
   LeaseRevokeReply: looks('LeaseRevokeReply', 'LRR', TELL),
   Campaign: looks('Campaign', 'C', ASK),
   CampaignReply: ({ rev }) =>
-    rev === 0 ? gone('CampaignReply', 'CR') : { word: 'word.CampaignReply', initial: 'CR', ...TELL },
+    rev === 0
+      ? gone('CampaignReply', 'CR')
+      : { word: 'word.CampaignReply', initial: 'CR', ...TELL },
   Range: looks('Range', 'RG', ASK),
   RangeReply: ({ before, mine, owner }) => {
     if (mine !== true) return gone('RangeReply', 'RGR');

@@ -28,7 +28,8 @@ export const params: readonly ParamSpec[] = [
   {
     ...{ name: 'electionTimeoutMs', unit: 'ms', shape: 'range', default: [1000, 2000] },
     ...{ min: 0.001, max: LONGEST_MS },
-    source: 'etcd 3.5: E = 10 ticks of 100 ms, and each timeout is randomized between E and 2E - 1 ticks',
+    source:
+      'etcd 3.5: E = 10 ticks of 100 ms, and each timeout is randomized between E and 2E - 1 ticks',
     help: 'param.electionTimeoutMs',
   },
   {
@@ -66,7 +67,8 @@ export const params: readonly ParamSpec[] = [
   },
   {
     ...{ name: 'wallClock', unit: 'flag', shape: 'flag', default: false },
-    source: 'etcd-io/etcd#7565, #12291: off since etcd 3.5; Go had no monotonic clock before version 1.9',
+    source:
+      'etcd-io/etcd#7565, #12291: off since etcd 3.5; Go had no monotonic clock before version 1.9',
     help: 'param.wallClock',
   },
 ];

@@ -112,6 +112,6 @@ export const points: Points = {
   'pre-vote': {
     when: 'applies',
     rule: 'raft:PV3',
-    say: 's3 sends PreVote first. The server that receives it rejects it because s3’s log is out of date.',
+    say: 'The other servers reject s3’s PreVote because its log is out of date.',
   },
 };

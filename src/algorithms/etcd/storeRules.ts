@@ -38,8 +38,7 @@ export const storeRules = {
     say: {
       by: 'leader',
       null: '{{node}} is not the Raft leader and does not know which server is.',
-      other:
-        '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
+      other: '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
     },
     tell: ({ before }) => ({ leader: before.leader }),
   },

@@ -37,8 +37,10 @@ export const en: { readonly [key: string]: string } = {
   'word.Leader.none': 'No leader',
   'quiet.word.NotLeader':
     '{{node}}’s request was rejected because {{from}} was not the Raft leader.',
-  'quiet.word.NotLeader.alone': '{{node}}’s request was rejected because {{from}} was not ready yet.',
-  'quiet.word.Watch': '{{node}} will notify {{from}} when the key ahead of it in the queue is deleted.',
+  'quiet.word.NotLeader.alone':
+    '{{node}}’s request was rejected because {{from}} was not ready yet.',
+  'quiet.word.Watch':
+    '{{node}} will notify {{from}} when the key ahead of it in the queue is deleted.',
   'quiet.wait.expiry': '{{node}} checks for newly expired leases and finds none.',
   'word.NotLeader': 'Not Raft leader',
   'word.Closed': 'Connection closed',
@@ -70,9 +72,9 @@ export const en: { readonly [key: string]: string } = {
   'held.lease': 'lease',
   'under.dropped':
     '{{leader}} is the leader. {{node}} has not noticed that its lease has expired and its key is gone.',
-  'awaits.first': 'There is no leader. {{next}} is first in the queue, but it is paused.',
+  'awaits.first': 'There is no leader because {{next}}, which is first in the queue, is paused.',
   'awaits.next':
-    'There is no leader. {{of}}’s lease expires in {{left}}, and the next candidate, {{next}}, is paused.',
+    'There is no leader because {{of}}’s lease lasts another {{left}}, and the next candidate, {{next}}, is paused.',
   'mark.held': 'time until the old leader’s lease expires',
   'mark.lease': 'lease time left (outer ring: server, inner ring: client)',
   'mark.key': 'fencing token (higher is newer)',
@@ -90,7 +92,8 @@ export const en: { readonly [key: string]: string } = {
     'In this simulation, a wiped server restarts under its old identity. A real etcd member that has lost its data must be removed from the cluster and added again.',
   'about.differs.1':
     'In this simulation, a follower redirects clients to the Raft leader. A real etcd follower forwards their requests instead.',
-  'about.differs.2': 'In this simulation, reads go through the Raft log, just like writes. etcd uses the ReadIndex protocol instead.',
+  'about.differs.2':
+    'In this simulation, reads go through the Raft log, just like writes. etcd uses the ReadIndex protocol instead.',
   'about.differs.3':
     'In this simulation, a new Raft leader resets every lease to its full TTL. etcd also adds one election timeout, so real leases expire that much later.',
   'about.differs.4':
@@ -102,14 +105,18 @@ export const en: { readonly [key: string]: string } = {
 
   'param.ttlMs':
     'How long a lease lasts without a keep-alive. The minimum is 1.5 election timeouts, rounded up to whole seconds.',
-  'param.keepAliveMs': 'The time between keep-alives. If not set, it is one third of the lease TTL.',
+  'param.keepAliveMs':
+    'The time between keep-alives. If not set, it is one third of the lease TTL.',
   'param.replicas': 'The number of servers in the etcd cluster, usually 1, 3 or 5.',
   'param.electionTimeoutMs':
     'How long a server waits to hear from the Raft leader before starting an election.',
   'param.heartbeatMs': 'The time between heartbeats from the Raft leader.',
-  'param.tickMs': 'The length of one Raft tick. Raft’s timers count whole ticks, or run continuously if this is not set.',
-  'param.checkQuorum': 'When on, a Raft leader steps down if it stops hearing from a majority of the servers.',
-  'param.preVote': 'When on, a server checks that it could win a Raft election before starting a new term.',
+  'param.tickMs':
+    'The length of one Raft tick. Raft’s timers count whole ticks, or run continuously if this is not set.',
+  'param.checkQuorum':
+    'When on, a Raft leader steps down if it stops hearing from a majority of the servers.',
+  'param.preVote':
+    'When on, a server checks that it could win a Raft election before starting a new term.',
   'param.careful':
     'When on, each application watches session.Done(). If its session ends, it steps down and starts a new session. When off, it keeps running without noticing.',
   'param.checkKey':
@@ -121,7 +128,8 @@ export const en: { readonly [key: string]: string } = {
   'var.leaseEnd':
     'The local time at which the client library considers the lease expired unless a keep-alive succeeds. The library checks this once a second.',
   'var.session': 'Whether the session is active or has ended without the application noticing.',
-  'var.rev': 'The create revision of this candidate’s key. It determines the position in the queue and serves as a fencing token.',
+  'var.rev':
+    'The create revision of this candidate’s key. It determines the position in the queue and serves as a fencing token.',
   'var.value': 'The current value of this candidate’s key.',
   'var.wanted': 'The value that this candidate is trying to write to its key.',
   'var.before': 'The preceding key in the queue, which this candidate is watching.',
@@ -130,11 +138,13 @@ export const en: { readonly [key: string]: string } = {
   'var.awaited': 'The request that is still waiting for a reply.',
   'var.id': 'This node’s ID.',
   'var.revision': 'A counter that increases whenever a key changes.',
-  'var.keys': 'The election keys in creation order, each with its create revision, owner and value.',
+  'var.keys':
+    'The election keys in creation order, each with its create revision, owner and value.',
   'var.leases': 'The ID and owner of each lease.',
   'var.applied': 'The number of log entries applied to this server’s database.',
   'var.expiries': 'When each lease will expire, according to the Raft leader’s clock.',
-  'var.storeLeader': 'The server that this server believes is the Raft leader.',
+  'var.storeLeader': 'The current Raft leader, as far as this server knows.',
   'var.waiting': 'The clients whose requests are waiting to be committed.',
-  'var.watchers': 'The watches set on this server, each with its client and the watched key’s create revision.',
+  'var.watchers':
+    'The watches set on this server, each with its client and the watched key’s create revision.',
 };

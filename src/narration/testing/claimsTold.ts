@@ -133,7 +133,7 @@ const rivals: readonly Claim[] = [
       nodeIn(now, leader).voters?.flat().includes(node) === false,
   },
   {
-    words: rx(`${N} has lost its place in the queue, and has not noticed`),
+    words: rx(`${N} has not noticed that its lease has expired and its key is gone`),
     holds: ({ now }, node = '') => nodeIn(now, node).up && nodeIn(now, node).role === 'waiting',
   },
   {
@@ -483,12 +483,12 @@ const standing: readonly Claim[] = [
     },
   },
   {
-    words: rx(`^Nobody leads: ${N} is first in the queue, but it is paused`),
+    words: rx(`^There is no leader because ${N}, which is first in the queue, is paused`),
     holds: ({ now }, node = '') => nodeIn(now, node).paused && !seated(now, node),
   },
   {
     words: rx(
-      `^Nobody leads: the lease of ${N} runs .*, and ${N}, the next in the queue, is paused`,
+      `^There is no leader because ${N}’s lease lasts another .*, and the next candidate, ${N}, is paused`,
     ),
     holds: ({ now }, of = '', next = '') => !seated(now, of) && nodeIn(now, next).paused,
   },

@@ -11,7 +11,8 @@ import { believers, clientOf, forgotten, isBirth, nowOf, paramsOf, sends } from 
 export const trustedSessions: Property = {
   id: 'K5',
   kind: 'MUST',
-  claim: 'With “careful” on, a candidate acts as leader only while it knows that its session is valid.',
+  claim:
+    'With “careful” on, a candidate acts as leader only while it knows that its session is valid.',
   assumes: '',
   source: 'consul docs, sessions: the TTL is a lower bound; api/lock.go does not enforce it',
   start: () => {
@@ -37,7 +38,8 @@ export const trustedSessions: Property = {
         }
         if (after.role !== 'leader' || !paramsOf(step).careful) return null;
         const last = granted.get(node);
-        if (last === undefined) return breach(step, `${node} is acting as leader without a session`, [node]);
+        if (last === undefined)
+          return breach(step, `${node} is acting as leader without a session`, [node]);
         if (now - last < paramsOf(step).ttlUs) return null;
         const why = `${node} is still acting as leader ${(now - last) / 1000} ms after sending its last successful session request`;
         return breach(step, why, [node]);

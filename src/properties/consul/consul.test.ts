@@ -82,7 +82,7 @@ describe('K7 without careful', () => {
     const away: Command = { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] };
     const finding = judged([away]);
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(finding?.why).toContain('not careful');
+    expect(finding?.why).toContain('“careful” is off');
     expect(found(three([away])).get('K7')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 

@@ -112,9 +112,11 @@ function losesLock({ before, after }: { before: ServerState; after: ServerState 
 export const lockDelay: Property = {
   id: 'K3',
   kind: 'MUST',
-  claim: 'After the lock holder’s session is invalidated, no candidate can acquire the lock until the lock-delay has passed.',
+  claim:
+    'After the lock holder’s session is invalidated, no candidate can acquire the lock until the lock-delay has passed.',
   assumes: '',
-  source: 'consul agent/consul/kvs_endpoint.go: the lock-delay is checked before the request is logged',
+  source:
+    'consul agent/consul/kvs_endpoint.go: the lock-delay is checked before the request is logged',
   start: () => {
     /** By server: when it learned that the lock was lost. */
     const lostAt = history<NodeId, Micros>();

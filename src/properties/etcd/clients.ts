@@ -43,9 +43,14 @@ export const firstInLine: Property = {
       const found = crowned(step);
       if (found === null) return null;
       const { node, reply } = found;
-      if (reply === null) return breach(step, `${node} became the leader without checking the queue`, [node]);
+      if (reply === null)
+        return breach(step, `${node} became the leader without checking the queue`, [node]);
       if (reply.before === 0) return null;
-      return breach(step, `${node} became the leader although key ${reply.before} precedes its own`, [node]);
+      return breach(
+        step,
+        `${node} became the leader although key ${reply.before} precedes its own`,
+        [node],
+      );
     }),
 };
 
@@ -96,7 +101,8 @@ function heedless(): { readonly who: Cell<NodeId | null>; see(step: Step): void;
       const seen = clientOf(step);
       if (seen?.after.isDone === true) who.now ??= seen.node;
     },
-    why: () => (who.now === null ? '' : `the application on ${who.now} did not watch session.Done()`),
+    why: () =>
+      who.now === null ? '' : `the application on ${who.now} did not watch session.Done()`,
   };
 }
 
@@ -113,7 +119,11 @@ export const stopsInTime: Property = {
         lost.see(step);
         const seen = bereft(step);
         if (seen === null || seen.after.role !== 'leader') return null;
-        return breach(step, `${seen.node} is still acting as leader although its session has ended`, [seen.node]);
+        return breach(
+          step,
+          `${seen.node} is still acting as leader although its session has ended`,
+          [seen.node],
+        );
       },
       assumed: () => ({ held: lost.why() === '', why: lost.why() }),
     });
@@ -125,7 +135,9 @@ function clocksFail(ledger: Ledger): string {
   if (ledger.jumpUsMax > 0) return 'a clock jumped';
   if (ledger.fastestPpm > ledger.slowestPpm) return 'clocks ran at different rates';
   if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
-  return ledger.byHand + ledger.timersForced > 0 ? 'messages or timers were controlled manually' : '';
+  return ledger.byHand + ledger.timersForced > 0
+    ? 'messages or timers were controlled manually'
+    : '';
 }
 
 export const oneBeliever: Property = {
@@ -195,7 +207,9 @@ function unfit(world: WorldView): string {
   const able = world.candidates.filter(isAble);
   if (able.length === 0) return 'no running candidate can reach all of the servers';
   const isLost = able.every((id) => stateOf(world, id).isDone);
-  return isLost ? 'every available candidate has lost its session and is not watching session.Done()' : '';
+  return isLost
+    ? 'every available candidate has lost its session and is not watching session.Done()'
+    : '';
 }
 
 /** Why messages, disks or clocks were not quick enough; empty if they were. */
@@ -210,7 +224,8 @@ function tooSlow(params: EtcdParams, ledger: Ledger): string {
   if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * Math.max(tickUs ?? 0, trip)) {
     return 'the election timeout range is too narrow to prevent repeated split votes';
   }
-  if (3 * trip > params.answerUs) return 'replies take too long for the candidates’ request timeout';
+  if (3 * trip > params.answerUs)
+    return 'replies take too long for the candidates’ request timeout';
   const ttlUs = Math.max(params.ttlUs, params.ttlLeastUs);
   if (Math.min(keepAliveUs, ttlUs / 3) + 2 * trip > ttlUs / 2) {
     return 'keep-alives take too long for the lease TTL';

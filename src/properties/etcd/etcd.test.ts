@@ -66,9 +66,9 @@ describe('what it promises', () => {
 
   it('K7: two that believe are a lesson, which says why', () => {
     for (const [id, why] of [
-      ['pause', 'a node was paused or its disk stuck'],
-      ['drift', 'the program of n2 did not watch session.Done()'],
-      ['cut-off', 'messages were lost on their way'],
+      ['pause', 'a node was paused or its disk stalled'],
+      ['drift', 'the application on n2 did not watch session.Done()'],
+      ['cut-off', 'messages were lost'],
     ] as const) {
       const verdict = { verdict: 'lesson', assumed: false };
       const finding = found(preset(id)).get('K7');

@@ -21,13 +21,17 @@ function lineOf({ revision, keys, leases }: Database): string {
 /** What is wrong with a database by itself; empty if nothing is. */
 function unsound({ keys, leases, revision }: Database): string {
   const orphan = keys.find(({ lease }) => !leases.some((one) => one.lease === lease));
-  if (orphan !== undefined) return `key ${orphan.createRev} still exists after lease ${orphan.lease} was revoked`;
+  if (orphan !== undefined)
+    return `key ${orphan.createRev} still exists after lease ${orphan.lease} was revoked`;
   const twice = keys.find((one, place) =>
     keys.slice(place + 1).some(({ createRev }) => createRev <= one.createRev),
   );
-  if (twice !== undefined) return `a key that follows key ${twice.createRev} does not have a higher create revision`;
+  if (twice !== undefined)
+    return `a key that follows key ${twice.createRev} does not have a higher create revision`;
   const late = keys.find(({ modRev }) => modRev > revision);
-  return late === undefined ? '' : `key ${late.createRev} was modified at revision ${late.modRev}, which does not exist yet`;
+  return late === undefined
+    ? ''
+    : `key ${late.createRev} was modified at revision ${late.modRev}, which does not exist yet`;
 }
 
 export const oneHistory: Property = {
@@ -139,7 +143,11 @@ export const queueOrder: Property = {
         const was = newest.now.head;
         newest.now = { applied: seen.after.applied, head: head ?? was };
         if (head === null || head >= was) return null;
-        return breach(step, `key ${head} reached the front of the queue after the newer key ${was}`, [seen.node]);
+        return breach(
+          step,
+          `key ${head} reached the front of the queue after the newer key ${was}`,
+          [seen.node],
+        );
       },
     });
   },

@@ -116,14 +116,24 @@ export const mutants: readonly Mutant[] = [
     ['K3'],
     noDelay,
   ),
-  serverMutant('consul-once-ttl', 'A server expires a session after one TTL instead of two', ['K2'], onceTtl),
+  serverMutant(
+    'consul-once-ttl',
+    'A server expires a session after one TTL instead of two',
+    ['K2'],
+    onceTtl,
+  ),
   serverMutant(
     'consul-own-clock',
     'Each server writes its local time into the key',
     ['K1'],
     ownClock,
   ),
-  serverMutant('consul-same-index', 'The LockIndex restarts whenever the lock is freed', ['K4'], sameIndex),
+  serverMutant(
+    'consul-same-index',
+    'The LockIndex restarts whenever the lock is freed',
+    ['K4'],
+    sameIndex,
+  ),
   mutant(
     'consul-trusts-twice',
     'A client treats its session as valid for two TTLs, as the servers do',

@@ -2,7 +2,10 @@
 import type { Oracle } from '../../oracles/list';
 
 export const oracles: readonly Oracle[] = [
-  { id: 'O-L21', what: 'Consul: a session lasts for twice its TTL and is followed by the lock-delay' },
+  {
+    id: 'O-L21',
+    what: 'Consul: a session lasts for twice its TTL and is followed by the lock-delay',
+  },
   { id: 'O-L23', what: 'Consul: there is no lock-delay after a release' },
   { id: 'O-L24', what: 'Consul: the conditions under which the LockIndex changes' },
   { id: 'C-K7', what: 'Consul: a key is locked and unlocked' },

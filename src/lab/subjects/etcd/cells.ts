@@ -54,8 +54,7 @@ const pause = cell({
 const drift = cell({
   id: 'etcd/drift',
   what: 'Split brain lasts a long time because the old leader’s slow clock shows that its lease is still valid.',
-  fault:
-    'the partitioned leader’s clock runs at half speed (control: at normal speed)',
+  fault: 'the partitioned leader’s clock runs at half speed (control: at normal speed)',
   scenario: (seed, isFaulty) =>
     store(seed, 11_000, [
       { atMs: 4000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 },
@@ -67,8 +66,7 @@ const drift = cell({
 const heedless = cell({
   id: 'etcd/heedless',
   what: 'Split brain lasts indefinitely because the application never notices that its session has ended.',
-  fault:
-    'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
+  fault: 'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
   scenario: (seed, isFaulty) =>
     store(seed, 12_000, [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }], {
       careful: !isFaulty,

@@ -137,15 +137,35 @@ export const seeds = 60;
 export const mutants: readonly Mutant[] = [
   storeMutant('etcd-hasty', 'Leases expire after two thirds of their TTL', ['K2'], hasty),
   storeMutant('etcd-keeps-keys', 'A revoked lease leaves its keys behind', ['K1'], keepsKeys),
-  storeMutant('etcd-own-revisions', 'One server numbers revisions differently from the others', ['K1'], ownRevisions),
+  storeMutant(
+    'etcd-own-revisions',
+    'One server numbers revisions differently from the others',
+    ['K1'],
+    ownRevisions,
+  ),
   storeMutant('etcd-reversed', 'The newest key comes first', ['K1', 'K3'], reversed),
   {
     ...{ id: 'etcd-unguarded', of: 'etcd', breaks: 'Guarded writes are always accepted' },
     noticedBy: ['K4'],
     exhibit: (algorithm, play) => play(withPart(withStore(algorithm, unguarded), writing)),
   },
-  clientMutant('etcd-not-looking', 'A candidate assumes leadership as soon as its watch fires', ['K9'], notLooking),
-  clientMutant('etcd-blind', 'A candidate becomes the leader even after finding that its key is gone', ['K5'], blind),
-  clientMutant('etcd-clinging', 'A resigning leader keeps acting as leader until the reply arrives', ['K7'], clinging),
+  clientMutant(
+    'etcd-not-looking',
+    'A candidate assumes leadership as soon as its watch fires',
+    ['K9'],
+    notLooking,
+  ),
+  clientMutant(
+    'etcd-blind',
+    'A candidate becomes the leader even after finding that its key is gone',
+    ['K5'],
+    blind,
+  ),
+  clientMutant(
+    'etcd-clinging',
+    'A resigning leader keeps acting as leader until the reply arrives',
+    ['K7'],
+    clinging,
+  ),
   clientMutant('etcd-never-ends', 'A leader ignores the expiry of its lease', ['K8'], neverEnds),
 ];

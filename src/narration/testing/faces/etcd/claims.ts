@@ -265,9 +265,7 @@ const campaigns: readonly Claim[] = [
       believes(court.now, node) && field(court, 'before') === 0 && field(court, 'mine') === true,
   },
   {
-    words: rx(
-      `^${N} finds that its own key was deleted, so it requests a new lease instead`,
-    ),
+    words: rx(`^${N} finds that its own key was deleted, so it requests a new lease instead`),
     holds: (court, node = '') => endsLease(court, node) && field(court, 'mine') === false,
   },
   {
