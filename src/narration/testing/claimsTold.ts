@@ -346,7 +346,7 @@ const standing: readonly Claim[] = [
   },
   { words: rx('it is the only node'), holds: ({ ids }) => ids.length === 1 },
   {
-    words: rx('Nobody leads|^There is no (?:leader|master)'),
+    words: rx('^There is no (?:leader|master)'),
     holds: (court) => leaders(court).length === 0,
   },
   {
