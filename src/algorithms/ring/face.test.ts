@@ -58,6 +58,6 @@ it('every variant names what its messages say', () => {
     ),
   );
   expect(carried[0]).toEqual(['ELECTION 7', 'ELECTED 7', 'ACK ', 'PING ', 'PONG ']);
-  expect(carried[2]?.slice(0, 2)).toEqual(['ELECTION 1', 'COORDINATOR n2']);
+  expect(carried[2]?.slice(0, 2)).toEqual(['ELECTION ', 'COORDINATOR n2']);
   expect(carried[4]?.slice(0, 2)).toEqual(['ELECTION 7', 'ELECTED 7']);
 });

@@ -56,7 +56,7 @@ const changRoberts: Face['messages'] = {
   ...common,
 };
 const list: Face['messages'] = {
-  ELECTION: (message) => ({ ...LIST, carries: (message['list'] as readonly NodeId[]).length }),
+  ELECTION: () => LIST,
   COORDINATOR: (message) => ({ ...LEADS, initial: 'C', carries: String(message['leader']) }),
   ...common,
 };
