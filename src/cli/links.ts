@@ -41,10 +41,11 @@ export async function link(args: Args, io: Io): Promise<ExitCode> {
 export async function open(args: Args, io: Io): Promise<ExitCode> {
   const [source = ''] = args.given;
   const loaded = await openSource(source, io);
-  const file = withVersions(loaded.scenario, loaded.made ?? versionsNow(loaded.algorithm));
+  const { scenario } = loaded.saved ?? loaded;
+  const file = withVersions(scenario, loaded.made ?? versionsNow(loaded.algorithm));
   printOutput(args, io, {
     json: file,
-    summarize: (width) => summarizeScenario(loaded.scenario, width),
+    summarize: (width) => summarizeScenario(scenario, width),
   });
   return compareWithLink(loaded, io) ? EXIT.fine : EXIT.nondeterminism;
 }

@@ -6,6 +6,8 @@ import * as z from 'zod/mini';
 import type { Algorithm } from '../engine/protocol';
 import type { AnswerTo, LinkContent, Problem, Versions, Result, Scenario } from './types';
 import type { Mode } from './schema';
+import { migrateEventCounts } from './bullyVersion1';
+import type { Run } from './bullyVersion1';
 import { parseFile, parseJson, unwrapped } from './document';
 import { FILE_BYTES_MAX, PROBLEMS_MAX } from './limits';
 import type { DecodedLink } from './link';
@@ -30,6 +32,8 @@ export interface Loaded {
   readonly at?: NonNullable<LinkContent['at']>;
   /** Which versions made it; null if it records none. */
   readonly made: Versions | null;
+  /** The run as `made` counted its events, if they were translated. Save this one together with `made`. */
+  readonly saved?: Run;
   /** The document had format version 1 before it was migrated. */
   readonly isFormat1?: true;
   /** The task that it says it answers. */
@@ -97,7 +101,8 @@ async function loadWritten(
   const written = mend(algorithm.value) as JsonObject;
   const scenario = validate(migrate(written, made, algorithm.value), algorithm.value, mode);
   if (!scenario.ok) return scenario;
-  const value = { scenario: scenario.value, algorithm: algorithm.value, made };
+  const run = migrateEventCounts({ scenario: scenario.value }, made, algorithm.value);
+  const value = { ...run, algorithm: algorithm.value, made };
   return { ...scenario, value: { ...value, ...markFormat(written) } };
 }
 
@@ -136,9 +141,15 @@ async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<Loa
   if (!algorithm.ok) return algorithm;
   const run = openLink(decoded, algorithm.value);
   if (!run.ok) return run;
+  const migrated = migrateEventCounts(run.value, decoded.made, algorithm.value);
   return {
     ok: true,
-    value: { ...run.value, algorithm: algorithm.value, ...markFormat(decoded.document) },
+    value: {
+      ...run.value,
+      ...migrated,
+      algorithm: algorithm.value,
+      ...markFormat(decoded.document),
+    },
   };
 }
 

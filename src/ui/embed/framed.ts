@@ -113,7 +113,9 @@ export function createFramed(loaded: Loaded, fragment: string, look: FrameLook):
   return { app, link };
 }
 
-function linkedRun({ scenario, at, made }: Loaded): LinkedRun {
+function linkedRun(loaded: Loaded): LinkedRun {
+  const { made } = loaded;
+  const { scenario, at } = loaded.saved ?? loaded;
   if (made === null) throw new Error('the share link is missing its version information');
   return { scenario, made, ...(at && { at }) };
 }
