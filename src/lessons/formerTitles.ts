@@ -1,4 +1,5 @@
-/** A student's answer names its lesson by title, so answers made before a lesson was renamed carry the old title. */
+/** Answers and solutions files name lessons and tasks by title, so those saved before a rename carry the old title. */
+import type { LoadedScene } from './read';
 
 /** The ID of each renamed built-in lesson, by its released title. Only lessons with a task can have answers. */
 export const FORMER_TITLES: ReadonlyMap<string, string> = new Map([
@@ -17,6 +18,19 @@ export const FORMER_TITLES: ReadonlyMap<string, string> = new Map([
   ['ZooKeeper: whoever stands first in the queue leads', 'zookeeper'],
 ]);
 
+/** The current title of each renamed built-in task, by its released title. */
+const FORMER_TASK_TITLES: ReadonlyMap<string, string> = new Map([
+  ['Who is missing?', 'Safety and liveness'],
+  ['Tear it yourself', 'Partition the network yourself'],
+  ['A quiet end', 'A crash with no notifications'],
+  ['Make a user read an old value', 'Cause a stale read'],
+  ['Get rid of it', 'Replace the faulty leader'],
+  ['Let n3 lead', 'Make n3 the leader'],
+  ['Two at once', 'Split brain'],
+  ['Close the ring', 'Repair the ring'],
+  ['A polite leader', 'Graceful handover'],
+]);
+
 /** Finds the lesson that has this title, or else the one that used to have it. */
 export function findLessonByTitle<T extends { readonly id: string; readonly title: string }>(
   lessons: readonly T[],
@@ -26,5 +40,18 @@ export function findLessonByTitle<T extends { readonly id: string; readonly titl
   return (
     lessons.find((lesson) => lesson.title === title) ??
     lessons.find(({ id }) => id === FORMER_TITLES.get(title))
+  );
+}
+
+/** Finds the task that has this title, or else the one that used to have it. */
+export function findTaskByTitle(
+  scenes: readonly LoadedScene[],
+  title: string | undefined,
+): LoadedScene | undefined {
+  if (title === undefined) return undefined;
+  const tasks = scenes.filter(({ scene }) => scene.task !== undefined);
+  return (
+    tasks.find(({ scene }) => scene.title === title) ??
+    tasks.find(({ scene }) => scene.title === FORMER_TASK_TITLES.get(title))
   );
 }

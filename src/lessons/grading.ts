@@ -2,11 +2,13 @@
  * Answers to the tasks of a lesson, found in whatever text they came in, and judged by their runs. A link may say what
  * it likes: whose run it is, what was done in it and whether that solves the task follows from playing it again.
  */
+import { migrateEventCounts } from '../scenario/bullyVersion1';
 import { decodeLink, openLink } from '../scenario/link';
 import type { DecodedLink } from '../scenario/link';
 import type { Result } from '../scenario/types';
 import { otherVersions } from '../scenario/versions';
 import { workloadOf } from '../scenario/withWorkload';
+import { findTaskByTitle } from './formerTitles';
 import type { TaskState } from './judge';
 import { ANSWERS_MAX, ANSWER_EVENTS_MAX } from './limits';
 import type { LoadedLesson } from './read';
@@ -168,10 +170,12 @@ function* judgedRun(
   const isForeign = otherVersions(made, algorithm);
   const content = openLink(link, algorithm);
   if (!content.ok) return unjudged(wordsOf(content));
-  const { scenario } = content.value;
+  const { scenario } = migrateEventCounts({ scenario: content.value.scenario }, made, algorithm);
   const own = alike.filter(({ scene }) => isRunOf(scene.scenario, scenario));
   // Several tasks may begin with the same run: then it is the one that is named, else one that it solves.
-  const isNamed = ({ scene }: TaskRun): boolean => scene.scene.title === answer?.task;
+  const scenes = tasks.map(({ scene }) => scene);
+  const title = findTaskByTitle(scenes, answer?.task)?.scene.title;
+  const isNamed = ({ scene }: TaskRun): boolean => scene.scene.title === title;
   const named = own.filter(isNamed);
   let verdict: Verdict | null = null;
   for (const task of named.length > 0 ? named : own) {

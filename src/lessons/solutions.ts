@@ -6,6 +6,7 @@ import { isJsonObject, plainJson } from '../scenario/plain';
 import { oneOf, problemAt, quote, refuse, refuseAt } from '../scenario/problems';
 import { validate } from '../scenario/schema';
 import type { Command, Problem, Result } from '../scenario/types';
+import { findTaskByTitle } from './formerTitles';
 import type { LoadedLesson } from './read';
 
 /** By the title of the scene. */
@@ -23,7 +24,7 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
   const solutions = new Map<string, readonly Command[]>();
   const problems: Problem[] = [];
   for (const [title, commands] of Object.entries(plain.value)) {
-    const of = tasks.find(({ scene }) => scene.title === title);
+    const of = findTaskByTitle(scenes, title);
     if (of === undefined) {
       const titles = tasks.map(({ scene }) => scene.title);
       const known = titles.length === 0 ? 'The lesson has no tasks.' : `Tasks: ${oneOf(titles)}.`;
@@ -33,7 +34,7 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
       continue;
     }
     const read = validate({ ...of.scenario, commands }, of.algorithm, 'link');
-    if (read.ok) solutions.set(title, read.value.commands ?? []);
+    if (read.ok) solutions.set(of.scene.title, read.value.commands ?? []);
     else {
       for (const { path, problem, hint: what } of read.problems) {
         problems.push(problemAt(`["${title}"] ${path}`, problem, what));
