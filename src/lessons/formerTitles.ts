@@ -29,6 +29,7 @@ const FORMER_TASK_TITLES: ReadonlyMap<string, string> = new Map([
   ['Two at once', 'Split brain'],
   ['Close the ring', 'Repair the ring'],
   ['A polite leader', 'Graceful handover'],
+  ['Give it back', 'Voluntary release'],
 ]);
 
 /** Finds the lesson that has this title, or else the one that used to have it. */
