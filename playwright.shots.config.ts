@@ -1,12 +1,12 @@
 /**
  * The pictures: same page, same browser, no report. `matrix` makes them, `sheets` puts them together;
- * `readme` makes the one that is kept, only when it is asked for (`npm run shots -- --readme`).
+ * `readme` makes those of the README and the tutorial, on request (`npm run shots -- --readme`).
  */
 import { defineConfig } from 'playwright/test';
 import base from './playwright.config';
 import { LAUNCH_ARGS } from './scripts/lib/browser.mjs';
 
-const forReadme = { name: 'readme', testMatch: '**/readme.shots.ts' };
+const forReadme = { name: 'readme', testMatch: '**/docs.shots.ts' };
 const matrix = [
   {
     name: 'matrix',

@@ -1,6 +1,6 @@
 /**
  * `npm run shots`: the matrix of screenshots and its contact sheets, into shots/. With `--readme` only
- * the picture of the README, into .github/. Other arguments go to Playwright.
+ * the images of the README and the tutorial, into docs/images. Other arguments go to Playwright.
  */
 import './lib/node-version.mjs';
 

@@ -1,5 +1,6 @@
 /** Unit tests that go through hundreds of runs or pictures. `npm test` leaves them to the slice, which runs them every time. */
 export const LONG_TESTS = [
+  'scripts/docs.test.ts',
   'scripts/engines.test.ts',
   'src/algorithms/conformance.test.ts',
   'src/algorithms/rules.test.ts',

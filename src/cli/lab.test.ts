@@ -279,7 +279,7 @@ describe('lab on threads', () => {
     expect(await labOnThreads(3)).toBe(await one);
   });
 
-  /** The lines of docs/lab.md, with fewer runs, by a command of which shard 2 is killed the first time. */
+  /** The lines of docs/experiments.md, with fewer runs, by a command of which shard 2 is killed the first time. */
   const itShards = it.skipIf(findParallel() === null);
   const name =
     'prints the same in shards, one of which is killed and run again (needs GNU parallel)';
@@ -290,9 +290,10 @@ describe('lab on threads', () => {
       writeFileSync(join(folder, 'scenario.json'), JSON.stringify(CRASH));
       writeFileSync(join(folder, 'command'), killingOnce(`'${process.execPath}' '${file}'`));
       chmodSync(join(folder, 'command'), 0o755);
-      const page = readFileSync(join(ROOT, 'docs/lab.md'), 'utf8');
-      const [run = '', again = '', merge = ''] = (/```sh\n(seq [^`]*)```/.exec(page)?.[1] ?? '')
-        .replaceAll('node dist-cli/main.js', './command')
+      const page = readFileSync(join(ROOT, 'docs/experiments.md'), 'utf8');
+      const [run = '', again = '', merge = ''] = (/```bash\n(seq [^`]*)```/.exec(page)?.[1] ?? '')
+        .replaceAll('conclave', './command')
+        .replaceAll('examples/leader-crash.json', 'scenario.json')
         .replaceAll('100000', '90')
         .replaceAll('40', '3')
         .split('\n');

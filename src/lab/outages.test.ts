@@ -34,7 +34,7 @@ it('what users of a service feel of a fault is as docs/figures.md says', async (
   const services = isWhole ? SERVICES : SERVICES.slice(-1);
   const columns = await Promise.all(services.map(column));
   if (isUpdate) {
-    const names = ['fault', '---', 'its documentation', ...OUTAGES.map(({ what }) => what)];
+    const names = ['fault', '---', 'documented behavior', ...OUTAGES.map(({ what }) => what)];
     const rows = names.map((name, at) => [name, ...columns.map((one) => one[at])].join(' | '));
     const table = rows.map((row) => `| ${row} |`).join('\n');
     const rest = text.slice(text.indexOf(HEAD));

@@ -14,8 +14,11 @@ import { readSolutions } from './solutions';
 import type { Lesson, Scene } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');
-const [LESSON, SOLUTIONS] = [...PAGE.matchAll(/```json\n([\s\S]*?)\n```/g)].map(
-  ([, json = '']) => JSON.parse(json) as unknown,
+const [LESSON, SOLUTIONS] = ['lesson', 'solutions'].map(
+  (name) =>
+    JSON.parse(
+      readFileSync(join(import.meta.dirname, `../../examples/${name}.json`), 'utf8'),
+    ) as unknown,
 );
 
 /** Every key of a lesson; the compiler asks for those that are missing. */
@@ -71,12 +74,12 @@ it('the lesson holds, and its solution solves the task', async () => {
 });
 
 it('the keys of a lesson are named before those of its scenes', () => {
-  const [said = ''] = /^Of the lesson: .*$/m.exec(PAGE) ?? [];
-  expect(named(said.split(' Of a scene')[0])).toEqual(Object.keys(LESSON_KEYS));
+  const [said = ''] = /^A lesson has the keys .*$/m.exec(PAGE) ?? [];
+  expect(named(said)).toEqual(Object.keys(LESSON_KEYS));
 });
 
 describe('the table of keys', () => {
-  const rows = table('Keys', 'key');
+  const rows = table('Keys', 'Key');
   it('has every key of a scene', () => {
     expect(rows.map(([key]) => named(key)[0])).toEqual(Object.keys(SCENE_KEYS));
   });
@@ -86,16 +89,16 @@ describe('the table of keys', () => {
 });
 
 describe('the tables of conditions', () => {
-  it.each(table('Conditions', 'condition'))('%s: %s is valid', async (_name, example) => {
+  it.each(table('Conditions', 'Condition'))('%s: %s is valid', async (_name, example) => {
     await expectValid({ task: { text: 'x', goal: jsonIn(example) } });
   });
-  it.each(table('Conditions', 'state'))('%s is a state', async (state) => {
+  it.each(table('Conditions', 'State'))('%s is a state', async (state) => {
     await expectValid({ from: { when: named(state)[0], forMs: 5 } });
   });
 });
 
 it('the tables of figures have every figure, with the words that it has in the code', async () => {
-  const rows = table('Figures', 'figure');
+  const rows = table('Metrics', 'Metric');
   const of = (owner: string): string[] =>
     rows.filter(([, whose]) => whose === owner).flatMap(([names]) => named(names));
   for (const [name, { words }] of Object.entries(RUN_FIGURES)) {
@@ -110,7 +113,7 @@ it('the tables of figures have every figure, with the words that it has in the c
     expect(of(`\`${kind}\``).sort(byText)).toEqual([...names].sort(byText));
   }
   expect(
-    table('Figures', 'in a text')
+    table('Metrics', 'Placeholder')
       .flatMap(([names]) => named(names))
       .sort(byText),
   ).toEqual([...WORD_NAMES].sort(byText));

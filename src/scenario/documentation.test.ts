@@ -27,7 +27,7 @@ function parsed(json: string): Command {
 }
 
 it('the table of keys has a row for every key of a scenario', () => {
-  const table = PAGE.slice(PAGE.indexOf('## Keys'), PAGE.indexOf('## Workloads'));
+  const table = PAGE.slice(PAGE.indexOf('## Keys'), PAGE.indexOf('### Nodes'));
   const rows = [...table.matchAll(/^\| (`.+?`) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`(\w+)`/g)].map(([, name = '']) => name),
   );
@@ -36,7 +36,7 @@ it('the table of keys has a row for every key of a scenario', () => {
 });
 
 it('the table of points has every condition', () => {
-  const part = PAGE.slice(PAGE.indexOf('## The point'), PAGE.indexOf('## Commands'));
+  const part = PAGE.slice(PAGE.indexOf('## Highlight'), PAGE.indexOf('## Commands'));
   const rows = [...part.matchAll(/^\| (`.+?`) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`(\w+)`/g)].map(([, name = '']) => name),
   );
@@ -46,7 +46,7 @@ it('the table of points has every condition', () => {
 });
 
 it('each example of a change of members changes them, in one run', () => {
-  const part = PAGE.slice(PAGE.indexOf('### Who belongs to the cluster'));
+  const part = PAGE.slice(PAGE.indexOf('### Membership changes'));
   const examples = [...part.matchAll(/^\| `(\{.*?\})` \| /gm)].map(([, json = '']) => parsed(json));
   expect(examples.length).toBeGreaterThan(5);
   const document = { ...FRAME, params: { members: 3 }, commands: examples, untilMs: 2000 };

@@ -80,7 +80,7 @@ describe('a shift', () => {
     expect(validate({ ...CRASH, shiftMs: [3, 1] }, raft, 'link').ok).toBe(false);
     expect(validate({ ...CRASH, shiftMs: -1 }, raft, 'link').ok).toBe(false);
     const page = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 'utf8');
-    const part = page.slice(page.indexOf('## A shift for every seed'));
+    const part = page.slice(page.indexOf('## Randomizing the time of faults'));
     const example: unknown = JSON.parse(/```json\n(.*)\n```/.exec(part)?.[1] ?? '');
     expect(validate(example, bully, 'link')).toMatchObject({ ok: true, value: example });
   });

@@ -73,29 +73,29 @@ function sendsBefore(run: Counted, { event }: Playhead): number {
 /** The figures that every run has. */
 export const RUN_FIGURES = {
   leaderlessMs: {
-    words: 'how long nobody led',
+    words: 'time without a leader',
     amount: 'without a leader',
     at: ({ reigns }, { us }) => sharedUs(leaderlessSpans(before(reigns, us), us), 0, us) / 1000,
   },
   splitBrainMs: {
-    words: 'how long two or more believed that they led',
+    words: 'time during which two or more nodes believed they were the leader',
     amount: 'of split brain',
     at: ({ selfBeliefs }, { us }) => splitBrainUs(before(selfBeliefs, us), us) / 1000,
   },
   splitAuthorityMs: {
-    words: 'how long two or more led whose operations took effect',
+    words: 'time during which two or more leaders could both act',
     amount: 'with two active leaders',
     at: ({ reigns, algorithm }, { us }) =>
       splitAuthorityUs(before(reigns, us), algorithm.mandate, us) / 1000,
   },
   elections: {
-    words: 'elections that began',
+    words: 'elections started',
     amount: 'elections',
     at: ({ elections }, { event }) =>
       elections.filter(({ startEvent }) => startEvent < event).length,
   },
   leaders: {
-    words: 'how often somebody became the leader',
+    words: 'number of times a node became the leader',
     amount: 'successful elections',
     at: factsOf('seated'),
   },

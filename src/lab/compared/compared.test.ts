@@ -1,5 +1,5 @@
 /**
- * The order in docs/compared.md is no accident of the instant at which its crash is written: fewer seeds give it
+ * The order in docs/experiments.md is no accident of the instant at which its crash is written: fewer seeds give it
  * again, wherever the crash stands. UPDATE_COMPARED=1 makes the table and the picture anew, over 1,000 seeds.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -13,11 +13,11 @@ import type { ComparedFault } from './testing/faults';
 import { pictureOf, tableOf } from './testing/page';
 import { part } from '../../lib/testing/amount';
 
-const PAGE = new URL('../../../docs/compared.md', import.meta.url);
+const PAGE = new URL('../../../docs/experiments.md', import.meta.url);
 const PICTURE = new URL('../../../docs/compared.svg', import.meta.url);
 const RUNS = 1000;
 const FEWER_RUNS = 100;
-const TABLE_HEAD = '| fault |';
+const TABLE_HEAD = '| Fault |';
 
 const algorithms = await Promise.all(
   CLUSTERS.map(async ({ id }): Promise<Algorithm> => {
@@ -40,7 +40,10 @@ beforeAll(async () => {
   const all = [];
   for (const fault of FAULTS) all.push(await compared(fault, 1000, RUNS));
   const page = readFileSync(PAGE, 'utf8');
-  writeFileSync(PAGE, `${page.slice(0, page.indexOf(TABLE_HEAD))}${tableOf(all)}`);
+  writeFileSync(
+    PAGE,
+    page.replace(/^\| Fault \|.*\n(\|.*\n)*/m, () => tableOf(all)),
+  );
   writeFileSync(PICTURE, pictureOf(all));
 }, 600_000);
 
@@ -64,7 +67,7 @@ it.each(part([1300, 1000, 1700]))('keeps its order with a crash written at %i ms
   const [crash] = FAULTS as readonly [ComparedFault];
   const few = tableOf([await compared(crash, atMs, FEWER_RUNS)]);
   const page = readFileSync(PAGE, 'utf8');
-  for (const figure of ['messages of the election', 'time without a leader']) {
+  for (const figure of ['Election messages', 'Time without a leader']) {
     const order = orderOn(page, crash.name, figure);
     expect(orderOn(few, crash.name, figure)).toEqual(order);
   }

@@ -18,7 +18,7 @@ const PAGE = new URL('../../../docs/cost.md', import.meta.url);
 const PICTURE = new URL('../../../docs/cost.svg', import.meta.url);
 const USERS = [1, 4, 8, 10, 12, 14, 16, 20];
 const SEEDS = 100;
-const TABLE_HEAD = '| users |';
+const TABLE_HEAD = '| Clients |';
 
 /** What `sim sweep` prints of the same scenario as the mean of `waitMs`. */
 async function waited(way: Way, users: number, runs: number): Promise<Waited> {
@@ -41,7 +41,7 @@ beforeAll(async () => {
     for (const users of USERS) line.push(await waited(way, users, SEEDS));
     lines.push(line);
   }
-  const head = ['users', ...WAYS.map(({ name }) => name)];
+  const head = ['Clients', ...WAYS.map(({ name }) => name)];
   const rows = USERS.map((users, at) => [`${users}`, ...lines.map((line) => `${line[at]?.ms} ms`)]);
   const table = [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`);
   const page = readFileSync(PAGE, 'utf8');

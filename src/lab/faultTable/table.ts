@@ -32,14 +32,9 @@ export function tableText(names: readonly string[], cells: Cells): string {
     });
     lines.push(`| ${name} | ${shown.join(' | ')} |`);
   }
-  return [
-    ...lines,
-    '',
-    '## Where it differs from what theory lets one expect',
-    '',
-    ...notes,
-    '',
-  ].join('\n');
+  return [...lines, '', '## Differences from the theoretical expectation', '', ...notes, ''].join(
+    '\n',
+  );
 }
 
 /** The letters that a text of this kind shows, by column and row; empty if it shows none. */

@@ -12,7 +12,7 @@ export interface Service {
   readonly params: NonNullable<Scenario['params']>;
   /** How long its leader may be silent. */
   readonly leaseMs: number;
-  /** What its documentation lets one expect. */
+  /** What documented behavior lets one expect. */
   readonly promise: string;
 }
 
@@ -21,25 +21,25 @@ export const SERVICES: readonly Service[] = [
     algorithm: 'etcd',
     params: { replicas: 3 },
     leaseMs: 60_000,
-    promise: 'a session lasts 60 s without its client',
+    promise: 'a session expires after 60 s',
   },
   {
     algorithm: 'consul',
     params: { replicas: 3 },
     leaseMs: 15_000,
-    promise: 'a session lasts 15 to 30 s without its client, then 15 s of lock-delay',
+    promise: 'a session expires after 15 to 30 s, followed by a 15 s lock-delay',
   },
   {
     algorithm: 'zookeeper',
     params: { replicas: 3, sessionTimeoutMs: 6000, tickMs: 2000 },
     leaseMs: 6000,
-    promise: 'a session lasts 6 s without its client',
+    promise: 'a session expires after 6 s',
   },
   {
     algorithm: 'kubernetes',
     params: {},
     leaseMs: 15_000,
-    promise: 'a lease lasts 15 s, and is looked at every 2 to 4.4 s',
+    promise: 'a lease lasts 15 s and is polled every 2 to 4.4 s',
   },
 ];
 
@@ -58,27 +58,27 @@ export interface Outage {
 export const OUTAGES: readonly Outage[] = [
   {
     id: 'process',
-    what: 'the leader’s process dies',
+    what: 'the leader crashes',
     deed: () => ({ do: 'crash', node: 'leader' }),
   },
   {
     id: 'machine',
-    what: 'its machine loses power',
+    what: 'the leader’s machine loses power',
     deed: () => ({ do: 'crash', node: 'leader', how: 'power' }),
   },
   {
     id: 'cut',
-    what: 'it is cut off from everybody',
+    what: 'the leader is isolated',
     deed: () => ({ do: 'partition', groups: [['leader'], ['rest']] }),
   },
   {
     id: 'pause',
-    what: 'it stands still for twice its session or lease',
+    what: 'the leader pauses for twice its session or lease duration',
     deed: ({ leaseMs }) => ({ do: 'pause', node: 'leader', forMs: 2 * leaseMs }),
   },
   {
     id: 'store',
-    what: 'the process of the server that leads the store dies; with one server: that one',
+    what: 'the service’s own leader (or only server) crashes',
     deed: ({ params }) => ({
       do: 'crash',
       node: params['replicas'] === undefined ? 's1' : 'store-leader',
@@ -121,13 +121,13 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(ms < 10_000 ? 1 :
 
 /** A time that only the end of the run ended is no time. */
 function forHowLong(ms: number): string {
-  return ms > UNTIL_MS - TO_MS - 2 * FROM_MS ? 'until somebody mends it' : `for ${seconds(ms)}`;
+  return ms > UNTIL_MS - TO_MS - 2 * FROM_MS ? 'until the fault is repaired' : `for ${seconds(ms)}`;
 }
 
 function said({ leaderlessMs, twoMs }: Felt): string {
-  const none = leaderlessMs < FELT_MS ? [] : [`nobody leads ${forHowLong(leaderlessMs)}`];
-  const two = twoMs < FELT_MS ? [] : [`two lead ${forHowLong(twoMs)}`];
-  return [...none, ...two].join(', ') || 'nothing is felt';
+  const none = leaderlessMs < FELT_MS ? [] : [`no leader ${forHowLong(leaderlessMs)}`];
+  const two = twoMs < FELT_MS ? [] : [`split brain ${forHowLong(twoMs)}`];
+  return [...none, ...two].join(', ') || 'no effect';
 }
 
 /** The cell of the table; where care changes what is felt, with and without it. */

@@ -1,4 +1,4 @@
-/** What docs/compared.md compares: three clusters of five nodes, each as it comes, and what befalls them. */
+/** What docs/experiments.md compares: three clusters of five nodes, each as it comes, and what befalls them. */
 import type { Command, Scenario } from '../../../scenario/types';
 
 /** The ids of the algorithms, in the order of the columns, with their names. */
@@ -16,15 +16,15 @@ export interface ComparedFault {
 
 export const FAULTS: readonly ComparedFault[] = [
   {
-    name: 'The leader crashes',
+    name: 'Leader crash',
     commands: (atMs) => [{ atMs, do: 'crash', node: 'leader' }],
   },
   {
-    name: 'The leader pauses for 3 s',
+    name: 'Leader paused for 3 s',
     commands: (atMs) => [{ atMs, do: 'pause', node: 'leader', forMs: 3000 }],
   },
   {
-    name: 'The leader is cut off for 3 s',
+    name: 'Leader isolated for 3 s',
     commands: (atMs) => [
       { atMs, do: 'partition', groups: [['leader'], ['rest']] },
       { atMs: atMs + 3000, do: 'heal' },

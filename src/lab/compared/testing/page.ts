@@ -1,4 +1,4 @@
-/** Comparisons as the table and the picture of docs/compared.md. */
+/** Comparisons as the table and the picture of docs/experiments.md. */
 import type { ClusterReport, Comparison } from '../../compare';
 import type { Measure } from '../../measures';
 import { measure } from '../../measures';
@@ -15,17 +15,17 @@ const NONE = measure([]);
 
 export const FIGURES: readonly Figure[] = [
   {
-    title: 'messages of the election',
+    title: 'Election messages',
     unit: '',
     of: ({ measures }) => measures.messages,
   },
   {
-    title: 'time without a leader',
+    title: 'Time without a leader',
     unit: ' ms',
     of: ({ measures }) => measures.compared?.leaderlessMs ?? NONE,
   },
   {
-    title: 'time with two',
+    title: 'Split-brain time',
     unit: ' ms',
     of: ({ measures }) => measures.compared?.splitBrainMs ?? NONE,
   },
@@ -46,7 +46,7 @@ function cell({ of, unit }: Figure, cluster: ClusterReport): string {
 
 /** One line for each fault and figure, one column for each cluster. */
 export function tableOf(comparisons: readonly Comparison[]): string {
-  const head = ['fault', 'median (5 to 95 of 100 runs)', ...CLUSTERS.map(({ name }) => name)];
+  const head = ['Fault', 'Median (5th–95th percentile)', ...CLUSTERS.map(({ name }) => name)];
   const rows = comparisons.flatMap(({ clusters }, index) =>
     FIGURES.map((figure, place) => [
       place === 0 ? (FAULTS[index]?.name ?? '') : '',
@@ -101,7 +101,7 @@ function panel(figure: Figure, left: number, comparisons: readonly Comparison[])
       return [bar, mark];
     }),
   );
-  return [text(left, TOP - 16, 'start', `${figure.title}, ms`), ...ticks, ...bars];
+  return [text(left, TOP - 16, 'start', `${figure.title} (ms)`), ...ticks, ...bars];
 }
 
 /** The times of the table side by side. */
@@ -121,7 +121,7 @@ export function pictureOf(comparisons: readonly Comparison[]): string {
   const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="sans-serif" font-size="13">`,
-    '<title>Time without a leader and time with two after three faults</title>',
+    '<title>Time without a leader and split-brain time after three faults</title>',
     '<rect width="100%" height="100%" fill="#fff"/>',
     ...[...names, ...faults, ...panels],
     '</svg>\n',

@@ -3,8 +3,8 @@ import type { Scenario } from '../../../scenario/types';
 
 /** Who answers reads, with the name of the line. */
 export const WAYS = [
-  { reads: 'leader', name: 'the leader answers all reads' },
-  { reads: 'local', name: 'any server answers reads' },
+  { reads: 'leader', name: 'Leader serves all reads' },
+  { reads: 'local', name: 'Any server serves reads' },
 ] as const;
 
 export type Way = (typeof WAYS)[number];

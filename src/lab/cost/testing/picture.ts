@@ -41,10 +41,10 @@ export function pictureOf(lines: readonly (readonly Waited[])[]): string {
   const [width, height] = [LEFT + WIDTH + 20, TOP + HEIGHT + 46];
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="sans-serif" font-size="13">`,
-    '<title>How long a user waits for an answer, by the number of users</title>',
+    '<title>Mean response time by number of clients</title>',
     '<rect width="100%" height="100%" fill="#fff"/>',
-    text(LEFT - 30, TOP - 22, 'start', 'a user waits, ms'),
-    text(LEFT + WIDTH / 2, TOP + HEIGHT + 40, 'middle', 'users'),
+    text(LEFT - 30, TOP - 22, 'start', 'Mean response time (ms)'),
+    text(LEFT + WIDTH / 2, TOP + HEIGHT + 40, 'middle', 'Clients'),
     ...[...grid, ...counts, ...curves],
     '</svg>\n',
   ].join('\n');
