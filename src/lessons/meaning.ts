@@ -86,7 +86,7 @@ class Checker {
   private text(text: string | undefined, path: Path): void {
     for (const name of slotsOf(text ?? '')) {
       if (this.slots.includes(name)) continue;
-      const problem = `This run has no metric ${quote(name)}.`;
+      const problem = `This run has no metric named ${quote(name)}.`;
       this.found.add(path, problem, `Available: ${this.slots.join(', ')}.`);
     }
   }
@@ -157,7 +157,7 @@ class Checker {
 
   private figure({ figure, atLeast, atMost }: FigureGoal, path: Path): void {
     if (!this.figures.includes(figure)) {
-      const problem = `This run has no metric ${quote(figure)}.`;
+      const problem = `This run has no metric named ${quote(figure)}.`;
       this.found.add([...path, 'figure'], problem, `Available: ${this.figures.join(', ')}.`);
     }
     if (atLeast === undefined && atMost === undefined) {

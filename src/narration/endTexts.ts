@@ -77,10 +77,11 @@ const ends = {
   endQuietTwo: 'No events remain. {{node}} and {{other}} both believe they are the leader.',
   endQuietMany: 'No events remain. {{nodes}} all believe they are the leader.',
   endHeld: 'All remaining events are on hold. Nothing will happen until you release one.',
-  endGuardInstant: 'The run stopped at the limit of 10,000 events at a single instant.',
-  endGuardEvents: 'The run stopped at the limit of 5,000,000 events.',
+  endGuardInstant:
+    'The run stopped because it reached the limit of 10,000 events at a single instant.',
+  endGuardEvents: 'The run stopped because it reached the limit of 5,000,000 events.',
   endGuardMessages:
-    'The run stopped at the limit of 50,000 messages in flight. Reduce duplication or delay, or resume paused nodes sooner.',
+    'The run stopped because it reached the limit of 50,000 messages in flight. Reduce duplication or delay, or resume paused nodes sooner.',
   endError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
@@ -89,9 +90,10 @@ const breaks = {
   endedUntil: 'The scenario has ended.',
   endedQuiet: 'No events remain, so nothing will change from here on.',
   endedHeld: 'All remaining events are on hold.',
-  endedGuardInstant: 'The run stopped at the limit of 10,000 events at a single instant.',
-  endedGuardEvents: 'The run stopped at the limit of 5,000,000 events.',
-  endedGuardMessages: 'The run stopped at the limit of 50,000 messages in flight.',
+  endedGuardInstant:
+    'The run stopped because it reached the limit of 10,000 events at a single instant.',
+  endedGuardEvents: 'The run stopped because it reached the limit of 5,000,000 events.',
+  endedGuardMessages: 'The run stopped because it reached the limit of 50,000 messages in flight.',
   endedError: 'The run stopped because of a simulator error: {{detail}}',
 };
 

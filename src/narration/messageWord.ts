@@ -1,3 +1,4 @@
+/** How captions name a message. */
 import type { AnyMessage } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { formatMessageName } from './messageName';

@@ -48,7 +48,7 @@ export const presetTexts = {
     'n4 halts n3 and n2, then crashes. The halted nodes wait for 150 ms. Then n3 times out, finds no live node with a higher ID and holds a new election.',
   'preset.original-slow.title': 'Garcia-Molina: late reply',
   'preset.original-slow.watch':
-    'Messages from n4 to n3 take 200 ms, but calls time out after 50 ms, so n3 wrongly suspects n4 and becomes the coordinator of n1 and n2. Later, n4 detects that n5 has crashed and takes over before its Halt reaches n3. Then n3 holds another election and wins back n1 and n2. They report NORMAL to n4, so both coordinators remain.',
+    'Messages from n4 to n3 take 200 ms, but calls time out after 50 ms, so n3 wrongly suspects n4 and becomes the coordinator of n1 and n2. Later, n4 detects that n5 has crashed and takes over before its Halt reaches n3. Then n3 holds another election and wins back n1 and n2. Both still report NORMAL to n4, which notices nothing wrong, so the cluster is left with two coordinators.',
   'preset.original-split.title': 'Garcia-Molina: network partition',
   'preset.original-split.watch':
     'n1, n2 and n3 lose contact with n5 and elect n3. After the partition heals, both n3 and n5 send AreYouNormal to every node. Every node reports NORMAL, so the split brain is permanent.',
