@@ -125,6 +125,14 @@ describe('summaries', () => {
     expect(merged.stdout).toBe((await runCli([...argv, '--format', 'text'], FILES)).stdout);
   });
 
+  it('list the commands that had no effect', async () => {
+    const commands = [{ atMs: 1000, do: 'request', node: 'follower', op: { get: 'x' } }];
+    const { stdout } = await runCli(['run', 'a.json', '--format', 'text'], {
+      'a.json': { ...CRASH, commands },
+    });
+    expect(stdout).toMatch(/Commands that had no effect:\n +commands\[0\] +.*not the leader/);
+  });
+
   it('show the numbers of the JSON report', async () => {
     const { stdout, stderr } = await runOnTerminal(['run', 'a.json']);
     const { leaderlessMs, reigns } = JSON.parse(stdout) as Summary;

@@ -83,6 +83,9 @@ export function summarizeRun(summary: Summary, width: number): string[] {
     leader,
     `from ${formatMs(fromMs)} to ${toMs === null ? 'the end of the run' : formatMs(toMs)}`,
   ]);
+  const skipped = summary.commands
+    .filter(({ effect }) => effect === 'missed')
+    .map(({ index, why }) => [`commands[${index}]`, why]);
   const metrics = Object.entries(workload).map(([name, value]) => [name, formatNumber(value)]);
   return [
     `${formatTitle(scenario)}, seed ${seed}: ${formatCount(events, 'event')} in ${formatMs(endMs)} of simulated time`,
@@ -91,6 +94,7 @@ export function summarizeRun(summary: Summary, width: number): string[] {
     ...(periods.length === 0
       ? ['', 'No leader was established.']
       : formatSection('Leaders', limitRows(periods), width)),
+    ...formatSection('Commands that had no effect', limitRows(skipped), width),
     ...formatSection('Workload', metrics, width),
   ];
 }
