@@ -40,9 +40,9 @@ export class Timeline {
     return (await this.region.locator('canvas').getAttribute('data-loop-marks')) ?? '';
   }
 
-  /** The window as it is told: "1,100 ms to 1,500 ms, 400 ms in all". */
+  /** The visible time range, read from its label: "1,100 ms to 1,500 ms (400 ms)". */
   async window(): Promise<{ readonly fromMs: number; readonly toMs: number }> {
-    const told = this.region.getByRole('group', { name: / in all$/ });
+    const told = this.region.getByRole('group', { name: /^[\d,.]+ ms to .+ \(.+\)$/ });
     const name = (await told.getAttribute('aria-label')) ?? '';
     const [, from = '', to = ''] = /^([\d,.]+) ms to ([\d,.]+) ms/.exec(name) ?? [];
     return { fromMs: Number(from.replaceAll(',', '')), toMs: Number(to.replaceAll(',', '')) };
