@@ -21,7 +21,7 @@ export const presetTexts = {
     'n4 is alive and replies OK, but the reply takes 60 ms and n3 waits only 50 ms. As a result, n3 declares itself coordinator, and n4 does the same 10 ms later. There are two coordinators until the COORDINATOR message from n4 reaches n3.',
   'preset.short-wait.title': 'Timeout shorter than a round trip',
   'preset.short-wait.watch':
-    'Every message takes 30 ms, so a round trip takes 60 ms, but the timeout is only 40 ms. The OK from n4 arrives 20 ms after n3 has declared itself coordinator, and then n4 declares itself too. The result is two coordinators on a perfectly healthy network.',
+    'Every message takes 30 ms, so a round trip takes 60 ms, but the timeout is only 40 ms. The OK from n4 arrives 20 ms after n3 has declared itself coordinator, and then n4 does the same. The result is two coordinators on a perfectly healthy network.',
   'preset.two-leaders.title': 'Split brain after a partition',
   'preset.two-leaders.watch':
     'A partition separates n1, n2 and n3 from n5, so they elect n3, while n4 keeps following n5. Healing the partition changes nothing. Both coordinators reply to their followers’ pings, so no node starts an election and the split brain is permanent.',

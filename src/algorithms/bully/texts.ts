@@ -155,7 +155,7 @@ const panel = {
   'var.id': 'The node’s ID. This is the only state that must survive a crash.',
   'var.status':
     'NORMAL: the node is the coordinator or a follower. ELECTING: it has sent ELECTION and is waiting for an OK. WAITING: it has received an OK and is waiting for COORDINATOR.',
-  'var.leader': 'The node that this node believes is the coordinator. Empty during an election.',
+  'var.leader': 'The current coordinator, as far as this node knows. Empty during an election.',
   'var.awaitingPong': 'True while the node is waiting for the coordinator to reply to a PING.',
   'var.announcedMs':
     'When the node last announced or accepted a coordinator, by its local clock. An ELECTION message that arrives shortly afterward is treated as stale.',

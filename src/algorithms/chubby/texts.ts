@@ -78,7 +78,7 @@ export const en: { readonly [key: string]: string } = {
   'param.renewEveryMs': 'How often the master asks the replicas to renew its lease.',
   'param.backoffMs': 'The random delay before a replica requests votes.',
   'param.driftMargin':
-    'The fraction by which a holder shortens its own lease to allow for clock drift.',
+    'The fraction by which a leaseholder shortens its own lease to allow for clock drift.',
   'param.clients': 'The number of clients that compete to be the primary.',
   'param.sessionLeaseMs': 'How long the master keeps a session alive after each extension.',
   'param.graceMs':
@@ -96,7 +96,7 @@ export const en: { readonly [key: string]: string } = {
   'about.differs.3':
     'There is one file with one lock. Handles, directories, client caching, ephemeral files and reads are omitted, so steps 8 and 9 of the paper’s failover procedure do not apply.',
   'about.differs.4':
-    'To show sequencers in use, the primary rewrites its name every time its session is extended. The other clients retry the lock whenever their own sessions are extended.',
+    'To demonstrate sequencers, the primary rewrites its name every time its session is extended. The other clients retry the lock whenever their own sessions are extended.',
 
   'action.release': 'Release the lock',
 
@@ -181,7 +181,7 @@ export const en: { readonly [key: string]: string } = {
     '{{node}} rejects the write from {{from}} because its sequencer is no longer valid.',
   'say.freed': '{{from}} has released the lock, so the lock is available immediately.',
   'say.delays':
-    'The holder’s session expired without releasing the lock. A lock-delay keeps the lock unavailable for {{delayMs}} ms.',
+    'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs}} ms.',
   'say.delayOver':
     'The lock-delay has ended, so {{node}} notifies the clients that the lock is available.',
   'say.client.starts': '{{node}} starts without a session.',
@@ -218,7 +218,7 @@ export const en: { readonly [key: string]: string } = {
   'var.delayed': 'True from the time the holder’s session expires until the lock is granted again.',
   'var.primary': 'The name of the primary, as written in the lock file.',
   'var.role': 'This replica’s current role.',
-  'var.master': 'The replica that this node believes is the master.',
+  'var.master': 'The current master, as far as this node knows.',
   'var.promisedTo': 'The replica to which this replica made its current promise.',
   'var.promiseUntil': 'The local time until which this replica will not elect a different master.',
   'var.waitUntil': 'The local time until which this replica will not vote after a restart.',

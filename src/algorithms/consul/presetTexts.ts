@@ -8,7 +8,7 @@ export const presetTexts: { readonly [key: string]: string } = {
     'There is no lock-delay when the leader releases the lock itself. The other candidates’ blocking queries return, and one of them acquires the lock immediately.',
   'preset.worst.title': 'Raft failover delays session expiry',
   'preset.worst.watch':
-    'The leader crashes, and the Raft leader crashes before the leader’s session expires. Session timers exist only in the Raft leader’s memory, so its successor restarts them all from the beginning.',
+    'The elected candidate crashes, and before its session expires, the Raft leader also crashes. Session timers exist only in the Raft leader’s memory, so its successor restarts them all from the beginning.',
   'preset.lock-delay.title': 'Lock-delay after a destroyed session',
   'preset.lock-delay.watch':
     'Destroying the leader’s session frees the lock immediately, and the other candidates are notified. Their requests are denied during the lock-delay, so they have to retry.',
@@ -26,7 +26,7 @@ export const presetTexts: { readonly [key: string]: string } = {
     'The crash breaks the elected candidate’s blocking query, so the candidate steps down. Its session survives the Raft election, so it finds that it still holds the lock and resumes as leader with the same LockIndex.',
   'preset.stale-store.title': 'Release sent to a stale Raft leader',
   'preset.stale-store.watch':
-    'The partitioned Raft leader appends the release to its log but can never commit it. The other servers elect a new Raft leader, which overwrites the entry after the partition heals.',
+    'The partitioned Raft leader appends the lock release to its log but can never commit it. The other servers elect a new Raft leader, which overwrites the entry after the partition heals.',
   'preset.all-restart.title': 'Full cluster restart',
   'preset.all-restart.watch':
     'The sessions and the lock are restored from the Raft log, and the session timers are reset. The leader steps down, then resumes once it confirms that it still holds the lock. The network loses 20% of messages, so many requests are retried.',

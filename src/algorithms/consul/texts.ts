@@ -118,7 +118,7 @@ export const en: { readonly [key: string]: string } = {
   'var.index': 'A counter that increases with every change to the database.',
   'var.sessions': 'The ID and client of each session.',
   'var.holder': 'The candidate that holds the lock.',
-  'var.lockIndex': 'A counter that increases each time the free lock is acquired.',
+  'var.lockIndex': 'A counter that increases each time the lock goes from free to held.',
   'var.modifyIndex': 'The index at which the key was last modified.',
   'var.timers': 'When each session will expire, according to this server’s clock.',
   'var.freeAt': 'When the lock-delay ends, according to this server’s clock.',

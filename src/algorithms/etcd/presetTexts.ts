@@ -39,7 +39,7 @@ export const presetTexts: { readonly [key: string]: string } = {
     'n2 is paused while waiting in the queue, and its lease expires. After the leader crashes, n2 finds no older key and starts acting as leader, even though its own key is gone and n3 is the real leader.',
   'preset.own-key.title': 'Key check before taking over',
   'preset.own-key.watch':
-    'This repeats “Leader without a key” with “checkKey” on. Before taking over, n2 checks that its own key still exists, as the client library’s Mutex does. The key is gone, so n2 starts a new session.',
+    'This is the “Leader without a key” scenario with “checkKey” on. Before taking over, n2 checks that its own key still exists, as the client library’s Mutex does. The key is gone, so n2 starts a new session.',
   'preset.split-vote.title': 'Split vote among the servers',
   'preset.split-vote.watch':
     'All three etcd servers vote for themselves. No candidate can get a lease until the servers elect a Raft leader.',

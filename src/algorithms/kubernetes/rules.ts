@@ -75,7 +75,7 @@ const candidate = {
       false:
         '{{node}} learns from {{from}} that {{holder}} holds the lease, so it remains on standby.',
       true: '{{node}} learns that {{holder}} now holds the lease, but keeps acting as leader until its own renew deadline.',
-      own: '{{node}} finds that the lease is held by its identity from before the restart. It must wait for that lease to expire.',
+      own: '{{node}} finds that the lease is still held under the identity it had before restarting. It must wait for that lease to expire.',
     },
     tell: (told) => {
       const { leading } = told.after;

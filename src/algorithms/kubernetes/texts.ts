@@ -35,7 +35,7 @@ export const en: { readonly [key: string]: string } = {
   'mark.tie': 'connection to the API server',
 
   'param.leaseDurationMs':
-    'How long a candidate must see the Lease object unchanged before taking it over. The Lease stores this value in whole seconds.',
+    'How long a candidate waits for the Lease object to change before taking over the lease. The Lease stores this value in whole seconds.',
   'param.renewDeadlineMs':
     'How long the leader keeps retrying a renewal before it steps down. Each round of retries starts one retry period after the last successful renewal.',
   'param.retryPeriodMs':
@@ -77,13 +77,14 @@ export const en: { readonly [key: string]: string } = {
   'var.holder': 'The identity of the process that holds the lease.',
   'var.leaderTransitions': 'The number of times the lease has changed holders.',
   'var.renewTime':
-    'The time of the last renewal on the holder’s clock. Candidates never compare it with their own clocks.',
+    'When the lease was last renewed, according to the holder’s clock. Candidates never compare it with their own clocks.',
   'var.acquireTime':
-    'The time the lease was acquired, on the holder’s clock. Candidates never compare it with their own clocks.',
+    'When the lease was acquired, according to the holder’s clock. Candidates never compare it with their own clocks.',
   'var.leaseDuration': 'The lease duration stored in the Lease object.',
   'var.resourceVersion':
     'The version of the Lease object, incremented by every write. An update succeeds only if it specifies the current version.',
-  'var.observedHolder': 'The lease holder when this candidate last saw the Lease object.',
+  'var.observedHolder':
+    'The holder named in the Lease object when this candidate last read or wrote it.',
   'var.observedTime': 'The local time at which this candidate last saw the Lease object change.',
   'var.observedVersion': 'The last resourceVersion that this candidate saw.',
   'var.deadline': 'The local time at which this leader must step down unless it renews the lease.',

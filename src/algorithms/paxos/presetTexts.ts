@@ -13,7 +13,7 @@ export const presetTexts: { readonly [key: string]: string } = {
     'n1 and n2 both retry after 30 ms, or three message delays. Each new ballot preempts the other proposer just before it can finish. No value is ever chosen, but safety is not violated.',
   'preset.duel-ends.title': 'Dueling proposers with a longer timeout',
   'preset.duel-ends.watch':
-    'Both proposers now retry after 42 ms, or 4.2 message delays. One of them runs for more than two message delays without being preempted, and it is chosen.',
+    'Both proposers retry after 42 ms, or 4.2 message delays. One of them runs for more than two message delays without being preempted, and it is chosen.',
   'preset.bound.title': 'Adoption of an accepted value',
   'preset.bound.watch':
     'A majority accepts n1, but n1 crashes before it learns the result. When n5 proposes later, the Promise messages report n1 as the accepted value, so n5 must propose n1 instead of itself.',

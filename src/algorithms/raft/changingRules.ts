@@ -119,7 +119,7 @@ export const changingRules = {
       joint:
         '{{node}} enters joint consensus. Decisions now need {{oldMajority}} of the {{oldCount}} old voters and {{majority}} of the {{count}} new voters ({{members}}).',
       other:
-        '{{node}} changes several members at once. The voters are now {{members}}, and a majority is {{majority}}.',
+        '{{node}} makes several membership changes at once. The voters are now {{members}}, and a majority is {{majority}}.',
     },
     tell: (told) => ({ ...voters(told), ...whatChanged(told) }),
   },
@@ -185,7 +185,7 @@ export const changingTexts = {
   'why.members': 'the membership changed',
   'why.removed': 'it is no longer a voter',
   'param.members':
-    'How many nodes are cluster members at the start, counted from the first node. The rest can be added later. When off, all nodes are members.',
+    'How many nodes are initially members of the cluster, starting with the first node. The rest can be added later. When off, all nodes are members.',
   'mark.learner': 'learner: receives the log, does not vote',
   'mark.outside': 'not a cluster member',
   'count.old': 'old votes',

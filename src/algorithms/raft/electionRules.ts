@@ -287,7 +287,7 @@ const counting = {
       by: 'how',
       true: "{{node}} receives {{from}}'s vote and now has {{yes}} of the {{majority}} votes it needs.",
       false:
-        '{{from}} has denied its vote, so {{node}} still has {{yes}} of the {{majority}} votes it needs.',
+        '{{from}} has denied the vote request, so {{node}} still has {{yes}} of the {{majority}} votes it needs.',
       joint:
         "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },

@@ -6,7 +6,7 @@ export const points: Points = {
     when: 'seated',
     node: 'n1',
     afterMs: 1000,
-    say: 'Three of five votes are a majority, so n1 is the new leader.',
+    say: 'With three of the five votes, n1 has a majority and becomes the new leader.',
   },
   'old-leader': {
     when: 'applies',

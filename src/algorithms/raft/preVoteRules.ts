@@ -89,7 +89,7 @@ export const preVoteRules = {
       by: 'how',
       true: "{{node}} receives {{from}}'s pre-vote and now has {{yes}} of the {{majority}} pre-votes it needs.",
       false:
-        '{{from}} has denied its pre-vote, so {{node}} still has {{yes}} of the {{majority}} pre-votes it needs.',
+        '{{from}} has denied the pre-vote request, so {{node}} still has {{yes}} of the {{majority}} pre-votes it needs.',
       joint:
         "After {{from}}'s reply, {{node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },

@@ -147,7 +147,7 @@ const examples: Examples = {
   'published-downtime': {
     title: 'Downtime after a leader crash',
     watch:
-      'The Raft paper (extended version, section 9.3, Figure 16) crashed the leader of a five-node cluster 1,000 times. With timeouts of 150 to 155 ms, several nodes often time out together and split the vote, and the median downtime was 287 ms. This run shows one such crash, in which the first election fails and the second succeeds. The median over 1,000 seeds here is also 287 ms, but only because we fitted the split between network and disk delay, which the paper does not give.',
+      'The authors of the Raft paper (extended version, section 9.3, Figure 16) crashed the leader of a five-node cluster 1,000 times. With timeouts of 150 to 155 ms, several nodes often time out together and split the vote, and the median downtime was 287 ms. This run shows one such crash, in which the first election fails and the second succeeds. The median over 1,000 seeds here is also 287 ms, but only because we fitted the split between network and disk delay, which the paper does not give.',
     scenario: {
       name: 'Downtime after a leader crash: the experiment from the Raft paper',
       about:

@@ -50,7 +50,7 @@ const panel = {
     'The log entries, each with its index, command and term. Entries up to commitIndex never change.',
   'var.role': 'Follower, candidate or leader.',
   'var.leaderHint':
-    'The node that this node believes is the leader of the current term. It may be out of date.',
+    'The leader of the current term, as far as this node knows. This information may be out of date.',
   'var.commitIndex': 'The index of the highest log entry known to be committed.',
   'var.lastApplied': 'The index of the highest log entry applied to the state machine.',
   'var.votes':

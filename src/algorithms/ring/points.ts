@@ -15,7 +15,7 @@ export const points: Points = {
   worst: {
     when: 'applies',
     rule: 'CR5',
-    say: 'It takes 15 ELECTION messages before n1 receives its own ID back and becomes the coordinator.',
+    say: 'After 15 ELECTION messages, n1 finally receives its own ID back and becomes the coordinator.',
   },
   'lost-token': {
     when: 'lost',
@@ -39,7 +39,7 @@ export const points: Points = {
     when: 'seated',
     node: 'n3',
     afterMs: 200,
-    say: 'The list has skipped the crashed nodes. Of the nodes on it, n3 has the highest ID and becomes the coordinator.',
+    say: 'The crashed nodes were skipped. Among the nodes on the list, n3 has the highest ID and becomes the coordinator.',
   },
   'two-lists': {
     when: 'seated',

@@ -145,7 +145,7 @@ const election = {
   'say.replyOn': '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
   'say.oneSide': '{{node}} has received a REPLY from one direction and is waiting for the other.',
   'say.farther':
-    '{{node}} has received a REPLY from both directions. It doubles the distance and sends PROBE {{hops}} hops each way.',
+    '{{node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',
   'say.oldAnswer': '{{node}} ignores the {{type}} message, which it was not expecting.',
   'say.first':
     '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
@@ -183,9 +183,9 @@ const panel = {
   'var.status':
     'idle: not a participant, and no coordinator is known. running: a candidate in the election. outbid: only relays messages. settled: knows the coordinator.',
   'var.leader':
-    'The node that this node believes is the coordinator. Empty while it is a participant in an election.',
+    'The current coordinator, as far as this node knows. Empty while it is a participant in an election.',
   'var.swallowed': 'The last ID that this node discarded.',
-  'var.unacked': 'Messages that this node has sent and that have not been acknowledged yet.',
+  'var.unacked': 'The messages sent by this node that have not been acknowledged yet.',
   'var.awaitingPong': 'True while the node is waiting for the coordinator to reply to a PING.',
   'var.bids':
     'The number of elections this node has initiated since it last started up. Only the simulator uses this counter.',

@@ -175,7 +175,7 @@ const reading = {
     ...onLooking,
     if: 'matching votes in recvset >= quorum',
     do: 'start the finalizeWait timer',
-    say: '{{count}} of {{voters}} servers vote for {{leader}}, which is a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
+    say: '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
   },
 } satisfies Rules<FleState, FleParams>;
 

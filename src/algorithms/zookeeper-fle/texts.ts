@@ -74,10 +74,11 @@ const panel = {
   'var.state': 'The server’s state: LOOKING, FOLLOWING or LEADING.',
   'var.zab': 'The current Zab phase: election, discovery, synchronization or broadcast.',
   'var.round': 'The current or most recent election round.',
-  'var.vote': 'The server this one votes for, with that server’s epoch and last zxid.',
+  'var.vote':
+    'The candidate this server is currently voting for, along with the candidate’s epoch and last zxid.',
   'var.recvset': 'The votes received in this round.',
   'var.outofelection': 'The votes received from servers that are already FOLLOWING or LEADING.',
-  'var.epoch': 'The epoch this server proposes as leader.',
+  'var.epoch': 'The epoch this server is proposing as the prospective leader.',
   'var.learners': 'The servers that have connected to this leader.',
   'var.committed': 'The zxid of the last transaction known to be committed.',
 };

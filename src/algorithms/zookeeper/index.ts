@@ -16,7 +16,7 @@ import { NEVER, rules, table } from './rules';
 export const algorithm: Algorithm = {
   id: 'zookeeper',
   version: 3,
-  idea: 'Each candidate creates a sequential znode and watches its predecessor. The lowest znode wins. Based on ZooKeeper 3.9.3 and later.',
+  idea: 'Each candidate creates a sequential znode and watches its predecessor. The znode with the lowest sequence number wins. Based on ZooKeeper 3.9.3 and later.',
   mandate: 'granted',
   variantNames: ['successor', 'herd'],
   params,

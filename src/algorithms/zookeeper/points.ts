@@ -83,6 +83,6 @@ export const points: Points = {
     when: 'seated',
     node: 'n3',
     afterMs: 6500,
-    say: 'After all these faults, the same rule applies. The lowest znode belongs to n3, so n3 is the leader.',
+    say: 'After all these faults, the same rule applies. The first znode in the queue belongs to n3, so n3 is the leader.',
   },
 };

@@ -78,11 +78,11 @@ export const en: { readonly [key: string]: string } = {
   'about.differs.disk':
     'In this simulation, a server that is waiting for its disk neither sends nor answers pings, so other nodes may suspect it. ZooKeeper writes its log on a separate thread, so a real server with a stalled disk keeps answering pings.',
   'about.differs.1':
-    'Instead of pinging, a waiting candidate reads the queue every third of the session timeout, so that the simulator can show which leader it follows. A real application would read the queue only when needed.',
+    'Instead of pinging, a waiting candidate reads the queue three times per session timeout, so that the simulator can show which leader it follows. A real application would read the queue only when needed.',
   'about.differs.2':
     'The ensemble uses ZooKeeper FLE to elect its leader and a simple primary-backup broadcast to replicate transactions. A server accepts a reconnecting client only after applying every transaction that the ensemble leader had already proposed.',
   'about.differs.3':
-    'After reconnecting, a candidate reads the queue again, whereas the real client would re-register its watch. A request that gets no reply within two thirds of the session timeout closes the connection.',
+    'After reconnecting, a candidate reads the queue again, whereas the real client would re-register its watch. If a request gets no reply within two thirds of the session timeout, the client closes the connection.',
   'about.differs.4':
     'Timeouts are one tenth of ZooKeeper’s usual values. Transactions are numbered consecutively across epochs, whereas ZooKeeper stores the epoch in the upper 32 bits of the zxid.',
 
@@ -116,7 +116,7 @@ export const en: { readonly [key: string]: string } = {
   'var.czxid': 'The zxid of the transaction that created this candidate’s znode.',
   'var.leads': 'Whether this candidate is acting as leader.',
   'var.watching': 'The znode that this candidate is watching.',
-  'var.first': 'The owner of the first znode when this candidate last read the queue.',
+  'var.first': 'The client that owned the first znode when this candidate last read the queue.',
   'var.asked': 'The requests that are still waiting for a reply.',
 
   'preset.typical.title': 'Leader crash',
@@ -127,7 +127,7 @@ export const en: { readonly [key: string]: string } = {
     'The leader deletes its znode, so the next candidate takes over within a few messages. The old leader rejoins at the back of the queue.',
   'preset.worst.title': 'ZooKeeper outage',
   'preset.worst.watch':
-    'The only server crashes. After 800 ms without a server, every candidate, including the leader, treats its session as expired. When the server restarts, the old znodes are still in the queue, so there is no leader until the old sessions expire.',
+    'The only server crashes. After 800 ms without a connection, every candidate, including the leader, treats its session as expired. When the server restarts, the old znodes are still in the queue, so there is no leader until the old sessions expire.',
   'preset.mid-queue.title': 'Crash in the middle of the queue',
   'preset.mid-queue.watch':
     'Only the candidate directly behind the crashed one is notified. It reads the queue, finds that it is still not first, and sets a watch on its new predecessor.',

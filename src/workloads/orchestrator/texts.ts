@@ -31,13 +31,13 @@ export const en: { readonly [key: string]: string } = {
   'orchestrator.var.checks': 'the number of health checks received since startup',
 
   'orchestrator.param.workers':
-    'How many candidates monitor API servers, counting from the first. If unset, all candidates do.',
+    'How many candidates monitor API servers, starting with the first candidate. If unset, all candidates do.',
   'orchestrator.param.apis': 'The number of API servers.',
   'orchestrator.param.pingEveryMs': 'How often a worker sends health checks to its API servers.',
   'orchestrator.param.pingWaitMs': 'How long a worker waits for a reply to a health check.',
   'orchestrator.param.spawnMs': 'How long it takes to restart a server.',
   'orchestrator.param.wrong':
-    'Which candidate is faulty (1 is the first). While it is the leader, it orders all API servers to stop. If unset, leaders send no orders.',
+    'The position of the faulty candidate, starting at 1. While it is the leader, it orders all API servers to stop. If unset, leaders send no orders.',
   'orchestrator.param.elect':
     'If on, the leader monitors the workers. If off, the first worker monitors them and is never replaced.',
 
@@ -75,7 +75,7 @@ export const en: { readonly [key: string]: string } = {
     'n2 crashes, followed by a2, which only n2 monitors. The leader restarts n2, which then restarts a2.',
   'orchestrator.preset.leader.title': 'Supervisor failover',
   'orchestrator.preset.leader.watch':
-    'The leader crashes, followed by its API server. The workers elect a new leader, which restarts the old one.',
+    'The leader crashes, and then its API server crashes too. The workers elect a new leader, which restarts the old one.',
   'orchestrator.preset.no-election.title': 'Fixed supervisor without elections',
   'orchestrator.preset.no-election.watch':
     'n1 is permanently in charge of monitoring the workers. Once it crashes, no node restarts it, and other failed workers stay down too.',

@@ -58,7 +58,8 @@ export const en: { readonly [key: string]: string } = {
   'payments.param.customers': 'The number of customers.',
   'payments.param.everyMs':
     'How often a customer places a new order or retries an unconfirmed one.',
-  'payments.param.workMs': 'How long a server takes between looking up an invoice and charging it.',
+  'payments.param.workMs':
+    'The delay between when a server looks up an invoice and when it charges the invoice.',
   'payments.param.elect':
     'If on, only the leader processes orders. If off, every server processes every order.',
   'payments.param.fence':
@@ -92,9 +93,9 @@ export const en: { readonly [key: string]: string } = {
   'payments.say.bankRefuses':
     '{{node}} rejects the Charge from {{from}} because its fencing token is stale.',
   'payments.say.bankKnows.token':
-    '{{node}} recognizes the idempotency key of invoice {{invoice}} and does not charge it again.',
+    '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
   'payments.say.bankKnows':
-    '{{node}} recognizes the idempotency key of invoice {{invoice}} and does not charge it again.',
+    '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
   'payments.say.bankCharges.token':
     '{{node}} charges invoice {{invoice}} at the request of {{from}} (token {{token}}).',
   'payments.say.bankCharges': '{{node}} charges invoice {{invoice}} at the request of {{from}}.',

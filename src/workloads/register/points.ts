@@ -48,7 +48,7 @@ export const points: Points = {
     rule: 'app:RL8',
     node: 'n1',
     afterMs: 800,
-    say: 'Requests queue at n1, which processes one at a time. The other four servers are idle.',
+    say: 'Requests are queuing at n1, which processes them one at a time. The other four servers are idle.',
   },
   relieved: {
     when: 'applies',

@@ -91,7 +91,7 @@ export const en: { readonly [key: string]: string } = {
     'Users read and write through the leader, which contacts a majority before each response. No read is stale.',
   'register.preset.bottleneck.title': 'Leader bottleneck',
   'register.preset.bottleneck.watch':
-    'Four users send all of their requests to the leader, n1, which needs 45 ms for each. Its queue grows while the other four servers are idle, so adding servers would not help.',
+    'Four users send all of their requests to the leader, n1, which takes 45 ms to process each one. Its queue grows while the other four servers are idle, so adding servers would not help.',
   'register.preset.relieved.title': 'Load-balanced reads',
   'register.preset.relieved.watch':
     'Four users can read from any server, and only their writes go to the leader. The queue at the leader disappears, but reads may be stale.',

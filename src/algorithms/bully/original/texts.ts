@@ -130,7 +130,7 @@ const called = {
     '{{node}} reports to {{from}} that it is in the NORMAL state. Any other state would trigger an election.',
   'say.notNormal':
     '{{node}} reports to {{from}} that it is not in the NORMAL state. Its current state is {{s}}.',
-  'say.halted': '{{node}} receives Halt from {{from}} and stops work.',
+  'say.halted': '{{node}} receives Halt from {{from}} and stops working.',
   'say.halted.leader': '{{node}} receives Halt from {{from}} and steps down as coordinator.',
   'say.halted.candidate': '{{node}} receives Halt from {{from}} and abandons its own election.',
   'say.accepts': '{{node}} accepts {{from}}, the node that halted it, as its coordinator.',

@@ -157,7 +157,8 @@ const panel = {
   'var.accepts': 'The acceptors that have accepted this node’s proposal.',
   'var.held':
     'The ballot in which this node acquired or last extended the lease, or none if it does not hold the lease.',
-  'var.silent': 'True while this acceptor is waiting after a restart and does not reply.',
+  'var.silent':
+    'True during the waiting period after a restart, when this acceptor does not reply.',
   'var.promised': 'The highest ballot this acceptor has promised. Not stored on disk.',
   'var.acceptedProposal':
     'The proposal this acceptor has accepted, kept until its timer expires. Not stored on disk.',
@@ -175,7 +176,7 @@ const about = {
   'about.differs.2':
     'Replies count only until the proposer’s next retry, and the restart wait should exceed the lease duration plus the retry timeout. The paper only requires it to exceed the lease duration, which is not enough if a reply to Prepare arrives very late.',
   'about.differs.4':
-    'After a restart, a node waits only in its acceptor role. The paper keeps the whole node out, but a restarted proposer uses a new ballot and cannot break a promise.',
+    'After a restart, a node waits only in its acceptor role. In the paper, the entire node waits, but a restarted proposer uses a new ballot and cannot break a promise.',
   'about.differs.3':
     'The rules for extending a lease, discarding late replies and sending hints come from Keyspace. Messages indicate whether they extend a lease, but only the visualization uses this flag.',
 };

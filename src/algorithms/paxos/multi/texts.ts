@@ -118,13 +118,13 @@ const panel = {
   'var.accepted':
     'The values this node has accepted in the most recent slots, with their ballots. Stored on disk.',
   'var.ledger':
-    'The chosen values this node knows, up to the first gap. Written to disk with the next promise or acceptance.',
+    'The chosen values this node has learned, up to the first gap. Written to disk with the next promise or acceptance.',
   'var.role': 'The node’s role: follower, preparing (phase 1) or leader.',
   'var.leader':
-    'The node that this node believes is the leader. Safety does not depend on this being correct.',
+    'The current leader, as far as this node knows. Safety does not depend on this being correct.',
   'var.reported': 'The previously accepted values that acceptors reported in phase 1.',
   'var.proposals':
-    'The slots that are not chosen yet, with the acceptors that have accepted each one.',
+    'The slots with no chosen value yet, and the acceptors that have accepted each proposal.',
   'var.nextSlot': 'The next free slot.',
   'var.beyond': 'Chosen slots that come after a gap in the ledger.',
 };
@@ -140,7 +140,7 @@ const about = {
   'about.differs.2':
     'A proposer that promises a higher ballot abandons its own. The paper recommends this but does not require it.',
   'about.differs.3':
-    'With each heartbeat, the leader resends proposals that are not chosen yet. It also resends chosen values to followers that missed them.',
+    'With each heartbeat, the leader resends proposals that have not been chosen yet. It also resends chosen values to followers that missed them.',
 };
 
 /** The English texts of Multi-Paxos by key. */

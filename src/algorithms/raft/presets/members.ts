@@ -146,7 +146,7 @@ export const membersExamples: Examples = {
   'changed-too-early': {
     title: 'Premature membership change',
     watch:
-      'The cluster has four voters. n1 adds n5, but only n5 receives the change. The others elect n2, which removes n1 before committing any entry from its own term. Each change affects only one node, yet the two majorities no longer overlap: two of three voters (n2, n3) commit “paid”, while three of five (n1, n4, n5) elect n1, which does not have that entry. Diego Ongaro reported this bug in 2015, a year after publishing the method. The fix is that a new leader first commits an entry from its own term.',
+      'The cluster has four voters. n1 adds n5, but only n5 receives the change. The others elect n2, which removes n1 before committing any entry from its own term. Each change affects only one node, yet the two majorities no longer overlap: two of three voters (n2, n3) commit “paid”, while three of five (n1, n4, n5) elect n1, which does not have that entry. Diego Ongaro reported this bug in 2015, a year after publishing the method. The fix is to require a new leader to commit an entry from its own term first.',
     scenario: {
       ...cluster(5, 4, {}),
       network: { delayMs: 5 },

@@ -75,7 +75,9 @@ const candidates: readonly Claim[] = [
         (after(court).observedTime ?? 0) + params(court).leaseUs,
   },
   {
-    words: rx(`^${N} finds that the lease is held by its identity from before the restart`),
+    words: rx(
+      `^${N} finds that the lease is still held under the identity it had before restarting`,
+    ),
     holds: (court, node = '') =>
       acted(court, node) &&
       nodeOf(field(court, 'holder')) === node &&

@@ -86,7 +86,9 @@ const preVotes: readonly Claim[] = [
       says(court, true) && isTally(court, [node, voter, yes, needed]),
   },
   {
-    words: rx(`${N} has denied its pre-vote, so ${N} still has (\\d+) of the (\\d+) pre-votes`),
+    words: rx(
+      `${N} has denied the pre-vote request, so ${N} still has (\\d+) of the (\\d+) pre-votes`,
+    ),
     holds: (court, voter, node, yes, needed) =>
       says(court, false) && isTally(court, [node, voter, yes, needed]),
   },

@@ -159,7 +159,7 @@ const votes: readonly Claim[] = [
       after(court).vote.leader === own,
   },
   {
-    words: rx(`^${NUMBER} of ${NUMBER} servers vote for ${N}, which is a quorum`),
+    words: rx(`^${NUMBER} of ${NUMBER} servers vote for ${N}, forming a quorum`),
     holds: (court, count, voters, leader) =>
       alike(after(court)) === Number(count) &&
       Number(count) >= majority(court) &&
