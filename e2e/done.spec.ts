@@ -17,7 +17,9 @@ test('an act gets another time, another is added, one goes, and undo takes each 
   await page.keyboard.press('d');
 
   const list = conclave.details.getByRole('listitem');
-  const crash = conclave.details.getByRole('textbox', { name: 'Time of: Crash the leader' });
+  const crash = conclave.details.getByRole('textbox', {
+    name: 'Scheduled time for Crash the leader',
+  });
   await expect(list).toHaveCount(1);
   await expect(list).toContainText(`${first}, the leader`);
   const actMs = (): readonly unknown[] => conclave.acts().map(({ atMs }) => atMs);

@@ -67,7 +67,7 @@ export function printReport(
   const violated = (file.claims ?? []).filter(({ bugs, stalled }) => bugs + stalled > 0);
   const violations = violated.map(
     ({ id, bugs, stalled, firstSeed }) =>
-      `Property ${id} was violated in ${formatShare(bugs + stalled, file.runs)}, first with seed ${firstSeed}.`,
+      `Property ${id} was violated in ${formatShare(bugs + stalled, file.runs)}. The first violation occurred with seed ${firstSeed}.`,
   );
   printOutput(args, io, {
     json: () => printJson(file, io),

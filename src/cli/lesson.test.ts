@@ -101,7 +101,7 @@ it('ends with 2 for what is no lesson, and for solutions of something else', asy
   const files = { a: LESSON, b: { Mine: [] } };
   const other = await sim(['a', '--solutions', 'b'], files);
   expect(other).toMatchObject({ code: 2, out: '' });
-  expect(other.said).toContain('There is no task in a scene titled "Mine".');
+  expect(other.said).toContain('No scene titled "Mine" contains a task.');
 });
 
 it('opens a link as it opens a file, and says what is wrong with one', async () => {

@@ -30,7 +30,9 @@ function summarizeScene(
   const details = options.filter(({ right }) => right).map(({ text }) => `Correct answer: ${text}`);
   if (task !== undefined) details.push(`Task: ${task.text}`);
   if (task?.solution?.solved === true)
-    details.push(`The solution works and takes ${formatCount(task.solution.acts, 'action')}.`);
+    details.push(
+      `The model solution completes the task in ${formatCount(task.solution.acts, 'action')}.`,
+    );
   return [
     `${problems.length === 0 ? 'ok  ' : 'FAIL'}  ${index + 1}. ${title}`,
     ...details.flatMap((text) => wrap(text, width, ' '.repeat(9))),

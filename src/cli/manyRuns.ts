@@ -98,6 +98,6 @@ export function formatStopped(stopped: readonly Stopped[]): string[] {
         `The run with seed ${seed} stopped at the limit of ${GUARD_TEXT[reason]}.`,
     );
   if (stopped.length > STOPPED_NAMED_MAX)
-    lines.push(`In total, ${formatCount(stopped.length, 'run')} stopped at a limit.`);
+    lines.push(`In total, ${formatCount(stopped.length, 'run')} stopped after reaching a limit.`);
   return lines;
 }

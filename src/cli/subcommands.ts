@@ -201,7 +201,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     group: EXPERIMENTS,
     summary: 'compare clusters under the same faults',
     description:
-      'Run several clusters with many seeds and compare their metrics. The faults of the first scenario are applied to every cluster.',
+      'Run several clusters with many seeds and compare their metrics. The faults defined in the first scenario are applied to every cluster.',
     arguments: [
       ['<scenarios...>', `2 to ${CLUSTERS_MAX} scenario files, library IDs or share links`],
     ],

@@ -153,14 +153,16 @@ describe('a condition that is false', () => {
   it('is seen in "goal", as are one met already and too many commands', async () => {
     const task = TASK.task as NonNullable<Scene['task']>;
     const withGoal = (goal: typeof task.goal): Scene => ({ ...TASK, task: { ...task, goal } });
-    expect(await problemsOf(withGoal(NEVER))).toBe('The solution does not solve the task.');
+    expect(await problemsOf(withGoal(NEVER))).toBe(
+      'The model solution does not complete the task.',
+    );
     expect(await problemsOf(withGoal({ not: NEVER }))).toBe(
       'The task is solved without any action.',
     );
     const { scenes } = await lessonOf(TASK);
     const twice = [{ atMs: 400, do: 'crash', node: 'n1' } as const, ...CRASH];
     expect(reportScene(scenes[0] as LoadedScene, twice).problems).toEqual([
-      'The solution does not solve the task.',
+      'The model solution does not complete the task.',
     ]);
   });
 });

@@ -71,7 +71,7 @@ class Checker {
       this.goal(option.right, [...here, 'right']);
       const { see } = option;
       if (see === undefined || this.titles.includes(see)) continue;
-      const problem = `This lesson has no scene ${quote(see)}.`;
+      const problem = `This lesson has no scene titled ${quote(see)}.`;
       this.found.add([...here, 'see'], problem, 'Use the title of a scene in this lesson.');
     }
   }
@@ -142,11 +142,11 @@ class Checker {
     const { type, rule } = goal;
     const types = Object.keys(algorithm.face.messages);
     if (type !== undefined && !types.includes(type)) {
-      const problem = `${algorithm.id} has no message ${quote(type)}.`;
+      const problem = `${algorithm.id} has no message named ${quote(type)}.`;
       this.found.add([...path, 'type'], problem, `Use ${oneOf(types)}.`);
     }
     if (rule !== undefined && !algorithm.rules.some(({ id }) => id === rule)) {
-      const problem = `${algorithm.id} has no rule ${quote(rule)}.`;
+      const problem = `${algorithm.id} has no rule named ${quote(rule)}.`;
       this.found.add(
         [...path, 'rule'],
         problem,
@@ -161,7 +161,7 @@ class Checker {
       this.found.add([...path, 'figure'], problem, `Available: ${this.figures.join(', ')}.`);
     }
     if (atLeast === undefined && atMost === undefined) {
-      const problem = 'The condition sets no bound on the metric.';
+      const problem = 'The condition does not specify a bound for the metric.';
       this.found.add(path, problem, 'Add "atLeast", "atMost" or both.');
     } else if ((atLeast ?? 0) > (atMost ?? Infinity)) {
       const problem = `A metric cannot be both at least ${atLeast} and at most ${atMost}.`;
@@ -173,7 +173,7 @@ class Checker {
 /** Adds what is wrong with what is said after the last scene: no run stands there that could fill in a figure. */
 export function checkEnd({ end = '' }: Lesson, found: Findings): void {
   for (const name of slotsOf(end)) {
-    const problem = `The closing text has no run, so the placeholder ${quote(name)} cannot be filled in.`;
+    const problem = `The closing text is not associated with a run, so the placeholder ${quote(name)} cannot be filled in.`;
     found.add(['end'], problem, 'Remove the placeholder, or move it to the last scene.');
   }
 }

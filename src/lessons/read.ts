@@ -62,7 +62,7 @@ export async function loadRun(scenario: Scene['scenario'], mode: Mode): Promise<
   }
   const entry = await findEntry(scenario);
   if (entry !== null) return entry.load();
-  const problem = `The library has no scenario ${quote(scenario)}.`;
+  const problem = `The library has no scenario named ${quote(scenario)}.`;
   return refuseAt('', problem, 'Use a scenario library ID, such as raft/old-leader.');
 }
 

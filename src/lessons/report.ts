@@ -143,7 +143,8 @@ export function reportScene(loaded: LoadedScene, solution?: readonly Command[]):
   }
   const tried = task && from && reportTask(rehearsal, task, from, solution);
   if (tried?.solvedByDoingNothing === true) problems.push('The task is solved without any action.');
-  if (tried?.solution?.solved === false) problems.push('The solution does not solve the task.');
+  if (tried?.solution?.solved === false)
+    problems.push('The model solution does not complete the task.');
   return {
     title,
     algorithm: algorithm.id,

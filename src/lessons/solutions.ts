@@ -28,9 +28,7 @@ export function readSolutions(document: unknown, { scenes }: LoadedLesson): Resu
     if (of === undefined) {
       const titles = tasks.map(({ scene }) => scene.title);
       const known = titles.length === 0 ? 'The lesson has no tasks.' : `Tasks: ${oneOf(titles)}.`;
-      problems.push(
-        problemAt([title], `There is no task in a scene titled ${quote(title)}.`, known),
-      );
+      problems.push(problemAt([title], `No scene titled ${quote(title)} contains a task.`, known));
       continue;
     }
     const read = validate({ ...of.scenario, commands }, of.algorithm, 'link');

@@ -181,7 +181,7 @@ class ParamFitter {
             askNearest(value, variantNames, `Use ${oneOf(variantNames)}.`),
           );
       } else {
-        const problem = `${id} has no parameter ${quote(name)}.`;
+        const problem = `${id} has no parameter named ${quote(name)}.`;
         const names = [...this.specs.keys()];
         const hint = askNearest(name, names, this.namesOf(names));
         this.unknownKeys.push(problemAt(path, problem, hint));
@@ -202,7 +202,7 @@ class ParamFitter {
       const here = [...path, name];
       const spec = this.specs.get(name);
       if (spec === undefined && name !== 'variant') {
-        const problem = `${id} has no parameter ${quote(name)}.`;
+        const problem = `${id} has no parameter named ${quote(name)}.`;
         this.found.add(here, problem, askNearest(name, names, hint));
       } else if (spec?.live !== true) {
         const problem = `The ${id} parameter ${quote(name)} cannot be changed during a run.`;
@@ -306,7 +306,7 @@ class CommandFitter {
     this.known('message', type, this.types, ['point', 'type']);
     if (rule === undefined || this.algorithm.rules.some(({ id }) => id === rule)) return;
     const hint = 'See the list of rules in the app for valid rule IDs.';
-    const problem = `${this.algorithm.id} has no rule ${quote(rule)}.`;
+    const problem = `${this.algorithm.id} has no rule named ${quote(rule)}.`;
     this.found.add(['point', 'rule'], problem, hint);
   }
 
@@ -318,7 +318,7 @@ class CommandFitter {
   ): void {
     if (name === undefined || names.includes(name)) return;
     const hint = names.length === 0 ? 'Remove this command.' : `Use ${oneOf(names)}.`;
-    const problem = `${this.algorithm.id} has no ${what} ${quote(name)}.`;
+    const problem = `${this.algorithm.id} has no ${what} named ${quote(name)}.`;
     this.found.add(path, problem, askNearest(name, names, hint));
   }
 }

@@ -110,7 +110,7 @@ export function fromFragment(kind: LinkKind, address: string): Result<Json> {
   // An address before the fragment costs nothing: only the fragment is ever unpacked.
   const fragment = fragmentOf(address);
   if (!fragment.startsWith(prefix) || fragment.length === prefix.length) {
-    const hint = `A ${of} link has data after ${prefix}. Copy the entire link again.`;
+    const hint = `A ${of} link must contain data after ${prefix}. Copy the entire link again.`;
     return refuseAt(HERE, `This URL does not contain a ${of}.`, hint);
   }
   if (fragment.length > FRAGMENT_CHARACTERS_MAX) {

@@ -172,7 +172,7 @@ class Checker {
         } else if (known.term !== previous) {
           const problem = `${known.node} and ${node} both have term ${term} at index ${index + 1}, but their earlier entries differ.`;
           const hint =
-            'Log Matching forbids this. Make the earlier entries identical, or change the term in one log.';
+            'This violates the Log Matching property. Make the earlier entries identical, or change the term in one log.';
           this.found.add(['initial', 'logs', node, index], problem, hint);
           break;
         }
@@ -265,7 +265,7 @@ class Checker {
         if (once.has(target)) {
           this.found.add(
             here,
-            `${quote(target)} appears in the groups twice.`,
+            `${quote(target)} is listed twice in the groups.`,
             'List it only once.',
           );
         }

@@ -118,7 +118,7 @@ describe('unknown keys', () => {
     const paths = problemsOf(document).map((problem) => problem.path);
     expect(paths.sort(byText)).toEqual(places.slice(0, 3).sort(byText));
     expect(problemsOf(params({ speed: 3 }))).toMatchObject([
-      { path: 'params.speed', problem: 'toy has no parameter "speed".' },
+      { path: 'params.speed', problem: 'toy has no parameter named "speed".' },
     ]);
   });
 

@@ -51,7 +51,7 @@ export const compareTexts = {
 
   'compare.figures':
     'Metrics for each cluster since {{since}}, when every cluster had a leader. Lower is better.',
-  'compare.since': 'This run, since every cluster had a leader ({{since}}):',
+  'compare.since': 'This run, measured from when every cluster had a leader ({{since}}):',
   'compare.best': 'Best (lower is better)',
   'compare.figure.noticed': 'Worst-case detection time',
   'compare.tip.noticed': 'The longest a leader crash can go undetected with these parameters',
@@ -78,7 +78,7 @@ export const compareTexts = {
   'compare.alone': 'This feature is not available in a comparison.',
   'compare.missed': 'The action had no effect in {{name}}: {{why}}',
   'compare.diverged':
-    'One of the other clusters no longer runs as it did when this link was created. The link was edited or comes from a different version.',
+    'One of the other clusters no longer runs as it did when this link was created. The link was either edited or created by a different version of Conclave.',
   'compare.leftOut_one':
     'One item in this run has no equivalent in the other algorithm and was omitted from that cluster.',
   'compare.leftOut_other':

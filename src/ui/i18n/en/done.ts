@@ -49,7 +49,7 @@ export const doneTexts: { readonly [key: string]: string } = {
   'done.scenarioHelp':
     'Actions marked “scenario” are part of the scenario and are read-only. To change them, save the run as a file and edit the file.',
   'done.go': 'Go to {{time}}: {{what}}',
-  'done.time': 'Time of action: {{what}}',
+  'done.time': 'Scheduled time for {{what}}',
   'done.move': 'Move',
   'done.moveIt': 'Move to this time: {{what}}',
   'done.remove': 'Remove: {{what}}',
@@ -70,8 +70,8 @@ export const doneTexts: { readonly [key: string]: string } = {
   'done.early': 'This scene starts at {{time}}. Enter a later time.',
   'done.late': 'This run ends at {{time}}. Enter an earlier time.',
 
-  'done.dropped_one': 'Changing an earlier point in the run undid {{count}} later action.',
-  'done.dropped_other': 'Changing an earlier point in the run undid {{count}} later actions.',
+  'done.dropped_one': 'Making a change earlier in the run undid {{count}} later action.',
+  'done.dropped_other': 'Making a change earlier in the run undid {{count}} later actions.',
   'done.again': 'Reapply',
   'done.back': 'Your later actions were reapplied.',
 

@@ -31,7 +31,7 @@ export const glossaryTexts = {
 
   'term.belief.name': 'belief',
   'term.belief.text':
-    'A node’s view of which node is the leader. Different nodes can hold different beliefs, and a belief can be out of date.',
+    'A node’s view of who the current leader is. Different nodes can hold different beliefs, and a belief can be out of date.',
 
   'term.candidate.name': 'candidate',
   'term.candidate.text':
@@ -80,7 +80,7 @@ export const glossaryTexts = {
 
   'term.electionRestriction.name': 'election restriction',
   'term.electionRestriction.text':
-    'In Raft, a node votes only for a candidate whose log is at least as up to date as its own. The log with the higher last term is more up to date. If the last terms are equal, the longer log is.',
+    'In Raft, a node votes only for a candidate whose log is at least as up to date as its own. The log with the higher last term is more up to date. If the last terms are equal, the longer log is more up to date.',
   'term.electionRestriction.source': 'Raft, section 5.4.1',
 
   'term.electionTimeout.name': 'election timeout',
@@ -206,7 +206,7 @@ export const glossaryTexts = {
 
   'term.restart.name': 'restart',
   'term.restart.text':
-    'A crashed node starts again with only the state on its disk. It does not know which node is currently the leader.',
+    'When a crashed node restarts, it has only the state stored on its disk. It does not know which node is currently the leader.',
 
   'term.round.name': 'round',
   'term.round.text':
@@ -237,12 +237,12 @@ export const glossaryTexts = {
 
   'term.snapshot.name': 'snapshot',
   'term.snapshot.text':
-    'A saved copy of the state that the first entries of a log produce, which allows those entries to be discarded. A follower that still needs them receives the snapshot instead.',
+    'A saved copy of the state after a prefix of the log has been applied. The entries in that prefix can then be discarded. A follower that still needs them receives the snapshot instead.',
   'term.snapshot.source': 'Raft thesis, section 5.1',
 
   'term.splitBrain.name': 'split brain',
   'term.splitBrain.text':
-    'A situation in which two nodes act as the leader at the same time. If the decisions of both take effect, data can diverge and work can be done twice.',
+    'A situation in which two nodes act as the leader at the same time. If both nodes’ decisions take effect, data can diverge and work can be done twice.',
 
   'term.splitVote.name': 'split vote',
   'term.splitVote.text':

@@ -44,8 +44,8 @@ export const manyTexts = {
   'many.figure.leaderlessMs': 'Total time without a leader',
   'many.figure.splitBrainMs': 'Split-brain time',
   'many.figure.time': 'Time {{words}}',
-  'many.figure.about.fault': 'Measured for the election after the first fault.',
-  'many.figure.about.last': 'Measured for the last election.',
+  'many.figure.about.fault': 'This metric covers the election that follows the first fault.',
+  'many.figure.about.last': 'This metric covers the last election.',
   'many.dots': '{{figure}}, one dot per run',
   'many.dots.how': 'Click a dot to open that run.',
   'many.dot': '{{value}}: run {{at}} of {{count}}, seed {{seed}}',
@@ -73,7 +73,7 @@ export const manyTexts = {
   'many.curve.raftFigure16':
     'The dashed line shows the median from Figure 16 of the extended Raft paper (five servers on a local network).',
   'many.curve.bullyWorst':
-    'The dashed line shows Bully’s worst case, n² − n − 1 messages, when only the lowest node detects the failure.',
+    'The dashed line shows Bully’s worst case, n² − n − 1 messages, when only the lowest-ranked node detects the failure.',
   'many.curve.changRoberts':
     'The dashed line shows the theoretical average, n(1 + 1/2 + … + 1/n), plus n messages to announce the leader.',
   'many.published': 'Published',

@@ -7,9 +7,9 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.doubt': '{{doubt}}',
   'notice.undo': 'Undo',
   'notice.forked_one':
-    'You changed an earlier point in the run, so {{count}} later action was undone. You can reapply it under “Your actions”.',
+    'You made a change earlier in the run, so {{count}} later action was undone. You can reapply it under “Your actions”.',
   'notice.forked_other':
-    'You changed an earlier point in the run, so {{count}} later actions were undone. You can reapply them under “Your actions”.',
+    'You made a change earlier in the run, so {{count}} later actions were undone. You can reapply them under “Your actions”.',
   'notice.leftScenario': 'You left the scenario “{{name}}”. Its description may no longer apply.',
   'notice.reset.layout': 'Node names and IDs were reset to the defaults.',
   'notice.reset.setup':
@@ -21,7 +21,7 @@ export const noticeTexts: { readonly [key: string]: string } = {
   'notice.nothingCut': 'All network links are already up.',
   'message.none': 'No messages are in flight.',
   'notice.noLeader': 'There is no leader right now. Select a node first.',
-  'notice.noReign': 'No new leader is elected in the next 60 s or before the run ends.',
+  'notice.noReign': 'No new leader will be elected in the next 60 s or before the run ends.',
   'notice.noBeat': 'There are no more key events in the next 60 s or before the run ends.',
   'notice.answer': 'You are viewing the answer submitted by {{by}}.',
   'notice.loadFailed': 'Part of the page could not be loaded. Check your connection and try again.',

@@ -49,7 +49,7 @@ export const page = {
   'messages.group': 'Messages',
   'messages.focus': 'Focus',
   'messages.all': 'All',
-  'messages.focusTip': 'Focus: draw heartbeats and other background messages small',
+  'messages.focusTip': 'Focus: de-emphasize heartbeats and other background messages',
   'messages.allTip': 'All: label every message',
   'messages.plainLabels': 'Plain message labels (“Vote for me?” instead of RequestVote)',
   'messages.none': 'no messages in flight',

@@ -20,7 +20,7 @@ export const panelTexts = {
   'why.differs': 'Differences from the source',
   'why.guards': 'Conditions for {{rule}}',
   'why.noGuards':
-    'The condition values could not be loaded. Close and reopen this panel to try again.',
+    'The values for these conditions could not be loaded. Close and reopen this panel to try again.',
   'why.true': 'true:',
   'why.false': 'false:',
   'why.by.message': 'Triggered by {{type}} from {{from}}',

@@ -9,7 +9,7 @@ export const presentTexts = {
   'present.cut': 'Partition the network',
   'present.heal': 'Heal the network',
   'present.noLeader': 'There is no leader right now.',
-  'present.asked': 'Continue past the current question first.',
+  'present.asked': 'Finish the current question first.',
   'present.oneNode': 'There is only one node.',
   'present.black': 'Black screen',
   'present.dark': 'The screen is blacked out. Press Next to show the presentation again.',

@@ -42,7 +42,7 @@ export const setupTexts = {
 
   'params.variant': 'Variant',
   'params.live': 'Can be changed during a run',
-  'params.fixed': 'Changing these restarts the run',
+  'params.fixed': 'Changes require restarting the run',
   'params.none': 'There are no parameters to set.',
   'params.usual': 'Default: {{value}}',
   'params.bounds': 'Allowed: {{low}} to {{high}}',

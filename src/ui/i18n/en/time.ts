@@ -46,7 +46,7 @@ export const timeTexts = {
   'loop.half': 'One end of the loop is set at {{time}}.',
   'loop.whole': 'Playback loops from {{from}} to {{to}}.',
   'loop.help':
-    'Set each end at the playhead, or Shift-drag across the leader bar. Drag A or B to adjust the loop, or press Esc to clear it.',
+    'Use the playhead to set the start and end of the loop, or Shift-drag across the leader bar. Drag A or B to adjust the loop, or press Esc to clear it.',
 
   'stripKey.title': 'Leader bar legend',
   'stripKey.band': 'In the bar',
@@ -54,7 +54,7 @@ export const timeTexts = {
   'stripKey.two': 'two leaders at the same time',
   'stripKey.gap': 'no leader',
   'stripKey.crowd': 'leader changes too frequent to display',
-  'stripKey.pale': 'faded: later than the playhead',
+  'stripKey.pale': 'faded: after the playhead',
   'stripKey.above': 'Above the bar',
   'stripKey.believes': 'node that wrongly believes it is the leader',
   'stripKey.believed': 'node that crashed while it believed it was the leader',

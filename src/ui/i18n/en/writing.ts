@@ -11,7 +11,7 @@ export const writingTexts = {
   'writing.notSaved':
     'Your lesson cannot be stored in this browser. Save it as a file before you close the page.',
   'writing.noFile':
-    'This version is stored only in your browser, which may delete it (Safari does so after a week without a visit). Save it as a file from “Save and share”.',
+    'This version is stored only in your browser, which may delete it (Safari does so after a week without a visit). Use “Save and share” to save it as a file.',
   'writing.notDownloaded': 'not saved as a file',
   'writing.takenOver':
     'This lesson was changed in another tab. You are now viewing the new version.',
@@ -142,7 +142,7 @@ export const writingTexts = {
   'ready.task.rivals':
     'Make two servers claim to be the leader at the same time for half a second.',
   'ready.task.rivals.hint': 'Isolate the leader from the other servers.',
-  'ready.task.change': 'Make a different server the leader with a single action.',
+  'ready.task.change': 'Using a single action, make a different server the leader.',
   'ready.task.change.hint': 'What happens when the leader crashes?',
   'ready.task.nobody': 'Keep the cluster without a leader for two seconds.',
   'ready.task.nobody.hint': 'How many servers does it take to elect a leader?',
