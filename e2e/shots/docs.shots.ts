@@ -76,7 +76,7 @@ test('export', async ({ page }) => {
   const content = conclave.dialog.getByLabel('Content');
   await content.selectOption('timeline');
   await expect(conclave.dialog.getByRole('img', { name: 'Image preview' })).toBeVisible();
-  await saveAnnotated(page, 'export', [content, conclave.button('Save as SVG'), conclave.button('Sequence diagram')]);
+  await saveAnnotated(page, 'export', [content, conclave.button('Save as SVG')]);
 });
 
 test('animation', async ({ page }) => {
