@@ -32,7 +32,7 @@ describe('a scenario', () => {
     const report = JSON.stringify({ scenario, algorithm: 'raft', seed: '1', events: 3 });
     expect(await opened(report)).toEqual({
       scenario,
-      notes: ['This file is a report, so the scenario it contains was opened.'],
+      notes: ['This file is a report. Opened the scenario that it contains.'],
     });
   });
 

@@ -212,7 +212,7 @@ export async function loadFile(text: string): Promise<Result<Loaded>> {
   if (version !== undefined || !isJsonObject(within)) return loadDocument(value, 'file');
   const read = await loadDocument({ ...within, ...(made !== undefined && { made }) }, 'file');
   if (!read.ok) return read;
-  const problem = 'This file is a report, so the scenario it contains was opened.';
+  const problem = 'This file is a report. Opened the scenario that it contains.';
   const note = problemAt('scenario', problem, 'The results in the report are ignored.');
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }

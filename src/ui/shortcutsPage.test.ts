@@ -23,7 +23,7 @@ it('lists every shortcut in the docs', async () => {
     '# Keyboard shortcuts',
     '',
     'Press `?` on the page to see this list, along with mouse and touch gestures. You can turn off single-key shortcuts there.',
-    'The keys for presentation mode are in the [teaching guide](teaching.md#presenting).',
+    'The [teaching guide](teaching.md#presenting) lists the shortcuts for presentation mode.',
     ...GROUPS.flatMap((group) => [
       '',
       `## ${dialogTexts[`keys.${group}`]}`,

@@ -7,7 +7,7 @@ export const presetTexts: { readonly [key: string]: string } = {
     'All five nodes propose at the same time. The highest ballot collects promises from a majority, the acceptors accept its value, and every node learns which node was chosen.',
   'preset.best.title': 'Single proposer',
   'preset.best.watch':
-    'Only n5 proposes. It is chosen after two round trips to a majority, and one more message informs the other nodes.',
+    'Only n5 makes a proposal. Its value is chosen after two round trips to a majority, and one more message informs the other nodes.',
   'preset.duel.title': 'Dueling proposers',
   'preset.duel.watch':
     'n1 and n2 both retry after 30 ms, or three message delays. Each new ballot preempts the other proposer just before it can finish. No value is ever chosen, but safety is not violated.',

@@ -17,6 +17,7 @@ export const choosingTexts = {
   'choosing.overdue': '{{ms}} ms overdue',
   'choosing.free': 'not on hold',
   'choosing.neverCame': 'The event you chose was canceled by an earlier event.',
-  'choosing.wentFirst_one': '{{count}} event happened first because it was not on hold.',
-  'choosing.wentFirst_other': '{{count}} events happened first because they were not on hold.',
+  'choosing.wentFirst_one': '{{count}} event was not held, so it ran ahead of the held events.',
+  'choosing.wentFirst_other':
+    '{{count}} events were not held, so they ran ahead of the held events.',
 } as const;
