@@ -40,7 +40,7 @@ test('a click goes to the event; the current one is marked and in sight', async 
   // What follows stays listed: it is known, and has not happened yet here.
   await expect(
     lines(page)
-      .filter({ hasText: /election timer rings/ })
+      .filter({ hasText: /timer fires \(election timer\)/ })
       .last(),
   ).toBeVisible();
 });

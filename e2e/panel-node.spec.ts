@@ -105,13 +105,15 @@ test(
     await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n1');
     await expect(body.getByRole('heading', { name: 'Timers (local clock)' })).toBeVisible();
     await expect(body).toContainText('runs 10% fast');
-    await expect(body).toContainText(/[\d.]+ ms left of [\d.]+ ms/);
+    await expect(body).toContainText(/[\d.]+ ms of [\d.]+ ms left/);
     await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n2');
     await expect(body).toContainText(
       'The node is paused. Incoming messages are queued until it resumes.',
     );
     await expect(body).toContainText(/\d+ (item is|items are) queued:/);
-    await expect(body.getByRole('listitem').first()).toHaveText(/^“.+” from n\d$/);
+    await expect(body.getByRole('listitem').first()).toHaveText(
+      /^(AppendEntries|RequestVote)\S* from n\d$/,
+    );
   },
 );
 

@@ -70,18 +70,18 @@ test('rule by rule, by keyboard: through the event, on to the next, and back', a
   const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
   const conclave = await openWhy(page, vote.fragment);
   const steps = page.getByRole('group', { name: 'Step through the rules' });
-  await expect(steps).toContainText('Rule RV4, 2 of 2');
+  await expect(steps).toContainText('Rule RV4 (2 of 2)');
   await steps.getByRole('button', { name: 'Previous rule' }).focus();
   await page.keyboard.press('Enter');
-  await expect(steps).toContainText('Rule T1, 1 of 2');
+  await expect(steps).toContainText('Rule T1 (1 of 2)');
   await expect(shown(page)).toContainText('T1');
   await expect(steps).toContainText(`Event ${vote.number} at`);
 
   await page.keyboard.press('Enter');
-  await expect(steps).toContainText('Rule E2, 2 of 2');
+  await expect(steps).toContainText('Rule E2 (2 of 2)');
   await expect(steps).toContainText(`Event ${vote.number - 1} at`);
   await steps.getByRole('button', { name: 'Next rule' }).focus();
-  for (const rule of ['T1, 1 of 2', 'RV4, 2 of 2']) {
+  for (const rule of ['T1 (1 of 2)', 'RV4 (2 of 2)']) {
     await page.keyboard.press('Enter');
     await expect(steps).toContainText(`Rule ${rule}`);
   }

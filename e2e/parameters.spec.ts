@@ -65,12 +65,14 @@ test('what makes no sense is refused at its field, in words, and goes back by on
   const beat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
   await beat.fill('soon');
   await expect(beat).toHaveAttribute('aria-invalid', 'true');
-  await expect(beat).toHaveAccessibleDescription(/must be a number of milliseconds, not "soon"/);
+  await expect(beat).toHaveAccessibleDescription(
+    /Expected a number of milliseconds, but found "soon"/,
+  );
   await beat.fill('1,5');
   await expect(beat).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
   const start = dialog.getByRole('button', { name: 'Apply and restart' });
   await expect(start).toHaveAttribute('aria-description', 'Fix this first: heartbeatMs');
-  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, lowest' }).fill('500');
+  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, minimum' }).fill('500');
   await expect(dialog.getByText('The range [500, 300] is empty.')).toBeVisible();
   await dialog.getByRole('button', { name: /^Reset heartbeatMs to its default \(50 ms\)/ }).click();
   await expect(beat).toHaveValue('50');
@@ -144,7 +146,7 @@ test('in forced colours what is wrong is told by a line of its own', SLOW, async
   const outline = (): Promise<string> => beat.evaluate((one) => getComputedStyle(one).outlineStyle);
   expect(await outline()).toBe('none');
   await beat.fill('soon');
-  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, lowest' }).focus();
+  await dialog.getByRole('textbox', { name: 'electionTimeoutMs, minimum' }).focus();
   expect(await outline()).toBe('solid');
   await expect(beat).toHaveCSS('border-style', 'solid');
 });

@@ -105,7 +105,7 @@ test('the legend cuts nothing off: what has no room is one tap away', SLOW, asyn
   await expect(legend.getByText('election timeout')).toBeVisible();
   expect(await cutOff()).toEqual([]);
   expect(await stage.boundingBox(), 'nothing moves').toEqual(before);
-  await legend.getByRole('button', { name: 'fewer' }).tap();
+  await legend.getByRole('button', { name: 'less' }).tap();
   await expect(legend.getByText('election timeout')).toBeHidden();
 });
 

@@ -22,8 +22,8 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
   const { dialog } = conclave;
   await conclave.open();
   await conclave.button('Scenarios').click();
-  await dialog.getByRole('searchbox').fill('charged twice');
-  await dialog.getByRole('button', { name: /^Double charges/ }).click();
+  await dialog.getByRole('searchbox').fill('double charge');
+  await dialog.getByRole('button', { name: /^Double charge after a pause/ }).click();
   await expect(dialog).toHaveCount(0);
   for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
   const workload = (): unknown => conclave.address()?.document['workload'];

@@ -94,7 +94,7 @@ test('the legend never speaks in the keys of the algorithm before', SLOW, async 
     return keys;
   });
   for (const [name, mark] of [
-    ['bully', 'all in reach agreed'],
+    ['bully', 'leader of all reachable nodes'],
     ['etcd', 'first in the queue'],
     ['raft', 'a majority'],
   ] as const) {

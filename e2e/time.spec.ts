@@ -65,7 +65,10 @@ test('the strip scrubs by mouse and by key, back to the start and on again', asy
   await page.keyboard.press('n');
   const leader = await conclave.leader();
   const newest = await conclave.ms();
-  await expect(conclave.strip).toHaveAttribute('aria-valuetext', new RegExp(`${leader} leads$`));
+  await expect(conclave.strip).toHaveAttribute(
+    'aria-valuetext',
+    new RegExp(`${leader} is the leader$`),
+  );
 
   const box = await conclave.strip.boundingBox();
   if (box === null) throw new Error('no strip');

@@ -6,7 +6,7 @@ import { DESK, PHONE, readGeometry } from './support/geometry';
 import { stateOf } from './support/states';
 import { Timeline } from './support/timeline';
 
-/** The instant in "n3. 1,086.1 ms: heartbeat from n3 reaches n1". */
+/** The instant in "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */
 function msIn(words: string): number {
   const figure = /([\d,.]+) ms/.exec(words)?.[1];
   if (figure === undefined) throw new Error(`no instant in "${words}"`);
@@ -112,7 +112,7 @@ test('by keyboard: from event to event, from node to node, a message, its kinds'
   await expect.poll(async () => msIn(await timeline.here())).toBeLessThan(msIn(first));
   await expect(async () => {
     await page.keyboard.press('ArrowLeft');
-    expect(await timeline.here()).toContain('reaches n1');
+    expect(await timeline.here()).toContain('n1 receives');
   }).toPass({ timeout: 5000, intervals: [0] });
   const chosen = await timeline.here();
   await page.keyboard.press('Enter');

@@ -84,7 +84,7 @@ test(
     await page.keyboard.press('Shift+L');
     await expect(scenes).toHaveCount(2);
 
-    const grip = panel.getByRole('button', { name: /^Move “Raft”/ });
+    const grip = panel.getByRole('button', { name: /^Reorder “Raft”/ });
     await grip.focus();
     await page.keyboard.press('ArrowUp');
     await expect(scenes.first()).toHaveAccessibleName('1: Raft');
@@ -138,7 +138,7 @@ test.describe('beside the page', () => {
       await expect(lesson, 'a reload comes back to the scene').toContainText('2 of 2');
       expect(new URL(page.url()).hash).toBe('');
       for (const [address, problem] of [
-        ['class/none.json', 'There is no lesson at class/none.json.'],
+        ['class/none.json', 'No lesson was found at class/none.json.'],
         ['https://example.org/a.json', 'must be hosted on the same site'],
       ]) {
         await page.goto(`./?lesson=${address}`);
