@@ -89,7 +89,7 @@ it('ends with 14 and says what does not hold', async () => {
   const { code, said, out } = await sim(['-'], { '-': lesson });
   expect(code).toBe(14);
   expect(said).toMatch(
-    /^Who leads\?: "until" is never reached\. The condition was not met by \d+ ms/,
+    /^Who leads\?: "until" is never reached\. The (run ended|search stopped) at \d+ ms/,
   );
   expect(JSON.parse(out)).toMatchObject({ holds: false, scenes: [{ until: null }, {}] });
 });

@@ -106,8 +106,8 @@ export class Rehearsal {
     const ms = this.session.frontier.us / 1000;
     const why =
       ended === null
-        ? `The condition was not met by ${ms} ms, when the search stopped.`
-        : `The condition was not met by ${ms} ms, when the run ended because ${whyEnded(ended.reason)}.`;
+        ? `The search stopped at ${ms} ms. The condition had not been met by then.`
+        : `The run ended at ${ms} ms because ${whyEnded(ended.reason)}. The condition had not been met by then.`;
     this.missing = { of, why };
   }
 }
