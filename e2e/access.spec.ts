@@ -44,7 +44,7 @@ test('a crashed leader and a new one, read from the words alone', async ({ page 
   }
   await expect(words).toContainText(/Leader: n\d\./);
   await expect(words).not.toContainText(`Leader: ${old}.`);
-  const requests = heard.filter((line) => /: from n\d to n\d$/.test(line));
+  const requests = heard.filter((line) => /^RequestVote.* from n\d to n\d$/.test(line));
   expect(new Set(requests).size, 'requests and votes are told on their way').toBeGreaterThan(3);
   const next = /Leader: (n\d)\./.exec((await words.textContent()) ?? '')?.[1] ?? '';
   await expect(words).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));

@@ -58,7 +58,7 @@ test(
     expect(await conclave.ms()).toBe(at);
 
     await page.getByRole('button', { name: 'Disk writes', exact: true }).click();
-    await expect(page.getByText('Held: Messages, Timers')).toBeVisible();
+    await expect(page.getByText('On hold: Messages, Timers')).toBeVisible();
     await conclave.details.getByRole('button', { name: 'Release all events' }).click();
     await expect(listOf(page)).toHaveCount(0);
     await expect(page.getByText('Events on hold')).toHaveCount(0);

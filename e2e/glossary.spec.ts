@@ -116,7 +116,7 @@ test('the list holds every word, finds one, and is opened by Shift G', async ({ 
   await page.keyboard.press('Escape');
   await expect(list).toHaveCount(0);
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: /want|do/i }).fill('glossary');
+  await page.getByRole('combobox', { name: 'Command' }).fill('glossary');
   await expect(conclave.dialog.getByRole('option').first()).toContainText('Glossary');
 });
 
