@@ -30,7 +30,7 @@ const EXERCISE = 'Make two servers claim to be the leader at the same time for h
  */
 const SCENES: readonly Wanted[] = [
   {
-    ...{ find: 'why leader', title: 'Three servers, no leader', of: 'Payments: How often' },
+    ...{ find: 'why leader', title: 'Three servers, no leader', of: 'Payments: How many' },
     notes: 'Who has ever been charged twice? Two minutes, no more.',
   },
   {
