@@ -247,7 +247,7 @@ export const en: { readonly [key: string]: string } = {
   'preset.worst.title': 'Primary crash while holding the lock',
   'preset.worst.watch':
     'Another client can become the primary only after the crashed client’s session expires and the lock-delay ends.',
-  'preset.split-vote.title': 'Split vote',
+  'preset.split-vote.title': 'Split vote among the replicas',
   'preset.split-vote.watch':
     'Two replicas request votes at the same time and split the vote. No master can be elected until the promises expire.',
   'preset.cut-off.title': 'Partitioned primary',
