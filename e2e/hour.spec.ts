@@ -20,7 +20,7 @@ test(
     expect(Number(await conclave.strip.getAttribute('aria-valuemax'))).toBeGreaterThan(HOUR_MS);
 
     await seekTo(conclave, [0.31, 0.02, 0.77, 0.5, 0.85]);
-    await expect(conclave.strip).toHaveAttribute('aria-valuetext', /n\d leads$/);
+    await expect(conclave.strip).toHaveAttribute('aria-valuetext', /n\d is the leader$/);
     expect((await heapMb(page)).all).toBeLessThanOrEqual(200);
   },
 );

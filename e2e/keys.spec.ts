@@ -268,7 +268,7 @@ const PAGE: Readonly<Record<string, Check>> = {
   },
   notes: async (_conclave, page) => {
     const [notes] = await Promise.all([page.context().waitForEvent('page'), press(page, 'o')]);
-    await expect(notes).toHaveTitle(/^Notes: Raft/);
+    await expect(notes).toHaveTitle(/^Speaker notes: Raft/);
     await notes.close();
   },
   glossary: async (conclave, page) => {

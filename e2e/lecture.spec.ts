@@ -44,10 +44,10 @@ test(
     await expect(room).toContainText('2 of 4');
     await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
     await notes.keyboard.press('b');
-    await expect(page.getByRole('status', { name: /^The screen is black/ })).toBeVisible();
+    await expect(page.getByRole('status', { name: /^The screen is blacked out/ })).toBeVisible();
     await notes.close();
     await page.keyboard.press('PageDown');
-    await expect(page.getByRole('status', { name: /^The screen is black/ })).toHaveCount(0);
+    await expect(page.getByRole('status', { name: /^The screen is blacked out/ })).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(
       room.getByRole('button', { name: 'Retry' }),

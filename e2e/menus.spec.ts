@@ -171,7 +171,7 @@ test('what happens at one node is held and chosen from its menu', SLOW, async ({
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
   await conclave.node('n2').click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Hold events', exact: true }).click();
-  await expect(page.getByText('Held at n2')).toBeVisible();
+  await expect(page.getByText('On hold at n2')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
   await expect.poll(() => conclave.acts()).toMatchObject([{ do: 'hold', nodes: 'n2' }]);
 });

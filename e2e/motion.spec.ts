@@ -84,7 +84,7 @@ test('nothing but words is announced: one polite region, and the stage is a grou
       (element) => element.getAttribute('aria-label'),
     ),
   );
-  expect(live.sort()).toEqual(['Notifications', 'Caption']);
+  expect(live.sort()).toEqual(['Caption', 'Notifications']);
   await expect(page.getByRole('img')).toHaveCount(0);
   await expect(conclave.twin.getByRole('listitem')).toHaveCount(5);
   await expect(conclave.twin).toContainText('is the leader');

@@ -175,7 +175,7 @@ test(
 
     await expectText('week2.json', 'Withdrawn later');
     site.override(/^\/week2/, 410);
-    await expectText('week2.json', 'There is no lesson');
+    await expectText('week2.json', 'No lesson was found at week2.json.');
     writeLesson('week1.json', 'Second edition');
     await expectText('week1.json', 'Second edition');
 

@@ -76,7 +76,7 @@ test('fifty nodes with five hundred messages', async ({ page }) => {
     await conclave.button('All').click();
   }
   await conclave.button('Play').click();
-  await expect(page.getByText(/^messages: (4[5-9]|5[0-9])\d large$/)).toBeVisible();
+  await expect(page.getByText(/^in flight: (4[5-9]|5[0-9])\d large$/)).toBeVisible();
   judge('stage/raft-50-messages-500', await best(page), { scriptMs: 2, fps: 57 });
 });
 
