@@ -73,6 +73,23 @@ function expectClear(words: readonly Words[], lines: readonly Line[]): void {
 }
 
 describe('the words of messages', () => {
+  it('are not cut off by the edge of the plot', () => {
+    const lines = election(20);
+    const dx = PLOT.left + 10 - Math.min(...lines.map(({ x1 }) => x1));
+    const { words } = place(
+      lines.map((line) => ({
+        ...line,
+        x1: line.x1 + dx,
+        kneeX: line.kneeX + dx,
+        x2: line.x2 + dx,
+        waitsX: line.waitsX + dx,
+      })),
+    );
+    expect(words).not.toEqual([]);
+    for (const { left, right } of words.map(boxOf))
+      expect(left < PLOT.left && right > PLOT.left).toBe(false);
+  });
+
   it('part where there is room: one for each', () => {
     const lines = election(420);
     const { words } = place(lines);

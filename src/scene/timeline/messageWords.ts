@@ -133,7 +133,11 @@ function place(
         ? alone(wish.lines[0] as Line, plot, width, mayTie)
         : hubs(wish, plot, width);
     const owners = wish.lines.map(({ sent }) => sent);
-    const best = cheapest(spots, room, width, owners);
+    // A label that the edge cuts off can lose its count, or read as another name.
+    const uncut = spots.filter(({ x }) =>
+      [plot.left, plot.right].every((edge) => Math.abs(x - edge) >= width / 2),
+    );
+    const best = cheapest(uncut, room, width, owners);
     if (best === null) {
       failed.push(wish);
       continue;
