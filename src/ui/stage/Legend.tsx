@@ -33,6 +33,8 @@ const MORE_PX = 80;
 /** The line of each entry; -1: it has no room. An entry is there whole or not at all. */
 function linesOf(list: HTMLElement): readonly number[] {
   const items = [...list.querySelectorAll<HTMLElement>('.figures, [data-entry]')];
+  // An empty legend has no first entry to measure a line by.
+  if (items.length === 0) return [];
   const before = items.filter((one) => !one.hasAttribute('data-entry')).length;
   const { paddingLeft, paddingRight, columnGap } = getComputedStyle(list);
   // On a phone what is longer than the screen goes on below: only the first one may, and takes a line more.
