@@ -48,6 +48,9 @@ for (const [width, height] of [
 /** What is written on the messages that are drawn as pills. */
 const written = (page: Page) => page.locator('[data-mark="pill"]:visible text').allTextContents();
 
+/** Abbreviations such as RVR have at most three letters. */
+const isWord = (text: string): boolean => text.length > 3;
+
 for (const [width, height, nodes, least] of [
   [1280, 800, 5, 1],
   [1920, 1080, 5, 1],
@@ -61,7 +64,6 @@ for (const [width, height, nodes, least] of [
       const conclave = new Conclave(page);
       await conclave.openAfresh((await stateOf('election', 'raft', nodes)).fragment);
       await present(page);
-      const isWord = (text: string): boolean => text.length > 2;
       await expect.poll(async () => (await written(page)).some(isWord)).toBe(true);
       const texts = await written(page);
       expect(texts.length, 'pills, not dots').toBeGreaterThan(3);
@@ -82,7 +84,7 @@ test(
     await present(page);
     await expect.poll(async () => (await written(page)).length).toBeGreaterThan(3);
     const texts = await written(page);
-    expect(new Set(texts.map((text) => text.length > 2)).size, texts.join(', ')).toBe(1);
+    expect(new Set(texts.map(isWord)).size, texts.join(', ')).toBe(1);
   },
 );
 
