@@ -13,6 +13,9 @@ import { Prose } from '../lesson/Prose';
 import { useLargest } from './useLargest';
 import './roomLesson.css';
 
+/** A summary with more characters than this does not fit beside the cluster view on a small projector. */
+const MAX_SIDE_SUMMARY_LENGTH = 500;
+
 interface Props {
   readonly standing: Standing;
 }
@@ -20,12 +23,13 @@ interface Props {
 export function RoomLesson({ standing }: Props): ReactNode {
   const { t } = useTranslation();
   const { loaded, at, phase, revealed } = standing;
-  const { scenes, title } = loaded.lesson;
+  const { scenes, title, end = '' } = loaded.lesson;
   const scene = scenes[at];
   const text = useLargest(`${at} ${phase} ${revealed}`);
   const part = partAt(scenes, at);
+  const isWide = scene === undefined && end.length > MAX_SIDE_SUMMARY_LENGTH;
   return (
-    <section className="room" aria-labelledby="room-title">
+    <section className="room" data-wide={isWide} aria-labelledby="room-title">
       <p className="room__place">
         <span dir="auto">{part === '' ? title : part}</span>
         {scene !== undefined && <span>{t('lesson.place', { at: at + 1, of: scenes.length })}</span>}
@@ -44,14 +48,16 @@ export function RoomLesson({ standing }: Props): ReactNode {
 function End({ standing }: Props): ReactNode {
   const { t } = useTranslation();
   const { title, end = t('lesson.endSaid', { title }) } = standing.loaded.lesson;
-  return end
-    .split('\n')
-    .filter((one) => one.trim())
-    .map((one, index) => (
-      <p dir="auto" key={index}>
-        <Prose still text={one} />
-      </p>
-    ));
+  const lines = end.split('\n').filter((one) => one.trim());
+  return (
+    <div className="room__summary">
+      {lines.map((one, index) => (
+        <p dir="auto" key={index}>
+          <Prose still text={one} />
+        </p>
+      ))}
+    </div>
+  );
 }
 
 function SceneText({ standing }: Props): ReactNode {
