@@ -105,6 +105,9 @@ export function falsified(painted: Painted): readonly Falsified[] {
       panel: { ...panel, rows: panel.rows.map(({ name }) => ({ name, value: '17' })) },
     }),
     one('panel', 'down, though it is up', { panel: { ...panel, words: 'down' } }),
+    one('panel', 'queued items in an empty inbox', {
+      panel: { ...panel, lines: [...panel.lines, '2 items are queued:'] },
+    }),
     one('caption', 'names a node that had nothing to do with it', {
       caption: {
         ...caption,
@@ -123,7 +126,7 @@ export function falsified(painted: Painted): readonly Falsified[] {
       twinNow: painted.twinNow.replace(/Leaders?: [^.]*/, `Leader: ${other.id}`),
     }),
     one('text twin', 'a message that is not on its way', {
-      twinMessages: [...painted.twinMessages, `Yes from ${other.id} to ${seated.id}`],
+      twinMessages: [...painted.twinMessages, `RequestVote from ${other.id} to ${seated.id}`],
     }),
     one('clock', 'an event too many', { event: 'event 1' }),
     one('text twin', 'a node missing', { twin: painted.twin.slice(1) }),

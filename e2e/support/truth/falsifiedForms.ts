@@ -30,7 +30,7 @@ export function falsifiedIds(painted: Painted): readonly Falsified[] {
       pills: [{ ...pill, text: pill.text.replace(NUMBER, another) }, ...others],
     }),
     one('stage', 'a message carries no id', {
-      pills: [{ ...pill, text: pill.text.replace(/ ?\d+/, '') }, ...others],
+      pills: [{ ...pill, text: pill.text.replace(/\(?\d+\)?/, '') }, ...others],
     }),
     one('stage', 'a node bears the id of another', {
       nodes: [{ ...node, plate: another(node.plate) }, ...rest],
@@ -42,7 +42,10 @@ export function falsifiedIds(painted: Painted): readonly Falsified[] {
       twin: [spoken.replace(/: [^,]*/, ': coordinator'), ...told],
     }),
     one('caption', 'an id that nobody has', {
-      caption: { ...caption, text: `${caption.text} Id 77 is better.` },
+      caption: { ...caption, text: `${caption.text} ID 77 is higher.` },
+    }),
+    one('caption', 'a message with an ID that no node has', {
+      caption: { ...caption, text: `${caption.text} It also sends ELECTION(77).` },
     }),
   ];
 }

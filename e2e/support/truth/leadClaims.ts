@@ -31,6 +31,8 @@ export type LeadClaim =
       readonly word: string;
       readonly ways: readonly string[];
       readonly is: boolean;
+      /** How many messages are drawn this way. A grant and a rejection share a name and may be side by side. */
+      readonly count: number;
     }
   | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: LinkLook }
   /** Some link is drawn as cut. */
@@ -138,10 +140,10 @@ export function leadDenied(claim: LeadClaim, scene: Scene): string | null {
         claim.is ? 'it does not' : 'it does',
       );
     case 'refusal': {
-      const same = flights.filter(({ words }) => words.includes(claim.word));
-      const isSo = same.some(
-        ({ way, refuses }) => claim.ways.includes(way) && refuses === claim.is,
+      const same = flights.filter(
+        ({ words, refuses }) => words.includes(claim.word) && refuses === claim.is,
       );
+      const isSo = same.length >= claim.count && same.some(({ way }) => claim.ways.includes(way));
       return unless(isSo, claim.is ? 'none such refuses' : 'it refuses');
     }
     case 'link': {

@@ -36,7 +36,8 @@ export function readLeading(painted: Painted): readonly Claim[] {
       const ways = waysOf(pill, nodes);
       const isClear = signed === (shape === 'refusal' || shape === 'grant');
       if (!isClear) return [{ by, on: 'unreadable', text: `${pill.text}: a ${shape}` }];
-      return [{ by, on: 'refusal', word: pill.text, ways, is: shape === 'refusal' }];
+      const count = outlines.filter((one) => one.text === pill.text && one.shape === shape).length;
+      return [{ by, on: 'refusal', word: pill.text, ways, is: shape === 'refusal', count }];
     }),
     ...linksOf(painted),
   ];
@@ -183,7 +184,8 @@ export function readLegend({ marks, playing }: Painted): readonly Claim[] {
   if (playing || marks.legend.length === 0) return [];
   const crowns = marks.legend.filter(({ look }) => /\bglyph-crown\b/.test(look));
   const are = crowns.map(({ look }) => crownOf(look.split(' ')));
-  const asks = marks.legend.some(({ words }) => /^(candidate|running an election)/.test(words));
+  // Read from the glyph, because "candidate" also labels a service's clients, whether or not an election is running.
+  const asks = marks.legend.some(({ look }) => /\bglyph-(hand|electing)\b/.test(look));
   const cut = marks.legend.some(({ words }) =>
     /^(network partition|link down|one-way link)/.test(words),
   );

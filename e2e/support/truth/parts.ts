@@ -10,7 +10,7 @@ const STANDS = new RegExp(
   [
     String.raw`^There is no (?:leader|master)\b|^No leader can be elected|^No side of the partition`,
     String.raw`^(?:All (?:\d+ )?(?:eligible )?(?:nodes|servers) are down|Only \d+ of \d+ (?:nodes|servers) |With .* (?:down|paused|unavailable), |A majority is \d)`,
-    String.raw`^${NODE} is the (?:initial )?leader(?: for \w+ \d+)?(?:\.$|, (?:and|but)| because| until its| for at most)`,
+    String.raw`^${NODE} is the (?:initial )?leader(?: for \w+ \d+)?(?:\.$|,? (?:and|but) | because| until its| for at most)`,
     String.raw`^${NODE} has been elected(?: for \w+ \d+)?(?:\.$| and is notifying| because)|^It is now notifying`,
     String.raw`^${NODE} believes it is (?:still )?the leader(?: for \w+ \d+)?(?:[,.]| but cannot)`,
     String.raw`^(?:Without a renewal|${NODE} is due to start it|It can reach only|Its requests (?:do not )?reach)`,
@@ -23,10 +23,13 @@ const STANDS = new RegExp(
     String.raw`^A (?:node|replica) (?:wins|becomes the) |^The winner is known|^A quorum must vote for the same|^The most recent log wins|^Votes are ranked by|^The outcome has not been decided|^The service decides which`,
     String.raw`^The membership is changing|^${NODE}'s log is \d+ entries behind|^Its log is missing an entry|^${NODE} is (?:a learner,|not a member of the)`,
     String.raw`^${NODE} has a stalled disk|^${NODE} has not noticed that its lease has expired and its key is gone`,
-    String.raw`^Requests are queuing|^Some API servers are still stopped|^${NODE} is the leader, but it is faulty\.|^It orders all API servers to stop|^When \w+ resumes, `,
+    String.raw`^Requests are queuing|^Some API servers are still stopped|^It orders all API servers to stop|^When \w+ resumes, `,
+    String.raw`^It will step down once the remaining|^Remove ${NODE} and add it again|^It is waiting for a write`,
+    String.raw`^A quorum requires|^Unlike Multi-Paxos|^A majority has accepted ${NODE}, but|^Ballot \d+ needs|^After a restart, `,
+    String.raw`^The ring is broken at|^${NODE} is down, and the other nodes do not retry|^There will be no leader until`,
     // Beside a cut: who leads, and what the others can do without it.
     String.raw`^A minority \(`,
-    String.raw`^${NODE} is the leader, but (?:the ring is|.* not know that\.)|^Until (?:that node restarts|it heals and)|^(?:Its|Their) election has stalled`,
+    String.raw`^Until (?:that node restarts|it heals and)|^(?:Its|Their) election has stalled`,
     String.raw`^The network is partitioned, but ${NODE} remains|^Although .* the decision is final`,
   ].join('|'),
 );

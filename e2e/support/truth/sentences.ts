@@ -27,51 +27,56 @@ const follows = (text: string): Sentence => [
 
 /** What a sentence claims of the instant just after the event it tells. */
 const SENTENCES: readonly Sentence[] = [
-  [pattern('^NODE(?:, [^,]+,)? crashes\\b'), ([, node = '']) => [{ on: 'up', node, is: false }]],
   [
-    pattern('^NODE (?:restarts|starts|is back|is up again)\\b'),
-    ([, node = '']) => [{ on: 'up', node, is: true }],
+    pattern('^NODE(?:, [^,]+,)? (?:crashes|loses power)\\b'),
+    ([, node = '']) => [{ on: 'up', node, is: false }],
   ],
+  [pattern('^NODE (?:restarts|starts)\\b'), ([, node = '']) => [{ on: 'up', node, is: true }]],
   [pattern('^NODE is paused'), ([, node = '']) => [{ on: 'paused', node, is: true }]],
   [pattern('^NODE resumes\\b'), ([, node = '']) => [{ on: 'paused', node, is: false }]],
-  leads('NODE is elected leader for term \\d+ with'),
-  leads('NODE already leads\\b'),
-  leads('NODE starts as the leader of term'),
+  leads('NODE is elected (?:Raft )?leader for term \\d+'),
+  leads('NODE (?:is already|starts as) the (?:Raft |ensemble )?leader\\b'),
   leads('NODE is already the coordinator'),
   leads('^NODE (?:receives|is forced|starts up|restarts|suspects).* declares itself coordinator'),
   leads('^NODE receives its own ID back'),
-  leads('NODE (?:restarts and )?becomes the leader\\b'),
-  leads('NODE leads(?: alone\\.|, and tells|\\. Nothing old|\\. It proposes)'),
-  leads('NODE (?:now (?:also )?)?believes (?:that )?it is (?:still )?the leader\\b'),
-  leads('accepted NODE(?: again)?: it holds the lease'),
-  leads('NODE (?:has the lock|has the lease), so it leads'),
-  leads('(?:have synchronized|lowest sequence number), so NODE becomes the leader'),
-  leads('NODE acquires the lease and becomes the leader'),
-  leads('NODE is master: a majority'),
-  follows('^NODE accepts NODE as (?:the|its) leader'),
-  follows('^NODE (?:already follows|takes) NODE(?: for its leader| in term)'),
-  follows('^NODE hears from (?:its leader|the leader,) NODE'),
-  follows('^NODE (?:recognizes|starts as a follower of) NODE (?:as the leader|in term)'),
-  follows('^NODE hears that NODE leads by ballot'),
-  follows('^NODE learns that NODE (?:has won|is the coordinator)\\b'),
+  leads('NODE (?:restarts and )?becomes the (?:ensemble )?leader\\b'),
+  leads('NODE acquires the (?:lease|lock) and becomes the leader'),
+  leads('NODE (?:now (?:also )?)?believes it is (?:still )?the leader\\b'),
+  leads('^NODE confirms that its session holds the lock, so it is the leader'),
+  leads('^NODE has acquired the lock, so it is the primary'),
+  leads('^NODE becomes the master because'),
+  leads('A majority has promised ballot \\d+, so NODE is the leader'),
+  leads('A majority has accepted NODE’s (?:proposal|extension)\\. By its own timer, it holds'),
+  follows('^NODE hears from the (?:Raft )?leader, NODE'),
+  follows('^NODE recognizes NODE as the (?:Raft )?leader'),
+  follows('^NODE starts as a follower of NODE'),
+  follows('^NODE receives a Heartbeat for ballot \\d+ and recognizes NODE as the leader'),
+  follows('^NODE learns that NODE (?:is the coordinator|holds the lease, so it follows)\\b'),
+  follows('^NODE learns that NODE is the (?:Raft )?leader of term'),
   follows('^NODE (?:accepts|is already following) NODE (?:as coordinator|when the run starts)'),
   follows('^NODE receives PONG from its coordinator, NODE'),
-  follows('^NODE serves, following NODE in epoch'),
-  [/^There is no (?:leader|master)\b/, () => [{ on: 'leaders', sure: [], maybe: [] }]],
+  follows('^NODE has caught up with NODE and follows it'),
+  follows('^NODE follows the ensemble leader, NODE'),
+  [/(?:^|\. )There is no (?:leader|master)\b/, () => [{ on: 'leaders', sure: [], maybe: [] }]],
   [/All nodes are down/, () => [{ on: 'live', count: 0 }]],
-  [/[Oo]nly (\d+) of \d+ nodes are up/, ([, count = '']) => [{ on: 'live', count: Number(count) }]],
+  [
+    /[Oo]nly (\d+) of \d+ nodes (?:is|are) up/,
+    ([, count = '']) => [{ on: 'live', count: Number(count) }],
+  ],
 ];
 
 /** Sentences about how things stand name nobody who has just done something. */
-const STANDING =
-  /^(All |Only \d|With |No (leader|side|live|events)|The scenario|Nothing|The action)/;
+const STANDING = /^(No (leader|events)|The action)/;
 
 /** Two leaders are told in place of an event that changed nothing: nobody has done that just now. */
 const RIVALS =
   /^(Split brain|\w+ (believes it )?is the leader( for \w+ \d+)?, (but|and) (\w+ (now|believes)|now so)|[^.]* (both|all) believe)/;
 
 /** The algorithms' own words for a try, and for what stands for a node. */
-const TRIES = /\b(term|ballot|epoch|round|generation|session|id) (\d+)\b(?![.:]\w)/gi;
+const TRIES = /\b(term|ballot|epoch|round|id) (\d+)\b(?![.:]\w)/gi;
+
+/** The ID or ballot in a message's name. A dropped message ("The … message") may carry one that no node remembers. */
+const CARRIED = /\b(ELECTION|ELECTED|PROBE|Prepare|Promise)\((\d+)\)(?! message)/g;
 
 export function readCaption({ caption, nodes }: Painted): readonly Claim[] {
   const by = 'caption';
@@ -85,7 +90,7 @@ export function readCaption({ caption, nodes }: Painted): readonly Claim[] {
   const named = nodes.map(({ id }) => id).filter((id) => new RegExp(`\\b${id}\\b`).test(event));
   const isStanding = STANDING.test(event) || RIVALS.test(text);
   if (named.length > 0 && !isStanding) claims.push({ by, on: 'actor', among: named });
-  for (const [, word = '', number] of text.matchAll(TRIES)) {
+  for (const [, word = '', number] of [...text.matchAll(TRIES), ...text.matchAll(CARRIED)]) {
     claims.push({ by, on: 'tries', word: word.toLowerCase(), are: [Number(number)] });
   }
   if (when !== '' && !/[\d,.]+ ms/.test(when)) claims.push({ by, on: 'unreadable', text: when });

@@ -24,7 +24,7 @@ export interface Standing {
   readonly crowns: ReadonlyMap<NodeId, Crown>;
   /** Whose role is that of a leader: in Consul one may read its own old name in the key and stand by. */
   readonly leading: ReadonlySet<NodeId>;
-  /** Who asks for the lead now, or has asked and waits for an answer. */
+  /** Who asks for the lead now, or has asked and waits for an answer. Includes a service's servers. */
   readonly asking: readonly NodeId[];
   /** `3/5`: believers in its reach, and how many it needs; for each that believes that it leads. */
   readonly backers: ReadonlyMap<NodeId, string>;
@@ -91,8 +91,9 @@ export function standingOf(
     leading: new Set(
       live.filter(({ role }) => face.roles[role]?.glyph === 'crown').map(({ id }) => id),
     ),
-    asking: live
-      .filter(({ role }) => ['hand', 'electing'].includes(face.roles[role]?.glyph ?? ''))
+    asking: world.ids
+      .map((id) => world.node(id))
+      .filter(({ up, role }) => up && ['hand', 'electing'].includes(face.roles[role]?.glyph ?? ''))
       .map(({ id }) => id),
     backers,
     ballots: ballotsOf(algorithm, world),

@@ -72,7 +72,9 @@ export function readPanel({ panel }: Painted): readonly Claim[] {
     { by, on: 'timers', node, count: timers },
   ];
   for (const { name, value } of rows) claims.push({ by, on: 'variable', node, name, is: value });
-  const inbox = lines.map((line) => /^(\d+) .*\bwaits?\b/.exec(line)?.[1]).find(Boolean);
+  const inbox = lines
+    .map((line) => /^(\d+) items? (?:is|are) queued:/.exec(line)?.[1])
+    .find(Boolean);
   claims.push({ by, on: 'inbox', node, count: Number(inbox ?? 0) });
   return claims;
 }

@@ -7,26 +7,32 @@ import type { Painted } from './painted';
 import type { Crown } from './standing';
 
 const NODE = String.raw`\b([a-z]+\d+)`;
+/** A caption joins two sentences in either order. */
+const SENTENCE_START = String.raw`(?<=^|\. )`;
 const SEATED: readonly Crown[] = ['leads', 'split'];
 
 type Told = readonly [RegExp, readonly Crown[]];
 
 const told = (text: string, ...crowns: readonly Crown[]): Told => [
-  new RegExp(text.replaceAll('NODE', NODE), 'g'),
+  new RegExp(SENTENCE_START + text.replaceAll('NODE', NODE), 'g'),
   crowns,
 ];
 
 const CROWNS: readonly Told[] = [
-  told('NODE is the leader(?: for \\w+ \\d+)?(?:, (?:and|but)| because| now that)', ...SEATED),
-  told('^NODE has been elected(?: for \\w+ \\d+)? (?:and is notifying|because)', 'elected'),
-  told('^NODE is elected leader for term \\d+ with', 'elected', 'leads'),
-  told('^NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)', 'claims'),
+  told(
+    'NODE is the leader(?: for \\w+ \\d+)?(?:\\.|,? (?:and|but) | because| now that)',
+    ...SEATED,
+  ),
+  told('NODE is the leader (?:until its lease|for at most)', ...SEATED),
+  told('NODE has been elected(?: for \\w+ \\d+)?(?:\\.| and is notifying| because)', 'elected'),
+  told('NODE is elected leader for term \\d+ with', 'elected', 'leads'),
+  told('NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)', 'claims'),
   told(
     'NODE believes it is still the leader(?: for \\w+ \\d+)?, but it (?:can reach|has lost its maj)',
     'claims',
   ),
-  told('^Split brain: NODE and [a-z]+\\d+ are both leaders', 'split'),
-  told('^Split brain: [a-z]+\\d+ and NODE are both leaders', 'split'),
+  told('Split brain: NODE and [a-z]+\\d+ are both leaders', 'split'),
+  told('Split brain: [a-z]+\\d+ and NODE are both leaders', 'split'),
 ];
 
 /** Claims of a sentence about the instant of which it is told. */
@@ -42,7 +48,7 @@ export function readTold({ caption }: Painted): readonly Claim[] {
     claims.push({ by, on: 'leaders', sure: [leader], maybe: [] });
     claims.push({ by, on: 'pretenders', sure: [], maybe: [] });
   }
-  if (/^There is no (?:leader|master)\b/.test(text)) {
+  if (/(?:^|\. )There is no (?:leader|master)\b/.test(text)) {
     claims.push({ by, on: 'leaders', sure: [], maybe: [] });
     claims.push({ by, on: 'pretenders', sure: [], maybe: [] });
   }
