@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { algorithm as raft } from '../src/algorithms/raft/index';
+import { loadAlgorithm } from '../src/algorithms/registry';
 import { versionsNow } from '../src/scenario/versions';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
@@ -169,7 +170,8 @@ for (const algorithm of ['raft', 'bully', 'ring']) {
       expect(link).toBe(await linkTo(scenario));
       const { traceHash, events } = await sim('run', String(link));
       expect(await sim('run', file)).toMatchObject({ traceHash, events });
-      expect(await sim('open', String(link))).toEqual(scenario);
+      const made = versionsNow((await loadAlgorithm(algorithm))!);
+      expect(await sim('open', String(link))).toEqual({ ...scenario, made });
 
       const conclave = new Conclave(page);
       const at = { event: Number(events), hash: String(traceHash) };
