@@ -37,7 +37,7 @@ function compared(fault: ComparedFault, atMs: number, runs: number): Promise<Com
 
 beforeAll(async () => {
   if (process.env['UPDATE_COMPARED'] !== '1') return;
-  const all = [];
+  const all: Comparison[] = [];
   for (const fault of FAULTS) all.push(await compared(fault, 1000, RUNS));
   const page = readFileSync(PAGE, 'utf8');
   writeFileSync(
