@@ -290,7 +290,7 @@ test.describe('a phone', () => {
       }
       const close = conclave.notices.getByRole('button', { name: 'Close' });
       if (await close.isVisible()) await close.tap();
-      const { faults } = await readGeometry(page, PHONE);
+      const { faults } = await readGeometry(page, { ...PHONE, caption: 15 });
       expect(faults.filter((fault) => !fault.startsWith('over'))).toEqual([]);
       const scrolls = await page.evaluate(
         () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
