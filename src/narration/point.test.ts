@@ -256,12 +256,12 @@ describe('what holds them to it can fail', () => {
       'n1 turns to n2',
     ];
     expect(wrong.filter((sentence) => lies(sentence, seen).length === 0)).toEqual([]);
-    // That somebody "takes the lead beside it" is wrong of another run.
+    // The claim that two leaders overlap is false only in another run.
     expect(wrong).toHaveLength(STATES.length + EVENTS.length - 1);
     const alone = await opened('bully/leader-crashes');
     const won = playToPoint(alone);
     alone.seekEvent(won + 1);
-    expect(lies('takes the lead beside it', seenAt(alone, won))).toHaveLength(1);
+    expect(lies('takes over before n5 has stepped down', seenAt(alone, won))).toHaveLength(1);
     expect(lies('n3 and n4 both lead, and n5 is dead', seen)).toEqual([]);
   });
 });
@@ -275,7 +275,7 @@ describe('once a person has had a hand in it', () => {
     const beat = beatsOf(session).all.find((one) => one.event <= event && event < one.until);
     expect(beat?.phrase.key).not.toBe(POINT);
     const said = say(beat!.phrase, plainly(session.algorithm.face.texts.en));
-    expect(said).toContain('turns n1 away');
+    expect(said).toContain('rejects the Charge from n1');
   });
 
   it('what is done after it makes it old news', async () => {

@@ -228,7 +228,7 @@ describe('a toy service', () => {
   it('writes on messages what they carry', () => {
     const flying = sceneAt(ASKED_US + 5000).messages.filter(({ from }) => from === 'n4');
     expect(flying).toHaveLength(3);
-    for (const mark of flying) expect(mark.text).toMatch(/40$/);
+    for (const mark of flying) expect(mark.text).toBe('ASK(40)');
   });
 
   it('has captions, by its own sentences and by the general ones', () => {

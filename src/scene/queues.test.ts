@@ -66,7 +66,7 @@ describe('messages that wait', () => {
   it('leave room between two in one queue for the point of the one behind', async () => {
     let pairs = 0;
     for (const [scenario, us] of [
-      [PAUSED, 470_000],
+      [PAUSED, 440_000],
       [{ ...PAUSED, algorithm: 'bully', initial: { leader: 'n5' } }, 900_000],
     ] as const) {
       const scene = await waitingAt(scenario, us, {});

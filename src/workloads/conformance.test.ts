@@ -144,7 +144,7 @@ describe.each(workloadKinds)('%s', (kind) => {
   });
 
   it('is refused by name and by value where it cannot be', async () => {
-    await expect(specOf('raft', `${kind}s`)).rejects.toThrow('There is no workload');
+    await expect(specOf('raft', `${kind}s`)).rejects.toThrow('Unknown workload');
     await expect(specOf('raft', kind, { workload: { kind, nothing: 1 } })).rejects.toThrow(
       'has no parameter',
     );
