@@ -183,9 +183,7 @@ function cardOf(page: Page): Locator {
 test('every fault of a message, by mouse', SLOW, async ({ page }) => {
   const conclave = await atRest(page);
   for (const [index, { button, says }] of MESSAGE_FAULTS.entries()) {
-    const word = conclave.stage
-      .getByText(/^(AppendEntries|AppendEntriesReply)$/)
-      .locator('visible=true');
+    const word = conclave.stage.getByText(/^(AppendEntries(Reply)?|AER?)$/).locator('visible=true');
     const pill = await word.nth(index % (await word.count())).boundingBox();
     if (pill === null) throw new Error('no message is drawn');
     await page.mouse.click(pill.x + pill.width / 2, pill.y + pill.height / 2);

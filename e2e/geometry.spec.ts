@@ -83,7 +83,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
     });
   }
   test(`what opens over the stage at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
-    const sizes = height < 480 ? LANDSCAPE : width < 600 ? UPRIGHT : DESK;
+    const sizes = height < 480 ? LANDSCAPE : width < 380 ? TINY : width < 600 ? UPRIGHT : DESK;
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new Conclave(page);
