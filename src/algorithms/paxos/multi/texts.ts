@@ -106,7 +106,7 @@ const beats = {
     '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   'say.ignoresLeader':
     '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
-  'say.hasAll': 'The HeartbeatReply from {{from}} shows that its ledger is up to date.',
+  'say.hasAll': '{{node}} learns from a HeartbeatReply that {{from}}’s ledger is up to date.',
   'say.makesUp':
     '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
   'say.oldAnswer':

@@ -189,7 +189,7 @@ const multi: readonly Claim[] = [
     holds: (court, whom, b = '') => from(court) === whom && carries(court, 'b', b),
   },
   {
-    words: rx(`^The HeartbeatReply from ${N} shows .* is up to date`),
+    words: rx(`learns from a HeartbeatReply that ${N}’s ledger is up to date`),
     holds: (court, whom) => from(court) === whom && sends(court) === 0,
   },
   {
