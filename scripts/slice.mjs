@@ -15,7 +15,7 @@ const { performAll, stage } = await import('./lib/stages.mjs');
 const { WORKLOADS, fuzzStage } = await import('./lib/swarm.mjs');
 
 /** What two cores get through for each minute asked for: seeds per algorithm, without and with a workload, and browser tests. */
-const PER_MINUTE = { seeds: 32, workloadSeeds: 2, browserTests: 8 };
+const PER_MINUTE = { seeds: 16, workloadSeeds: 1, browserTests: 2 };
 
 const minutes = Number(process.argv[2] ?? 3);
 if (!(minutes > 0)) {
