@@ -12,6 +12,8 @@ const OUTPUT = 'dist-cli/main.js';
 
 if (isStale(OUTPUT, COMMAND_SOURCES)) {
   console.error('Building the CLI because dist-cli/ is missing or out of date...');
+  // The bundle is kept and may be packed. Built under a test runner's NODE_ENV, it would crash in production.
+  process.env['NODE_ENV'] = 'production';
   try {
     const { bundle } = await import('./lib/bundle.mjs');
     await bundle('src/cli/main.ts', OUTPUT);
