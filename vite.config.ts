@@ -5,10 +5,12 @@
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import type { ViteUserConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/lib/browserTargets.mjs';
 import { headersFile, pagePolicy } from './scripts/lib/csp.mjs';
 import { embedPage } from './scripts/lib/embed.mjs';
 import { offlineWorker } from './scripts/lib/offline.mjs';
+import { oneFile } from './scripts/lib/oneFile.mjs';
 import { headersIn } from './scripts/lib/serve.mjs';
 import { treeshake } from './scripts/lib/treeshake.mjs';
 
@@ -84,7 +86,7 @@ const COMMON =
 const SMALL =
   /lucide-react|src\/ui\/(typed|unclear|newKey|trusted|chrome\/copying|lesson\/strongParts|panels\/checkGroups)\b/;
 
-export default defineConfig({
+const createSiteConfig = (): ViteUserConfig => ({
   base: './',
   // One page and nothing else: an unknown address is a 404, not the page again.
   appType: 'mpa',
@@ -121,7 +123,7 @@ export default defineConfig({
   },
   worker: { format: 'es' },
   test: {
-    include: ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.ts'],
+    include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
     environment: 'node',
     css: { include: [/\.css\?raw$/] },
     // Files share two threads and what these have loaded: a test puts back what it changes.
@@ -136,3 +138,20 @@ export default defineConfig({
     },
   },
 });
+
+/** `npm run build:file`: a single HTML file that works without a server. */
+const createSingleFileConfig = (): ViteUserConfig => ({
+  base: './',
+  define: { 'import.meta.env.CONCLAVE_ONE_FILE': 'true' },
+  plugins: [react(), oneFile('conclave.html', { treeshake, output: { codeSplitting: false } })],
+  build: {
+    target: BROWSER_TARGETS,
+    outDir: 'dist-file',
+    reportCompressedSize: false,
+    chunkSizeWarningLimit: 10_000,
+  },
+});
+
+export default defineConfig(({ mode }) =>
+  mode === 'file' ? createSingleFileConfig() : createSiteConfig(),
+);

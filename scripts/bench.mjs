@@ -1,5 +1,5 @@
 /**
- * `npm run bench`: the figures of the engine in plain Node (src/bench), then those of the page in a
+ * `npm run bench`: the figures of the engine in plain Node (bench), then those of the page in a
  * browser (e2e/bench), one after the other. Arguments choose by name; `--page` measures the page alone.
  */
 import './lib/node-version.mjs';
@@ -22,7 +22,7 @@ async function commit() {
 
 async function inNode() {
   const { bundle } = await import('./lib/bundle.mjs');
-  await bundle('src/bench/main.ts', 'dist-bench/main.js');
+  await bundle('bench/main.ts', 'dist-bench/main.js');
   const file = join(ROOT, 'dist-bench/main.js');
   const env = { BENCH_COMMIT: await commit() };
   return (await node(['--expose-gc', file, ...wanted], { env, show: true })).code;
@@ -35,7 +35,7 @@ async function inBrowser() {
   }
   const { playwright } = await import('./lib/playwright.mjs');
   rmSync(FIGURES, { force: true });
-  const { code } = await playwright('playwright.bench.config.ts', wanted, { show: true });
+  const { code } = await playwright('bench', wanted, { show: true });
   tellFigures();
   return code;
 }

@@ -98,7 +98,6 @@ const otherCases: Case[] = [
   ['engine/clock.ts', `import { a } from 'node:fs';`, 'node-only-in-command'],
   ['ui/dev.ts', `import { a } from 'vitest';`, 'no-dev-package-in-product'],
   ['session/test.ts', from('session/x.ts', 'engine/testing/driver'), 'no-test-in-product'],
-  ['bench/test.ts', from('bench/x.ts', 'ui/a'), 'table-bench'],
   ['ui/root.ts', from('ui/x.ts', 'main'), 'root-is-alone'],
   ['ui/nowhere.ts', `import { a } from './missing';`, 'no-unresolved'],
   ['lib/one.ts', `import { a } from './two';`, 'no-circular'],
@@ -146,7 +145,7 @@ function judge(cases: readonly Case[]): Map<string, string[]> {
     process.execPath,
     [
       tool('dependency-cruiser/bin/dependency-cruise.mjs'),
-      ...['--config', '.dependency-cruiser.cjs', '--output-type', 'json', 'src'],
+      ...['--config', 'config/dependency-cruiser.cjs', '--output-type', 'json', 'src'],
     ],
     { cwd: folder, encoding: 'utf8', maxBuffer: 1e8 },
   );
@@ -167,7 +166,7 @@ describe('the borders between the rooms', () => {
   let found: Map<string, string[]>;
 
   beforeAll(() => {
-    for (const file of ['.dependency-cruiser.cjs', 'tsconfig.json', 'package.json']) {
+    for (const file of ['config/dependency-cruiser.cjs', 'tsconfig.json', 'package.json']) {
       cpSync(join(ROOT, file), join(folder, file));
     }
     symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));

@@ -2,4 +2,4 @@
 import './lib/node-version.mjs';
 
 const { playwrightScript } = await import('./lib/playwright.mjs');
-await playwrightScript('playwright.config.ts');
+await playwrightScript(process.env['E2E_DEEP'] ?? 'quick');

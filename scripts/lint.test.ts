@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT, tool } from './lib/project.mjs';
 
@@ -16,7 +16,7 @@ const broken = new Map<string, Set<string>>();
 
 /** Puts a snippet into a room, or into a file of that name: `#` makes it one of its own. */
 function place(where: string, code: string): string {
-  const path = `src/${where.includes('.') ? where : `${where}/#.ts`}`;
+  const path = posix.join('src', /\.\w+$/.test(where) ? where : `${where}/#.ts`);
   const own = path.replace('#', `snippet${snippets.size}`);
   snippets.set(own, `${code}\n`);
   return own;
@@ -28,7 +28,7 @@ const SYNTAX = 'conclave(no-restricted-syntax)';
 const GLOBALS = 'eslint(no-restricted-globals)';
 const DECIDING = 'lib engine algorithms/raft workloads properties scenario session lab'.split(' ');
 const DRAWING = ['narration', 'scene', 'lessons'];
-const EVERY_ROOM = [...DECIDING, ...DRAWING, 'render', 'stores', 'ui/stage', 'cli', 'bench'];
+const EVERY_ROOM = [...DECIDING, ...DRAWING, 'render', 'stores', 'ui/stage', 'cli', '../bench'];
 
 /** [what, the snippet, the rule it breaks] */
 type Case = readonly [what: string, code: string, rule: string];
@@ -107,7 +107,11 @@ const folder = mkdtempSync(join(tmpdir(), 'lint-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 beforeAll(() => {
-  for (const file of ['oxlint.config.js', 'scripts/lib/restrictedSyntax.mjs', 'tsconfig.json']) {
+  for (const file of [
+    'config/oxlint.config.js',
+    'scripts/lib/restrictedSyntax.mjs',
+    'tsconfig.json',
+  ]) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     cpSync(join(ROOT, file), join(folder, file));
   }
@@ -118,7 +122,15 @@ beforeAll(() => {
   }
   const { stdout, stderr } = spawnSync(
     process.execPath,
-    [tool('oxlint/bin/oxlint'), '-c', 'oxlint.config.js', '--format', 'json', 'src'],
+    [
+      tool('oxlint/bin/oxlint'),
+      '-c',
+      'config/oxlint.config.js',
+      '--format',
+      'json',
+      'src',
+      'bench',
+    ],
     { cwd: folder, encoding: 'utf8', maxBuffer: 1e8 },
   );
   if (!stdout.startsWith('{')) throw new Error(stderr || stdout);

@@ -118,7 +118,7 @@ describe('the page as one file', () => {
 });
 
 describe('a run in a frame', () => {
-  const html = readFileSync('embed.html', 'utf8');
+  const html = readFileSync('src/embed.html', 'utf8');
 
   it('is one page that loads nothing, under a policy that allows nothing else', () => {
     const page = embedOfParts(html, { script: 'a("</script>")', style: 'p{}' });

@@ -162,7 +162,7 @@ try {
   });
   console.log('The package: command, engine and page work in an empty folder.');
   mkdirSync(join(folder, 'file'));
-  const file = ['build', '--config', 'vite.file.config.ts', '--outDir', join(folder, 'file')];
+  const file = ['build', '--mode', 'file', '--outDir', join(folder, 'file')];
   await must(process.execPath, [tool('vite/bin/vite.js'), ...file], ROOT);
   assert.deepEqual(readdirSync(join(folder, 'file')), ['conclave.html']);
   await usePage(browser, pathToFileURL(join(folder, 'file/conclave.html')).href);

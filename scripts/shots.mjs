@@ -8,10 +8,10 @@ const { playwright } = await import('./lib/playwright.mjs');
 
 const args = process.argv.slice(2);
 const wanted = args.filter((arg) => arg !== '--readme');
-const env = wanted.length < args.length ? { SHOTS_README: '1' } : {};
+const mode = args.includes('--readme') ? 'readme' : 'shots';
 
 try {
-  const { code } = await playwright('playwright.shots.config.ts', wanted, { show: true, env });
+  const { code } = await playwright(mode, wanted, { show: true });
   process.exitCode = code;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

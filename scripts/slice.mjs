@@ -40,9 +40,7 @@ const runLongUnitTests = () =>
 async function runBrowserSample() {
   const report = join(ROOT, 'test-results/page-left.json');
   rmSync(report, { force: true });
-  const listing = await playwright('playwright.config.ts', ['--list'], {
-    env: { E2E_DEEP: 'left' },
-  });
+  const listing = await playwright('left', ['--list']);
   const tests = testsIn(report);
   if (listing.code !== 0 || tests === null) return { ...listing, code: listing.code || 1 };
   const hash = (/** @type {string} */ title) => createHash('sha256').update(title).digest('hex');

@@ -20,13 +20,13 @@ const UNIT_RESULTS = join(ROOT, 'test-results/unit.json');
 const checks = [
   [
     stage('format', tool('oxfmt/bin/oxfmt'), '--check'),
-    stage('lint', tool('oxlint/bin/oxlint'), '-c', 'oxlint.config.js'),
+    stage('lint', tool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
   ],
   [
     stage(
       'borders',
       tool('dependency-cruiser/bin/dependency-cruise.mjs'),
-      ...['--config', '.dependency-cruiser.cjs', 'src'],
+      ...['--config', 'config/dependency-cruiser.cjs', 'src'],
     ),
     stage('types', join(ROOT, 'scripts/types.mjs')),
   ],

@@ -21,7 +21,7 @@ function filesBelow(folder: string): string[] {
 }
 
 const FILES = filesBelow(ROOT);
-const CODE = FILES.filter((file) => /^(src|e2e|scripts)\/.*\.(ts|tsx|mjs)$/.test(file));
+const CODE = FILES.filter((file) => /^(src|bench|e2e|scripts)\/.*\.(ts|tsx|mjs)$/.test(file));
 const TEXT = FILES.filter((file) => !/\.(png|woff2?|gif|webm|ico)$/.test(file));
 const IS_TEST = /\.test\.tsx?$|\/testing\//;
 
@@ -55,18 +55,20 @@ describe('files', () => {
 
   it('stand in a room of the table', () => {
     const rooms =
-      'lib|engine|algorithms|workloads|properties|scenario|session|lab|narration|scene|render|export|lessons|stores|ui|cli|bench';
-    const known = new RegExp(`^src/((${rooms})/|main\\.tsx$|[\\w-]+\\.(css|d\\.ts|test\\.ts)$)`);
+      'lib|engine|algorithms|workloads|properties|scenario|session|lab|narration|scene|render|export|lessons|stores|ui|cli';
+    const known = new RegExp(
+      `^src/((${rooms})/|main\\.tsx$|[\\w-]+\\.(css|html|d\\.ts|test\\.ts)$)`,
+    );
     expect(FILES.filter((file) => file.startsWith('src/') && !known.test(file))).toEqual([]);
   });
 
   it('are used: what ships is reached from an entry', () => {
     // Checks with a folder of their own: the comparison of engines, the mutants, faults and oracles.
     const isEntry = (file: string) =>
-      /^src\/(main\.tsx|ui\/embed\/main\.tsx|cli\/(main|installed)\.ts|bench\/.*|.*\.d\.ts|.*worker\.ts)$/.test(
+      /^src\/(main\.tsx|ui\/embed\/main\.tsx|cli\/(main|installed)\.ts|.*\.d\.ts|.*worker\.ts)$/.test(
         file,
       ) ||
-      /^(e2e\/engines\/.*\.ts|src\/lab\/(mutants\/(mutants|workloads)|faultTable\/faultTable|oracles\/oracles)\.test\.ts)$/.test(
+      /^(bench\/.*|e2e\/engines\/.*\.ts|src\/lab\/(mutants\/(mutants|workloads)|faultTable\/faultTable|oracles\/oracles)\.test\.ts)$/.test(
         file,
       );
     const reached = new Set(CODE.filter(isEntry));

@@ -33,7 +33,7 @@ export async function declare(entry, output) {
   const all = join(ROOT, 'node_modules/.cache/declarations');
   rmSync(all, { recursive: true, force: true });
   const { code, output: said } = await node([
-    ...[tool('typescript-native/bin/tsc'), '-p', 'tsconfig.package.json', '--outDir', all],
+    ...[tool('typescript-native/bin/tsc'), '-p', 'config/tsconfig.package.json', '--outDir', all],
   ]);
   if (code !== 0) throw new Error(said.trim());
   rmSync(join(ROOT, output), { recursive: true, force: true });

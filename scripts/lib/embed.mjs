@@ -12,6 +12,7 @@ import { ROOT } from './project.mjs';
 import { treeshake } from './treeshake.mjs';
 
 const NAME = 'embed.html';
+const TEMPLATE = 'src/embed.html';
 const SOURCE = 'src/ui/embed/main.tsx';
 
 /**
@@ -44,7 +45,7 @@ export function embedOfParts(html, { script, style }) {
   const changes = [
     ['<meta charset="utf-8" />', `<meta charset="utf-8" />\n    ${policy}`],
     ['</head>', `<style>${style}</style>\n  </head>`],
-    [`<script type="module" src="./${SOURCE}"></script>`, `<script>${code}</script>`],
+    [`<script type="module" src="/${SOURCE}"></script>`, `<script>${code}</script>`],
   ];
   return changes.reduce((text, [place, what]) => {
     if (!text.includes(place)) throw new Error(`${NAME} has no ${place}`);
@@ -80,7 +81,7 @@ async function makePage() {
   if (output.length !== 2 || script?.type !== 'chunk' || style?.type !== 'asset') {
     throw new Error(`${NAME} would need a file beside it: ${output.map((one) => one.fileName)}`);
   }
-  return embedOfParts(readFileSync(join(ROOT, NAME), 'utf8'), {
+  return embedOfParts(readFileSync(join(ROOT, TEMPLATE), 'utf8'), {
     script: script.code,
     style: String(style.source),
   });
@@ -95,8 +96,14 @@ export function embedPage() {
   let page;
   return {
     name: 'conclave:embed',
-    apply: 'build',
+    configureServer({ middlewares }) {
+      middlewares.use((request, _, next) => {
+        if (request.url?.split('?')[0] === `/${NAME}`) request.url = `/${TEMPLATE}`;
+        next();
+      });
+    },
     buildStart() {
+      if (this.environment.mode !== 'build') return;
       page = makePage();
       // Whoever waits for it below is told.
       page.catch(() => {});

@@ -6,18 +6,18 @@ import { ROOT, buildIfStale, freePort, node, tool } from './project.mjs';
 
 /**
  * Gets a browser, builds the page if it is stale, and runs the tests of one configuration.
- * @param {string} config the file of the configuration, in the root
+ * @param {string} mode a mode of config/playwright.config.ts
  * @param {string[]} args passed on to Playwright
  * @param {import('./project.mjs').RunOptions} [options]
  */
-export async function playwright(config, args, options = {}) {
+export async function playwright(mode, args, options = {}) {
   const browser = await ensureBrowser();
   await buildIfStale();
   // A port of its own for each run, so that two runs at a time do not meet.
   const port = String(process.env['E2E_PORT'] ?? (await freePort()));
-  return node([tool('playwright/cli.js'), 'test', '-c', config, ...args], {
+  return node([tool('playwright/cli.js'), 'test', '-c', 'config/playwright.config.ts', ...args], {
     ...options,
-    env: { ...options.env, E2E_PORT: port, E2E_CHROMIUM: browser },
+    env: { ...options.env, E2E_DEEP: mode, E2E_PORT: port, E2E_CHROMIUM: browser },
   });
 }
 
@@ -30,7 +30,7 @@ export async function playwright(config, args, options = {}) {
 export async function runBrowserTests(set, args = []) {
   const report = join(ROOT, `test-results/page-${set}.json`);
   rmSync(report, { force: true });
-  const result = await playwright('playwright.config.ts', args, { env: { E2E_DEEP: set } });
+  const result = await playwright(set, args);
   const tests = testsIn(report);
   if (tests === null) return { ...result, code: result.code || 1 };
   const select = (/** @type {string[]} */ ...statuses) =>
@@ -51,11 +51,11 @@ export async function runBrowserTests(set, args = []) {
 
 /**
  * The whole of a script that only runs one configuration and shows what it says.
- * @param {string} config
+ * @param {string} mode
  */
-export async function playwrightScript(config) {
+export async function playwrightScript(mode) {
   try {
-    const { code } = await playwright(config, process.argv.slice(2), { show: true });
+    const { code } = await playwright(mode, process.argv.slice(2), { show: true });
     process.exitCode = code;
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);

@@ -15,7 +15,6 @@ const SOURCES = [
   'src',
   'public',
   'index.html',
-  'embed.html',
   'vite.config.ts',
   'scripts/lib/browserTargets.mjs',
   'scripts/lib/csp.mjs',

@@ -3,13 +3,13 @@
  * plays them - at Auto, at 1:10 and in real time. Drawing is not in here (`e2e/bench`). The rest of a
  * frame belongs to the picture, so simulating may take a twentieth of it.
  */
-import { algorithm as raft } from '../algorithms/raft/index';
-import { cruise } from '../narration/cruise';
-import type { Cruise } from '../narration/cruise';
-import { loadProperties } from '../properties/registry';
-import type { Scenario } from '../scenario/types';
-import { createSession } from '../session/createSession';
-import type { Session } from '../session/types';
+import { algorithm as raft } from '../src/algorithms/raft/index';
+import { cruise } from '../src/narration/cruise';
+import type { Cruise } from '../src/narration/cruise';
+import { loadProperties } from '../src/properties/registry';
+import type { Scenario } from '../src/scenario/types';
+import { createSession } from '../src/session/createSession';
+import type { Session } from '../src/session/types';
 import type { Bench, BenchResult } from './types';
 
 const FRAME_MS = 1000 / 60;

@@ -2,10 +2,10 @@
  * Scrubbing: how long the player takes to stand at any instant of sixty simulated seconds, in either
  * direction. A person drags the playhead, so what counts is the slow seek, not the mean one.
  */
-import { algorithm as raft } from '../algorithms/raft/index';
-import { Stream } from '../lib/random';
-import { loadProperties } from '../properties/registry';
-import { createSession } from '../session/createSession';
+import { algorithm as raft } from '../src/algorithms/raft/index';
+import { Stream } from '../src/lib/random';
+import { loadProperties } from '../src/properties/registry';
+import { createSession } from '../src/session/createSession';
 import { secondsOf } from './measure';
 import type { Bench, BenchResult } from './types';
 

@@ -3,6 +3,8 @@
  * a run, no markup from strings, no default exports, no visible string outside the catalogue.
  * `scripts/lint.test.ts` proves that each rule bites.
  */
+import { sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'oxlint';
 
 /** Rooms that decide a run: equal bits in every engine. */
@@ -157,13 +159,26 @@ const BEYOND = [
 
 const syntax = (...lists) => ({ 'conclave/no-restricted-syntax': ['error', ...lists.flat()] });
 
+/** The repository root, with glob metacharacters escaped. */
+const ROOT_GLOB = fileURLToPath(new URL('..', import.meta.url))
+  .replaceAll(sep, '/')
+  .replaceAll(/[*?[\]{}!]/g, '\\$&');
+
+/**
+ * Oxlint matches files outside this folder by their absolute path. This lets the overrides below use paths relative to
+ * the repository root.
+ */
+function anchorAtRoot({ files, excludeFiles = [], ...override }) {
+  const anchor = (glob) => (glob.startsWith('**/') ? glob : ROOT_GLOB + glob);
+  return { ...override, files: files.map(anchor), excludeFiles: excludeFiles.map(anchor) };
+}
+
 export default defineConfig({
   plugins: ['typescript', 'react'],
-  jsPlugins: ['./scripts/lib/restrictedSyntax.mjs'],
+  jsPlugins: ['../scripts/lib/restrictedSyntax.mjs'],
   categories: { correctness: 'error' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   env: { builtin: true },
-  ignorePatterns: ['dist*', 'coverage', 'playwright-report', 'test-results', 'shots', '**/*.cjs'],
   rules: {
     ...Object.fromEntries(RECOMMENDED.map((rule) => [rule, 'error'])),
     ...Object.fromEntries(BEYOND.map((rule) => [rule, 'off'])),
@@ -208,8 +223,11 @@ export default defineConfig({
         ...syntax(EVERYWHERE, NO_CHANCE, CATALOGUE),
       },
     },
-    { files: filesOf(['render', 'stores', 'cli', 'bench']), rules: syntax(EVERYWHERE, NO_CHANCE) },
-    { files: ['src/cli/**', 'src/bench/**'], rules: { 'no-console': 'off' } },
+    {
+      files: [...filesOf(['render', 'stores', 'cli']), 'bench/**'],
+      rules: syntax(EVERYWHERE, NO_CHANCE),
+    },
+    { files: ['src/cli/**'], rules: { 'no-console': 'off' } },
     {
       files: filesOf(['narration', 'scene', 'lessons']),
       excludeFiles: TESTS,
@@ -247,14 +265,14 @@ export default defineConfig({
     },
     {
       // Nothing checks the types of these, so a name that does not exist must be found here.
-      files: ['*.js'],
+      files: ['**/*.{js,cjs}'],
       env: { node: true },
       rules: { 'no-undef': 'error' },
     },
     {
       // What a tool reads must be a default export.
-      files: ['*.config.{ts,js}', 'src/lib/alea.d.ts', 'scripts/lib/restrictedSyntax.mjs'],
+      files: ['**/*.config.{ts,js}', 'src/lib/alea.d.ts', 'scripts/lib/restrictedSyntax.mjs'],
       rules: { ...syntax(NO_MARKUP), 'typescript/consistent-type-imports': 'off' },
     },
-  ],
+  ].map(anchorAtRoot),
 });

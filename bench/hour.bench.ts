@@ -2,13 +2,13 @@
  * One simulated hour of five nodes, about a million events: what it holds of memory after 1, 10 and 60
  * minutes, how long it takes to compute, to seek in and to tell as beats. Needs `--expose-gc`.
  */
-import { algorithm as raft } from '../algorithms/raft/index';
-import { Stream } from '../lib/random';
-import { beatsOf } from '../narration/beats';
-import { loadProperties } from '../properties/registry';
-import type { Scenario } from '../scenario/types';
-import { createSession } from '../session/createSession';
-import type { Session } from '../session/types';
+import { algorithm as raft } from '../src/algorithms/raft/index';
+import { Stream } from '../src/lib/random';
+import { beatsOf } from '../src/narration/beats';
+import { loadProperties } from '../src/properties/registry';
+import type { Scenario } from '../src/scenario/types';
+import { createSession } from '../src/session/createSession';
+import type { Session } from '../src/session/types';
 import { secondsOf } from './measure';
 import type { Bench, BenchResult } from './types';
 

@@ -4,8 +4,8 @@
  */
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { inlineMore } from '../cli/compiler';
-import { isWorker, serve } from '../cli/worker';
+import { inlineMore } from '../src/cli/compiler';
+import { isWorker, serve } from '../src/cli/worker';
 import { report } from './report';
 import type { Bench, BenchResult } from './types';
 

@@ -3,12 +3,12 @@
  * Raft, against the yardstick doing the same ten thousand trials, and with two workers against one.
  */
 import { availableParallelism } from 'node:os';
-import { algorithm as raft } from '../algorithms/raft/index';
-import { runJobs, startWorker } from '../cli/pool';
-import { runBatch } from '../lab/batch';
-import type { BatchResult } from '../lab/batch';
-import { runLab } from '../lab/lab';
-import type { Scenario } from '../scenario/types';
+import { algorithm as raft } from '../src/algorithms/raft/index';
+import { runJobs, startWorker } from '../src/cli/pool';
+import { runBatch } from '../src/lab/batch';
+import type { BatchResult } from '../src/lab/batch';
+import { runLab } from '../src/lab/lab';
+import type { Scenario } from '../src/scenario/types';
 import { secondsOf } from './measure';
 import type { Bench, BenchResult } from './types';
 import { runYardstickTrial } from './yardstick';

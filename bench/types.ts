@@ -25,7 +25,7 @@ export interface BenchResult {
   };
 }
 
-/** A file `src/bench/*.bench.ts` exports one of these as `bench`. */
+/** A file `bench/*.bench.ts` exports one of these as `bench`. */
 export interface Bench {
   readonly name: string;
   /** May take seconds. Asserts that what it measured did its work. */

@@ -91,15 +91,6 @@ const TABLE = {
     ],
     packages: ['commander', 'uqr'],
   },
-  // The benchmarks set up runs as tests do: any room that has no page.
-  bench: {
-    ours: [
-      SHARED_TYPES,
-      ...rooms('lib', 'engine', 'algorithms', 'workloads', 'properties', 'scenario', 'session'),
-      ...rooms('lab', 'narration', 'scene', 'cli'),
-    ],
-    packages: [],
-  },
 };
 
 /** Tests of these rooms set up whole runs, so they may reach every room without a page. */
@@ -210,7 +201,7 @@ module.exports = {
       name: 'no-test-in-product',
       comment: 'What ships imports no test and no test helper.',
       severity: 'error',
-      from: { path: '^src/', pathNot: [TESTS, room('bench')] },
+      from: { path: '^src/', pathNot: TESTS },
       to: { path: TESTS },
     },
     {
@@ -224,7 +215,7 @@ module.exports = {
       name: 'node-only-in-command',
       comment: 'Only the headless command, the benchmarks and tests may use Node.',
       severity: 'error',
-      from: { path: '^src/', pathNot: [TESTS, room('cli'), room('bench'), '^src/tidy'] },
+      from: { path: '^src/', pathNot: [TESTS, room('cli'), '^src/tidy'] },
       to: { dependencyTypes: ['core'] },
     },
     {

@@ -1,9 +1,9 @@
 /** The kernel's speed as a share of the yardstick, and what an event costs as the cluster grows. */
-import { algorithm as raft } from '../algorithms/raft/index';
-import { Kernel } from '../engine/kernel';
-import type { RunSpec } from '../engine/spec';
-import { specOf } from '../engine/testing/driver';
-import { Trace } from '../engine/trace';
+import { algorithm as raft } from '../src/algorithms/raft/index';
+import { Kernel } from '../src/engine/kernel';
+import type { RunSpec } from '../src/engine/spec';
+import { specOf } from '../src/engine/testing/driver';
+import { Trace } from '../src/engine/trace';
 import { bestRate } from './measure';
 import type { Bench, BenchResult } from './types';
 
