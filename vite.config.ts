@@ -82,10 +82,6 @@ function preloadFonts(): Plugin {
 const COMMON =
   /src\/(lib\/(list|orNull)|algorithms\/shared\/(guards|presetTable|quorum|ruleTable)|properties\/(engine|history))\b/;
 
-/** What several parts that load later have in common, each too small for a file of its own. */
-const SMALL =
-  /lucide-react|src\/ui\/(typed|unclear|newKey|trusted|chrome\/copying|lesson\/strongParts|panels\/checkGroups)\b/;
-
 const createSiteConfig = (): ViteUserConfig => ({
   base: './',
   // One page and nothing else: an unknown address is a 404, not the page again.
@@ -115,7 +111,7 @@ const createSiteConfig = (): ViteUserConfig => ({
           groups: [
             { name: 'first', tags: ['$initial'] },
             { name: 'common', test: COMMON },
-            { name: 'small', test: SMALL },
+            { name: 'icons', test: /lucide-react/ },
           ],
         },
       },

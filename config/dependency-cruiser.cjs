@@ -12,8 +12,6 @@ const INSIDE = '^src/engine/inside\\.ts$';
 /** Why a command did nothing, in words. */
 const MISSED = '^src/engine/missed\\.ts$';
 const WORKLOAD_TYPES = '^src/workloads/[^/]+/types\\.ts$';
-/** What the page is written in: its texts, and how it writes numbers. */
-const PAGE_WORDS = '^src/ui/(i18n/en/.*|format|timeline/axis)\\.ts$';
 const ALGORITHM_TYPES = '^src/algorithms/[^/]+/types\\.ts$';
 
 /** Tests, and the helpers in `testing/` that only tests use. */
@@ -61,8 +59,16 @@ const TABLE = {
   narration: { ours: [SHARED_TYPES, SESSION_TYPES, MISSED, ...rooms('lib')], packages: [] },
   scene: { ours: [SHARED_TYPES, SESSION_TYPES, ...rooms('narration', 'lib')], packages: ['d3'] },
   render: { ours: [SHARED_TYPES, ...rooms('scene', 'lib')], packages: ['react'] },
+  i18n: {
+    ours: [SHARED_TYPES, ...rooms('session', 'narration')],
+    packages: ['i18next', 'react-i18next'],
+  },
+  styles: { ours: [], packages: [] },
   export: {
-    ours: [SHARED_TYPES, PAGE_WORDS, ...rooms('session', 'narration', 'scene', 'render', 'lib')],
+    ours: [
+      SHARED_TYPES,
+      ...rooms('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
+    ],
     packages: [
       ...['react', 'i18next', '@fontsource-variable', 'stylis', 'css-select', 'css-what'],
       ...['domhandler', 'domutils', 'dom-serializer'],
@@ -72,13 +78,12 @@ const TABLE = {
     ours: [SHARED_TYPES, REGISTRY, ...rooms('scenario', 'session', 'properties', 'lib')],
     packages: ['d3', 'htmlparser2'],
   },
-  stores: { ours: [SHARED_TYPES, ...rooms('session', 'scenario')], packages: ['zustand'] },
   ui: {
     ours: [
       SHARED_TYPES,
       REGISTRY,
       ...rooms('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
-      ...rooms('scene', 'render', 'export', 'lessons', 'stores'),
+      ...rooms('scene', 'render', 'export', 'lessons', 'i18n', 'styles'),
     ],
     packages: null,
   },
@@ -164,11 +169,56 @@ const algorithmRules = [
   },
 ];
 
+/** The layers of `src/ui`, lowest first, each with the layers that it may import. */
+const UI_LAYERS = {
+  lib: [],
+  components: ['lib'],
+  state: ['lib'],
+  features: ['lib', 'components', 'state'],
+  app: ['lib', 'components', 'state', 'features'],
+};
+
+const uiLayer = (name) => `^src/ui/${name}/`;
+
+const uiRules = [
+  ...Object.entries(UI_LAYERS).map(([name, allowed]) => ({
+    name: `ui-layer-${name}`,
+    comment: `Within ui, ${name} may import: ${[name, ...allowed].join(', ')}.`,
+    severity: 'error',
+    from: { path: uiLayer(name) },
+    to: { path: '^src/ui/', pathNot: [name, ...allowed].map(uiLayer) },
+  })),
+  {
+    name: 'ui-no-folder-cycle',
+    comment: 'Folders in ui form no cycle. Type imports, dynamic imports and tests count.',
+    severity: 'error',
+    scope: 'folder',
+    from: { path: '^src/ui/' },
+    to: { circular: true },
+  },
+  {
+    name: 'ui-no-subfolder-import',
+    comment:
+      'A file does not import from a subfolder of its own folder. The cycle rule cannot see such imports.',
+    severity: 'error',
+    from: { path: '^(src/ui/.+)/[^/]+$' },
+    to: { path: '^$1/[^/]+/' },
+  },
+  {
+    name: 'ui-stores-without-react',
+    comment: 'Stores hold plain data and do not depend on React.',
+    severity: 'error',
+    from: { path: uiLayer('state/stores'), pathNot: TESTS },
+    to: { path: 'node_modules/', pathNot: 'node_modules/zustand/' },
+  },
+];
+
 module.exports = {
   forbidden: [
     ...tableRules,
     ...algorithmRules,
     ...packageRules,
+    ...uiRules,
     {
       name: 'shared-types-are-types',
       comment: 'protocol.ts and scenario/types.ts hold types only: `import type`.',
@@ -249,7 +299,6 @@ module.exports = {
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
     doNotFollow: { path: 'node_modules' },
-    exclude: { path: '\\.css$' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],
       conditionNames: ['import', 'require', 'node', 'default', 'types'],

@@ -224,7 +224,7 @@ export default defineConfig({
       },
     },
     {
-      files: [...filesOf(['render', 'stores', 'cli']), 'bench/**'],
+      files: [...filesOf(['render', 'i18n', 'cli']), 'bench/**'],
       rules: syntax(EVERYWHERE, NO_CHANCE),
     },
     { files: ['src/cli/**'], rules: { 'no-console': 'off' } },

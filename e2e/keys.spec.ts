@@ -3,9 +3,9 @@
  * here fails the first test. Keys of the timeline act while the timeline has the focus.
  */
 import type { Page } from 'playwright/test';
-import { pageActs } from '../src/ui/acts/pageActs';
-import { shortcutOf } from '../src/ui/keys';
-import { TIMELINE_KEYS } from '../src/ui/timeline/keys';
+import { pageActs } from '../src/ui/state/actions/pageActs';
+import { shortcutOf } from '../src/ui/lib/keys';
+import { TIMELINE_KEYS } from '../src/ui/features/timeline/keys';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
 import { expect, test } from './support/test';

@@ -46,14 +46,14 @@ const TABLE: readonly (readonly [room: string, allowed: string, forbidden: strin
   ['render', 'scene/a lib/a =react', 'narration/a session/a ui/a =d3'],
   [
     'export',
-    'session/a narration/a scene/a render/a lib/a ui/format =i18next',
+    'session/a narration/a scene/a render/a lib/a i18n/a =i18next',
     'scenario/a engine/world ui/a cli/a =zustand',
   ],
   ['lessons', 'scenario/a session/a properties/a lib/a', 'scene/a ui/a'],
-  ['stores', 'session/a scenario/a =zustand', 'engine/world ui/a =react'],
+  ['i18n', 'session/a narration/a =i18next', 'export/a ui/a =zustand'],
   [
     'ui',
-    'session/a scene/a render/a export/a stores/a narration/a lab/a algorithms/registry =react',
+    'session/a scene/a render/a export/a i18n/a narration/a lab/a algorithms/registry =react',
     'engine/world cli/a algorithms/raft/index',
   ],
   [
@@ -99,6 +99,10 @@ const otherCases: Case[] = [
   ['ui/dev.ts', `import { a } from 'vitest';`, 'no-dev-package-in-product'],
   ['session/test.ts', from('session/x.ts', 'engine/testing/driver'), 'no-test-in-product'],
   ['ui/root.ts', from('ui/x.ts', 'main'), 'root-is-alone'],
+  ['ui/features/stage/parent.ts', `import { a } from './child/a';`, 'ui-no-subfolder-import'],
+  ['ui/state/stores/hook.ts', `import { a } from 'react';`, 'ui-stores-without-react'],
+  ['ui/app/sheet.css', '', null],
+  ['export/styled.ts', `import css from '../ui/app/sheet.css?raw';`, 'table-export'],
   ['ui/nowhere.ts', `import { a } from './missing';`, 'no-unresolved'],
   ['lib/one.ts', `import { a } from './two';`, 'no-circular'],
   ['lib/two.ts', `import { b } from './one';`, null],
@@ -107,12 +111,43 @@ const otherCases: Case[] = [
   ['algorithms/raft/page.test.ts', from('algorithms/raft/x.ts', 'ui/a'), 'tests-runners'],
 ];
 
+const UI_FOLDERS = ['lib', 'components', 'state/player', 'features/stage', 'app'];
+
+/** For each layer of the UI, the folders above that it must not import. */
+const UI_FORBIDDEN: Readonly<Record<string, readonly string[]>> = {
+  lib: ['components', 'state/player', 'features/stage', 'app'],
+  components: ['state/player', 'features/stage', 'app'],
+  'state/player': ['components', 'features/stage', 'app'],
+  'features/stage': ['app'],
+};
+
+/** An import from every layer of the UI into every layer. */
+const uiLayerCases = UI_FOLDERS.flatMap((source) =>
+  UI_FOLDERS.map((target, index): Case => {
+    const file = `ui/${source}/import${index}.ts`;
+    const isForbidden = UI_FORBIDDEN[source]?.includes(target) === true;
+    const rule = isForbidden ? `ui-layer-${source.split('/')[0]}` : null;
+    return [file, from(file, `ui/${target}/a`), rule];
+  }),
+);
+
+/** The folders import each other although no two files do. */
+const uiCycleCases: Case[] = [
+  ['ui/features/static1/b.ts', `import { a } from '../static2/a';`, null],
+  ['ui/features/static2/b.ts', `import { a } from '../static1/a';`, null],
+  ['ui/features/typed/b.ts', `import type { A } from '../lazy/a';`, null],
+  ['ui/features/lazy/b.ts', `export const load = () => import('../typed/a');`, null],
+  ['ui/features/acyclic/b.ts', `import { a } from '../typed/a';`, null],
+];
+
 /** Files that are only there to be imported. */
 const TARGETS = [
+  ...UI_FOLDERS.map((name) => `ui/${name}/a`),
+  ...['static1', 'static2', 'typed', 'lazy', 'stage/child'].map((name) => `ui/features/${name}/a`),
   ...'lib/a engine/world engine/testing/driver workloads/a properties/a scenario/a session/a lab/a'.split(
     ' ',
   ),
-  ...'session/types narration/a scene/a render/a export/a lessons/a stores/a ui/a ui/format cli/a main'.split(
+  ...'session/types narration/a scene/a render/a export/a lessons/a i18n/a ui/a cli/a main'.split(
     ' ',
   ),
   ...'algorithms/raft/index algorithms/raft/types algorithms/bully/index algorithms/bully/rules'.split(
@@ -162,7 +197,7 @@ function judge(cases: readonly Case[]): Map<string, string[]> {
 }
 
 describe('the borders between the rooms', () => {
-  const cases = [...tableCases, ...typeCases, ...otherCases];
+  const cases = [...tableCases, ...typeCases, ...otherCases, ...uiLayerCases, ...uiCycleCases];
   let found: Map<string, string[]>;
 
   beforeAll(() => {
@@ -184,6 +219,25 @@ describe('the borders between the rooms', () => {
     const rules = found.get(file) ?? [];
     if (rule === null) expect(rules).toEqual([]);
     else expect(rules).toContain(rule);
+  });
+
+  it('lets each layer of the UI import only the layers below it', () => {
+    expect(uiLayerCases.map(([file]) => [file, found.get(file) ?? []])).toEqual(
+      uiLayerCases.map(([file, , rule]) => [file, rule === null ? [] : [rule]]),
+    );
+  });
+
+  it('rejects a cycle between two UI folders', () => {
+    expect(found.get('ui/features/static1')).toEqual(['ui-no-folder-cycle']);
+  });
+
+  it('rejects a folder cycle that consists of a type import and a dynamic import', () => {
+    expect(found.get('ui/features/typed')).toEqual(['ui-no-folder-cycle']);
+  });
+
+  it('lets one feature import another without a cycle', () => {
+    expect(found.get('ui/features/acyclic')).toBeUndefined();
+    expect(found.get('ui/features/acyclic/b.ts')).toBeUndefined();
   });
 
   it('lets the registry load an algorithm lazily only', () => {

@@ -28,7 +28,15 @@ const SYNTAX = 'conclave(no-restricted-syntax)';
 const GLOBALS = 'eslint(no-restricted-globals)';
 const DECIDING = 'lib engine algorithms/raft workloads properties scenario session lab'.split(' ');
 const DRAWING = ['narration', 'scene', 'lessons'];
-const EVERY_ROOM = [...DECIDING, ...DRAWING, 'render', 'stores', 'ui/stage', 'cli', '../bench'];
+const EVERY_ROOM = [
+  ...DECIDING,
+  ...DRAWING,
+  'render',
+  'i18n',
+  'ui/features/stage',
+  'cli',
+  '../bench',
+];
 
 /** [what, the snippet, the rule it breaks] */
 type Case = readonly [what: string, code: string, rule: string];

@@ -55,7 +55,7 @@ describe('files', () => {
 
   it('stand in a room of the table', () => {
     const rooms =
-      'lib|engine|algorithms|workloads|properties|scenario|session|lab|narration|scene|render|export|lessons|stores|ui|cli';
+      'lib|engine|algorithms|workloads|properties|scenario|session|lab|narration|scene|render|export|lessons|i18n|styles|ui/(lib|components|state|features/[^/]+|app)|cli';
     const known = new RegExp(
       `^src/((${rooms})/|main\\.tsx$|[\\w-]+\\.(css|html|d\\.ts|test\\.ts)$)`,
     );
@@ -65,7 +65,7 @@ describe('files', () => {
   it('are used: what ships is reached from an entry', () => {
     // Checks with a folder of their own: the comparison of engines, the mutants, faults and oracles.
     const isEntry = (file: string) =>
-      /^src\/(main\.tsx|ui\/embed\/main\.tsx|cli\/(main|installed)\.ts|.*\.d\.ts|.*worker\.ts)$/.test(
+      /^src\/(main\.tsx|ui\/app\/embed\/main\.tsx|cli\/(main|installed)\.ts|.*\.d\.ts|.*worker\.ts)$/.test(
         file,
       ) ||
       /^(bench\/.*|e2e\/engines\/.*\.ts|src\/lab\/(mutants\/(mutants|workloads)|faultTable\/faultTable|oracles\/oracles)\.test\.ts)$/.test(

@@ -1,20 +1,21 @@
 /** Two stages on one page, each with a run, a strip and a transport of its own. */
-import '../../src/ui/theme.css';
-import '../../src/ui/chrome/chrome.css';
-import '../../src/ui/strip/strip.css';
+import '../../src/styles/theme.css';
+import '../../src/ui/app/chrome.css';
+import '../../src/styles/strip.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { texts } from '../../src/narration/texts';
 import type { Scenario } from '../../src/scenario/types';
 import { createSession } from '../../src/session/createSession';
-import type { App } from '../../src/ui/app';
-import { AppContext } from '../../src/ui/app';
-import { Transport } from '../../src/ui/chrome/Transport';
-import { composeApp, loadWhole } from '../../src/ui/compose';
-import { startI18n } from '../../src/ui/i18n/setup';
-import { seekFirstReign } from '../../src/ui/opening';
-import { Stage } from '../../src/ui/stage/Stage';
-import { Strip } from '../../src/ui/strip/Strip';
+import type { App } from '../../src/ui/state/context/app';
+import { AppContext } from '../../src/ui/state/context/app';
+import { Transport } from '../../src/ui/features/playback/Transport';
+import { composeApp } from '../../src/ui/app/compose';
+import { loadWhole } from '../../src/ui/state/persistence/loadAlgorithm';
+import { startI18n } from '../../src/ui/app/setup';
+import { seekFirstReign } from '../../src/ui/state/persistence/opening';
+import { Stage } from '../../src/ui/features/stage/Stage';
+import { Strip } from '../../src/ui/features/leader-bar/Strip';
 
 const SCENARIOS: readonly Scenario[] = [
   { v: 2, algorithm: 'raft', nodes: 5, seed: '7' },

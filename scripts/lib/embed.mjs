@@ -13,7 +13,7 @@ import { treeshake } from './treeshake.mjs';
 
 const NAME = 'embed.html';
 const TEMPLATE = 'src/embed.html';
-const SOURCE = 'src/ui/embed/main.tsx';
+const SOURCE = 'src/ui/app/embed/main.tsx';
 
 /**
  * It may load nothing at all, from nowhere.

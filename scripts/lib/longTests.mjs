@@ -25,8 +25,8 @@ export const LONG_TESTS = [
   'src/session/inheritedNames.test.ts',
   'src/session/seek.test.ts',
   'src/session/walks.test.ts',
-  'src/ui/many/manyStore.test.ts',
-  'src/ui/stage/legend.test.ts',
+  'src/ui/features/experiments/manyStore.test.ts',
+  'src/ui/features/stage/legend.test.ts',
   'src/workloads/conformance.test.ts',
   'src/workloads/guards.test.ts',
 ];

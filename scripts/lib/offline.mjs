@@ -17,7 +17,7 @@ async function workerCode() {
       write: false,
       copyPublicDir: false,
       modulePreload: false,
-      rolldownOptions: { input: 'src/ui/offline/worker.ts', output: { format: 'iife' } },
+      rolldownOptions: { input: 'src/ui/features/offline/worker.ts', output: { format: 'iife' } },
     },
   });
   const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);

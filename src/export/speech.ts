@@ -5,12 +5,12 @@ import type { Algorithm, Micros, Phrase } from '../engine/protocol';
 import { texts as narration } from '../narration/texts';
 import { NAMESPACE, say } from '../narration/words';
 import type { SceneView } from '../scene/types';
-import { axis, instant } from '../ui/format';
-import { legendTexts } from '../ui/i18n/en/legend';
-import { page } from '../ui/i18n/en/page';
-import { timeTexts } from '../ui/i18n/en/time';
-import { timelineTexts } from '../ui/i18n/en/timeline';
-import { fineAxis } from '../ui/timeline/axis';
+import { axis, instant } from '../i18n/format';
+import { legendTexts } from '../i18n/en/legend';
+import { page } from '../i18n/en/page';
+import { timeTexts } from '../i18n/en/time';
+import { timelineTexts } from '../i18n/en/timeline';
+import { fineAxis } from '../i18n/axis';
 
 /** The one language that there is so far. */
 const LANGUAGE = 'en';

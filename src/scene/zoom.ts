@@ -1,7 +1,7 @@
 /**
  * A closer look at the stage. Zooming spreads the positions apart and leaves words at their size, so that a
  * crowd gets room instead of large print; a pan only shifts. Positions grow by the scale exactly, so
- * that what lies under the pointer stays there. Not here: gestures and easing (ui/stage/zoomGestures.ts).
+ * that what lies under the pointer stays there. Not here: gestures and easing (ui/state/actions/zoomGestures.ts).
  */
 import { LABEL_SIZE, NARROW_PX, detailOf } from './labelDetail';
 import { clearanceOf } from './roundPositions';

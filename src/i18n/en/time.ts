@@ -1,0 +1,66 @@
+/** English: going to a place in time, the loop, breakpoints, the key of the strip; loaded with them. */
+import { SIGN_MEANINGS } from '../../narration/signMeanings';
+import { INSTANTS } from '../../session/instants';
+
+/** What breakpoints wait for; what one does is offered in a list after a name. */
+const stops = Object.fromEntries(
+  Object.entries(INSTANTS).flatMap(([when, { any, does = '', at = `{{node}} ${does}` }]) => [
+    [`stop.${when}`, any],
+    [`stop.${when}.at`, at],
+    [`stops.does.${when}`, does],
+  ]),
+);
+
+const signs = Object.fromEntries(
+  Object.entries(SIGN_MEANINGS).map(([sign, means]) => [`stripKey.${sign}`, means]),
+);
+
+export const timeTexts = {
+  'go.title': 'Go to',
+  'go.event': 'Event',
+  'go.eventGo': 'Go to this event',
+  'go.time': 'Time (ms)',
+  'go.timeGo': 'Go to this time',
+  'go.help': 'Simulated up to event {{event}} ({{time}}).',
+  'go.badEvent': 'Enter a whole number from 0 to {{most}}. To go further, enter a time instead.',
+  'go.badTime': 'Enter a time from 0 to {{most}} ms, such as 1250.5.',
+  'go.do': 'Go',
+  'go.stops': 'Breakpoints and loop',
+  'go.key': 'Leader bar legend',
+
+  'stops.title': 'Breakpoints and loop',
+  'stops.when': 'Pause playback when',
+  'stops.add': 'Pause when',
+  'stops.who': 'Node',
+  'stops.what': 'Condition',
+  'stops.any': 'any node',
+  'stops.addIt': 'Add',
+  'stops.remove': 'Remove breakpoint: {{what}}',
+  'stops.help':
+    'Playback pauses right after the matching event, at any speed. Share links do not include breakpoints.',
+
+  ...stops,
+
+  'loop.title': 'Loop',
+  'loop.clear': 'Clear loop',
+  'loop.half': 'One end of the loop is set at {{time}}.',
+  'loop.whole': 'Playback loops from {{from}} to {{to}}.',
+  'loop.help':
+    'Use the playhead to set the start and end of the loop, or Shift-drag across the leader bar. Drag A or B to adjust the loop, or press Esc to clear it.',
+
+  'stripKey.title': 'Leader bar legend',
+  'stripKey.band': 'In the bar',
+  'stripKey.reign': 'leadership period, labeled with the leader’s name',
+  'stripKey.two': 'two leaders at the same time',
+  'stripKey.gap': 'no leader',
+  'stripKey.crowd': 'leader changes too frequent to display',
+  'stripKey.pale': 'faded: after the playhead',
+  'stripKey.above': 'Above the bar',
+  'stripKey.believes': 'node that wrongly believes it is the leader',
+  'stripKey.believed': 'node that crashed while it believed it was the leader',
+  'stripKey.below': 'Below the bar',
+  ...signs,
+  'stripKey.count': 'number of overlapping markers',
+  'stripKey.window': 'range shown in the timeline (drag its top edge)',
+  'stripKey.loop': 'playback loop',
+} as const;

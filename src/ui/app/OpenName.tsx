@@ -1,0 +1,30 @@
+/**
+ * The name of what is open, in the title row and on the tab: the document's own, behind which stands all it
+ * says of itself; without one the page's.
+ */
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../state/context/app';
+import { openDialog } from '../features/settings/RunPickers';
+
+export function OpenName(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores, algorithms } = useApp();
+  useStore(stores.player, (state) => state.opened);
+  const { name, algorithm } = session.scenario;
+  const page = t('app.name');
+  const runs = algorithms.find(({ id }) => id === algorithm)?.name;
+  useEffect(() => {
+    document.title = `${name ?? runs} – ${page}`;
+  }, [name, runs, page]);
+  if (name === undefined) return <h1 className="title-row__name">{page}</h1>;
+  return (
+    <h1 className="title-row__name">
+      <button dir="auto" type="button" data-tip={name} onClick={() => openDialog('about')}>
+        {name}
+      </button>
+    </h1>
+  );
+}

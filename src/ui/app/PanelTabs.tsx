@@ -1,0 +1,73 @@
+/**
+ * The edge tab that opens the details, and the frame they stand in: at the right of the stage on a
+ * wide screen, a sheet from below on a narrow one. What is inside loads on first use.
+ */
+import { ChevronLeft } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../state/context/app';
+import { hasPlace, isWritten } from '../state/stores/lessonStore';
+import { Part } from '../components/ErrorBoundary';
+import { LessonDock, Panels, WritingDock } from './lazyParts';
+
+export function PanelTab(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const open = useStore(stores.view, ({ panel }) => panel !== null);
+  if (open) return null;
+  return (
+    <button
+      type="button"
+      className="edge-tab"
+      aria-expanded={false}
+      onClick={() => stores.view.setState({ panel: 'why' })}
+    >
+      <ChevronLeft size={16} aria-hidden />
+      <span>{t('panel.why')}</span>
+    </button>
+  );
+}
+
+export function PanelDock(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const panel = useStore(stores.view, (state) => state.panel);
+  const close = (): void => stores.view.setState({ panel: null });
+  if (panel === null) return null;
+  return (
+    <aside className="panel" aria-label={t('app.panels')}>
+      <Part name="panel" onClose={close}>
+        <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+          <Panels open={panel} onClose={close} />
+        </Suspense>
+      </Part>
+    </aside>
+  );
+}
+
+/** A lesson stands where the details do; they lie over it until they are closed. */
+export function LessonPlace(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
+  const stands = useStore(stores.lesson, hasPlace);
+  const written = useStore(stores.lesson, isWritten);
+  if (!stands) return null;
+  const close = (): void =>
+    stores.lesson.setState(written ? { writing: false } : { standing: null });
+  return (
+    <aside
+      className={written ? 'panel panel--writing' : 'panel panel--lesson'}
+      hidden={isCovered}
+      aria-label={t(written ? 'writing.frame' : 'lesson.frame')}
+    >
+      <Part key={String(written)} name="lesson" onClose={close}>
+        <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+          {written ? <WritingDock /> : <LessonDock />}
+        </Suspense>
+      </Part>
+    </aside>
+  );
+}

@@ -1,0 +1,54 @@
+/**
+ * The edge tab that opens the timeline (a space-time diagram), and the place where they stand: between
+ * the caption and the strip. What is inside loads on first use.
+ */
+import type { ReactNode } from 'react';
+import { Suspense, useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../state/context/app';
+import { Part } from '../components/ErrorBoundary';
+import { Timeline } from './lazyParts';
+import './timelineDock.css';
+
+export function TimelineTab(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const open = useStore(stores.view, ({ timeline }) => timeline);
+  const tab = useRef<HTMLButtonElement>(null);
+  const wasOpen = useRef(open);
+  // What had the focus went with the timeline: it goes back to what opens them.
+  useEffect(() => {
+    const isLost = document.activeElement === null || document.activeElement === document.body;
+    if (wasOpen.current && !open && isLost) tab.current?.focus();
+    wasOpen.current = open;
+  }, [open]);
+  if (open) return null;
+  return (
+    <button
+      ref={tab}
+      type="button"
+      className="edge-tab edge-tab--timeline"
+      aria-expanded={false}
+      onClick={({ detail }) =>
+        stores.view.setState({ timeline: true, timelineByKey: detail === 0 })
+      }
+    >
+      <span>{t('timeline.tab')}</span>
+    </button>
+  );
+}
+
+export function TimelineDock(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const open = useStore(stores.view, ({ timeline }) => timeline);
+  if (!open) return null;
+  return (
+    <Part name="timeline" onClose={() => stores.view.setState({ timeline: false })}>
+      <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+        <Timeline />
+      </Suspense>
+    </Part>
+  );
+}

@@ -1,0 +1,28 @@
+/** The keys of a frame: those of the page that move time. They rest where a key has a meaning of its own. */
+import type { Controls } from '../../state/player/controls';
+
+type Act = keyof Pick<
+  Controls,
+  'toggle' | 'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toStart' | 'toEnd'
+>;
+
+const KEYS: { readonly [key: string]: Act } = {
+  ' ': 'toggle',
+  ArrowRight: 'storyForward',
+  ArrowLeft: 'storyBack',
+  'Shift+ArrowRight': 'beatForward',
+  'Shift+ArrowLeft': 'beatBack',
+  Home: 'toStart',
+  End: 'toEnd',
+};
+
+export function bindFrameKeys(controls: Controls): void {
+  window.addEventListener('keydown', (event) => {
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+    const act = KEYS[event.shiftKey ? `Shift+${event.key}` : event.key];
+    const isButton = event.target instanceof Element && event.target.closest('button, a') !== null;
+    if (act === undefined || (event.key === ' ' && isButton)) return;
+    event.preventDefault();
+    controls[act]();
+  });
+}

@@ -1,9 +1,0 @@
-/** What the page does once it has come to rest and has all its parts: it can be printed, and is kept on the device. */
-import type { App } from '../app';
-import { keepOnDevice } from '../offline/keep';
-import { bindPrinting } from './printing';
-
-export async function restWith(app: App): Promise<void> {
-  bindPrinting(app);
-  await keepOnDevice();
-}

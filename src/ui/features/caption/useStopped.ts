@@ -1,0 +1,16 @@
+/** What the caption says of a breakpoint while the run stands where it stopped. */
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../../state/context/app';
+
+/** "Stopped: a leader is seated."; empty while the run stands elsewhere, or goes. */
+export function useStopped(): string {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const stopped = useStore(stores.time, (state) => state.stopped);
+  const playing = useStore(stores.player, (state) => state.playing);
+  if (stopped === null || playing) return '';
+  const { key, values, event, revision } = stopped;
+  const isThere = session.playhead.event === event && session.revision === revision;
+  return isThere ? t('time.stopped', { what: t(key, values) }) : '';
+}

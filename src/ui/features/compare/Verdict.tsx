@@ -1,0 +1,119 @@
+/** Of each cluster whether it has a leader again, and since when it has none: seen beside its name, and read aloud. */
+import type { TFunction } from 'i18next';
+import { Award, Check, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useTick } from '../../state/context/app';
+import type { Side } from '../../state/context/beside';
+import { besideStore } from '../../state/context/beside';
+import { number } from '../../../i18n/format';
+import type { Recovery } from './recovery';
+import { firstOf, recoveries } from './recovery';
+
+const ICONS = {
+  first: Award,
+  again: Check,
+  without: Hourglass,
+  never: OctagonX,
+  split: TriangleAlert,
+  unsafe: TriangleAlert,
+} as const satisfies Readonly<Record<string, LucideIcon>>;
+
+interface Said {
+  readonly how: keyof typeof ICONS;
+  readonly text: string;
+  /** What the time went by with. */
+  readonly why: string;
+}
+
+function whyText(
+  { state, us, soughtUs, isServed, outages, isUnsafe, violated }: Recovery,
+  t: TFunction,
+  language: string,
+): string {
+  const ms = (time: number): string => `${number(time / 1000, 0, language)} ms`;
+  if (isUnsafe) {
+    return violated === undefined
+      ? t('compare.why.split')
+      : t('compare.why.unsafe', { id: violated });
+  }
+  if (state === 'never') return '';
+  if (outages > 1) return t('compare.why.outages', { outages, last: ms(us) });
+  if (isServed) return t('compare.why.served');
+  if (soughtUs === null) return state === 'without' ? t('compare.why.unnoticed') : '';
+  // Both as they are shown, so that they add up to the whole.
+  const noticedMs = Math.round(soughtUs / 1000);
+  const chosenMs = Math.round(us / 1000) - noticedMs;
+  const values = { noticed: ms(1000 * noticedMs), chosen: ms(1000 * chosenMs) };
+  return t(state === 'again' ? 'compare.why.chosen' : 'compare.why.choosing', values);
+}
+
+/** Null: it has had its leader all the time. */
+function said(recovery: Recovery, isFirst: boolean, t: TFunction, language: string): Said | null {
+  const { state, outages, totalUs, isUnsafe } = recovery;
+  if (state === 'steady' && !isUnsafe) return null;
+  const how = isFirst ? 'first' : state === 'steady' ? 'unsafe' : state;
+  const time = `${number(totalUs / 1000, 0, language)} ms`;
+  const isTotal = outages > 1 && (how === 'first' || how === 'again' || how === 'without');
+  const text = t(isTotal ? `compare.${how}.total` : `compare.${how}`, { time });
+  return { how, text, why: whyText(recovery, t, language) };
+}
+
+function useSaid(): readonly { readonly side: Side; readonly said: Said | null }[] {
+  const { t, i18n } = useTranslation();
+  const now = useStore(besideStore, (state) => state.now);
+  useTick();
+  if (now === null) return [];
+  const { sides, ledUs } = now;
+  const all = recoveries(
+    sides.map(({ app }) => app.session),
+    ledUs,
+  );
+  const first = firstOf(all);
+  return sides.map((side, index) => ({
+    side,
+    said: said(all[index] as Recovery, first[index] === true, t, i18n.language),
+  }));
+}
+
+/** Of one of them, by its place. */
+export function Verdict({ index }: { readonly index: number }): ReactNode {
+  const all = useSaid();
+  const { how, text, why } = all[index]?.said ?? {};
+  const Icon = how && ICONS[how];
+  return (
+    <>
+      {Icon && (
+        <p className="compare__verdict" data-how={how}>
+          <Icon size={18} aria-hidden />
+          {text}
+        </p>
+      )}
+      <p className="compare__why">{why}</p>
+      {all
+        .filter((_, at) => at !== index)
+        .map(({ side, said: other }) => (
+          <p key={side.name} className="compare__why compare__why--other" aria-hidden>
+            {other?.why && `${side.short}: ${other.why}`}
+          </p>
+        ))}
+    </>
+  );
+}
+
+/** Who has a leader again, or never will: said once each, and not how long the others have waited. */
+export function Told(): ReactNode {
+  const { t } = useTranslation();
+  const news = useSaid().flatMap((one) =>
+    one.said === null || one.said.how === 'without'
+      ? []
+      : `${one.side.short}: ${one.said.text}. ${one.said.why}`,
+  );
+  return (
+    <div className="visually-hidden" role="status" aria-label={t('compare.told')}>
+      {news.join(' ')}
+    </div>
+  );
+}

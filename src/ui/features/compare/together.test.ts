@@ -1,0 +1,216 @@
+/** Runs under the same faults: one playhead, one list of what was done, and each a run that can be made again. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { loadAlgorithm } from '../../../algorithms/registry';
+import type { Algorithm } from '../../../engine/protocol';
+import { loadProperties } from '../../../properties/registry';
+import type { Command, Scenario } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import type { Session } from '../../../session/types';
+import type { Compared } from './sameFaults';
+import { columnsOf } from './figures';
+import { firstOf, isOver, recoveries } from './recovery';
+import { underSameFaults } from './sameFaults';
+
+const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
+const CRASH: Command = { atMs: 1000, do: 'crash', node: 'leader' };
+
+const loaded = new Map<string, Algorithm>();
+
+beforeAll(async () => {
+  for (const id of ['raft', 'bully', 'zookeeper']) {
+    const algorithm = await loadAlgorithm(id);
+    await loadProperties(id);
+    if (algorithm !== null) loaded.set(id, algorithm);
+  }
+});
+
+const algorithmOf = (id: string): Algorithm => loaded.get(id) as Algorithm;
+
+function compared(run: Session, ...ids: readonly string[]): Compared {
+  const others = ids.map((id) => ({
+    scenario: { ...RAFT, algorithm: id },
+    algorithm: algorithmOf(id),
+  }));
+  const result = underSameFaults(run, algorithmOf('raft'), others);
+  if (!result.ok) throw new Error(JSON.stringify(result.problems));
+  return result.value;
+}
+
+const raft = (more: Partial<Scenario> = {}): Session =>
+  createSession({ ...RAFT, ...more }, algorithmOf('raft'));
+
+/** When each was hit for the first time, and whom. */
+const hits = ({ together }: Compared) =>
+  together.runs.map(({ facts }) => facts.find(({ fact }) => fact === 'crashed'));
+
+const reigning = (run: Session, us: number): boolean =>
+  run.reigns.some(({ fromUs, toUs }) => fromUs < us && (toUs === null || toUs >= us));
+
+describe('the faults of a scenario', () => {
+  it('hit every cluster at one instant, and none before it has a leader', () => {
+    const all = compared(raft({ commands: [CRASH] }), 'bully', 'zookeeper');
+    all.together.seekUs(all.ledUs + 1_000_000);
+    const [first, ...others] = hits(all);
+    expect(first?.us).toBe(all.ledUs + 1_000_000);
+    for (const other of others) expect(other?.us).toBe(first?.us);
+    for (const run of all.together.runs) expect(reigning(run, first?.us ?? 0)).toBe(true);
+  });
+
+  it('wait once, however often they are compared', () => {
+    const run = raft({ commands: [CRASH] });
+    compared(run, 'zookeeper');
+    const { shiftMs } = run.scenario;
+    compared(run, 'zookeeper');
+    expect(shiftMs).toBeGreaterThan(0);
+    expect(run.scenario.shiftMs).toBe(shiftMs);
+  });
+
+  it('are left out where an algorithm does not know them', () => {
+    const block: Command = { atMs: 500, do: 'block', types: ['RequestVote'] };
+    const all = compared(raft({ commands: [block, CRASH] }), 'bully');
+    expect(all.leftOut).toBe(1);
+    expect(all.together.runs.map(({ commands }) => commands.length)).toEqual([2, 1]);
+  });
+});
+
+describe('what a person does', () => {
+  it('before the comparison has happened to the others too, and the run stays as it was', () => {
+    const run = raft();
+    run.seekUs(2_000_000);
+    const [{ node: leader } = { node: '' }] = run.world.seats;
+    run.act({ do: 'crash', node: leader });
+    run.seekUs(4_000_000);
+    const hash = run.hashAt();
+    const all = compared(run, 'bully');
+    expect(run.hashAt()).toBe(hash);
+    expect(hits(all).map((fact) => fact?.us)).toEqual([2_000_000, 2_000_000]);
+    expect(all.together.runs.map(({ playhead }) => playhead.us)).toEqual([4_000_000, 4_000_000]);
+  });
+
+  it('to one happens to all, is undone in all, and is one link each', () => {
+    const all = compared(raft(), 'bully', 'zookeeper');
+    const { together, ledUs } = all;
+    const [first, second] = together.runs as [Session, Session];
+    together.seekUs(ledUs + 200_000);
+    const leaders = together.runs.map(({ world }) => world.seats[0]?.node);
+    // Named in the second: each loses its own leader.
+    together.doTo(second, { do: 'crash', node: leaders[1] ?? '' });
+    together.seekUs(ledUs + 3_000_000);
+    const downs = hits(all).map((fact) => fact?.fact === 'crashed' && fact.node);
+    expect(downs).toEqual(leaders);
+    for (const run of together.runs) {
+      const { scenario, at } = run.toLink();
+      const again = createSession(scenario, algorithmOf(scenario.algorithm), at?.event);
+      expect(again.hashAt()).toBe(at?.hash);
+    }
+    together.undo();
+    expect(together.runs.map(({ world }) => world.seats.length)).toEqual([1, 1, 1]);
+    expect(together.runs.map(({ playhead }) => playhead.us)).toEqual(
+      together.runs.map(() => first.playhead.us),
+    );
+    expect(together.canUndo, 'no further than the comparison').toBe(false);
+  });
+});
+
+describe('the playhead', () => {
+  it('takes the next event of whichever run has it, and takes it back', () => {
+    const { together } = compared(raft(), 'bully');
+    together.seekUs(0);
+    const times = [together.playhead.us];
+    for (let step = 0; step < 60; step++) {
+      together.stepForward();
+      const [one, other] = together.runs.map(({ playhead }) => playhead.us);
+      expect(one).toBe(other);
+      times.push(one ?? 0);
+    }
+    expect(times).toEqual([...times].sort((a, b) => a - b));
+    const events = (): number => together.runs.reduce((sum, run) => sum + run.playhead.event, 0);
+    const before = events();
+    together.stepBack();
+    expect(events()).toBe(before - 1);
+  });
+});
+
+describe('the figures', () => {
+  it('count from where all had a leader, and mark who has less', () => {
+    const all = compared(raft({ commands: [CRASH] }), 'bully');
+    const { together, ledUs } = all;
+    together.seekUs(ledUs);
+    const at = (figure: string) =>
+      columnsOf(together.runs, ledUs).find((column) => column.figure === figure);
+    expect(at('leaderlessMs')).toMatchObject({ values: [0, 0], best: [false, false] });
+    together.seekUs(ledUs + 4_000_000);
+    const [raftMs, bullyMs] = at('leaderlessMs')?.values ?? [];
+    expect(raftMs).toBeGreaterThan(0);
+    expect(bullyMs).toBeGreaterThan(raftMs ?? Infinity);
+    expect(at('leaderlessMs')?.best).toEqual([true, false]);
+    expect(at('messages')?.best).toEqual([false, true]);
+  });
+
+  it('do not mark a cluster for its few messages while it has no leader', () => {
+    const { together, ledUs } = compared(raft({ commands: [CRASH] }), 'bully');
+    together.seekUs(ledUs + 4_000_000);
+    const [, bully] = together.runs;
+    together.seekUs((bully?.reigns.at(-1)?.fromUs ?? NaN) - 1);
+    const messages = columnsOf(together.runs, ledUs).find(({ figure }) => figure === 'messages');
+    const [ofRaft, ofBully] = messages?.values ?? [];
+    expect(bully?.world.seats).toEqual([]);
+    expect(ofBully).toBeLessThan(ofRaft ?? 0);
+    expect(messages?.best).toEqual([false, false]);
+  });
+});
+
+describe('what becomes of a fault', () => {
+  const statesAt = ({ together, ledUs }: Compared, us: number) => {
+    together.seekUs(us);
+    const all = recoveries(together.runs, ledUs);
+    return {
+      states: all.map(({ state }) => state),
+      first: firstOf(all),
+      over: isOver(together.runs),
+    };
+  };
+
+  it('is that each has a leader again, the soonest first, and then it is over', () => {
+    const all = compared(raft(), 'bully', 'zookeeper');
+    const { together, ledUs } = all;
+    const crashUs = ledUs + 200_000;
+    expect(statesAt(all, crashUs)).toMatchObject({ states: ['steady', 'steady', 'steady'] });
+    together.act({ do: 'crash', node: 'leader' });
+    const none = [false, false, false];
+    const without = ['without', 'without', 'without'];
+    expect(statesAt(all, crashUs + 50_000)).toEqual({ states: without, first: none, over: false });
+    const raftLeads = ['again', 'without', 'without'];
+    const first = [true, false, false];
+    expect(statesAt(all, crashUs + 500_000)).toEqual({ states: raftLeads, first, over: false });
+    const allLead = ['again', 'again', 'again'];
+    expect(statesAt(all, crashUs + 2_000_000)).toEqual({ states: allLead, first, over: true });
+    const [ofRaft, ofBully, served] = recoveries(together.runs, ledUs);
+    // Bully asks only now and then whether its leader lives: that is what takes its time.
+    expect(ofBully?.soughtUs).toBeGreaterThan(ofRaft?.soughtUs ?? Infinity);
+    for (const { us, soughtUs } of [ofRaft!, ofBully!]) {
+      expect(soughtUs).toBeGreaterThan(0);
+      expect(soughtUs).toBeLessThan(us);
+    }
+    expect(served).toMatchObject({ soughtUs: null, isServed: true });
+  });
+
+  it('is not over while nobody may have noticed, though all look calm', () => {
+    const all = compared(raft(), 'bully');
+    const { together, ledUs } = all;
+    together.seekUs(ledUs + 200_000);
+    together.act({ do: 'pause', node: 'leader' });
+    expect(statesAt(all, ledUs + 210_000).over).toBe(false);
+  });
+
+  it('is that one never has a leader again where too few are left', () => {
+    const all = compared(raft(), 'bully');
+    const { together, ledUs } = all;
+    together.seekUs(ledUs + 200_000);
+    together.act({ do: 'crash', node: ['leader', 'follower', 'any'] });
+    const { states, first, over } = statesAt(all, ledUs + 3_000_000);
+    expect(states).toEqual(['never', 'again']);
+    expect(first).toEqual([false, true]);
+    expect(over).toBe(true);
+  });
+});

@@ -1,0 +1,216 @@
+/**
+ * Several runs with one playhead. Whoever moves or changes it moves or changes them all; whoever looks at it sees the
+ * first. So a comparison is played, scrubbed and acted upon by the same controls as a single run.
+ */
+import type { Micros } from '../../../engine/protocol';
+import { untilUsOf } from '../../../scenario/shift';
+import type { Deed } from '../../../scenario/types';
+import type { Acted, Change, Playhead, RunEnd, Session } from '../../../session/types';
+import { sameDeed } from './counterpart';
+
+export class Together implements Session {
+  readonly first: Session;
+
+  /** Their playheads are brought to one instant. */
+  constructor(readonly runs: readonly Session[]) {
+    const [first] = runs;
+    if (first === undefined) throw new Error('There are no runs to combine');
+    this.first = first;
+    this.level(Math.max(...runs.map(({ playhead }) => playhead.us)));
+  }
+
+  /** All stand at this instant; who stands there already stays between the events where it is. */
+  private level(us: Micros, settled?: Session): void {
+    for (const run of this.runs) {
+      if (run.playhead.us > us) run.seekUs(us);
+      else if (run === settled) run.advanceTo(us, 0);
+      else if (run.playhead.us < us) run.seekUs(us);
+    }
+  }
+
+  /** Where the first ends by its own scenario all rest: nothing of the others is shown after it. */
+  private within(us: Micros): Micros {
+    return Math.min(us, untilUsOf(this.first.scenario) ?? Infinity);
+  }
+
+  // ---------------------------------------------------------------------------- moving in time
+
+  advanceTo(goalUs: Micros, eventsMax: number): boolean {
+    const us = this.within(goalUs);
+    const late = this.runs.filter((run) => !run.advanceTo(us, eventsMax));
+    if (late.length > 0) this.level(Math.min(...late.map(({ playhead }) => playhead.us)));
+    return late.length === 0;
+  }
+
+  computeTo(goalUs: Micros, eventsMax: number): boolean {
+    const us = this.within(goalUs);
+    // Not `every`: each gets its part of the time.
+    return this.runs.filter((run) => !run.computeTo(us, eventsMax)).length === 0;
+  }
+
+  seekUs(us: Micros): void {
+    for (const run of this.runs) run.seekUs(this.within(us));
+  }
+
+  seekEvent(event: number): void {
+    this.seekIn(this.first, event);
+  }
+
+  /** One of them stands at an event of its own, the others at that instant. */
+  seekIn(run: Session, event: number): void {
+    run.seekEvent(event);
+    for (const other of this.runs) if (other !== run) other.seekUs(run.playhead.us);
+  }
+
+  /** Whichever has its next event first takes it. */
+  stepForward(): boolean {
+    const before = this.runs.map(({ playhead }) => playhead);
+    const stepped = this.runs.filter(
+      (run) => run.stepForward() && run.playhead.us <= this.within(Infinity),
+    );
+    const next = earliest(stepped);
+    for (const [index, run] of this.runs.entries()) {
+      if (run !== next) stand(run, before[index] as Playhead);
+    }
+    if (next !== undefined) this.level(next.playhead.us, next);
+    return next !== undefined;
+  }
+
+  /** Whichever had its last event latest takes it back. */
+  stepBack(): boolean {
+    const last = (run: Session): Micros =>
+      run.playhead.event === 0 ? -1 : run.trace.timeUs(run.playhead.event - 1);
+    const latest = this.runs.reduce((best, run) => (last(run) > last(best) ? run : best));
+    if (!latest.stepBack()) return false;
+    this.level(Math.max(0, ...this.runs.map(last)), latest);
+    return true;
+  }
+
+  forgetFrom(place: Playhead): void {
+    this.first.forgetFrom(place);
+  }
+
+  // ---------------------------------------------------------------------------------- doing
+
+  /** Does the same to all, each to its own; null if one of them has nothing like it: then to none. */
+  doTo(run: Session, deed: Deed): readonly Acted[] | null {
+    const deeds = this.runs.map((other) => (other === run ? deed : sameDeed(deed, run, other)));
+    if (!deeds.every((one) => one !== null)) return null;
+    return this.runs.map((other, index) => other.act(deeds[index] as Deed));
+  }
+
+  act(deed: Deed): Acted {
+    const acted = this.doTo(this.first, deed)?.[0];
+    if (acted === undefined) throw new Error(`Not every cluster supports ${deed.do}`);
+    return acted;
+  }
+
+  undo(): Change | null {
+    return this.canUndo ? changeOf(this.runs.map((run) => run.undo())) : null;
+  }
+
+  redo(): Change | null {
+    return this.canRedo ? changeOf(this.runs.map((run) => run.redo())) : null;
+  }
+
+  /** Only what was done to all: the first may have a longer history. */
+  get canUndo(): boolean {
+    return this.runs.every((run) => run.canUndo);
+  }
+  get canRedo(): boolean {
+    return this.runs.every((run) => run.canRedo);
+  }
+
+  amend(): boolean {
+    throw new Error('Actions in a comparison can only be changed with Undo');
+  }
+
+  open(): void {
+    throw new Error('Exit the comparison before opening another run');
+  }
+
+  // -------------------------------------------------------------------------------- looking
+
+  /** One goes on as long as any of them does. */
+  get ended(): RunEnd | null {
+    if (this.first.ended?.reason === 'until') return this.first.ended;
+    const ends = this.runs.map((run) => run.ended);
+    return ends.reduce((last, end) =>
+      last === null || end === null ? null : end.us > last.us ? end : last,
+    );
+  }
+  get scenario(): Session['scenario'] {
+    return this.first.scenario;
+  }
+  get algorithm(): Session['algorithm'] {
+    return this.first.algorithm;
+  }
+  get params(): Session['params'] {
+    return this.first.params;
+  }
+  get world(): Session['world'] {
+    return this.first.world;
+  }
+  get playhead(): Session['playhead'] {
+    return this.first.playhead;
+  }
+  get frontier(): Session['frontier'] {
+    return this.first.frontier;
+  }
+  get trace(): Session['trace'] {
+    return this.first.trace;
+  }
+  get facts(): Session['facts'] {
+    return this.first.facts;
+  }
+  get deviations(): Session['deviations'] {
+    return this.first.deviations;
+  }
+  get reigns(): Session['reigns'] {
+    return this.first.reigns;
+  }
+  get elections(): Session['elections'] {
+    return this.first.elections;
+  }
+  get selfBeliefs(): Session['selfBeliefs'] {
+    return this.first.selfBeliefs;
+  }
+  get commands(): Session['commands'] {
+    return this.first.commands;
+  }
+  get dropped(): Session['dropped'] {
+    return this.first.dropped;
+  }
+  get delayUs(): Session['delayUs'] {
+    return this.first.delayUs;
+  }
+  get revision(): number {
+    return this.first.revision;
+  }
+  findings: Session['findings'] = () => this.first.findings();
+  flights: Session['flights'] = () => this.first.flights();
+  pending: Session['pending'] = () => this.first.pending();
+  step: Session['step'] = (event) => this.first.step(event);
+  message: Session['message'] = (sent) => this.first.message(sent);
+  hashAt: Session['hashAt'] = (event) => this.first.hashAt(event);
+  toScenario: Session['toScenario'] = () => this.first.toScenario();
+  toLink: Session['toLink'] = () => this.first.toLink();
+}
+
+/** The one that stands earliest. */
+function earliest(runs: readonly Session[]): Session | undefined {
+  return runs.reduce<Session | undefined>(
+    (best, run) => (best === undefined || run.playhead.us < best.playhead.us ? run : best),
+    undefined,
+  );
+}
+
+/** Exactly there, between the same two events. */
+function stand(run: Session, { event, us }: Playhead): void {
+  run.seekEvent(event);
+  if (run.playhead.us < us) run.advanceTo(us, 0);
+}
+
+function changeOf(changes: readonly (Change | null)[]): Change | null {
+  return changes[0] ?? null;
+}

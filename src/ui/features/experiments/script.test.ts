@@ -1,0 +1,46 @@
+/** What was done by hand in one run means the same in a run with another seed. */
+import { beforeEach, expect, it } from 'vitest';
+import { algorithm } from '../../../algorithms/raft/index';
+import { loadProperties } from '../../../properties/registry';
+import { createSession } from '../../../session/createSession';
+import type { Session } from '../../../session/types';
+import { scriptOf } from './script';
+
+let session: Session;
+let leader: string;
+let others: readonly string[];
+
+beforeEach(async () => {
+  await loadProperties('raft');
+  session = createSession({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, algorithm);
+  session.seekUs(1_000_000);
+  leader = session.world.seats[0]?.node ?? '';
+  others = session.world.ids.filter((id) => id !== leader);
+});
+
+it('calls whoever led the leader, and whoever fell as such the crashed one', () => {
+  session.act({ do: 'crash', node: leader });
+  session.seekUs(2_000_000);
+  session.act({ do: 'restart', node: leader });
+  expect(scriptOf(session)).toEqual([
+    { atMs: 1000, do: 'crash', node: 'leader' },
+    { atMs: 2000, do: 'restart', node: 'crashed' },
+  ]);
+});
+
+it('leaves others their names, and cuts off as many as there were', () => {
+  const [one = '', two = '', ...rest] = others;
+  session.act({ do: 'crash', node: two });
+  session.act({ do: 'partition', groups: [[leader, one], rest] });
+  expect(scriptOf(session)).toMatchObject([
+    { do: 'crash', node: two },
+    { do: 'partition', groups: [['leader', 'any'], ['rest']] },
+  ]);
+});
+
+it('lets the leader sleep as long as it did', () => {
+  session.act({ do: 'pause', node: leader });
+  session.seekUs(1_600_000);
+  session.act({ do: 'resume', node: leader });
+  expect(scriptOf(session)).toEqual([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 600 }]);
+});

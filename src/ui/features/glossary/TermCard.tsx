@@ -1,0 +1,75 @@
+/**
+ * A glossary entry next to the word that opened it. Loaded on first use, with the text of all entries. It is a portal
+ * and not a popover because Safari 16 has no Popover API.
+ */
+import type { ReactNode } from 'react';
+import { useLayoutEffect, useRef } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { pageStore } from '../../state/stores/pageStore';
+import { Press } from '../../components/Press';
+import { glossaryTexts } from '../../../i18n/en/glossary';
+import { addPageTexts } from '../../../i18n/words';
+import type { OpenTerm } from './openTerm';
+import { closeTerm } from './openTerm';
+
+addPageTexts(glossaryTexts);
+
+const GAP_PX = 8;
+const EDGE_PX = 8;
+
+/** Beside the word: above it if there is room, never over the edge of the window. */
+function place(box: HTMLElement, at: DOMRect): void {
+  const { width, height } = box.getBoundingClientRect();
+  const left = Math.min(window.innerWidth - width - EDGE_PX, Math.max(EDGE_PX, at.left));
+  const above = at.top - height - GAP_PX;
+  box.style.left = `${left}px`;
+  box.style.top = `${above >= EDGE_PX ? above : at.bottom + GAP_PX}px`;
+}
+
+export function TermCard({ open }: { readonly open: OpenTerm }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const box = useRef<HTMLDivElement>(null);
+  const { id, at, byKey, trigger } = open;
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (element === null) return undefined;
+    place(element, at);
+    if (byKey) element.focus();
+    return () => {
+      const hadFocus = element.contains(document.activeElement);
+      if (hadFocus && trigger instanceof HTMLElement && trigger.isConnected) trigger.focus();
+    };
+  }, [at, byKey, trigger]);
+  const name = t(`term.${id}.name`);
+  const source = i18n.exists(`term.${id}.source`) ? t(`term.${id}.source`) : null;
+  const toAll = (): void => {
+    closeTerm();
+    pageStore.setState({ dialog: 'glossary' });
+  };
+  return createPortal(
+    <div
+      ref={box}
+      className="term-card"
+      role="dialog"
+      aria-labelledby="term-name"
+      aria-describedby="term-text"
+      tabIndex={-1}
+    >
+      <p className="term-card__name" id="term-name">
+        {name}
+      </p>
+      <p id="term-text">{t(`term.${id}.text`)}</p>
+      {source !== null && <p className="term-card__source">{t('glossary.source', { source })}</p>}
+      <div className="term-card__ways">
+        <Press className="button--outlined" label={t('glossary.all')} onPress={toAll}>
+          {t('glossary.all')}
+        </Press>
+        <Press label={t('glossary.close')} onPress={closeTerm}>
+          {t('glossary.close')}
+        </Press>
+      </div>
+    </div>,
+    document.body,
+  );
+}

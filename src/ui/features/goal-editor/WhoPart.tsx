@@ -1,0 +1,67 @@
+/** Whom a line is about: anybody, one node, or one of several. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { NodeId } from '../../../engine/protocol';
+import { useApp } from '../../state/context/app';
+import { Pick } from './Pick';
+
+type Who = NodeId | readonly NodeId[] | undefined;
+
+interface Props {
+  readonly who: Who;
+  /** How "whoever" is said here. */
+  readonly anyone: string;
+  readonly onChange: (who: Who) => void;
+}
+
+/** How the choices that are no node stand in the list; no node is called so. */
+const ANY = '';
+const SOME = ' ';
+
+export function WhoPart({ who, anyone, onChange }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { ids } = session.world;
+  const named = who === undefined ? [] : typeof who === 'string' ? [who] : who;
+  const all = [...ids, ...named.filter((id) => !ids.includes(id))];
+  const words = (id: NodeId): string => (ids.includes(id) ? id : t('goal.stranger', { what: id }));
+  const isList = who !== undefined && typeof who !== 'string';
+  const pick = (value: string): void => {
+    if (value === ANY) onChange(undefined);
+    else if (value === SOME) onChange(named.length > 0 ? named : ids.slice(0, 1));
+    else onChange(value);
+  };
+  return (
+    <>
+      <Pick
+        label={t('goal.who')}
+        value={isList ? SOME : (who ?? ANY)}
+        of={[
+          { value: ANY, words: anyone },
+          ...all.map((id) => ({ value: id, words: words(id) })),
+          { value: SOME, words: t(isList ? 'goal.who.of' : 'goal.who.some') },
+        ]}
+        onPick={pick}
+      />
+      {isList && (
+        <span className="goal__nodes" role="group" aria-label={t('goal.who.of')}>
+          {all.map((id) => (
+            <label key={id}>
+              <input
+                type="checkbox"
+                checked={named.includes(id)}
+                onChange={(event) => {
+                  const next = event.target.checked
+                    ? [...named, id]
+                    : named.filter((one) => one !== id);
+                  onChange(next.length === 0 ? undefined : next);
+                }}
+              />
+              {words(id)}
+            </label>
+          ))}
+        </span>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,175 @@
+/**
+ * The form of conditions: everything that a run can be judged by has words and is offered; any goal that a document can
+ * hold is shown with all that it says, and changing one thing leaves the rest.
+ */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { lessonShape } from '../../../lessons/shape';
+import { texts } from '../../../narration/texts';
+import { sessionOf } from '../../../scene/testing/runs';
+import type { Goal } from '../../../scenario/types';
+import { figureNames } from '../../../session/figures';
+import { judgeGoal } from '../../../session/goals';
+import { INSTANT_NAMES } from '../../../session/instants';
+import { LASTING_NAMES } from '../../../session/lasting';
+import type { Session } from '../../../session/types';
+import { workloadKinds } from '../../../workloads/registry';
+import type { App } from '../../state/context/app';
+import { AppContext } from '../../state/context/app';
+import { page } from '../../../i18n/en/page';
+import { startWords } from '../../../i18n/words';
+import { createStores } from '../../state/stores/stores';
+import { begun, choiceKey, choiceOf, choicesOf, saying } from './choices';
+import type { GoalForm as Form } from './GoalForm';
+import type { Plain } from './joined';
+import { withChanged, withLine, withLineAfter } from './joined';
+import { searchFor } from './search';
+
+const LABEL = 'It is solved when';
+const START = { event: 0, us: 0 };
+
+let GoalForm: typeof Form;
+let plain: Session;
+const workloads: Session[] = [];
+beforeAll(async () => {
+  startWords(page, texts);
+  ({ GoalForm } = await import('./GoalForm'));
+  plain = await sessionOf({ seed: '3' });
+  for (const kind of workloadKinds) workloads.push(await sessionOf({ workload: { kind } }));
+  for (const run of [plain, ...workloads]) run.seekUs(3_000_000);
+});
+
+/** What the form shows, without a browser: its markup. */
+function shown(session: Session, goal: Goal | null): string {
+  const app = { session, stores: createStores() } as unknown as App;
+  return renderToStaticMarkup(
+    <AppContext value={app}>
+      <GoalForm label={LABEL} goal={goal} from={START} onChange={() => undefined} />
+    </AppContext>,
+  );
+}
+
+/** What is chosen in its lists and typed in its fields, in order. */
+function saidBy(markup: string): readonly string[] {
+  const parts = markup.matchAll(
+    /<option[^>]* selected=""[^>]*>([^<]*)|<input[^>]* value="([^"]*)"/g,
+  );
+  return [...parts].map(([, chosen, typed]) => chosen ?? typed ?? '');
+}
+
+describe('what can be chosen', () => {
+  it('is every event, state and figure, each with words and held by a document', () => {
+    for (const run of [plain, ...workloads]) {
+      const choices = choicesOf(run);
+      expect(choices.map(({ name }) => name)).toEqual([
+        ...INSTANT_NAMES,
+        ...LASTING_NAMES,
+        ...figureNames(run),
+      ]);
+      const options = [...shown(run, null).matchAll(/<option value="(\w+ \w+)"[^>]*>([^<]*)</g)];
+      expect(options.map(([, key]) => key)).toEqual(choices.map(choiceKey));
+      for (const [, key, words] of options) expect(words, key).toMatch(/^[A-Za-z][^.{}]*[a-z)]$/);
+      for (const choice of choices) {
+        const goal = begun(choice, null, run);
+        expect(choiceOf(goal)).toEqual(choice);
+        const scenes = [{ title: 'x', scenario: 'y', task: { text: 'x', goal } }];
+        expect(lessonShape({ v: 1, title: 'x', scenes }, 'link').ok, choiceKey(choice)).toBe(true);
+      }
+    }
+  });
+
+  it('says what a run does not know, too', () => {
+    expect(shown(plain, { figure: 'doubleCharges', atLeast: 1 })).toContain(
+      'doubleCharges (not in this run)',
+    );
+    expect(shown(plain, { when: 'seated', node: 'n77' })).toContain('n77 (not in this run)');
+  });
+});
+
+describe('a goal', () => {
+  it.each<readonly [Goal, readonly string[]]>([
+    [{ when: 'rivals', forMs: 1000 }, ['two nodes', 'claim to be the leader', '1 s']],
+    [{ when: 'seated', node: 'n3' }, ['n3', 'becomes the leader', 'for the first time']],
+    [{ when: 'crashes', nth: 3 }, ['a node', 'crashes', 'for the 3rd time']],
+    [
+      { when: 'crashes', nth: 1, afterMs: 2.5 },
+      ['a node', 'crashes', 'for the 1st time', '2.5 ms'],
+    ],
+    [{ figure: 'messages', atLeast: 20 }, ['at least', '20', 'messages']],
+    [{ figure: 'leaderlessMs', atMost: 500 }, ['at most', '500 ms', 'without a leader']],
+    [{ figure: 'crashes', atLeast: 1, atMost: 2 }, ['between', '1', '2', 'crashes']],
+    [{ figure: 'crashes' }, ['any number of', 'crashes']],
+    [
+      { when: 'delivered', type: 'RequestVote', node: 'n2' },
+      ['n2', 'receives a message', 'of type RequestVote', 'for the first time'],
+    ],
+    [{ when: 'led', node: ['n1', 'n2'], forMs: 1 }, ['one of', 'is the leader', '1 ms']],
+    [
+      { then: [{ when: 'crashes' }, { not: { any: [{ when: 'election' }, { when: 'lost' }] } }] },
+      [
+        ...['a node', 'crashes', 'for the first time', 'then'],
+        ...['an election starts', 'for the first time', 'or'],
+        ...['a node', 'fails to receive a message', 'of any type', 'for the first time'],
+      ],
+    ],
+  ])('%j is shown whole', (goal, said) => {
+    expect(saidBy(shown(plain, goal))).toEqual(said);
+  });
+
+  it('keeps all else when one thing is changed, and is the same when it is changed back', () => {
+    const goal: Plain = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
+    expect(saying(saying(goal, 'nth', 5), 'nth', 2)).toEqual(goal);
+    expect(saying(goal, 'node', undefined)).toEqual({ when: 'seated', nth: 2, afterMs: 30 });
+    const lasts = begun({ of: 'state', name: 'led' }, goal, plain);
+    expect(lasts).toEqual({ when: 'led', node: ['n1', 'n2'], forMs: 1000 });
+    expect(begun({ of: 'event', name: 'crashes' }, goal, plain)).toEqual({
+      ...goal,
+      when: 'crashes',
+    });
+  });
+});
+
+describe('lines', () => {
+  const [a, b, c]: readonly Goal[] = [
+    { when: 'crashes' },
+    { when: 'seated' },
+    { when: 'election' },
+  ];
+  it('are added to all or to one alone, and taken away', () => {
+    const both = withLine(a!, 'then', b!);
+    expect(both).toEqual({ then: [a, b] });
+    expect(withLine(both, 'then', c!)).toEqual({ then: [a, b, c] });
+    expect(withLine(both, 'any', c!)).toEqual({ any: [both, c] });
+    expect(withLineAfter(both, 0, 'then', c!)).toEqual({ then: [a, c, b] });
+    expect(withLineAfter(both, 1, 'any', c!)).toEqual({ then: [a, { any: [b, c] }] });
+    expect(withChanged(both, 0, null)).toBe(b);
+    expect(withChanged(both, 1, c!)).toEqual({ then: [a, c] });
+    expect(withChanged(a!, 0, null)).toBeNull();
+  });
+});
+
+it('looking through a run in pieces finds the same as looking at it at once', () => {
+  const goals: readonly Goal[] = [
+    { when: 'seated' },
+    { when: 'led', forMs: 500 },
+    { when: 'rivals', forMs: 500 },
+    { figure: 'messages', atLeast: 100 },
+    { figure: 'leaderlessMs', atLeast: 50 },
+    { figure: 'messages', atMost: 3 },
+    { then: [{ when: 'seated' }, { figure: 'messages', atLeast: 20 }] },
+    { not: { when: 'crashes' } },
+  ];
+  for (const goal of goals) {
+    for (const events of [1, 7, 100_000]) {
+      const search = searchFor(goal, START);
+      let found = search.goOn(plain, events);
+      for (let turn = 0; found === null && turn < 10_000; turn++)
+        found = search.goOn(plain, events);
+      expect([goal, events, found]).toEqual([
+        goal,
+        events,
+        judgeGoal(plain, goal, START, plain.frontier),
+      ]);
+    }
+  }
+});

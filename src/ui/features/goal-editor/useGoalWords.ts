@@ -1,0 +1,42 @@
+/** The words of everything that a line of conditions can choose, for the open run. */
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { conditionTexts } from '../../../i18n/en/conditions';
+import { spaceOf } from '../../../i18n/words';
+import { useApp } from '../../state/context/app';
+import type { Choice } from './choices';
+
+export interface GoalWords {
+  /** `hasNode`: it stands after the name of a node. */
+  choice(choice: Choice, hasNode: boolean): string;
+  /** Whom it means where no node is named. */
+  anyone(choice: Choice): string;
+}
+
+export function useGoalWords(): GoalWords {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { algorithm } = session;
+  return useMemo(
+    () => ({
+      choice: ({ of, name }, hasNode) => {
+        if (of !== 'figure') {
+          // The type of a message stands in a list of its own.
+          const type = t('goal.message');
+          return t(`goal.${of}.${name}${hasNode ? '' : '.all'}`, { type });
+        }
+        const key = `goal.figure.${name}`;
+        if (key in conditionTexts) return t(key);
+        const own = `${algorithm.workload?.id}.amount.${name}`;
+        return own in algorithm.face.texts.en
+          ? t(own, { ns: spaceOf(algorithm) })
+          : t('goal.stranger', { what: name });
+      },
+      anyone: ({ of, name }) => {
+        const key = `goal.who.${of}.${name}`;
+        return t(key in conditionTexts ? key : 'goal.who.any');
+      },
+    }),
+    [t, algorithm],
+  );
+}

@@ -1,0 +1,187 @@
+/** The answers of a class: whatever text they came in is pasted, and a table says what each one's run came to. */
+import type { TFunction } from 'i18next';
+import { FolderOpen } from 'lucide-react';
+import type { DragEvent, ReactNode } from 'react';
+import { useId, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { ShelfLesson } from '../../../lessons';
+import { findLessonByTitle } from '../../../lessons/formerTitles';
+import { lessonNamedIn } from '../../../lessons/grading';
+import { ANSWERS_BYTES_MAX } from '../../../lessons/limits';
+import { decodeAnswersFile } from '../../../lessons/submissions/encoding';
+import type { Problem } from '../../../scenario/types';
+import { useApp } from '../../state/context/app';
+import { Press } from '../../components/Press';
+import { answerTexts } from '../../../i18n/en/answers';
+import { addPageTexts } from '../../../i18n/words';
+import { useShelf } from '../lesson/shelfWays';
+import { AnswersTable } from './AnswersTable';
+import type { AnswersState, Checked, Choice } from './answersStore';
+import { answersStore, check, stop, takeLesson, takeText } from './answersStore';
+import './answers.css';
+
+addPageTexts(answerTexts);
+
+const formatProblems = (problems: readonly Problem[] = []): string =>
+  problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' ');
+
+const hasTask = ({ scenes }: ShelfLesson): boolean => scenes.some(({ task }) => task !== undefined);
+
+/** The lesson that is open, those of the shelf that have a task, and one that was open when its answers came. */
+function useLessons(): readonly Choice[] {
+  const { stores } = useApp();
+  const standing = useStore(stores.lesson, (state) => state.standing);
+  const chosen = useStore(answersStore, (state) => state.lesson);
+  const shelf = useShelf();
+  const open = standing && {
+    id: standing.id,
+    title: standing.loaded.lesson.title,
+    load: () => Promise.resolve(standing.loaded),
+  };
+  const others = Array.isArray(shelf) ? shelf.filter(hasTask) : [];
+  const all = [open, ...others, chosen].filter((one) => one !== null);
+  return all.filter(({ id }, at) => all.findIndex((one) => one.id === id) === at);
+}
+
+export function AnswersSheet(): ReactNode {
+  const { t } = useTranslation();
+  const id = useId();
+  const lessons = useLessons();
+  const { text, lesson: known, isPicked, progress, checked } = useStore(answersStore);
+  const shown = lessons.find((one) => one.id === known?.id) ?? lessons[0];
+  const [isFailed, setFailed] = useState(false);
+  const [fileNote, setFileNote] = useState('');
+  const picker = useRef<HTMLInputElement>(null);
+  const begin = (): void => {
+    const title = isPicked ? null : lessonNamedIn(answersStore.getState().text);
+    const lesson = findLessonByTitle(lessons, title) ?? shown;
+    if (lesson === undefined) return;
+    takeLesson(lesson, isPicked);
+    setFailed(false);
+    lesson.load().then(check, () => setFailed(true));
+  };
+  const openFile = async (file: File): Promise<void> => {
+    const refuse = (reason: string): void =>
+      setFileNote(t('answers.unreadable', { name: file.name, reason }));
+    let bytes: ArrayBuffer;
+    try {
+      bytes = await file.slice(0, ANSWERS_BYTES_MAX + 1).arrayBuffer();
+    } catch (error) {
+      return refuse(error instanceof Error ? error.message : String(error));
+    }
+    const decoded = decodeAnswersFile(new Uint8Array(bytes));
+    if (!decoded.ok) return refuse(formatProblems(decoded.problems));
+    setFileNote(formatProblems(decoded.notes));
+    takeText(decoded.value);
+    begin();
+  };
+  const dropFile = (event: DragEvent): void => {
+    const file = event.dataTransfer.files[0];
+    if (file === undefined) return;
+    // Otherwise the page would try to open the file as a scenario.
+    event.stopPropagation();
+    event.preventDefault();
+    void openFile(file);
+  };
+  return (
+    <div className="answers" onDrop={dropFile}>
+      <p className="dialog__intro">{t('answers.intro')}</p>
+      <label htmlFor={`${id}-lesson`}>{t('answers.lesson')}</label>
+      <select
+        id={`${id}-lesson`}
+        className="field"
+        value={shown?.id ?? ''}
+        onChange={({ target }) =>
+          takeLesson(lessons.find((one) => one.id === target.value) ?? null, true)
+        }
+      >
+        {lessons.map((one) => (
+          <option key={one.id} value={one.id}>
+            {one.title}
+          </option>
+        ))}
+      </select>
+      <label htmlFor={`${id}-text`}>{t('answers.text')}</label>
+      <textarea
+        id={`${id}-text`}
+        className="field answers__text"
+        autoFocus
+        spellCheck={false}
+        placeholder={t('answers.hint')}
+        value={text}
+        onChange={(event) => {
+          setFileNote('');
+          takeText(event.target.value);
+        }}
+      />
+      <div className="answers__ways">
+        {progress === null ? (
+          <Press
+            className="button--strong"
+            label={t('answers.check')}
+            reason={shown === undefined ? t('panel.loading') : null}
+            onPress={begin}
+          >
+            {t('answers.check')}
+          </Press>
+        ) : (
+          <Press className="button--outlined" label={t('answers.stop')} onPress={stop}>
+            {t('answers.stop')}
+          </Press>
+        )}
+        <Press
+          className="button--outlined"
+          label={t('answers.file')}
+          icon={FolderOpen}
+          iconSize={18}
+          onPress={() => picker.current?.click()}
+        >
+          {t('answers.file')}
+        </Press>
+        <input
+          ref={picker}
+          hidden
+          type="file"
+          onChange={({ target }) => {
+            const file = target.files?.[0];
+            target.value = '';
+            if (file !== undefined) void openFile(file);
+          }}
+        />
+        {progress !== null && <p>{progressText(t, progress)}</p>}
+        <p role="status">{checked !== null && sumText(t, checked)}</p>
+      </div>
+      {fileNote !== '' && <p role="alert">{fileNote}</p>}
+      {isFailed && <p role="alert">{t('answers.failed')}</p>}
+      {checked !== null && checked.answers.length > 0 && <AnswersTable checked={checked} />}
+      {checked !== null && checked.skippedLines.length > 0 && (
+        <details>
+          <summary>{t('answers.skipped')}</summary>
+          <p className="answers__skipped">{checked.skippedLines.join('\n')}</p>
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** How far it is. Nobody has it read aloud many times a second. */
+function progressText(t: TFunction, { done, all }: NonNullable<AnswersState['progress']>): string {
+  return all === null ? t('answers.reading') : t('answers.progress', { done, all });
+}
+
+/** What came of all. */
+function sumText(t: TFunction, { answers, skippedLines, isCut, isStopped }: Checked): string {
+  if (answers.length === 0 && !isStopped) return t('answers.none');
+  const solved = answers.filter((one) => one.solved).length;
+  const missing = answers.filter(({ link }) => link === '').length;
+  return [
+    t('answers.sum', { solved, count: answers.length - missing }),
+    missing > 0 && t('answers.missing', { count: missing }),
+    skippedLines.length > 0 && t('answers.without', { count: skippedLines.length }),
+    isCut && t('answers.cut'),
+    isStopped && t('answers.stopped'),
+  ]
+    .filter(Boolean)
+    .join('. ');
+}

@@ -1,0 +1,165 @@
+/** What came of each answer, a row each that opens its run; and the same for a spreadsheet. */
+import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { formatAnswersCsv, formatAnswersFile, withBaseUrl } from '../../../lessons/answersTable';
+import type { GradedAnswer } from '../../../lessons/grading';
+import { clip } from '../../../scenario/problems';
+import { notify } from '../../state/stores/noticeStore';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { useApp } from '../../state/context/app';
+import { addressOf, copyFrom } from '../../lib/copying';
+import { Press } from '../../components/Press';
+import { instant, number } from '../../../i18n/format';
+import { saveText } from '../../lib/saveText';
+import { tryExport } from '../../state/actions/tryExport';
+import type { Checked } from './answersStore';
+
+/** Opens the run of an answer; the table is one press away. */
+async function openAnswer({ ways }: App, { link }: GradedAnswer, by: string): Promise<void> {
+  pageStore.setState({ dialog: null });
+  await ways.openLink(link, 'push');
+  if (pageStore.getState().trouble !== null) return;
+  const way = { key: 'answers.back', go: () => pageStore.setState({ dialog: 'answers' }) };
+  notify({ key: 'notice.answer', values: { by }, tone: 'watch', way });
+}
+
+export function AnswersTable({ checked: { answers } }: { readonly checked: Checked }): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <>
+      <table className="answers__table">
+        <thead>
+          <tr>
+            <th scope="col">{t('answers.who')}</th>
+            <th scope="col">{t('answers.result')}</th>
+            <th scope="col">{t('answers.when')}</th>
+            <th scope="col">{t('answers.acts')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {answers.map((answer, index) => (
+            <Row key={index} answer={answer} />
+          ))}
+        </tbody>
+      </table>
+      <Ways answers={answers} />
+    </>
+  );
+}
+
+function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
+  const app = useApp();
+  const { t, i18n } = useTranslation();
+  const { by, note, task, solved, event, atMs, acts, why, link, columns = {} } = answer;
+  const details = Object.values(columns).filter((cell) => !note.includes(cell));
+  const who = by || note || t('answers.nobody');
+  return (
+    <tr data-solved={solved}>
+      <th scope="row">
+        {link === '' ? (
+          <bdi>{who}</bdi>
+        ) : (
+          <button
+            type="button"
+            className="answers__open"
+            dir="auto"
+            aria-label={t('answers.open', { who })}
+            onClick={() => void openAnswer(app, answer, who)}
+          >
+            {who}
+          </button>
+        )}
+        {by !== '' && note !== '' && note !== by && (
+          <span className="answers__more" dir="auto">
+            {note}
+          </span>
+        )}
+        {details.length > 0 && (
+          <span className="answers__more" dir="auto">
+            {clip(details.join(' · '), 120)}
+          </span>
+        )}
+        {task !== null && (
+          <span className="answers__more" dir="auto">
+            {task}
+          </span>
+        )}
+        {why !== undefined && <span className="answers__more">{why}</span>}
+      </th>
+      <td>
+        <Result answer={answer} />
+      </td>
+      <td>
+        {atMs !== null && instant(Math.round(atMs) * 1000, i18n.language)}
+        {event !== null && (
+          <span className="answers__more">
+            {t('answers.event', { event: number(event, 0, i18n.language) })}
+          </span>
+        )}
+      </td>
+      <td>{acts}</td>
+    </tr>
+  );
+}
+
+/** A sign with its word: never the colour alone. */
+function Result({ answer: { solved, task, link } }: { readonly answer: GradedAnswer }): ReactNode {
+  const { t } = useTranslation();
+  const [Sign, word] = solved
+    ? ([Check, 'answers.yes'] as const)
+    : task === null
+      ? ([CircleHelp, link === '' ? 'answers.noLink' : 'answers.unclear'] as const)
+      : ([X, 'answers.no'] as const);
+  return (
+    <span className="answers__result">
+      <Sign size={18} aria-hidden />
+      {t(word)}
+    </span>
+  );
+}
+
+function Ways({ answers }: { readonly answers: readonly GradedAnswer[] }): ReactNode {
+  const { t } = useTranslation();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
+  const rows = withBaseUrl(answers, addressOf(''));
+  const copy = async (): Promise<void> =>
+    setState((await copyFrom(field.current)) ? 'copied' : 'refused');
+  return (
+    <div className="answers__ways">
+      <Press
+        className="button--outlined"
+        label={t('answers.copy')}
+        icon={state === 'copied' ? Check : Copy}
+        iconSize={18}
+        onPress={() => void copy()}
+      >
+        {t(state === 'copied' ? 'answers.copied' : 'answers.copy')}
+      </Press>
+      <Press
+        className="button--outlined"
+        label={t('answers.save')}
+        icon={Download}
+        iconSize={18}
+        onPress={() =>
+          void tryExport(() => saveText('answers.csv', formatAnswersFile(rows), 'text/csv'))
+        }
+      >
+        {t('answers.save')}
+      </Press>
+      <textarea
+        ref={field}
+        className={state === 'refused' ? 'field answers__text' : 'visually-hidden'}
+        aria-label={t('answers.table')}
+        tabIndex={state === 'refused' ? 0 : -1}
+        aria-hidden={state !== 'refused'}
+        readOnly
+        value={formatAnswersCsv(rows)}
+      />
+      {state === 'refused' && <p role="alert">{t('answer.byHand')}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+/**
+ * What a node will do next as things stand: the soonest of what is known to come to it. It may turn out
+ * otherwise: a message may be lost on the way, or another one sent. Pure.
+ */
+import type { AnyMessage, NodeId, NodeView, TimerView, Micros } from '../../../engine/protocol';
+import type { RunView } from '../../../session/types';
+
+/** `inUs`: true time from now, below 0 for what is held and overdue. */
+export type Next =
+  | {
+      readonly what: 'message';
+      readonly message: AnyMessage;
+      readonly from: NodeId;
+      readonly inUs: Micros;
+    }
+  | { readonly what: 'timer'; readonly timer: TimerView; readonly inUs: Micros }
+  | { readonly what: 'write'; readonly inUs: Micros }
+  | { readonly what: 'down' | 'paused' | 'waits' };
+
+/** The soonest of what is known to come to this node. */
+export function nextOf(run: Pick<RunView, 'flights' | 'playhead'>, node: NodeView): Next {
+  if (!node.up) return { what: 'down' };
+  if (node.paused) return { what: 'paused' };
+  const now = run.playhead.us;
+  // While it writes it handles nothing.
+  if (node.writingUntilUs !== null) return { what: 'write', inUs: node.writingUntilUs - now };
+  const known: Next[] = [];
+  for (const flight of run.flights()) {
+    if (flight.to !== node.id) continue;
+    const inUs = flight.waiting ? 0 : flight.arrivesUs - now;
+    known.push({ what: 'message', message: flight.message, from: flight.from, inUs });
+  }
+  for (const timer of node.timers) known.push({ what: 'timer', timer, inUs: timer.dueUs - now });
+  let soonest: Next = { what: 'waits' };
+  for (const one of known) {
+    if (!('inUs' in one)) continue;
+    if (!('inUs' in soonest) || one.inUs < soonest.inUs) soonest = one;
+  }
+  return soonest;
+}

@@ -1,0 +1,99 @@
+/** A scene in the list: its place and its name, and all that can be written in it once it is open. */
+import { ChevronDown, ChevronRight, GripVertical } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { LABEL_POINTS_MAX } from '../../../scenario/limits';
+import { Press } from '../../components/Press';
+import { desk } from './ourDesk';
+import type { DraftScene } from './draft';
+import { typedLine } from './draft';
+import { renamed } from './edits';
+import { SceneForm } from './SceneForm';
+import type { Reorder } from './useReorder';
+
+interface Props {
+  readonly scene: DraftScene;
+  readonly number: number;
+  readonly isOpen: boolean;
+  readonly reorder: Reorder;
+  /** A scene that is dragged would come to stand there; null: none would. */
+  readonly drop: 'before' | 'after' | null;
+}
+
+export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { key, title } = scene;
+  const name = title || t('writing.sceneNumber', { number });
+  return (
+    <li
+      className="scene"
+      // Where the focus stands after a scene was added: keys of the page still mean the page.
+      tabIndex={-1}
+      aria-label={`${number}: ${name}`}
+      data-key={key}
+      data-moving={reorder.dragged?.key === key}
+      data-drop={drop}
+    >
+      <div className="scene__head">
+        <span className="scene__grip" {...reorder.grip(key)}>
+          <Press
+            label={t('writing.move', { title: name })}
+            icon={GripVertical}
+            iconSize={16}
+            onPress={() => undefined}
+          />
+        </span>
+        <span className="scene__number" aria-hidden>
+          {number}
+        </span>
+        {isOpen ? (
+          <>
+            <input
+              dir="auto"
+              className="scene__title"
+              aria-label={t('writing.title')}
+              placeholder={name}
+              maxLength={LABEL_POINTS_MAX}
+              autoComplete="off"
+              value={title}
+              onChange={({ target }) =>
+                desk.change(renamed(key, typedLine(target.value, LABEL_POINTS_MAX)), `${key} title`)
+              }
+            />
+            <Press
+              label={t('writing.fold')}
+              icon={ChevronDown}
+              iconSize={16}
+              expanded
+              onPress={() => desk.openScene(null)}
+            />
+          </>
+        ) : (
+          <Folded scene={scene} name={name} />
+        )}
+      </div>
+      {isOpen && <SceneForm scene={scene} />}
+    </li>
+  );
+}
+
+/** One line that opens it. */
+function Folded({ scene, name }: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
+  const { t } = useTranslation();
+  const { key, ask, task } = scene;
+  const kind = ask ? t('writing.hasQuestion') : task ? t('writing.hasTask') : '';
+  return (
+    <button
+      type="button"
+      className="scene__name"
+      aria-expanded={false}
+      onClick={() => desk.openScene(key)}
+    >
+      <span dir="auto" className="scene__title">
+        {name}
+      </span>
+      {kind !== '' && <span className="scene__kind">{kind}</span>}
+      <ChevronRight size={16} aria-hidden />
+    </button>
+  );
+}

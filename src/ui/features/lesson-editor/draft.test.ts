@@ -1,0 +1,176 @@
+/**
+ * Shows that whatever is written leaves the page as a lesson that is valid, that it comes back as it was, and that the
+ * proposals of the page hold: each ready question has one right answer, no ready task is solved already.
+ */
+import { describe, expect, it } from 'vitest';
+import type { Scene } from '../../../lessons';
+import { judgeOptions, readLesson, slotNames } from '../../../lessons';
+import { Stream } from '../../../lib/random';
+import { plainly } from '../../../narration/testing/plainly';
+import { findEntry } from '../../../scenario/library';
+import { writingTexts } from '../../../i18n/en/writing';
+import { playAhead, runOf } from './ahead';
+import type { Ahead } from './ahead';
+import type { Draft, DraftScene } from './draft';
+import { draftOf, draftText, EMPTY, lessonOf, readDraft, typed, typedLine } from './draft';
+import { addExercise, moved, removeExercise, renamed, withScene } from './edits';
+import { stretchOf } from './stretch';
+import type { Say } from './ready';
+import { readyQuestions, readyTasks } from './ready';
+
+const NAMES = { lesson: 'A lesson', scene: (number: number) => `Scene ${number}` };
+
+/** What people type and paste, some of it where it does not belong. */
+const TEXTS = [
+  ...['', ' ', 'Who leads?', '**Strong** and {{leader}}', '{{ nothing }} {{x}}', 'a\r\nb\u0007c'],
+  ...[
+    'half \ud83d of one',
+    '<b>no</b>',
+    'long '.repeat(3000),
+    '👑'.repeat(90),
+    '\u202eturned',
+    '{{',
+  ],
+];
+
+describe('what is written', () => {
+  it('leaves the page as a valid lesson, whatever was typed', async () => {
+    const luck = new Stream('written');
+    const one = <T>(all: readonly T[]): T => all[luck.between(0, all.length - 1)] as T;
+    const text = (most: number): string => typed(one(TEXTS), most);
+    const line = (): string => typedLine(one(TEXTS), 80);
+    const run = await runOf('raft/old-leader');
+    const slots = run.ok ? slotNames(run.value) : [];
+    const option = () => ({
+      ...{ text: text(2000), because: text(2000), right: { when: 'seated' } as const },
+      see: one(['', 'Scene 1', 'Who leads?', '👑'.repeat(80)]),
+    });
+    const scene = (key: string): DraftScene => ({
+      ...{ key, scenario: 'raft/old-leader', title: line(), part: line(), say: text(2000) },
+      notes: text(10_000),
+      ...(luck.between(0, 1) === 0 && {
+        ask: { text: text(2000), options: Array.from({ length: luck.between(2, 8) }, option) },
+      }),
+      ...(luck.between(0, 1) === 0 && {
+        task: { text: text(2000), hint: text(2000), goal: { when: 'crashes' } },
+      }),
+    });
+    for (let round = 0; round < 60; round++) {
+      const keys = Array.from({ length: luck.between(1, 5) }, (_, at) => `k${at}`);
+      let draft: Draft = { title: line(), about: text(2000), end: text(2000), scenes: [] };
+      draft = { ...draft, scenes: keys.map(scene) };
+      draft = renamed(one(keys), line())(moved(one(keys), luck.between(-2, 2))(draft));
+      draft = withScene(one(keys), { say: text(2000), ask: undefined })(draft);
+      expect(readDraft(draftText(draft)), 'it is kept as it is').toEqual(draft);
+      const lesson = lessonOf(draft, new Map(keys.map((key) => [key, slots])), NAMES);
+      const read = await readLesson(lesson, 'link');
+      expect(read.ok ? [] : read.problems).toEqual([]);
+      expect(new Set(lesson.scenes.map(({ title }) => title)).size).toBe(keys.length);
+    }
+  });
+
+  it('comes back from its document as it was, and keeps what others wrote into it', async () => {
+    const { default: course } = await import('../../../lessons/course/1-start-here.json');
+    const read = await readLesson(course, 'link');
+    if (!read.ok) throw new Error('the course is refused');
+    const draft = draftOf(read.value.lesson);
+    const slots = new Map<string, readonly string[]>();
+    for (const [at, { key }] of draft.scenes.entries()) {
+      const run = await runOf(read.value.lesson.scenes[at]!.scenario);
+      slots.set(key, run.ok ? slotNames(run.value) : []);
+    }
+    expect(lessonOf(draft, slots, NAMES)).toEqual(read.value.lesson);
+  });
+
+  it('is kept before it has a scene', () => {
+    const begun: Draft = { ...EMPTY, title: 'Week 3', end: 'Read chapter 4.' };
+    expect(readDraft(draftText(begun))).toEqual(begun);
+  });
+});
+
+const say: Say = (key, values = {}) => plainly(writingTexts)(key, values);
+
+async function ahead(scene: Pick<Scene, 'scenario' | 'from' | 'until'>): Promise<Ahead> {
+  const seen = await playAhead(scene);
+  if (!('run' in seen)) throw new Error(seen[0]?.problem);
+  return seen;
+}
+
+describe('a scenario of the library', () => {
+  it.each([
+    ['raft/leader-crashes', 'seated', 'n1'],
+    ['raft/split-vote', 'seated', 'n3'],
+    ['bully/two-leaders', 'rivals', 'Yes'],
+    ['zookeeper/herd', 'seated', 'n7'],
+    ['zookeeper/mid-queue', 'elected', 'No'],
+    ['payments/no-election', 'paid', 'Three times or more'],
+    ['payments/twice', 'paid', 'More than once for the same order'],
+    ['payments/fenced-bank', 'paid', 'Once'],
+    ['register/local', 'stale', 'Yes'],
+  ])(
+    '%s is a good scene as it is; of each ready question one answer is right',
+    async (id, asked, right) => {
+      const entry = (await findEntry(id))!.load();
+      if (!entry.ok) throw new Error(id);
+      const run = await runOf(id);
+      if (!run.ok) throw new Error(id);
+      const stretch = { scenario: id, ...(await stretchOf(id, run.value)) };
+      const seen = await ahead(stretch);
+      expect(seen.until, 'it ends').not.toBeNull();
+      const answers = new Map<string, readonly string[]>();
+      for (const { id: name, ask, until } of readyQuestions(seen, say)) {
+        const played = until === undefined ? seen : await ahead({ ...stretch, until });
+        const met = judgeOptions(played.run, ask, played.from, played.until!);
+        answers.set(
+          name,
+          ask.options.filter((_, at) => met[at]?.met).map(({ text }) => text),
+        );
+      }
+      expect([...answers].filter(([, texts]) => texts.length !== 1)).toEqual([]);
+      expect(answers.get(asked)).toEqual([right]);
+      expect(readyTasks(seen, say).length).toBeGreaterThan(0);
+    },
+  );
+});
+
+describe('a scene that starts at 0 ms with an initial leader', () => {
+  it.each([
+    ['raft', 0],
+    ['raft', 50],
+    ['bully', 50],
+    ['zookeeper-fle', 50],
+  ])('asks for the next leader when the %s leader crashes at %d ms', async (algorithm, atMs) => {
+    const commands = [{ atMs, do: 'crash', node: 'n3' }] as const;
+    const initial = { leader: 'n3' };
+    const scenario = { v: 2, algorithm, nodes: 3, initial, commands } as const;
+    const seen = await ahead({ scenario });
+    const next = seen.run.reigns.find(({ leader }) => leader !== 'n3');
+    const questions = readyQuestions(seen, say);
+    for (const [id, right] of [
+      ['seated', next?.leader],
+      ['elected', 'Yes'],
+    ]) {
+      const { ask, until } = questions.find((one) => one.id === id)!;
+      const played = await ahead({ scenario, until: until! });
+      expect(played.until?.us).toBe(next?.fromUs);
+      const met = judgeOptions(played.run, ask, played.from, played.until!);
+      expect(ask.options.filter((_, at) => met[at]?.met).map(({ text }) => text)).toEqual([right]);
+    }
+  });
+});
+
+it.each([[{ until: { atMs: 900 } }], [{}]])(
+  'restores the end of the scene (%j) when a question or task is removed, also after a reload',
+  (end) => {
+    const scene = { key: 'k', title: 'Scene', scenario: 'raft/old-leader', ...end };
+    const draft: Draft = { title: 'Lesson', scenes: [scene] };
+    const option = { text: 'Yes', right: { when: 'seated' }, because: '' } as const;
+    const ask = { text: 'Who?', options: [option, option] };
+    const asked = addExercise('k', { ask, until: { when: 'seated' } })(draft);
+    expect(lessonOf(asked, new Map(), NAMES).scenes[0]).not.toHaveProperty('previousEnd');
+    expect(removeExercise('k', 'ask')(readDraft(draftText(asked))!)).toEqual(draft);
+    const task = { text: 'Crash it.', goal: { when: 'crashes' } } as const;
+    const withTask = addExercise('k', { task, until: undefined })(draft);
+    expect(removeExercise('k', 'task')(withTask)).toEqual(draft);
+  },
+);

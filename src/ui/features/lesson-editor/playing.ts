@@ -1,0 +1,49 @@
+/** Plays what is written in the ordinary player, alone or before a class; whoever leaves it comes back to writing. */
+import { useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { useApp } from '../../state/context/app';
+import { openLesson } from '../lesson/conductor';
+import { keepFree } from '../../state/stores/lessonStore';
+import { desk, deskLesson } from './ourDesk';
+import { finished } from './finished';
+
+async function playFrom(app: App, at: number): Promise<void> {
+  const lesson = await finished(desk.store.getState().draft);
+  if (lesson.ok) openLesson(app, lesson.value, deskLesson(), at);
+  else pageStore.setState({ trouble: { from: 'file', problems: lesson.problems } });
+}
+
+/** From the scene that is written on, else from the first. */
+export function tryOut(app: App): Promise<void> {
+  const { draft, open } = desk.store.getState();
+  return playFrom(
+    app,
+    Math.max(
+      0,
+      draft.scenes.findIndex(({ key }) => key === open),
+    ),
+  );
+}
+
+/**
+ * A class never sees what is written for whoever teaches: while one presents, it sees the lesson from its first scene
+ * on, or the stage while there is none.
+ */
+export function usePresented(): void {
+  const app = useApp();
+  const present = useStore(pageStore, (state) => state.present);
+  useLayoutEffect(() => {
+    if (!present) return;
+    const { lesson } = app.stores;
+    const isEmpty = desk.store.getState().draft.scenes.length === 0;
+    if (!isEmpty) void keepFree(lesson, playFrom(app, 0));
+    lesson.setState({ writing: false });
+    const forget = pageStore.subscribe((now) => {
+      if (now.present) return;
+      forget();
+      lesson.setState({ writing: true });
+    });
+  }, [present, app]);
+}

@@ -1,0 +1,121 @@
+/** The learner's answer to a task, to be sent to whoever asked for it: a link with the whole run, and a name if they like. */
+import { Check, Copy } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { LinkContent, Result } from '../../../scenario/types';
+import { useApp, useTick } from '../../state/context/app';
+import { addressOf, copyFrom } from '../../lib/copying';
+import { loadLinkCodec } from '../../state/persistence/opening';
+import { Press } from '../../components/Press';
+import { answerTexts } from '../../../i18n/en/answers';
+import { addPageTexts } from '../../../i18n/words';
+import { recall, remember } from '../../lib/storage';
+import { isSolvedRun } from './conductor';
+
+addPageTexts(answerTexts);
+
+/** As long as a name in a link may be. */
+const NAME_CHARACTERS_MAX = 80;
+
+type Encode = (content: LinkContent) => Result<string>;
+
+/** Writes links; null until that is loaded. Copying must not wait: some browsers only allow it at once. */
+function useEncoder(): Encode | null {
+  const [encode, setEncode] = useState<Encode | null>(null);
+  useEffect(() => {
+    let isHere = true;
+    loadLinkCodec().then(
+      ({ encodeLink }) => isHere && setEncode(() => encodeLink),
+      // The button stays blocked, and the next scene tries again.
+      () => null,
+    );
+    return () => {
+      isHere = false;
+    };
+  }, []);
+  return encode;
+}
+
+interface Props {
+  /** The titles of the scene and of its lesson. */
+  readonly task: string;
+  readonly lesson: string;
+}
+
+export function HandIn({ task, lesson }: Props): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const id = useId();
+  useTick();
+  const field = useRef<HTMLInputElement>(null);
+  const encode = useEncoder();
+  const [name, setName] = useState(() => recall('name') ?? '');
+  /** What was copied last, or could not be; said only while it is still the answer. */
+  const [last, setLast] = useState({ of: '', did: '' });
+  const { revision, playhead } = app.session;
+  const now = `${revision} ${playhead.event} ${name}`;
+  const did = last.of === now ? last.did : '';
+  const copy = async (): Promise<void> => {
+    const { scenario, ...content } = app.ways.content();
+    const { view: _, ...run } = scenario;
+    const by = name.trim();
+    const answer = { task, lesson, ...(by !== '' && { by }) };
+    const link = encode?.({ ...content, scenario: run, answer });
+    if (link === undefined || field.current === null) return;
+    if (link.ok) {
+      field.current.value = addressOf(link.value);
+      setLast({ of: now, did: (await copyFrom(field.current)) ? 'copied' : 'refused' });
+    } else {
+      const [problem] = link.problems;
+      setLast({ of: now, did: `${problem?.problem} ${problem?.hint}` });
+    }
+  };
+  const isRefused = did === 'refused';
+  return (
+    <section className="lesson__answer" aria-label={t('answer.copy')}>
+      <label htmlFor={id}>{t('answer.name')}</label>
+      <div className="lesson__row">
+        <input
+          dir="auto"
+          id={id}
+          className="field"
+          autoComplete="name"
+          maxLength={NAME_CHARACTERS_MAX}
+          value={name}
+          onChange={({ target }) => {
+            const typed = target.value.replace(/\p{Cc}/gu, ' ');
+            setName(typed);
+            remember('name', typed);
+          }}
+        />
+        <Press
+          className="button--outlined"
+          label={t('answer.copy')}
+          icon={did === 'copied' ? Check : Copy}
+          iconSize={18}
+          reason={encode === null ? t('panel.loading') : null}
+          onPress={() => void copy()}
+        >
+          {t(did === 'copied' ? 'answer.copied' : 'answer.copy')}
+        </Press>
+      </div>
+      <p className="lesson__quiet" role="status">
+        {isRefused
+          ? t('answer.byHand')
+          : did !== '' && did !== 'copied'
+            ? did
+            : t(isSolvedRun(app) ? 'answer.solved' : 'answer.unsolved')}
+      </p>
+      <input
+        ref={field}
+        className={isRefused ? 'field' : 'visually-hidden'}
+        aria-label={t('answer.link')}
+        tabIndex={isRefused ? 0 : -1}
+        aria-hidden={!isRefused}
+        readOnly
+        defaultValue=""
+      />
+    </section>
+  );
+}

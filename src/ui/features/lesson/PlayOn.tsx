@@ -1,0 +1,25 @@
+/** The one button that lets the scene go on; while it does, a word that there is something to watch. */
+import { Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { useApp } from '../../state/context/app';
+import { Press } from '../../components/Press';
+
+export function PlayOn({ label }: { readonly label: string }): ReactNode {
+  const { stores, controls } = useApp();
+  const { t } = useTranslation();
+  const playing = useStore(stores.player, (state) => state.playing);
+  if (playing) return <p className="lesson__quiet">{t('lesson.watch')}</p>;
+  return (
+    <Press
+      className="button--strong"
+      icon={Play}
+      iconSize={18}
+      label={label}
+      onPress={() => controls.play()}
+    >
+      {label}
+    </Press>
+  );
+}

@@ -1,0 +1,145 @@
+/**
+ * What a room reads of a lesson while it is presented: title, what is said, the question with its answers, and which
+ * is right once the lecturer wants it said. Nothing here can be pressed.
+ */
+import { Check } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Question, Rehearsal } from '../../../lessons';
+import { useApp, useTick } from '../../state/context/app';
+import type { Standing } from '../../state/stores/lessonStore';
+import { partAt } from './partsOf';
+import { Prose } from './Prose';
+import { useLargest } from './useLargest';
+import './roomLesson.css';
+
+/** A summary with more characters than this does not fit beside the cluster view on a small projector. */
+const MAX_SIDE_SUMMARY_LENGTH = 500;
+
+interface Props {
+  readonly standing: Standing;
+}
+
+export function RoomLesson({ standing }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { loaded, at, phase, revealed } = standing;
+  const { scenes, title, end = '' } = loaded.lesson;
+  const scene = scenes[at];
+  const text = useLargest(`${at} ${phase} ${revealed}`);
+  const part = partAt(scenes, at);
+  const isWide = scene === undefined && end.length > MAX_SIDE_SUMMARY_LENGTH;
+  return (
+    <section className="room" data-wide={isWide} aria-labelledby="room-title">
+      <p className="room__place">
+        <span dir="auto">{part === '' ? title : part}</span>
+        {scene !== undefined && <span>{t('lesson.place', { at: at + 1, of: scenes.length })}</span>}
+      </p>
+      <div className="room__text" ref={text}>
+        <h2 dir="auto" id="room-title">
+          {scene?.title ?? t('lesson.end')}
+        </h2>
+        {scene === undefined ? <End standing={standing} /> : <SceneText standing={standing} />}
+      </div>
+    </section>
+  );
+}
+
+/** What to take along. */
+function End({ standing }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { title, end = t('lesson.endSaid', { title }) } = standing.loaded.lesson;
+  const lines = end.split('\n').filter((one) => one.trim());
+  return (
+    <div className="room__summary">
+      {lines.map((one, index) => (
+        <p dir="auto" key={index}>
+          <Prose still text={one} />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function SceneText({ standing }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { phase, run, revealed, solved } = standing;
+  if (phase === 'failed') return <p role="alert">{t('lesson.failed')}</p>;
+  if (run === null || phase === 'opens') return null;
+  const { say, ask, task } = run.scene.scene;
+  return (
+    <>
+      {/* It has been read by then, and the answer needs the room. */}
+      {say !== undefined && !revealed && (
+        <p dir="auto">
+          <Prose still text={run.fill(say)} />
+        </p>
+      )}
+      {ask !== undefined && <Asked run={run} ask={ask} revealed={revealed} />}
+      {task !== undefined && (
+        <>
+          <p dir="auto" className="room__ask">
+            <Prose still text={run.fill(task.text)} />
+          </p>
+          <div role="status">
+            {phase === 'seen' && (
+              <p className="room__right">
+                <Check aria-hidden />
+                <span dir="auto">
+                  {solved === null ? t('lesson.done') : <Prose still text={solved} />}
+                </span>
+              </p>
+            )}
+          </div>
+        </>
+      )}
+    </>
+  );
+}
+
+interface AskedProps {
+  readonly run: Rehearsal;
+  readonly ask: Question;
+  readonly revealed: boolean;
+}
+
+/** The question; which answer is right, and why, only once that is to be said. */
+function Asked({ run, ask: { text, options }, revealed }: AskedProps): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  useTick();
+  const isChanged = session.commands.some(({ origin }) => origin === 'hand');
+  const right = revealed ? run.options.findIndex(({ met }) => met) : -1;
+  const truth = options[right];
+  return (
+    <>
+      <p dir="auto" className="room__ask" id="room-ask">
+        <Prose still text={run.fill(text)} />
+      </p>
+      <ol className="room__options" aria-labelledby="room-ask">
+        {options.map((option, index) => (
+          <li key={index} data-right={revealed ? index === right : undefined}>
+            <span className="room__number" aria-hidden>
+              {index === right ? <Check /> : index + 1}
+            </span>
+            <span dir="auto">
+              {index === right && (
+                <span className="visually-hidden" dir="ltr">
+                  {t('lesson.right')}{' '}
+                </span>
+              )}
+              <Prose still text={run.fill(option.text)} />
+            </span>
+          </li>
+        ))}
+      </ol>
+      <div role="status">
+        {truth !== undefined && (
+          <p dir="auto">
+            <Prose still text={run.fill(truth.because)} />
+          </p>
+        )}
+        {truth !== undefined && isChanged && <p>{t('lesson.changed')}</p>}
+      </div>
+    </>
+  );
+}

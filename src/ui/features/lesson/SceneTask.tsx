@@ -1,0 +1,124 @@
+/**
+ * The task of a scene: what is to be done on the stage, how much of it was used, a hint for whoever asks; then that it
+ * is done, and why it worked. Whoever has begun can hand it in.
+ */
+import { Check, Pause, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { Rehearsal, Task } from '../../../lessons';
+import { pageStore } from '../../state/stores/pageStore';
+import { useApp, useTick } from '../../state/context/app';
+import { Press } from '../../components/Press';
+import { atEnd } from '../../state/player/end';
+import { overText, taskState } from './conductor';
+import { HandIn } from './HandIn';
+import type { Standing } from '../../state/stores/lessonStore';
+import { Prose } from './Prose';
+
+interface Props {
+  readonly standing: Standing;
+  readonly run: Rehearsal;
+  readonly task: Task;
+}
+
+export function SceneTask({ standing, run, task }: Props): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const [isHinted, setHinted] = useState(false);
+  const [isHandingIn, setHandingIn] = useState(false);
+  useTick();
+  const { acts: count = 0, met = false } = taskState(app) ?? {};
+  const { phase, solved, loaded } = standing;
+  const { hint, atMost: most } = task;
+  const isDone = phase === 'seen';
+  const isOver = atEnd(app.session);
+  const isBegun = app.session.commands.some(({ origin }) => origin === 'hand');
+  return (
+    <>
+      <p dir="auto" className="lesson__ask" id="lesson-ask" data-task>
+        <Prose text={run.fill(task.text)} />
+      </p>
+      {(most !== undefined || count > 0) && (
+        <p className="lesson__quiet">
+          {t(most === undefined ? 'lesson.acts' : 'lesson.actsOf', { count, most })}
+        </p>
+      )}
+      <div role="status">
+        {isDone && (
+          <p className="lesson__verdict" data-right>
+            <Check size={20} aria-hidden />
+            {t('lesson.done')}
+          </p>
+        )}
+        {isDone && solved !== null && (
+          <p dir="auto">
+            <Prose text={solved} />
+          </p>
+        )}
+        {!isDone && met && <p>{t('lesson.tooMany')}</p>}
+        {!isDone && !met && isOver && (
+          <p>{t(overText(app.session.ended, most === undefined || count < most))}</p>
+        )}
+        {isHinted && hint !== undefined && (
+          <p dir="auto">
+            <Prose text={run.fill(hint)} />
+          </p>
+        )}
+      </div>
+      {!isDone && (
+        <div className="lesson__row">
+          {!isOver && <PlayOrPause />}
+          {hint !== undefined && !isHinted && (
+            <Press
+              className="button--outlined"
+              label={t('lesson.hint')}
+              onPress={() => setHinted(true)}
+            >
+              {t('lesson.hint')}
+            </Press>
+          )}
+          {isBegun && !isHandingIn && (
+            <Press
+              className="button--outlined"
+              label={t('answer.unfinished')}
+              onPress={() => setHandingIn(true)}
+            >
+              {t('answer.unfinished')}
+            </Press>
+          )}
+        </div>
+      )}
+      {(isHandingIn || isDone) && (
+        <HandIn task={run.scene.scene.title} lesson={loaded.lesson.title} />
+      )}
+      <Press
+        className="lesson__see lesson__teachers"
+        label={t('lesson.answers')}
+        onPress={() => pageStore.setState({ dialog: 'answers' })}
+      >
+        {t('lesson.answers')}
+      </Press>
+    </>
+  );
+}
+
+/** Beside the task, because on a phone the bar with the same button is far away. */
+function PlayOrPause(): ReactNode {
+  const { stores, controls } = useApp();
+  const { t } = useTranslation();
+  const playing = useStore(stores.player, (state) => state.playing);
+  const label = t(playing ? 'lesson.pause' : 'lesson.play');
+  return (
+    <Press
+      className="button--outlined"
+      icon={playing ? Pause : Play}
+      iconSize={18}
+      label={label}
+      onPress={() => controls.toggle()}
+    >
+      {label}
+    </Press>
+  );
+}

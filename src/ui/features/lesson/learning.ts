@@ -1,0 +1,40 @@
+/** Opens lessons. The lesson player loads on first use. */
+import type { ShelfLesson } from '../../../lessons';
+import { notify } from '../../state/stores/noticeStore';
+import type { App } from '../../state/context/app';
+import { keepFree } from '../../state/stores/lessonStore';
+
+export const loadLessons = () => import('./LessonDock');
+
+const sayFailed = (): void =>
+  notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+
+function opening(app: App, going: Promise<void>): void {
+  keepFree(app.stores.lesson, going).catch(sayFailed);
+}
+
+/** Opens the lesson that was left last where it was left, else the first there is. */
+export function learn(app: App): void {
+  opening(
+    app,
+    loadLessons().then(({ goOnLearning }) => goOnLearning(app)),
+  );
+}
+
+/** Opens one lesson of the shelf, where it was left. */
+export function learnOne(app: App, lesson: ShelfLesson): void {
+  opening(
+    app,
+    loadLessons().then(({ openFromShelf }) => openFromShelf(app, lesson)),
+  );
+}
+
+/** True for the address of a lesson; one that holds a run too is that run's. */
+export const isOfLesson = ({ hash, search }: Location): boolean =>
+  hash.startsWith('#l=') || (hash.length <= 1 && /[?&]lesson=/.test(search));
+
+/** Opens the lesson in the address of the page. */
+export async function learnAddressed(app: App): Promise<void> {
+  const opened = loadLessons().then((part) => part.openAddressed(app, window.location));
+  await keepFree(app.stores.lesson, opened).catch(sayFailed);
+}

@@ -1,0 +1,134 @@
+/** Shows the pure parts of the lesson player: texts, parts, places on this device, what counts as a lesson's file. */
+import { describe, expect, it } from 'vitest';
+import { isLessonText } from '../../state/persistence/uploads';
+import { overText, sceneScenario } from './conductor';
+import { createLesson, playsOnAfter } from '../../state/stores/lessonStore';
+import type { Standing } from '../../state/stores/lessonStore';
+import { partAt, partsOf } from './partsOf';
+import { keepPlace, placeStore, readPlaces, unfinished } from '../../state/stores/places';
+import { strongParts } from './strongParts';
+
+const strong = (text: string): readonly string[] =>
+  strongParts(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
+
+describe('a text', () => {
+  it('is strong between pairs of stars, and else as it was written', () => {
+    expect(strong('Half is **not** a **majority**.')).toEqual([
+      'Half is ',
+      '<not>',
+      ' a ',
+      '<majority>',
+      '.',
+    ]);
+    expect(strong('2 ** 3 and **open')).toEqual(['2 ** 3 and **open']);
+    expect(strong('<b>no</b>')).toEqual(['<b>no</b>']);
+  });
+});
+
+describe('the parts', () => {
+  const scenes = [{}, { part: 'One' }, {}, { part: 'Two' }];
+
+  it('begin where a scene names one, and fill as one goes on', () => {
+    expect(partsOf(scenes, 2)).toEqual([
+      { title: '', scenes: 1, gone: 1 },
+      { title: 'One', scenes: 2, gone: 2 },
+      { title: 'Two', scenes: 1, gone: 0 },
+    ]);
+    expect([0, 1, 2, 3].map((at) => partAt(scenes, at))).toEqual(['', 'One', 'One', 'Two']);
+  });
+});
+
+describe('the places', () => {
+  it('take from the storage only what makes sense', () => {
+    const good = { id: 'a', at: 1, of: 3 };
+    const tried = { ...good, tried: { 0: true } };
+    const bad = [{ id: 'b', at: 4, of: 3 }, { id: 1 }, { ...good, tried: { 0: 1 } }, null, 'x'];
+    expect(readPlaces(JSON.stringify([good, tried, ...bad]))).toEqual([good, tried]);
+    for (const text of [null, '', '{"a"', '{}', '7']) expect(readPlaces(text)).toEqual([]);
+  });
+
+  it('offer what was left last; a lesson that is through, or a file, is not offered', () => {
+    expect(unfinished([])).toBeNull();
+    const file = { id: 'file Mine', at: 1, of: 3 };
+    const through = { id: 'b', at: 3, of: 3 };
+    const left = { id: 'a', at: 1, of: 3 };
+    expect(unfinished([left, through, file])).toBe(left);
+    expect(unfinished([through, file])).toBeNull();
+  });
+
+  it('are kept for as long as the page stands where there is no storage', () => {
+    const before = placeStore.getState();
+    placeStore.setState({ places: [] });
+    keepPlace({ id: 'a', at: 1, of: 3 });
+    keepPlace({ id: 'b', at: 0, of: 2 });
+    keepPlace({ id: 'a', at: 2, of: 3 });
+    expect(placeStore.getState().places).toEqual([
+      { id: 'b', at: 0, of: 2 },
+      { id: 'a', at: 2, of: 3 },
+    ]);
+    placeStore.setState(before);
+  });
+});
+
+describe('the run of a scene', () => {
+  it('ends with the scene, says nothing of itself, and is looked at as the scene wants', () => {
+    const plain = { v: 2, algorithm: 'raft', nodes: 3 } as const;
+    const scenario = { ...plain, name: 'Told elsewhere', about: 'So is this.', untilMs: 9000 };
+    expect(sceneScenario(scenario, { select: 'n3' }, { event: 7, us: 350_500 })).toEqual({
+      ...plain,
+      untilMs: 350.5,
+      view: { select: 'n3' },
+    });
+    expect(sceneScenario(scenario, {}, null).untilMs).toBe(9000);
+  });
+});
+
+it('a task is not lost where a run only waits for somebody to do something', () => {
+  const end = (reason: 'quiet' | 'held' | 'until') => ({ reason, us: 1, detail: '' });
+  expect(overText(end('quiet'), true)).toBe('lesson.still');
+  expect(overText(end('held'), true)).toBe('lesson.still');
+  expect(overText(end('quiet'), false)).toBe('lesson.over');
+  expect(overText(end('until'), true)).toBe('lesson.over');
+});
+
+describe('after a deed', () => {
+  const scenario = 'raft/old-leader';
+  const task = { text: 'Crash the leader.', goal: { when: 'crashes' } } as const;
+  const scenes = [
+    { title: 'One', scenario },
+    { title: 'Two', scenario, task },
+  ];
+  const standing = (at: number, phase: Standing['phase']): Standing => ({
+    ...{ id: 'a', at, phase, run: null, onStage: null, chosen: null, asker: null },
+    ...{
+      end: null,
+      solved: null,
+      revealed: false,
+      tried: {},
+      loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
+    },
+  });
+  const plays = (one: Standing | null, deed: 'crash' | 'hold'): boolean =>
+    playsOnAfter(
+      { ...createLesson().getState(), standing: one },
+      deed === 'hold' ? { do: 'hold' } : { do: 'crash', node: 'n1' },
+    );
+
+  it('the run plays on in a task that is not solved, unless time was held', () => {
+    expect(plays(standing(1, 'stands'), 'crash')).toBe(true);
+    expect(plays(standing(1, 'plays'), 'crash')).toBe(true);
+    expect(plays(standing(1, 'stands'), 'hold')).toBe(false);
+    expect(plays(standing(1, 'seen'), 'crash')).toBe(false);
+    expect(plays(standing(0, 'stands'), 'crash')).toBe(false);
+    expect(plays(null, 'crash')).toBe(false);
+  });
+});
+
+describe('a file', () => {
+  it('is a lesson if it has scenes, whatever else is wrong with it', () => {
+    expect(isLessonText('{ "v": 1, "scenes": 3 }')).toBe(true);
+    expect(isLessonText('\ufeff{ "scenes": [] }')).toBe(true);
+    expect(isLessonText('{ "v": 2, "algorithm": "raft" }')).toBe(false);
+    expect(isLessonText('{ "scenes": [')).toBe(false);
+  });
+});

@@ -1,0 +1,54 @@
+/** What the document that is open says of itself: its name, what it is about, and what to watch at which beat. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useApp } from '../../state/context/app';
+import { leaveSheet } from '../../state/actions/leaveSheet';
+import { Press } from '../../components/Press';
+
+export function AboutSheet(): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls } = useApp();
+  const { name, about, watch = [], notes } = session.scenario;
+  const isSilent = about === undefined && notes === undefined && watch.length === 0;
+  return (
+    <div className="about">
+      <h3 dir="auto">{name}</h3>
+      {about !== undefined && (
+        <p dir="auto" className="about__prose">
+          {about}
+        </p>
+      )}
+      {isSilent && <p>{t('about.silent')}</p>}
+      {watch.length > 0 && (
+        <section>
+          <h4>{t('about.watch')}</h4>
+          <ul className="about__watch">
+            {watch.map(({ beat, say }, index) => (
+              <li key={index}>
+                <Press
+                  className="button--outlined"
+                  label={t('about.beat', { beat })}
+                  onPress={() => {
+                    leaveSheet();
+                    controls.toBeat(beat);
+                  }}
+                >
+                  {t('about.beat', { beat })}
+                </Press>
+                <span dir="auto">{say}</span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {notes !== undefined && (
+        <section>
+          <h4>{t('about.notes')}</h4>
+          <p dir="auto" className="about__prose">
+            {notes}
+          </p>
+        </section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** Adds a card of the library to the lesson that is written, while the library stays open for more. */
+import { Check, Plus } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { notify } from '../../state/stores/noticeStore';
+import { Press } from '../../components/Press';
+import type { Offer } from './offers';
+
+interface Props {
+  readonly offer: Offer;
+  readonly onAdded: () => void;
+}
+
+export function AddButton({ offer: { title, add }, onAdded }: Props): ReactNode {
+  const { t } = useTranslation();
+  const [isAdded, setAdded] = useState(false);
+  const press = async (): Promise<void> => {
+    try {
+      await add();
+      setAdded(true);
+      onAdded();
+    } catch {
+      notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+    }
+  };
+  return (
+    <Press
+      className="button--outlined"
+      label={t(isAdded ? 'library.added' : 'library.add', { title })}
+      icon={isAdded ? Check : Plus}
+      iconSize={18}
+      onPress={() => void press()}
+    />
+  );
+}

@@ -1,0 +1,24 @@
+/** Repeats export errors and warnings inside the open dialog, which hides the page's notices from eyes and screen readers. */
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { noticeStore } from '../../state/stores/noticeStore';
+import { TEXT_CUT } from './lengthLimit';
+import { EXPORT_FAILED } from '../../state/actions/tryExport';
+
+const KEYS = [TEXT_CUT, EXPORT_FAILED, 'export.longDiagram'];
+
+export function ExportNotices(): ReactNode {
+  const { t } = useTranslation();
+  const { notices, next } = useStore(noticeStore);
+  // Notices from before the dialog opened are about something else.
+  const [firstId] = useState(next);
+  const notice = notices.findLast(({ id, key }) => id >= firstId && KEYS.includes(key));
+  if (notice === undefined) return null;
+  return (
+    <p key={notice.id} className={`dialog__notice notice notice--${notice.tone}`} role="alert">
+      {t(notice.key, notice.values)}
+    </p>
+  );
+}

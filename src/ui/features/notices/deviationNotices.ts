@@ -1,0 +1,21 @@
+/** Shows a notice when the playhead first passes an event at which the model differs from the real system. */
+import type { Session } from '../../../session/types';
+import { notify } from '../../state/stores/noticeStore';
+import type { FrameLoop } from '../../lib/frame';
+import type { Stores } from '../../state/stores/stores';
+
+export function watchDeviations(frames: FrameLoop, session: Session, stores: Stores): void {
+  const shown = new Set<string>();
+  stores.player.subscribe((now, before) => {
+    if (now.opened !== before.opened) shown.clear();
+  });
+  frames.on('after', () => {
+    // In a lesson the notice could give away an answer.
+    if (stores.lesson.getState().standing !== null) return;
+    for (const { key, text, event, isRoutine } of session.deviations) {
+      if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;
+      shown.add(key);
+      notify({ key: 'notice.deviation', values: { text }, tone: 'watch', way: null });
+    }
+  });
+}

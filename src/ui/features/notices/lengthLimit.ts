@@ -1,0 +1,31 @@
+/** Reports text that did not fit into a field with `maxLength`, which browsers cut off without a word. */
+import { notify } from '../../state/stores/noticeStore';
+
+export const TEXT_CUT = 'notice.textCut';
+const EXCERPT_LENGTH = 40;
+
+function reportOverflow(field: EventTarget | null, inserted: string): void {
+  if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return;
+  const { maxLength, value, selectionStart, selectionEnd } = field;
+  if (maxLength < 0) return;
+  const room = maxLength - value.length + (selectionEnd ?? 0) - (selectionStart ?? 0);
+  const lost = inserted.replaceAll('\r\n', '\n').slice(Math.max(0, room));
+  if (lost === '') return;
+  const excerpt = lost.length > EXCERPT_LENGTH ? `${lost.slice(0, EXCERPT_LENGTH)}…` : lost;
+  notify({
+    key: TEXT_CUT,
+    values: { limit: maxLength, count: lost.length, excerpt },
+    tone: 'alert',
+    way: null,
+  });
+}
+
+export function watchLengthLimits(): void {
+  // Browsers differ in whether `beforeinput` carries pasted text. A second report replaces the first.
+  window.addEventListener('paste', ({ target, clipboardData }) =>
+    reportOverflow(target, clipboardData?.getData('text') ?? ''),
+  );
+  window.addEventListener('beforeinput', ({ target, data, isComposing }) => {
+    if (!isComposing) reportOverflow(target, data ?? '');
+  });
+}

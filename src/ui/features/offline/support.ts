@@ -1,0 +1,18 @@
+/** Whether and where the app is cached for offline use. */
+import { isOneFile, isOwnMachine } from '../../lib/host';
+
+/** The URL of the folder that contains the app, which is the service worker's scope. */
+export const getAppFolder = (): string => new URL('./', window.location.href).href;
+
+/** Null if this page is not cached. */
+export function getServiceWorkers(): ServiceWorkerContainer | null {
+  // Only the hosted build has `sw.js`. On localhost a cached copy would hide whatever is served on that port next.
+  if (!import.meta.env.PROD || isOneFile || isOwnMachine()) return null;
+  try {
+    // Undefined outside a secure context.
+    return (navigator as Partial<Navigator>).serviceWorker ?? null;
+  } catch {
+    // Reading the property throws in a sandboxed frame.
+    return null;
+  }
+}

@@ -1,0 +1,134 @@
+/**
+ * What a run is made of and how the page looks, to be chosen: algorithm, nodes, seed, colours. They stand
+ * in the title row, and in the set-up where the row has no room.
+ */
+import { Moon, Sun } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { NODES_MAX } from '../../../scenario/limits';
+import type { DialogId } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/pageStore';
+import { useApp } from '../../state/context/app';
+import { ActButton } from '../actions/ActButton';
+import { Press } from '../../components/Press';
+import { shownTheme, useDarkSystem } from '../../state/persistence/theme';
+
+/** Nodes one can choose here; scenarios may have more. */
+const MOST_NODES = 25;
+
+export function openDialog(dialog: DialogId | null): void {
+  pageStore.setState({ dialog });
+}
+
+/** Names of the algorithms there are. */
+export function AlgorithmPicker(): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls, algorithms, stores } = useApp();
+  useStore(stores.player, (state) => state.opened);
+  const { scenario, algorithm } = session;
+  const running = scenario.params?.['variant'] ?? algorithm.variantNames[0];
+  const variant = typeof running === 'string' ? `: ${running}` : '';
+  return (
+    <select
+      className="field"
+      aria-label={t('title.algorithm')}
+      value={session.scenario.algorithm}
+      onChange={(event) => controls.edit({ algorithm: event.target.value })}
+    >
+      {algorithms.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {id === session.scenario.algorithm ? `${name}${variant}` : name}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** How many candidates: 1 to 25, or as many as the scenario has. Those they bring along take room too. */
+export function NodesPicker(): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls, stores } = useApp();
+  useStore(stores.player, (state) => state.opened);
+  const { nodes } = session.scenario;
+  const count = typeof nodes === 'number' ? nodes : nodes.length;
+  const { world, algorithm } = session;
+  const most = Math.max(Math.min(MOST_NODES, NODES_MAX - world.ids.length + count), count);
+  // Below a service, those who ask it are counted, not its replicas.
+  const served = algorithm.face.kinds?.[algorithm.candidates]?.place === 'main';
+  const words = served ? 'title.candidates' : 'title.nodesCount';
+  return (
+    <select
+      className="field"
+      aria-label={t('title.nodes')}
+      value={count}
+      onChange={(event) => controls.edit({ nodes: Number(event.target.value) })}
+    >
+      {Array.from({ length: most }, (_, index) => (
+        <option key={index + 1} value={index + 1}>
+          {t(words, { count: index + 1 })}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** The seed, and a button that draws another. */
+export function SeedField(): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls, stores } = useApp();
+  const opened = useStore(stores.player, (state) => state.opened);
+  const current = session.scenario.seed ?? '1';
+  const [text, setText] = useState(current);
+  const id = useId();
+  useEffect(() => setText(current), [current, opened]);
+  const commit = (): void => {
+    const seed = text.trim();
+    if (seed === '' || seed === current) setText(current);
+    else controls.edit({ seed });
+  };
+  return (
+    <span className="seed">
+      <label htmlFor={id} className="seed__label">
+        {t('title.seed')}
+      </label>
+      <input
+        dir="auto"
+        id={id}
+        className="field seed__field"
+        value={text}
+        maxLength={80}
+        autoComplete="off"
+        spellCheck={false}
+        onChange={(event) => setText(event.target.value)}
+        onBlur={commit}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') commit();
+        }}
+      />
+      <ActButton act="newSeed" />
+    </span>
+  );
+}
+
+/** Paper or night: the other one than what is shown. What the system shows anyway is not held on to. */
+export function ThemeToggle({ words = false }: { readonly words?: boolean }): ReactNode {
+  const { t } = useTranslation();
+  const theme = useStore(pageStore, (state) => state.theme);
+  const dark = useDarkSystem();
+  const night = shownTheme(theme, dark) === 'night';
+  const label = t(night ? 'title.toPaper' : 'title.toNight');
+  const asSystem = night !== dark;
+  const next = night ? 'paper' : 'night';
+  return (
+    <Press
+      label={label}
+      tip={asSystem ? t('title.asSystem', { label }) : label}
+      icon={night ? Sun : Moon}
+      onPress={() => pageStore.setState({ theme: asSystem ? 'system' : next })}
+    >
+      {words ? label : undefined}
+    </Press>
+  );
+}

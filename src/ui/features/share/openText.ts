@@ -1,0 +1,50 @@
+/** Opens a file, or its text: a run, or a lesson. What cannot be read or played is told on the page of problems. */
+import type { Trouble } from '../../state/stores/pageStore';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { loadLessons } from '../lesson/learning';
+import { loadLinkCodec } from '../../state/persistence/opening';
+
+/** Opens a file that was chosen, or dropped onto the page. */
+export async function openFile(app: App, file: File): Promise<void> {
+  let problems: Trouble['problems'];
+  try {
+    const { isLessonText, textOfFile } = await loadLinkCodec();
+    const text = await textOfFile(file);
+    if (text.ok) {
+      if (!isLessonText(text.value)) await app.ways.openFile(text.value);
+      else await (await loadLessons()).openLessonText(app, text.value);
+      return;
+    }
+    ({ problems } = text);
+  } catch (error) {
+    // A folder, say, or a file that has gone.
+    const problem = error instanceof Error ? error.message : String(error);
+    problems = [{ path: '', problem, hint: '' }];
+  }
+  app.controls.pause();
+  pageStore.setState({ trouble: { from: 'file', problems }, dialog: null });
+}
+
+/**
+ * A file dropped anywhere onto the page is opened; text that is dragged about stays the browser's. So is a link that is
+ * pasted outside of every field, in whatever text it came.
+ */
+export function bindDrop(app: App): void {
+  window.addEventListener('paste', ({ target, clipboardData }) => {
+    const isField = target instanceof Element && target.closest('input, textarea') !== null;
+    const text = clipboardData?.getData('text') ?? '';
+    if (!isField && /(#|%23)s/.test(text)) void app.ways.openFile(text);
+  });
+  const hasFile = ({ dataTransfer }: DragEvent): boolean =>
+    dataTransfer?.types.includes('Files') === true;
+  window.addEventListener('dragover', (event) => {
+    if (hasFile(event)) event.preventDefault();
+  });
+  window.addEventListener('drop', (event) => {
+    if (!hasFile(event)) return;
+    event.preventDefault();
+    const file = event.dataTransfer?.files[0];
+    if (file !== undefined) void openFile(app, file);
+  });
+}

@@ -1,0 +1,54 @@
+/**
+ * What the stage says while time is held, and the way to the list of what can be chosen. Shown as long
+ * as a hold lasts, whatever panel is open.
+ */
+import { Hourglass } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { NodeId } from '../../../engine/protocol';
+import type { RunView } from '../../../session/types';
+import { useApp, useTick } from '../../state/context/app';
+import { Press } from '../../components/Press';
+
+/** The nodes at which something is held, as the last hold named them; null: everywhere. */
+function heldAt({ commands, playhead }: RunView): readonly NodeId[] | null {
+  const last = commands.findLast(
+    ({ command, outcome }) =>
+      command.do === 'hold' && outcome?.effect === 'done' && outcome.event < playhead.event,
+  );
+  const named = last?.command.do === 'hold' && last.command.nodes !== undefined;
+  return named ? (last.outcome?.targets ?? null) : null;
+}
+
+export function HeldLine(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const seated = useStore(stores.view, ({ panel }) => panel === 'choosing');
+  useTick();
+  const { holding } = session.world;
+  if (holding.length === 0) return null;
+  const nodes = heldAt(session);
+  const kinds = holding.map((kind) => t(`choosing.kind.${kind}`)).join(', ');
+  return (
+    <div className={seated ? 'held-line is-seated' : 'held-line'}>
+      <Hourglass size={16} aria-hidden />
+      <p>
+        {nodes !== null
+          ? t('menu.held', { nodes: nodes.join(', ') })
+          : holding.length === 3
+            ? t('choosing.stage')
+            : t('choosing.stagePart', { kinds })}
+      </p>
+      {!seated && (
+        <Press
+          className="button--outlined"
+          label={t('choosing.show')}
+          onPress={() => stores.view.setState({ panel: 'choosing' })}
+        >
+          {t('choosing.choose')}
+        </Press>
+      )}
+    </div>
+  );
+}

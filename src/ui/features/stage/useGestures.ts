@@ -1,0 +1,16 @@
+/** Hears hands and keys on the stage for as long as it is mounted. */
+import type { RefObject } from 'react';
+import { useEffect } from 'react';
+import { useApp } from '../../state/context/app';
+import { listen } from './gestures';
+import type { StageHandles } from './useStage';
+
+export function useGestures(svg: RefObject<SVGSVGElement | null>, stage: StageHandles): void {
+  const app = useApp();
+  const { gestures, scene, picture, openToolbar, away, hover } = stage;
+  useEffect(() => {
+    const element = svg.current;
+    return element === null ? undefined : listen(app, element, stage);
+    // oxlint-disable-next-line react/exhaustive-deps -- what is read of a `stage` ever new
+  }, [app, svg, gestures, scene, picture, openToolbar, away, hover]);
+}

@@ -1,0 +1,20 @@
+/** The colours of the page as the canvas needs them: the tokens of the theme, read anew when it changes. */
+import type { TimelineColours } from '../../../render/timeline/looks';
+
+export function readColours(): TimelineColours {
+  const style = getComputedStyle(document.documentElement);
+  const token = (name: string): string => style.getPropertyValue(`--${name}`).trim();
+  return {
+    ground: token('ground'),
+    ink: token('ink'),
+    muted: token('muted'),
+    edge: token('edge'),
+    line: token('line'),
+    lead: token('lead'),
+    blue: token('blue'),
+    green: token('green'),
+    alarm: token('alarm'),
+    focus: token('focus'),
+    font: token('font'),
+  };
+}

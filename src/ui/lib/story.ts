@@ -1,0 +1,26 @@
+/**
+ * What narration tells, put into words of the page's language: captions, marks, the words of a beat.
+ * The one place where keys of a `Phrase` meet i18next.
+ */
+import type { i18n as I18n } from 'i18next';
+import { useTranslation } from 'react-i18next';
+import type { Algorithm, Phrase } from '../../engine/protocol';
+import type { Translate } from '../../narration/words';
+import { NAMESPACE, say } from '../../narration/words';
+import { spaceOf } from '../../i18n/words';
+
+const PREFIX = `${NAMESPACE}:`;
+
+/** Puts keys into words: narration's own by their prefix, all others in the algorithm's namespace. */
+export function translator(i18n: I18n, algorithm: Algorithm): Translate {
+  return (key, values) =>
+    key.startsWith(PREFIX)
+      ? i18n.t(key.slice(PREFIX.length), { ns: NAMESPACE, ...values })
+      : i18n.t(key, { ns: spaceOf(algorithm), ...values });
+}
+
+/** Puts phrases of this run into words. */
+export function useWords(algorithm: Algorithm): (phrase: Phrase) => string {
+  const { i18n } = useTranslation();
+  return (phrase) => say(phrase, translator(i18n, algorithm));
+}

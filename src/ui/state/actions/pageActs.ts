@@ -1,0 +1,533 @@
+/**
+ * Everything that a person can do by a key or a button of the page, each told once: its words, keys and
+ * icon, when it cannot be done, and what it does. Keys, buttons, palette and help sheet read this list.
+ * What can be done to one node, link or message, with its choices, is in `all.ts`.
+ */
+import type { LucideIcon } from 'lucide-react';
+import {
+  Bandage,
+  BookOpen,
+  Columns2,
+  Command,
+  Crown,
+  ChartScatter,
+  Dices,
+  Ellipsis,
+  GraduationCap,
+  History,
+  ImageDown,
+  Keyboard,
+  ListOrdered,
+  Minimize,
+  Minus,
+  Network,
+  OctagonPause,
+  Plus,
+  NotebookPen,
+  Presentation,
+  Redo2,
+  Share2,
+  SkipBack,
+  SkipForward,
+  Slice,
+  SlidersHorizontal,
+  StepBack,
+  StepForward,
+  Undo2,
+} from 'lucide-react';
+import { pageStore } from '../stores/pageStore';
+import { gather } from '../stores/selectionStore';
+import type { App } from '../context/app';
+import type { Keyed, Shortcut } from '../../lib/keys';
+import { shortcutOf } from '../../lib/keys';
+import { isAsked, isThrough } from '../stores/lessonStore';
+import { atEnd } from '../player/end';
+import { PACES } from '../../../narration/pace';
+import { toggleZoom } from './zoomGestures';
+import { markLoop, showTimeSheet } from '../stores/timeStore';
+import {
+  cutGathered,
+  forceTimeout,
+  heal,
+  letGo,
+  moveNode,
+  nextMessage,
+  openMenu,
+  selectOrNot,
+  showDone,
+  showRules,
+  chooseNext,
+  turnKnife,
+  turnNode,
+  withNumbered,
+} from './keyActs';
+
+/** The parts of the help sheet. */
+export type KeyGroup = 'time' | 'nodes' | 'network' | 'timeline' | 'page';
+
+export interface PageAct extends Keyed {
+  readonly group: KeyGroup;
+  /** What it does, as the help sheet and the palette say it; its button too, unless `button` is shorter. */
+  readonly words: string;
+  readonly button?: string;
+  readonly icon?: LucideIcon;
+  /** Why it cannot be done now, as a key of the page's texts; null: it can. Absent: it always can. */
+  readonly blocked?: (app: App) => string | null;
+  /** `binding`: the key that was pressed, if one was. */
+  readonly go: (app: App, binding: string) => void;
+  /** The palette has no line for it: it needs a selection, or stands there among the acts on its subject. */
+  readonly unlisted?: true;
+}
+
+const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
+const digitOf = (binding: string): number => Number(binding.slice(-1));
+
+const opens = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
+  pageStore.setState({ dialog });
+
+const atStart = ({ session }: App): string | null =>
+  session.playhead.event === 0 ? 'time.atStart' : null;
+
+function atItsEnd({ session, stores }: App): string | null {
+  const lesson = stores.lesson.getState();
+  if (!atEnd(session) && !isThrough(lesson, session.playhead)) return null;
+  const { standing } = lesson;
+  if (standing !== null) return isAsked(standing) ? 'time.atQuestion' : 'time.atSceneEnd';
+  return session.ended?.reason === 'held' ? 'time.held' : 'time.atEnd';
+}
+
+const marks =
+  (which: 'fromUs' | 'toUs') =>
+  (app: App): void => {
+    markLoop(app.stores.time, which, app.session.playhead.us);
+    app.frames.invalidate();
+  };
+
+/** In the order of the help sheet and of the palette. */
+export const PAGE_ACTS = {
+  toggle: {
+    group: 'time',
+    words: 'Play or pause',
+    keys: ['Space'],
+    blocked: atItsEnd,
+    go: ({ controls }) => controls.toggle(),
+  },
+  storyBack: {
+    group: 'time',
+    words: 'Step back, skipping background events',
+    keys: ['ArrowLeft'],
+    go: ({ controls }) => controls.storyBack(),
+  },
+  storyForward: {
+    group: 'time',
+    words: 'Step forward, skipping background events',
+    keys: ['ArrowRight'],
+    go: ({ controls }) => controls.storyForward(),
+  },
+  eventBack: {
+    group: 'time',
+    words: 'Previous event',
+    keys: [','],
+    icon: StepBack,
+    blocked: atStart,
+    go: ({ controls }) => controls.eventBack(),
+  },
+  eventForward: {
+    group: 'time',
+    words: 'Next event',
+    keys: ['.'],
+    icon: StepForward,
+    blocked: atItsEnd,
+    go: ({ controls }) => controls.eventForward(),
+  },
+  beatBack: {
+    group: 'time',
+    words: 'Previous key event',
+    keys: ['Shift+ArrowLeft', 'PageUp'],
+    icon: SkipBack,
+    blocked: atStart,
+    go: ({ controls }) => controls.beatBack(),
+  },
+  beatForward: {
+    group: 'time',
+    words: 'Next key event',
+    keys: ['Shift+ArrowRight', 'PageDown'],
+    icon: SkipForward,
+    blocked: atItsEnd,
+    go: ({ controls }) => controls.beatForward(),
+  },
+  nextReign: {
+    group: 'time',
+    words: 'Skip to the next leader',
+    keys: ['n'],
+    icon: Crown,
+    blocked: atItsEnd,
+    go: ({ controls }) => controls.nextReign(),
+  },
+  toStart: {
+    group: 'time',
+    words: 'Go to the start',
+    keys: ['Home'],
+    go: ({ controls }) => controls.toStart(),
+  },
+  toEnd: {
+    group: 'time',
+    words: 'Go to the furthest point played, then to the end of the run',
+    keys: ['End'],
+    go: ({ controls }) => controls.toEnd(),
+  },
+  faster: {
+    group: 'time',
+    words: 'Faster',
+    keys: ['+'],
+    aliases: ['Shift++', '=', 'NumpadAdd'],
+    icon: Plus,
+    blocked: ({ stores }) =>
+      stores.player.getState().pace === PACES.at(-1) ? 'pace.fastest' : null,
+    go: ({ controls }) => controls.faster(),
+  },
+  slower: {
+    group: 'time',
+    words: 'Slower',
+    keys: ['-'],
+    aliases: ['NumpadSubtract'],
+    icon: Minus,
+    blocked: ({ stores }) => (stores.player.getState().pace === PACES[0] ? 'pace.slowest' : null),
+    go: ({ controls }) => controls.slower(),
+  },
+  autoPace: {
+    group: 'time',
+    words: 'Automatic speed',
+    button: 'Auto',
+    keys: ['Digit0'],
+    aliases: ['Numpad0'],
+    go: ({ controls }) => controls.setPace('auto'),
+  },
+  goTo: {
+    group: 'time',
+    words: 'Go to an event or time',
+    keys: ['g'],
+    go: ({ stores }) => showTimeSheet(stores.time, 'go'),
+  },
+  loopFrom: {
+    group: 'time',
+    words: 'Set the loop start at the playhead',
+    button: 'Set start',
+    keys: ['['],
+    go: marks('fromUs'),
+  },
+  loopTo: {
+    group: 'time',
+    words: 'Set the loop end at the playhead',
+    button: 'Set end',
+    keys: [']'],
+    go: marks('toUs'),
+  },
+  stops: {
+    group: 'time',
+    words: 'Breakpoints and loop',
+    keys: ['b'],
+    icon: OctagonPause,
+    go: ({ stores }) => showTimeSheet(stores.time, 'stops'),
+  },
+  hold: {
+    group: 'time',
+    words: 'Choose what happens next, or release all events',
+    keys: ['w'],
+    icon: ListOrdered,
+    go: chooseNext,
+  },
+  replay: {
+    group: 'time',
+    words: 'Replay from the start',
+    keys: ['r'],
+    go: ({ controls }) => controls.replay(),
+  },
+  newSeed: {
+    group: 'time',
+    words: 'New seed',
+    keys: ['Shift+r'],
+    icon: Dices,
+    go: ({ controls }) => controls.newSeed(),
+  },
+
+  select: {
+    group: 'nodes',
+    words: 'Select a node',
+    keys: DIGITS.map((n) => `Digit${n}`),
+    aliases: DIGITS.map((n) => `Numpad${n}`),
+    shown: '1 … 9',
+    go: (app, binding) => withNumbered(app, digitOf(binding), (id) => selectOrNot(app.stores, id)),
+    unlisted: true,
+  },
+  crash: {
+    group: 'nodes',
+    words: 'Crash or restart the selected node, or crash the leader',
+    keys: ['c'],
+    go: (app) => turnNode(app, 'crash', 'restart'),
+    unlisted: true,
+  },
+  pause: {
+    group: 'nodes',
+    words: 'Pause or resume the selected node or the leader',
+    keys: ['p'],
+    go: (app) => turnNode(app, 'resume', 'pause'),
+    unlisted: true,
+  },
+  timeout: {
+    group: 'nodes',
+    words: 'Force a timeout on the selected node or the leader',
+    keys: ['t'],
+    go: forceTimeout,
+    unlisted: true,
+  },
+  acts: {
+    group: 'nodes',
+    words: 'More actions for the selected node or the leader',
+    button: 'More',
+    keys: ['m'],
+    icon: Ellipsis,
+    go: (app) => openMenu(app, null),
+    unlisted: true,
+  },
+  move: {
+    group: 'nodes',
+    words: 'Move the selected node or the leader with the arrow keys',
+    keys: ['Shift+m'],
+    go: moveNode,
+  },
+  zoom: {
+    group: 'nodes',
+    words: 'Zoom to the selection, or reset the zoom',
+    button: 'Reset zoom',
+    keys: ['z'],
+    icon: Minimize,
+    go: toggleZoom,
+  },
+
+  linkTo: {
+    group: 'network',
+    words: 'Choose a network link of the selected node or the leader',
+    keys: ['l'],
+    go: (app) => openMenu(app, 'linkTo'),
+    unlisted: true,
+  },
+  network: {
+    group: 'network',
+    words: 'Network settings for all links',
+    button: 'Network settings',
+    keys: ['a'],
+    icon: Network,
+    go: ({ stores }) => showRules(stores),
+    unlisted: true,
+  },
+  message: {
+    group: 'network',
+    words: 'Select the next message in flight',
+    keys: ['e'],
+    go: nextMessage,
+  },
+  knife: {
+    group: 'network',
+    words: 'Toggle the Partition tool',
+    button: 'Partition',
+    keys: ['k'],
+    icon: Slice,
+    go: ({ stores }) => turnKnife(stores),
+  },
+  gather: {
+    group: 'network',
+    words: 'Add a node to the partition group',
+    keys: DIGITS.map((n) => `Shift+Digit${n}`),
+    shown: 'Shift 1 … 9',
+    go: (app, binding) =>
+      withNumbered(app, digitOf(binding), (id) => gather(app.stores.selection, id)),
+    unlisted: true,
+  },
+  cut: {
+    group: 'network',
+    words: 'Partition the selected group from the other nodes',
+    keys: ['Enter'],
+    go: cutGathered,
+    unlisted: true,
+  },
+  heal: {
+    group: 'network',
+    words: 'Heal the network',
+    button: 'Heal',
+    keys: ['h'],
+    icon: Bandage,
+    go: heal,
+    unlisted: true,
+  },
+
+  undo: {
+    group: 'page',
+    words: 'Undo',
+    keys: ['u', '$mod+z'],
+    icon: Undo2,
+    blocked: ({ controls }) => (controls.canUndo() ? null : 'tools.nothingToUndo'),
+    go: ({ controls }) => controls.undo(),
+  },
+  redo: {
+    group: 'page',
+    words: 'Redo',
+    keys: ['Shift+u', '$mod+Shift+z'],
+    aliases: ['$mod+y'],
+    icon: Redo2,
+    blocked: ({ controls }) => (controls.canRedo() ? null : 'tools.nothingToRedo'),
+    go: ({ controls }) => controls.redo(),
+  },
+  done: {
+    group: 'page',
+    words: 'Reschedule or remove your actions',
+    button: 'Your actions',
+    keys: ['d'],
+    icon: History,
+    go: showDone,
+  },
+  palette: {
+    group: 'page',
+    words: 'Search commands',
+    keys: ['$mod+k'],
+    icon: Command,
+    go: opens('palette'),
+    unlisted: true,
+  },
+  share: { group: 'page', words: 'Share', keys: ['s'], icon: Share2, go: opens('share') },
+  compare: {
+    group: 'page',
+    words: 'Compare with another algorithm or other parameters',
+    button: 'Compare',
+    keys: ['v'],
+    icon: Columns2,
+    go: opens('compare'),
+  },
+  present: {
+    group: 'page',
+    words: 'Enter or exit presentation mode',
+    button: 'Present',
+    keys: ['f'],
+    icon: Presentation,
+    go: ({ modes, stores }) => modes.togglePresentation(stores),
+  },
+  addToLesson: {
+    group: 'page',
+    words: 'Add to lesson as a scene that starts at the playhead',
+    keys: ['Shift+l'],
+    go: (app) => app.modes.openLessonEditor(app, 'add'),
+  },
+  notes: {
+    group: 'page',
+    words: 'Open speaker notes in a second window',
+    button: 'Notes',
+    keys: ['o'],
+    go: (app) => app.modes.openSpeakerNotes(app),
+  },
+  glossary: { group: 'page', words: 'Glossary', keys: ['Shift+g'], go: opens('glossary') },
+  keys: {
+    group: 'page',
+    words: 'Show keyboard shortcuts',
+    button: 'Shortcuts',
+    keys: ['?'],
+    aliases: ['Shift+?'],
+    icon: Keyboard,
+    go: opens('keys'),
+  },
+  escape: {
+    group: 'page',
+    words: 'Cancel the current tool, selection or loop, or close the details panel',
+    keys: ['Escape'],
+    go: letGo,
+    unlisted: true,
+  },
+  learn: {
+    group: 'page',
+    words: 'Start here: learn leader election in short lessons',
+    button: 'Start here',
+    keys: [],
+    icon: GraduationCap,
+    go: (app) => app.modes.resumeLesson(app),
+  },
+  write: {
+    group: 'page',
+    words: 'Write a lesson',
+    keys: [],
+    icon: NotebookPen,
+    go: (app) => app.modes.openLessonEditor(app, 'turn'),
+  },
+  answers: {
+    group: 'page',
+    words: 'Check student answers',
+    keys: [],
+    go: opens('answers'),
+  },
+  export: {
+    group: 'page',
+    words: 'Export images, animations and diagrams',
+    button: 'Export',
+    keys: [],
+    icon: ImageDown,
+    go: opens('export'),
+  },
+  plainLabels: {
+    group: 'page',
+    words: 'Switch between real message names and plain labels',
+    button: 'Plain message labels',
+    keys: ['Shift+n'],
+    go: () => pageStore.setState(({ plainLabels }) => ({ plainLabels: !plainLabels })),
+  },
+  many: {
+    group: 'page',
+    words: 'Run many times with different seeds',
+    button: 'Run many times',
+    keys: [],
+    icon: ChartScatter,
+    go: opens('many'),
+  },
+  setup: {
+    group: 'page',
+    words: 'Settings for parameters, disks and clocks',
+    button: 'Settings',
+    keys: [],
+    icon: SlidersHorizontal,
+    go: opens('setup'),
+  },
+  scenarios: {
+    group: 'page',
+    words: 'Browse scenarios',
+    button: 'Scenarios',
+    keys: [],
+    icon: BookOpen,
+    go: opens('scenarios'),
+  },
+} satisfies { readonly [id: string]: PageAct };
+
+export type PageActId = keyof typeof PAGE_ACTS;
+
+/** The same as a list, each with its id. */
+export const pageActs: readonly (PageAct & { readonly id: string })[] = Object.entries(
+  PAGE_ACTS as { readonly [id: string]: PageAct },
+).map(([id, act]) => ({ ...act, id }));
+
+export function pageAct(id: PageActId): PageAct {
+  return PAGE_ACTS[id];
+}
+
+/** The keys of a page act, written. */
+export function shortcut(id: PageActId): Shortcut {
+  return shortcutOf(PAGE_ACTS[id]);
+}
+
+/** The keys by which something is done, written one after the other; empty: there are none. */
+export function shownKeys({ byKeys = [] }: { readonly byKeys?: readonly PageActId[] }): string {
+  return byKeys.map((id) => shortcut(id).shown).join(' ');
+}
+
+/** The words of all page acts for the catalogue: in full, and as their buttons say it. */
+export const pageActTexts: { readonly [key: string]: string } = Object.fromEntries(
+  pageActs.flatMap(({ id, words, button = words }) => [
+    [`key.${id}`, words],
+    [`button.${id}`, button],
+  ]),
+);

@@ -1,0 +1,54 @@
+/** Tells the user what an edit did to the scenario beyond the change that was asked for. */
+import { assumesFifo } from '../../../algorithms/registry';
+import type { Scenario } from '../../../scenario/types';
+import type { Notice } from '../stores/noticeStore';
+import { notify } from '../stores/noticeStore';
+import { hasSameLayout, isNodeList } from './edits';
+
+function hasScript({ commands = [] }: Scenario): boolean {
+  return commands.some(({ origin }) => origin !== 'hand');
+}
+
+/** Whether settings that belong to particular nodes were dropped. */
+function hasLostSetup(before: Scenario, after: Scenario): boolean {
+  const countSettings = (scenario: Scenario): number => {
+    const { initial, clocks, network, params = {} } = scenario;
+    const nodeLists = Object.values(params).filter(isNodeList);
+    return [initial, clocks, network?.links, hasScript(scenario), ...nodeLists].filter(Boolean)
+      .length;
+  };
+  return countSettings(after) < countSettings(before);
+}
+
+function createNotice(key: string, values: Notice['values'] = {}): Omit<Notice, 'id'> {
+  return { key, values, tone: 'info', way: null };
+}
+
+/** The title and description of a scenario do not describe an edited one, and are removed. */
+function listLeftNotices({ name }: Scenario): Omit<Notice, 'id'>[] {
+  return name === undefined ? [] : [createNotice('notice.leftScenario', { name })];
+}
+
+export function listEditNotices(before: Scenario, after: Scenario): readonly Omit<Notice, 'id'>[] {
+  const isOtherAlgorithm = before.algorithm !== after.algorithm;
+  const lostLayout = !hasSameLayout(before.nodes, after.nodes);
+  const lostSetup = hasLostSetup(before, after);
+  const gainedFifo = isOtherAlgorithm || before.network?.fifo !== true;
+  const notices = listLeftNotices(before);
+  if (lostLayout && lostSetup) notices.push(createNotice('notice.reset.both'));
+  else if (lostLayout) notices.push(createNotice('notice.reset.layout'));
+  else if (lostSetup) notices.push(createNotice('notice.reset.setup'));
+  if (assumesFifo(after.algorithm) && after.network?.fifo === true && gainedFifo) {
+    notices.push(createNotice('notice.fifo'));
+  }
+  return notices;
+}
+
+export function notifyOfEdit(before: Scenario, after: Scenario): void {
+  for (const notice of listEditNotices(before, after)) notify(notice);
+}
+
+/** For the settings dialog, which lists what it changes itself. */
+export function notifyOfLeaving(scenario: Scenario): void {
+  for (const notice of listLeftNotices(scenario)) notify(notice);
+}

@@ -1,0 +1,167 @@
+/** Shows what an edit keeps and what it drops, and that every edited scenario is one the schema accepts. */
+import { describe, expect, it } from 'vitest';
+import { loadAlgorithm } from '../../../algorithms/registry';
+import { libraryOf } from '../../../scenario/library';
+import { nodePriorities } from '../../../scenario/nodes';
+import { validate } from '../../../scenario/schema';
+import type { Scenario } from '../../../scenario/types';
+import { runToEnd } from '../../../session/runToEnd';
+import { summarise } from '../../../session/summary';
+import { listEditNotices } from './editNotices';
+import type { Edit } from './edits';
+import { edited } from './edits';
+
+const FULL: Scenario = {
+  v: 2,
+  name: 'The old leader is cut off',
+  about: 'words',
+  algorithm: 'raft',
+  nodes: 5,
+  seed: '7',
+  params: { heartbeatMs: 40 },
+  network: { loss: 0.1, links: { 'n1>n5': { loss: 1 } } },
+  clocks: { n5: { ppm: 10 } },
+  commands: [
+    { atMs: 100, do: 'crash', node: 'n5' },
+    { atMs: 200, do: 'heal', origin: 'hand' },
+  ],
+  untilMs: 9000,
+};
+
+describe('another seed', () => {
+  it('keeps everything but the name, the words and the acts of a person', () => {
+    const { name: _name, about: _about, ...rest } = FULL;
+    expect(edited(FULL, { seed: '8' })).toEqual({
+      ...rest,
+      seed: '8',
+      commands: [FULL.commands![0]],
+    });
+  });
+});
+
+describe('other nodes', () => {
+  it('drops whatever names a node', () => {
+    expect(edited(FULL, { nodes: 3 })).toEqual({
+      v: 2,
+      algorithm: 'raft',
+      nodes: 3,
+      seed: '7',
+      params: { heartbeatMs: 40 },
+      network: { loss: 0.1 },
+      untilMs: 9000,
+    });
+  });
+});
+
+describe('another algorithm', () => {
+  it('brings plain nodes: no parameters, no workload and no end of the old one', () => {
+    const next = edited({ ...FULL, workload: { kind: 'payments' } }, { algorithm: 'bully' });
+    const network = { loss: 0.1 };
+    expect(next).toEqual({ v: 2, algorithm: 'bully', nodes: 5, seed: '7', network });
+  });
+});
+
+describe('what the leader is for', () => {
+  it('stays with other nodes and another seed', () => {
+    const workload = { kind: 'payments', fence: 'bank' };
+    const on: Scenario = { ...FULL, workload };
+    for (const change of [{ seed: '8' }, { nodes: 3 }]) {
+      expect(edited(on, change).workload).toEqual(workload);
+    }
+  });
+});
+
+it('makes no scenario that the schema refuses, from any of the library', async () => {
+  const raft = (await loadAlgorithm('raft'))!;
+  const bully = (await loadAlgorithm('bully'))!;
+  const ring = (await loadAlgorithm('ring'))!;
+  let count = 0;
+  for (const entry of [...libraryOf(raft), ...libraryOf(bully), ...libraryOf(ring)]) {
+    const loaded = entry.load();
+    if (!loaded.ok) throw new Error(entry.id);
+    const { scenario, algorithm } = loaded.value;
+    for (const nodes of [1, 2, 25]) {
+      expect(validate(edited(scenario, { nodes }), algorithm, 'link').ok, entry.id).toBe(true);
+    }
+    expect(validate(edited(scenario, { seed: 'x' }), algorithm, 'link').ok, entry.id).toBe(true);
+    const other = algorithm === raft ? bully : raft;
+    const swapped = edited(scenario, { algorithm: other.id });
+    expect(validate(swapped, other, 'link').ok, entry.id).toBe(true);
+    count += 1;
+  }
+  expect(count).toBeGreaterThanOrEqual(8);
+});
+
+it('forgets who begins where other nodes will stand, and keeps limits that are set or off', () => {
+  const params = { variant: 'list', initiators: ['n4'], ackWaitMs: null, restartMs: 900 };
+  const given = { v: 2 as const, algorithm: 'ring', nodes: 5, params };
+  expect(edited(given, { nodes: 3 }).params).toEqual({
+    variant: 'list',
+    ackWaitMs: null,
+    restartMs: 900,
+  });
+  expect(edited(given, { seed: '2' }).params).toEqual(params);
+});
+
+const listNoticeKeys = (before: Scenario, change: Edit): readonly string[] =>
+  listEditNotices(before, edited(before, change)).map(({ key }) => key);
+
+async function countElectionMessages(scenario: Scenario): Promise<number | undefined> {
+  const session = runToEnd({ ...scenario, untilMs: 900 }, (await loadAlgorithm('ring'))!, () => []);
+  return summarise(session).messages.byType['ELECTION'];
+}
+
+describe('resizing a scenario', () => {
+  const createRing = (...priorities: number[]): Scenario => ({
+    v: 2,
+    algorithm: 'ring',
+    nodes: priorities.map((priority, at) => ({ id: `n${at + 1}`, priority })),
+    network: { fifo: true },
+  });
+
+  it('keeps the worst and the best order of a ring', async () => {
+    expect(await countElectionMessages(edited(createRing(5, 4, 3, 2, 1), { nodes: 8 }))).toBe(36);
+    expect(await countElectionMessages(edited(createRing(1, 2, 3, 4, 5), { nodes: 8 }))).toBe(15);
+    expect(listNoticeKeys(createRing(5, 4, 3, 2, 1), { nodes: 8 })).toEqual([]);
+  });
+
+  it('says when it resets any other order', () => {
+    expect(nodePriorities(edited(createRing(3, 1, 2), { nodes: 4 }).nodes)).toEqual([1, 2, 3, 4]);
+    expect(listNoticeKeys(createRing(3, 1, 2), { nodes: 4 })).toEqual(['notice.reset.layout']);
+  });
+
+  it('says which scenario was left, and that its script or its initiators are gone', () => {
+    expect(listNoticeKeys(FULL, { nodes: 3 })).toEqual([
+      'notice.leftScenario',
+      'notice.reset.setup',
+    ]);
+    expect(listNoticeKeys(FULL, { seed: '8' })).toEqual(['notice.leftScenario']);
+    const params = { initiators: ['n2'] };
+    expect(listNoticeKeys({ ...createRing(1, 2), params }, { nodes: 3 })).toEqual([
+      'notice.reset.setup',
+    ]);
+  });
+});
+
+describe('FIFO channels', () => {
+  const params = { placement: 'random' };
+  const saved: Scenario = { v: 2, algorithm: 'ring', nodes: 4, seed: '79', params };
+
+  it('keep a new ring within the textbook bound, and are announced', async () => {
+    const resized = edited({ ...saved, nodes: 5 }, { nodes: 4 });
+    expect(await countElectionMessages(resized)).toBeLessThanOrEqual(10);
+    expect(listNoticeKeys(saved, { nodes: 5 })).toEqual(['notice.fifo']);
+    expect(edited(FULL, { algorithm: 'ring' }).network).toEqual({ loss: 0.1, fifo: true });
+    expect(listNoticeKeys(FULL, { algorithm: 'ring' })).toContain('notice.fifo');
+  });
+
+  it('are not added to an existing scenario, nor against its explicit choice', async () => {
+    expect(await countElectionMessages(edited(saved, { seed: '79' }))).toBe(14);
+    const network = { fifo: false };
+    expect(edited({ ...saved, network }, { nodes: 5 }).network).toEqual(network);
+  });
+
+  it('do not carry over to the next algorithm', () => {
+    expect(edited(edited(saved, { nodes: 5 }), { algorithm: 'raft' }).network).toBeUndefined();
+  });
+});

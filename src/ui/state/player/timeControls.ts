@@ -1,0 +1,177 @@
+/**
+ * Everything that moves the playhead and changes nothing: play and pause, steps, searches for what
+ * comes next, seeks, pace. After each the page is told once.
+ */
+import type { Micros } from '../../../engine/protocol';
+import { beatsOf } from '../../../narration/beats';
+import { nextStory, previousStory } from '../../../narration/story';
+import { untilUsOf } from '../../../scenario/shift';
+import { notify } from '../stores/noticeStore';
+import type { Stores } from '../stores/stores';
+import { clearLoop, wholeLoop } from '../stores/timeStore';
+import type { Controls, ControlsPorts } from './controls';
+import { faster, nearestPace, slower } from './pace';
+import { atEnd } from './end';
+
+/** How far a search for what comes next runs ahead: events, and virtual time. */
+const SEARCH_EVENTS = 60_000;
+const SEARCH_US = 60_000_000;
+const CHUNK_US = 10_000;
+
+export type TimeControls = Omit<
+  Controls,
+  | 'act'
+  | 'intervene'
+  | 'amend'
+  | 'hold'
+  | 'unhold'
+  | 'nodeMoved'
+  | 'undo'
+  | 'redo'
+  | 'canUndo'
+  | 'canRedo'
+  | 'newSeed'
+  | 'edit'
+>;
+
+type TimePorts = Pick<ControlsPorts, 'session' | 'stores' | 'frames' | 'player' | 'address'>;
+
+/** Pauses, moves and tells the page. */
+type Moving = (move: () => void) => void;
+
+export function timeControls({
+  session,
+  frames,
+  player,
+  address,
+  stores,
+}: TimePorts): TimeControls {
+  const changed: Controls['changed'] = (what) => {
+    const { tick, opened, playing } = stores.player.getState();
+    const another = what === 'opened' || what === 'entered';
+    stores.player.setState({ tick: tick + 1, opened: another ? opened + 1 : opened });
+    // The marks were those of another run.
+    if (another) clearLoop(stores.time);
+    if (what === 'opened') address.opened();
+    if (what === 'edited') address.edited();
+    if (playing) address.moving();
+    else address.settled();
+    frames.invalidate();
+  };
+  /** At the end of the run a loop still has somewhere to go. */
+  const mayPlay = (): boolean => !atEnd(session) || wholeLoop(stores.time) !== null;
+  const setPlaying = (playing: boolean): void => {
+    player.stay();
+    if (playing) stores.time.setState({ stopped: null });
+    stores.player.setState({ playing });
+    changed('moved');
+  };
+  const moving: Moving = (move) => {
+    player.stay();
+    stores.player.setState({ playing: false });
+    move();
+    changed('moved');
+  };
+  /** In slices: the page answers meanwhile. */
+  const goOn = (us: Micros): void => {
+    if (stores.player.getState().playing) stores.player.setState({ playing: false });
+    player.seekUs(us);
+  };
+  return {
+    changed,
+    ...searches(stores, session, moving),
+    play: () => setPlaying(mayPlay()),
+    pause: () => setPlaying(false),
+    toggle: () => setPlaying(!stores.player.getState().playing && mayPlay()),
+    eventForward: () => moving(() => void session.stepForward()),
+    eventBack: () => moving(() => void session.stepBack()),
+    toStart: () => moving(() => session.seekEvent(0)),
+    toEnd: () => {
+      const { playhead, frontier, scenario } = session;
+      const isThere = player.seeking() || playhead.us >= frontier.us;
+      const endUs = untilUsOf(scenario);
+      if (isThere && endUs !== null) goOn(endUs);
+      else moving(() => session.seekUs(frontier.us));
+    },
+    seekUs: goOn,
+    seekEvent: (event) => moving(() => session.seekEvent(event)),
+    setPace: (pace) => stores.player.setState({ pace }),
+    faster: () => stores.player.setState({ pace: faster(paceNow(stores)) }),
+    slower: () => stores.player.setState({ pace: slower(paceNow(stores)) }),
+    replay: () => {
+      player.stay();
+      stores.selection.setState({ message: null });
+      session.seekEvent(0);
+      setPlaying(true);
+    },
+  };
+}
+
+type Searches = Pick<
+  Controls,
+  'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toBeat' | 'nextReign'
+>;
+
+/** Steps that have to look for where to go; those forward may run the run on. */
+function searches(stores: Stores, session: ControlsPorts['session'], moving: Moving): Searches {
+  /**
+   * Computes on, never past the scenario's end, until `found` names the number of events to stand
+   * at. If nothing comes all stays as it was, and it says so.
+   */
+  const search = (found: (from: number) => number | null, none: string): void =>
+    moving(() => {
+      const { playhead, frontier, scenario } = session;
+      let at = found(playhead.event);
+      const untilUs = Math.min(frontier.us + SEARCH_US, untilUsOf(scenario) ?? Infinity);
+      const mostEvents = frontier.event + SEARCH_EVENTS;
+      while (at === null && session.ended === null) {
+        const { us, event } = session.frontier;
+        if (us >= untilUs || event >= mostEvents) break;
+        session.computeTo(Math.min(us + CHUNK_US, untilUs), Infinity);
+        at = found(playhead.event);
+      }
+      if (at !== null) return session.seekEvent(at);
+      if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
+      notify({ key: none, values: {}, tone: 'info', way: null });
+    });
+  const anyMessage = (): boolean => stores.view.getState().messages === 'all';
+  /** Looks at each event once, however often it is asked. */
+  const storyAfter = (): ((from: number) => number | null) => {
+    let seen = 0;
+    return (from) => {
+      const next = nextStory(session, Math.max(seen, from));
+      seen = session.frontier.event;
+      return next;
+    };
+  };
+  return {
+    storyForward: () =>
+      anyMessage()
+        ? moving(() => void session.stepForward())
+        : search(storyAfter(), 'notice.noBeat'),
+    storyBack: () =>
+      moving(() => {
+        if (anyMessage()) session.stepBack();
+        else session.seekEvent(previousStory(session, session.playhead.event));
+      }),
+    beatForward: () =>
+      search((from) => beatsOf(session).next(from)?.until ?? null, 'notice.noBeat'),
+    beatBack: () =>
+      moving(() => {
+        session.seekEvent(beatsOf(session).previous(session.playhead.event)?.until ?? 0);
+      }),
+    toBeat: (number) =>
+      search(
+        () => (number === 0 ? 0 : (beatsOf(session).all[number - 1]?.until ?? null)),
+        'notice.noBeat',
+      ),
+    nextReign: () =>
+      search((from) => beatsOf(session).nextReign(from)?.until ?? null, 'notice.noReign'),
+  };
+}
+
+/** The step of pace one stands on: Auto counts as the step nearest to what it runs at. */
+function paceNow(stores: Stores): number {
+  const { pace, auto } = stores.player.getState();
+  return pace === 'auto' ? nearestPace(auto.msPerSecond) : pace;
+}

@@ -1,0 +1,33 @@
+/** How a run is looked at, as a scenario carries it along: taken from one that is opened, written into one that is handed on. */
+import type { ViewHints } from '../../../scenario/types';
+import { selectNode } from './selectionStore';
+import type { Stores } from './stores';
+import { askForWindow, timelineWindowMs } from './timeStore';
+
+/** How the person who made the scenario looked at it. */
+export function takeHints(stores: Stores, view: ViewHints | undefined): void {
+  if (view?.messages !== undefined) stores.view.setState({ messages: view.messages });
+  if (view?.seats !== undefined) stores.view.setState({ positions: view.seats });
+  stores.player.setState({ pace: view?.pace ?? 'auto' });
+  if (view?.select !== undefined) selectNode(stores.selection, view.select);
+  if (view?.windowMs !== undefined) {
+    askForWindow(stores.time, view.windowMs);
+    stores.view.setState({ timeline: true, timelineByKey: false });
+  }
+}
+
+/** How the run is looked at now, as far as it differs from what anyone sees. */
+export function hintsNow(stores: Stores): ViewHints | null {
+  const { messages, positions } = stores.view.getState();
+  const { pace } = stores.player.getState();
+  const { node } = stores.selection.getState();
+  const windowMs = timelineWindowMs(stores.time);
+  const hints: ViewHints = {
+    ...(pace !== 'auto' && { pace }),
+    ...(messages !== 'focus' && { messages }),
+    ...(node !== null && { select: node }),
+    ...(windowMs !== null && { windowMs }),
+    ...(Object.keys(positions).length > 0 && { seats: positions }),
+  };
+  return Object.keys(hints).length === 0 ? null : hints;
+}
