@@ -11,11 +11,13 @@ const REGISTRY = '^src/algorithms/registry\\.ts$';
 const INSIDE = '^src/engine/inside\\.ts$';
 /** Why a command did nothing, in words. */
 const MISSED = '^src/engine/missed\\.ts$';
-const WORKLOAD_TYPES = '^src/workloads/[^/]+/types\\.ts$';
-const ALGORITHM_TYPES = '^src/algorithms/[^/]+/types\\.ts$';
+const WORKLOAD_TYPES = '^src/workloads/[^/]+/protocol/types\\.ts$';
+const ALGORITHM_TYPES = '^src/algorithms/[^/]+/protocol/.*types\\.ts$';
+/** The folders of an algorithm or workload that check it, and so have rules of their own. */
+const CHECKS = '^src/(algorithms|workloads)/[^/]+/(properties|fuzz)/';
 
 /** Tests, and the helpers in `testing/` that only tests use. */
-const TESTS = '(\\.test\\.tsx?$|/testing/)';
+const TESTS = '(\\.test\\.tsx?$|/testing/|/tests/)';
 
 /**
  * The packages that the page is made of. All is built before it ships, so package.json has every package among those
@@ -49,9 +51,12 @@ const TABLE = {
     packages: [],
   },
   lab: {
+    ours: [SHARED_TYPES, ...rooms('session', 'scenario', 'engine', 'properties', 'lib')],
+    packages: [],
+  },
+  fuzz: {
     ours: [
       SHARED_TYPES,
-      REGISTRY,
       ...rooms('session', 'scenario', 'engine', 'workloads', 'properties', 'lib'),
     ],
     packages: [],
@@ -92,21 +97,22 @@ const TABLE = {
       SHARED_TYPES,
       REGISTRY,
       ...rooms('scenario', 'session', 'lab', 'narration', 'lessons', 'properties', 'workloads'),
-      ...rooms('export'),
+      ...rooms('export', 'fuzz'),
     ],
     packages: ['commander', 'uqr'],
   },
 };
 
 /** Tests of these rooms set up whole runs, so they may reach every room without a page. */
-const RUNNERS = 'algorithms|workloads|properties|scenario|session|lab|narration|scene|lessons|cli';
+const RUNNERS =
+  'algorithms|workloads|properties|scenario|session|lab|fuzz|narration|scene|lessons|cli|tests';
 const RUNNABLE = [room('lib'), room('engine'), room(`(${RUNNERS})`)];
 
 const tableRules = Object.entries(TABLE).map(([name, { ours }]) => ({
   name: `table-${name}`,
   comment: `${name} imports only what the table of rooms allows it.`,
   severity: 'error',
-  from: { path: room(name), pathNot: TESTS },
+  from: { path: room(name), pathNot: [TESTS, CHECKS] },
   to: { path: '^src/', pathNot: [room(name), ...ours] },
 }));
 
@@ -129,7 +135,7 @@ const algorithmRules = [
     comment:
       'An algorithm imports protocol types, algorithms/shared, lib, itself, and of another algorithm its index, its types or what it offers for embedding.',
     severity: 'error',
-    from: { path: '^src/algorithms/([^/]+)/', pathNot: [TESTS, '^src/algorithms/shared/'] },
+    from: { path: '^src/algorithms/([^/]+)/', pathNot: [TESTS, CHECKS, '^src/algorithms/shared/'] },
     to: {
       path: '^src/',
       pathNot: [
@@ -137,10 +143,39 @@ const algorithmRules = [
         INSIDE,
         '^src/algorithms/$1/',
         '^src/algorithms/shared/',
-        '^src/algorithms/[^/]+/(index|embedded|types)\\.ts$',
+        '^src/algorithms/[^/]+/(index|embedded)\\.ts$',
+        ALGORITHM_TYPES,
         room('lib'),
       ],
     },
+  },
+  {
+    name: 'properties-are-independent',
+    comment: 'A checker shares no code with the handlers that it checks, only their types.',
+    severity: 'error',
+    from: { path: '^src/(algorithms|workloads)/[^/]+/properties/' },
+    to: {
+      path: '^src/',
+      pathNot: [SHARED_TYPES, INSIDE, ALGORITHM_TYPES, WORKLOAD_TYPES, '/properties/', room('lib')],
+    },
+  },
+  {
+    name: 'fuzz-definitions',
+    comment:
+      'Mutants, fault experiments and coverage goals import their own algorithm and the fuzzer.',
+    severity: 'error',
+    from: { path: '^src/(algorithms|workloads)/([^/]+)/fuzz/' },
+    to: {
+      path: '^src/',
+      pathNot: [SHARED_TYPES, '^src/$1/$2/', ...rooms('fuzz', 'properties', 'lib')],
+    },
+  },
+  {
+    name: 'checks-load-separately',
+    comment: 'An algorithm or workload does not import its own properties or mutants.',
+    severity: 'error',
+    from: { path: '^src/', pathNot: [TESTS, CHECKS] },
+    to: { path: CHECKS },
   },
   {
     name: 'table-algorithms-shared',

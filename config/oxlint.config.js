@@ -8,10 +8,10 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'oxlint';
 
 /** Rooms that decide a run: equal bits in every engine. */
-const DECIDING = 'lib,engine,algorithms,workloads,properties,scenario,session,lab'.split(',');
+const DECIDING = 'lib,engine,algorithms,workloads,properties,scenario,session,lab,fuzz'.split(',');
 /** Rooms that only draw or tell it: pure all the same, but free to use sines. */
 const PURE = [...DECIDING, 'narration', 'scene', 'lessons'];
-const TESTS = ['**/*.test.{ts,tsx}', '**/testing/**'];
+const TESTS = ['**/*.test.{ts,tsx}', '**/testing/**', '**/tests/**'];
 const filesOf = (rooms) => rooms.map((room) => `src/${room}/**/*.{ts,tsx}`);
 
 /** The functions of Math that every engine computes to the same bit, and its exact constants. */
@@ -247,7 +247,11 @@ export default defineConfig({
     {
       // Faces and presets are data about an algorithm, read after the run is decided.
       files: filesOf(['engine', 'algorithms']),
-      excludeFiles: [...TESTS, 'src/algorithms/*/face.ts', 'src/algorithms/*/presets.ts'],
+      excludeFiles: [
+        ...TESTS,
+        'src/algorithms/*/{presentation,properties,fuzz}/**',
+        'src/algorithms/*/scenarios.ts',
+      ],
       rules: syntax(EVERYWHERE, EXACT, ORDERED, NO_KEY_ORDER),
     },
     {

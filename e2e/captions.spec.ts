@@ -3,7 +3,7 @@
  * way on. And that it is never cut off, whatever it says and however small the page.
  */
 import type { Locator, Page } from 'playwright/test';
-import { presets } from '../src/algorithms/bully/presets';
+import { presets } from '../src/algorithms/bully/scenarios';
 import type { Command, Scenario } from '../src/scenario/types';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';

@@ -1,6 +1,6 @@
 /** Checks: what holds, what broke and where, what was not judged, and a word on two leaders at once. */
 import type { Page } from 'playwright/test';
-import { presets } from '../src/algorithms/bully/presets';
+import { presets } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';

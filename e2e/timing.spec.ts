@@ -2,7 +2,7 @@
  * A timing fault that anybody can reach: Bully with a wait for an answer that is shorter than a question
  * and its answer take. The page shows two announcements and says why.
  */
-import { presets } from '../src/algorithms/bully/presets';
+import { presets } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';

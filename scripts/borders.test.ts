@@ -29,7 +29,11 @@ const TABLE: readonly (readonly [room: string, allowed: string, forbidden: strin
   ['algorithms/raft', 'lib/a algorithms/shared/a algorithms/bully/index', 'engine/world =d3'],
   ['algorithms/shared', 'lib/a', 'algorithms/raft/index engine/world'],
   ['workloads', 'lib/a', 'engine/world algorithms/registry algorithms/raft/index'],
-  ['properties', 'lib/a algorithms/raft/types', 'algorithms/raft/index engine/world session/a'],
+  [
+    'properties',
+    'lib/a algorithms/raft/protocol/types',
+    'algorithms/raft/index engine/world session/a',
+  ],
   [
     'scenario',
     'engine/world algorithms/registry workloads/a lib/a =zod',
@@ -40,7 +44,8 @@ const TABLE: readonly (readonly [room: string, allowed: string, forbidden: strin
     'engine/world scenario/a properties/a lib/a',
     'lab/a ui/a algorithms/registry =zustand',
   ],
-  ['lab', 'session/a scenario/a engine/world algorithms/registry', 'narration/a ui/a'],
+  ['lab', 'session/a scenario/a engine/world', 'narration/a fuzz/a ui/a'],
+  ['fuzz', 'session/a scenario/a engine/world properties/a', 'lab/a narration/a ui/a'],
   ['narration', 'lib/a', 'session/a engine/world scene/a'],
   ['scene', 'narration/a lib/a =d3', 'session/a engine/world render/a =react'],
   ['render', 'scene/a lib/a =react', 'narration/a session/a ui/a =d3'],
@@ -94,6 +99,15 @@ const otherCases: Case[] = [
     from('algorithms/raft/x.ts', 'algorithms/bully/rules'),
     'table-algorithms',
   ],
+  ['algorithms/raft/properties/good.ts', `import type { A } from '../protocol/types';`, null],
+  [
+    'algorithms/raft/properties/bad.ts',
+    `import { a } from '../index';`,
+    'properties-are-independent',
+  ],
+  ['algorithms/raft/fuzz/good.ts', `import { a } from '../../../fuzz/a';`, null],
+  ['algorithms/raft/fuzz/bad.ts', `import { a } from '../../bully/index';`, 'fuzz-definitions'],
+  ['algorithms/raft/checks.ts', `import { a } from './properties/a';`, 'checks-load-separately'],
   ['algorithms/registry.ts', `export const l = () => import('./raft/index');`, null],
   ['engine/clock.ts', `import { a } from 'node:fs';`, 'node-only-in-command'],
   ['ui/dev.ts', `import { a } from 'vitest';`, 'no-dev-package-in-product'],
@@ -150,10 +164,12 @@ const TARGETS = [
   ...'session/types narration/a scene/a render/a export/a lessons/a i18n/a ui/a cli/a main'.split(
     ' ',
   ),
-  ...'algorithms/raft/index algorithms/raft/types algorithms/bully/index algorithms/bully/rules'.split(
+  ...'algorithms/raft/index algorithms/raft/protocol/types algorithms/bully/index algorithms/bully/rules'.split(
     ' ',
   ),
-  ...'algorithms/shared/a engine/protocol scenario/types'.split(' '),
+  ...'algorithms/shared/a algorithms/raft/properties/a fuzz/a engine/protocol scenario/types'.split(
+    ' ',
+  ),
 ];
 
 const folder = mkdtempSync(join(tmpdir(), 'borders-'));

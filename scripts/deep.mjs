@@ -36,9 +36,9 @@ const rounds = [
     [fuzzStage({ firstSeed: FIRST_SEED, runs: WORKLOAD_RUNS, workload })],
   ]),
   [
-    [vitest('mutants', 'src/lab/mutants', { CONCLAVE_DEEP: '1' })],
+    [vitest('mutants', 'src/tests/mutants', { CONCLAVE_DEEP: '1' })],
     [
-      vitest('faults', 'src/lab/faultTable', { CONCLAVE_DEEP: '1' }),
+      vitest('faults', 'src/tests/fault-table', { CONCLAVE_DEEP: '1' }),
       vitest('links', 'src/scenario', { CONCLAVE_DEEP_RUNS: LINKS }),
       vitest('sentences', 'src/narration/truth', { CONCLAVE_DEEP: '1' }),
     ],

@@ -24,7 +24,7 @@ const { LAUNCH_ARGS, ensureBrowser, ensureFirefox } = await import('./lib/browse
 
 const NODE_OUTPUT = 'node_modules/.cache/conclave-engines/node.js';
 const PAGE_OUTPUT = join(ROOT, 'node_modules/.cache/conclave-engines/page');
-const GOLDEN = process.env['GOLDEN_HASHES'] ?? join(ROOT, 'src/lab/golden/golden-hashes.json');
+const GOLDEN = process.env['GOLDEN_HASHES'] ?? join(ROOT, 'src/tests/golden/golden-hashes.json');
 const DIFFERENT = 13;
 
 /** @type {Record<string, { events: number, hashes: string[] }>} */

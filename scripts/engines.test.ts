@@ -32,7 +32,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 it('ends with 13 and names scenario and quarter', { timeout: 60_000 }, async () => {
-  const text = readFileSync('src/lab/golden/golden-hashes.json', 'utf8');
+  const text = readFileSync('src/tests/golden/golden-hashes.json', 'utf8');
   const written = (JSON.parse(text) as Written).runs;
   const name = 'raft: slow disks';
   const hash = written[name]?.hashes[2] ?? '';

@@ -23,7 +23,7 @@ function filesBelow(folder: string): string[] {
 const FILES = filesBelow(ROOT);
 const CODE = FILES.filter((file) => /^(src|bench|e2e|scripts)\/.*\.(ts|tsx|mjs)$/.test(file));
 const TEXT = FILES.filter((file) => !/\.(png|woff2?|gif|webm|ico)$/.test(file));
-const IS_TEST = /\.test\.tsx?$|\/testing\//;
+const IS_TEST = /\.test\.tsx?$|\/test(ing|s)\//;
 
 const texts = new Map<string, string>();
 
@@ -55,7 +55,7 @@ describe('files', () => {
 
   it('stand in a room of the table', () => {
     const rooms =
-      'lib|engine|algorithms|workloads|properties|scenario|session|lab|narration|scene|render|export|lessons|i18n|styles|ui/(lib|components|state|features/[^/]+|app)|cli';
+      'lib|engine|algorithms|workloads|properties|scenario|session|sdk|lab|fuzz|tests|narration|scene|render|export|lessons|i18n|styles|ui/(lib|components|state|features/[^/]+|app)|cli';
     const known = new RegExp(
       `^src/((${rooms})/|main\\.tsx$|[\\w-]+\\.(css|html|d\\.ts|test\\.ts)$)`,
     );
@@ -63,14 +63,12 @@ describe('files', () => {
   });
 
   it('are used: what ships is reached from an entry', () => {
-    // Checks with a folder of their own: the comparison of engines, the mutants, faults and oracles.
     const isEntry = (file: string) =>
       /^src\/(main\.tsx|ui\/app\/embed\/main\.tsx|cli\/(main|installed)\.ts|.*\.d\.ts|.*worker\.ts)$/.test(
         file,
       ) ||
-      /^(bench\/.*|e2e\/engines\/.*\.ts|src\/lab\/(mutants\/(mutants|workloads)|faultTable\/faultTable|oracles\/oracles)\.test\.ts)$/.test(
-        file,
-      );
+      // Only tests use mutants.
+      /^bench\/|\/fuzz\/mutants\.ts$/.test(file);
     const reached = new Set(CODE.filter(isEntry));
     for (const file of reached) for (const target of importsOf(file)) reached.add(target);
     const shipped = CODE.filter((file) => file.startsWith('src/') && !IS_TEST.test(file));
@@ -98,7 +96,11 @@ function resolve(file: string, path: string): string[] {
 
 function matching(file: string, pattern: string): string[] {
   const base = normalize(join(dirname(file), pattern)).replaceAll('\\', '/');
-  const source = base.replaceAll('.', '\\.').replaceAll('**/', '(.+/)?').replaceAll('*', '[^/]*');
+  const source = base
+    .replaceAll('.', '\\.')
+    .replaceAll('**/', '(.+/)?')
+    .replaceAll('*', '[^/]*')
+    .replaceAll(/\{(.*?)\}/g, (_, list: string) => `(${list.replaceAll(',', '|')})`);
   const expression = new RegExp(`^${source}$`);
   return CODE.filter((candidate) => expression.test(candidate));
 }
@@ -134,7 +136,7 @@ describe('words', () => {
 });
 
 /** What every algorithm's folder holds beside its handlers. */
-const REQUIRED = 'index.ts types.ts rules.ts face.ts presets.ts README.md'.split(' ');
+const REQUIRED = 'index.ts types.ts rules.ts visuals.ts scenarios.ts README.md'.split(' ');
 
 const ALGORITHMS = [
   ...new Set(
@@ -155,7 +157,7 @@ describe('the folders of the algorithms', () => {
     it('holds what every algorithm holds', () => {
       // Where variants are protocols of their own, each has its folder.
       const missing = REQUIRED.filter(
-        (file) => !own.some((one) => one.endsWith(`/${file}`) && !one.includes('/testing/')),
+        (file) => !own.some((one) => one.endsWith(`/${file}`) && !IS_TEST.test(one)),
       );
       expect(missing).toEqual([]);
       expect(own.filter((file) => file.endsWith('.test.ts'))).not.toEqual([]);

@@ -2,7 +2,7 @@
  * What `scripts/engines.mjs` asks of every JavaScript engine, in the same words whether it reaches it by
  * a call, a message to a worker, or a call into a page.
  */
-import { goldenQuarters, goldenRecord } from '../../src/lab/golden/goldenRuns';
+import { goldenQuarters, goldenRecord } from '../../src/tests/golden/goldenRuns';
 
 /** All hashes (with the events each run should have, by place), or one run event by event. */
 export type Question =

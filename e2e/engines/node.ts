@@ -4,7 +4,7 @@ import type { Question } from './answer';
 import { answer } from './answer';
 
 export { answer };
-export { differenceOf } from '../../src/lab/golden/quarters';
+export { differenceOf } from '../../src/tests/golden/quarters';
 export { comparedRecord, divergenceText, firstDivergence } from '../../src/session/divergence';
 
 /** What the script starts its thread with. */

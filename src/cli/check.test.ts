@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { registry } from '../algorithms/registry';
-import type { SwarmReport, Tally } from '../lab/swarm';
+import type { SwarmReport, Tally } from '../fuzz/swarm';
 import type { Io } from './io';
 import { command } from './command';
 import * as pool from './pool';

@@ -4,14 +4,14 @@
  */
 import { availableParallelism } from 'node:os';
 import type { Algorithm } from '../engine/protocol';
-import type { Row } from '../lab/cells/types';
+import type { Row } from '../fuzz/coverage/types';
 import type { RunJobs } from '../lab/lab';
-import type { Report } from '../lab/reachAndTeach';
-import type { SwarmBatch, SwarmReport } from '../lab/swarm';
-import type { TrialVerdict } from '../lab/trial';
+import type { Report } from '../fuzz/reachAndTeach';
+import type { SwarmBatch, SwarmReport } from '../fuzz/swarm';
+import type { TrialVerdict } from '../fuzz/trial';
 import { registry } from '../algorithms/registry';
-import { SEEDS_MIN } from '../lab/reachAndTeach';
-import { SWIFT, swarmJobs, swarmReport } from '../lab/swarm';
+import { SEEDS_MIN } from '../fuzz/reachAndTeach';
+import { SWIFT, swarmJobs, swarmReport } from '../fuzz/swarm';
 import { loadProperties } from '../properties/registry';
 import { loadWithWorkload } from '../scenario/withWorkload';
 import { meant } from '../scenario/nearest';

@@ -5,10 +5,10 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Perform } from '../lab/jobs';
-import type { SwarmJob } from '../lab/swarm';
+import type { SwarmJob } from '../fuzz/swarm';
 import { LAB_JOBS } from '../lab/jobs';
-import { reachAndTeach } from '../lab/reachAndTeach';
-import { runSwarm } from '../lab/swarm';
+import { reachAndTeach } from '../fuzz/reachAndTeach';
+import { runSwarm } from '../fuzz/swarm';
 import { loadProperties } from '../properties/registry';
 import { loadWithWorkload } from '../scenario/withWorkload';
 

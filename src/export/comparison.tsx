@@ -1,6 +1,6 @@
 /** Clusters side by side on one sheet: each with its name and its sentence, and below them who led when, on one scale. */
-import { Patterns } from '../render/strip/Patterns';
-import { TALL } from '../render/strip/StripBody';
+import { Patterns } from '../render/leader-bar/Patterns';
+import { TALL } from '../render/leader-bar/StripBody';
 import { textWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';
 import { captionOf, linesOf } from './caption';

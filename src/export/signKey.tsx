@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { Sign } from '../narration/beat';
 import { SIGNS, SIGN_NAMES } from '../narration/beat';
-import { MarkGlyph } from '../render/strip/MarkGlyph';
+import { MarkGlyph } from '../render/leader-bar/MarkGlyph';
 import { textWidth } from '../scene/fontMetrics';
 import type { Speech } from './speech';
 

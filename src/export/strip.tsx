@@ -1,12 +1,12 @@
 /** The strip as a picture: who led when, and below it what its marks mean. */
 import type { ReactNode } from 'react';
 import type { Micros } from '../engine/protocol';
-import { Patterns } from '../render/strip/Patterns';
-import { Axis, Believers, Marks, StripBody, TALL } from '../render/strip/StripBody';
-import { moments } from '../scene/strip/moments';
+import { Patterns } from '../render/leader-bar/Patterns';
+import { Axis, Believers, Marks, StripBody, TALL } from '../render/leader-bar/StripBody';
+import { moments } from '../scene/leader-bar/moments';
 import { canBothLead } from '../narration/rivals';
-import { stripPicture } from '../scene/strip/stripGeometry';
-import type { StripPicture } from '../scene/strip/stripTypes';
+import { stripPicture } from '../scene/leader-bar/stripGeometry';
+import type { StripPicture } from '../scene/leader-bar/stripTypes';
 import { countedUsOf } from '../session/runEnd';
 import type { RunView } from '../session/types';
 import { drawInto } from './fromReact';

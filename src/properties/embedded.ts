@@ -4,7 +4,7 @@
  */
 import { hostsOf, inside, worldInside } from '../engine/inside';
 import type { Embedding } from '../engine/inside';
-import type { RaftState } from '../algorithms/raft/types';
+import type { RaftState } from '../algorithms/raft/protocol/types';
 import type { Fact, WorldView } from '../engine/protocol';
 import type { Checker, Property, RunFacts } from './types';
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
-import { runFacts } from '../algorithms/bully/testing/runs';
+import { runFacts } from '../algorithms/bully/tests/runs';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, NodeView, Step, WorldView } from '../engine/protocol';

@@ -2,6 +2,7 @@
  * The properties of each algorithm, found by its id and loaded with it. The engine's own are checked on
  * every run.
  */
+import { findInFolder } from '../lib/findInFolder';
 import type { Property } from './types';
 
 /** What the folder of an algorithm or a workload gives. */
@@ -17,8 +18,8 @@ interface Stated {
  * tests read this file without.
  */
 async function stated(id: string): Promise<Stated> {
-  const folders = import.meta.glob<Stated>('./*/index.ts');
-  return (await folders[`./${id}/index.ts`]?.()) ?? { properties: [] };
+  const folders = import.meta.glob<Stated>('../{algorithms,workloads}/*/properties/index.ts');
+  return (await findInFolder(folders, id)?.()) ?? { properties: [] };
 }
 
 const loaded = new Map<string, readonly Property[]>();

@@ -2,19 +2,17 @@
  * What the examples of each algorithm and workload are there to show. It stands in a file of its own in
  * their folders, because only the library needs it.
  */
+import { findInFolder } from '../lib/findInFolder';
 import type { Point, Points } from './types';
 
-type Files = { readonly [path: string]: { readonly points: Points } };
-
-const files: Files = {
-  ...import.meta.glob<{ readonly points: Points }>('../algorithms/*/points.ts', { eager: true }),
-  ...import.meta.glob<{ readonly points: Points }>('../workloads/*/points.ts', { eager: true }),
-};
+const files = import.meta.glob<{ readonly points: Points }>(
+  '../{algorithms,workloads}/*/highlights.ts',
+  { eager: true },
+);
 
 /** The points of the examples in the folder `owner`: an algorithm, or a workload. */
 export function pointsOf(owner: string): Points {
-  const path = Object.keys(files).find((one) => one.split('/').at(-2) === owner);
-  return path === undefined ? {} : (files[path]?.points ?? {});
+  return findInFolder(files, owner)?.points ?? {};
 }
 
 /** An example with its point, where it has one. */

@@ -1,6 +1,6 @@
 /** Names that users choose may coincide with members of `Object.prototype`. No lookup may find those. */
 import { describe, expect, it } from 'vitest';
-import { GOLDEN } from '../lab/golden/scenarios';
+import { GOLDEN } from '../tests/golden/scenarios';
 import { part } from '../lib/testing/amount';
 import { beatsOf } from '../narration/beats';
 import { stateSentence } from '../narration/state';

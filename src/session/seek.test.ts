@@ -7,7 +7,7 @@ import { Kernel } from '../engine/kernel';
 import type { Fact, Flight, Pending } from '../engine/protocol';
 import type { RunSpec } from '../engine/spec';
 import { Trace } from '../engine/trace';
-import { GOLDEN } from '../lab/golden/scenarios';
+import { GOLDEN } from '../tests/golden/scenarios';
 import { Stream } from '../lib/random';
 import { assemble } from '../scenario/assemble';
 import type { Scenario } from '../scenario/types';

@@ -119,7 +119,7 @@ describe.each(workloadKinds)('%s', (kind) => {
   });
 
   it('has its wire names told to the claims beneath it', async () => {
-    const { messages } = (await import(`../properties/${kind}/index.ts`)) as { messages: string[] };
+    const { messages } = (await import(`./${kind}/properties/index.ts`)) as { messages: string[] };
     const { app, kinds } = await loadWorkload(kind);
     const parts = [app, ...Object.values(kinds).map((one) => one.parts['app'])];
     const own = new Set(parts.flatMap((part) => Object.keys(part?.messages ?? {})));

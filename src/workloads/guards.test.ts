@@ -9,7 +9,7 @@ import { Trace } from '../engine/trace';
 import { assemble } from '../scenario/assemble';
 import { loadDocument } from '../scenario/load';
 import { loadExplained } from '../scenario/why';
-import { presets } from './payments/presets';
+import { presets } from './payments/scenarios';
 import { loadWorkload, workloadKinds } from './registry';
 import { applies } from './shared/guards';
 

@@ -20,7 +20,7 @@ const CALM = {
 
 const TRACES: readonly (readonly [string, object])[] = [
   [
-    'payments/traces/late-charge',
+    'payments/tests/traces/late-charge',
     {
       ...CALM,
       disk: { writeMs: 4 },
@@ -30,7 +30,7 @@ const TRACES: readonly (readonly [string, object])[] = [
     },
   ],
   [
-    'orchestrator/traces/respawn',
+    'orchestrator/tests/traces/respawn',
     {
       ...CALM,
       workload: { kind: 'orchestrator', apis: 2, spawnMs: 200 },
@@ -39,7 +39,7 @@ const TRACES: readonly (readonly [string, object])[] = [
     },
   ],
   [
-    'register/traces/read-index',
+    'register/tests/traces/read-index',
     {
       ...CALM,
       disk: { writeMs: 3 },

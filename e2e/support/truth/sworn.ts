@@ -19,12 +19,10 @@ import { loadWithWorkload } from '../../../src/scenario/withWorkload';
 import type { Painted } from './painted';
 import { partsOf } from './parts';
 
-const FACES = '../../../src/narration/testing/faces';
-
 /** What the sentences of this form of an algorithm claim. */
 async function claimsOfFace(id: string, form: string): Promise<readonly Claim[]> {
-  for (const folder of [`${id}/${form}`, id]) {
-    const file = `${FACES}/${folder}/claims`;
+  for (const folder of [`captions/${form}`, 'captions']) {
+    const file = `../../../src/algorithms/${id}/tests/${folder}/claims`;
     if (!existsSync(new URL(`${file}.ts`, import.meta.url))) continue;
     const { claims } = (await import(file)) as { readonly claims: readonly Claim[] };
     return claims;

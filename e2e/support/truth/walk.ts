@@ -3,10 +3,10 @@
  * links on one page, and sought with the strip and the keys.
  */
 import { loadAlgorithm, registry } from '../../../src/algorithms/registry';
-import { Draws } from '../../../src/lab/draws';
+import { Draws } from '../../../src/fuzz/draws';
 import type { Algorithm } from '../../../src/engine/protocol';
-import type { Trial } from '../../../src/lab/schedule';
-import { drawTrial } from '../../../src/lab/schedule';
+import type { Trial } from '../../../src/fuzz/schedule';
+import { drawTrial } from '../../../src/fuzz/schedule';
 import { loadWithWorkload } from '../../../src/scenario/withWorkload';
 import type { Scenario } from '../../../src/scenario/types';
 import type { Conclave } from '../conclave';

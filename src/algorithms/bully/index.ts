@@ -6,14 +6,14 @@
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { authority } from '../shared/authority';
-import { face } from './face';
-import { originalFace } from './original/face';
-import { original } from './original/part';
-import { rules as originalRules } from './original/rules';
-import { ELECTION_MESSAGES, ORIGINAL_ELECTION_MESSAGES } from './messages';
-import { originalParams, params, resolveOriginal, resolveParams } from './params';
-import { bully } from './part';
-import { rules } from './rules';
+import { face } from './presentation/visuals';
+import { originalFace } from './presentation/garcia-molina/visuals';
+import { original } from './protocol/garcia-molina/layer';
+import { rules as originalRules } from './presentation/garcia-molina/rules';
+import { ELECTION_MESSAGES, ORIGINAL_ELECTION_MESSAGES } from './protocol/messages';
+import { originalParams, params, resolveOriginal, resolveParams } from './protocol/params';
+import { bully } from './protocol/layer';
+import { rules } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'bully',
@@ -42,4 +42,4 @@ export const algorithm: Algorithm = {
 };
 
 /** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./guards');
+export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');

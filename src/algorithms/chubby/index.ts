@@ -4,12 +4,12 @@
  * and `client.ts`; what it promises and what not is in README.md.
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
-import { authority } from './authority';
-import { face } from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { otherNodes, params, resolveParams } from './params';
-import { clientPart, replicaPart } from './parts';
-import { rules } from './rules';
+import { authority } from './protocol/authority';
+import { face } from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { otherNodes, params, resolveParams } from './protocol/params';
+import { clientPart, replicaPart } from './protocol/layers';
+import { rules } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'chubby',
@@ -33,4 +33,4 @@ export const algorithm: Algorithm = {
 };
 
 /** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./guards');
+export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');

@@ -5,12 +5,12 @@
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';
 import { guardsOf } from '../shared/ruleTable';
-import { RAFT, authority, storeLeader } from './authority';
-import { face } from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { doubts, otherNodes, params, resolveParams } from './params';
-import { clientPart, serverPart } from './parts';
-import { rules, table } from './rules';
+import { RAFT, authority, storeLeader } from './protocol/authority';
+import { face } from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { doubts, otherNodes, params, resolveParams } from './protocol/params';
+import { clientPart, serverPart } from './protocol/layers';
+import { rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'consul',

@@ -5,13 +5,13 @@
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';
-import { RAFT, authority, storeLeader } from './authority';
-import { face } from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { otherNodes, params, resolveParams } from './params';
-import { clientPart, storePart } from './parts';
+import { RAFT, authority, storeLeader } from './protocol/authority';
+import { face } from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { otherNodes, params, resolveParams } from './protocol/params';
+import { clientPart, storePart } from './protocol/layers';
 import { guardsOf } from '../shared/ruleTable';
-import { rules, table } from './rules';
+import { rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'etcd',

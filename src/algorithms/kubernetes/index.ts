@@ -4,13 +4,13 @@
  * it promises and what not is in README.md.
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
-import { authority } from './authority';
-import { face } from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { doubts, otherNodes, params, resolveParams } from './params';
-import { candidatePart, serverPart } from './parts';
+import { authority } from './protocol/authority';
+import { face } from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { doubts, otherNodes, params, resolveParams } from './protocol/params';
+import { candidatePart, serverPart } from './protocol/layers';
 import { guardsOf } from '../shared/ruleTable';
-import { rules, table } from './rules';
+import { rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'kubernetes',

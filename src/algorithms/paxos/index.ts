@@ -4,9 +4,9 @@
  * promise and what not is in README.md.
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
-import { leaseVariant } from './lease/variant';
-import { multiVariant } from './multi/variant';
-import { singleVariant } from './single/variant';
+import { leaseVariant } from './variants/lease';
+import { multiVariant } from './variants/multi';
+import { singleVariant } from './variants/single';
 
 /** That it does not recover is the single decree's alone. */
 const { recovers: _, ...shared } = singleVariant;
@@ -22,4 +22,4 @@ export const algorithm: Algorithm = {
 };
 
 /** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./guards');
+export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');

@@ -17,18 +17,18 @@ import type {
   WorldView,
 } from '../../engine/protocol';
 import { at } from '../../lib/list';
-import { changingRules } from './changingRules';
-import { face } from './face';
-import { resolveParams } from './params';
-import { raft } from './part';
-import { readsRules } from './readsRules';
-import { onRequest } from './replication';
+import { changingRules } from './presentation/changingRules';
+import { face } from './presentation/visuals';
+import { resolveParams } from './protocol/params';
+import { raft } from './protocol/layer';
+import { readsRules } from './presentation/readsRules';
+import { onRequest } from './protocol/replication';
 import { ofServers } from '../shared/headOfServers';
 import { guardsOf } from '../shared/ruleTable';
-import { rules, table } from './rules';
-import { snapshotMessages, snapshotRules } from './snapshotRules';
-import { transferMessages, transferRules } from './transferRules';
-import type { RaftContext, RaftState } from './types';
+import { rules, table } from './presentation/rules';
+import { snapshotMessages, snapshotRules } from './presentation/snapshotRules';
+import { transferMessages, transferRules } from './presentation/transferRules';
+import type { RaftContext, RaftState } from './protocol/types';
 
 /** Told upward when role, term or known leader changed. `leader` null: it knows of none. */
 export interface RoleNews {

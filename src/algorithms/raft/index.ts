@@ -4,13 +4,13 @@
  * `election.ts`; what it promises and what it leaves out is in README.md.
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
-import { authority, voters } from './authority';
-import { face } from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { params, resolveParams } from './params';
-import { raft } from './part';
+import { authority, voters } from './protocol/authority';
+import { face } from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { params, resolveParams } from './protocol/params';
+import { raft } from './protocol/layer';
 import { guardsOf } from '../shared/ruleTable';
-import { rules, table } from './rules';
+import { rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'raft',

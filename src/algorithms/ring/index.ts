@@ -11,17 +11,22 @@ import {
   listFace,
   passiveFace,
   petersonFace,
-} from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { paramsOf, resolveParams } from './params';
-import { changRobertsPart, hirschbergSinclairPart, listPart, petersonPart } from './parts';
+} from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { paramsOf, resolveParams } from './protocol/params';
+import {
+  changRobertsPart,
+  hirschbergSinclairPart,
+  listPart,
+  petersonPart,
+} from './protocol/layers';
 import {
   changRobertsRules,
   hirschbergSinclairRules,
   listRules,
   passiveRules,
   petersonRules,
-} from './rules';
+} from './presentation/rules';
 
 function variant(
   part: Part,
@@ -71,4 +76,4 @@ export const algorithm: Algorithm = {
 };
 
 /** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./guards');
+export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');

@@ -20,14 +20,22 @@ import type {
 } from '../../engine/protocol';
 import { slice } from '../../lib/list';
 import { guardsOf } from '../shared/ruleTable';
-import { face } from './face';
-import { fle } from './part';
-import { rules, table } from './rules';
-import { propose } from './serving';
-import type { FleContext, FleMessages, FleParams, FleState, FleTimer, Role, Zxid } from './types';
-import { lengthUpTo, written } from './zxid';
+import { face } from './presentation/visuals';
+import { fle } from './protocol/layer';
+import { rules, table } from './presentation/rules';
+import { propose } from './protocol/serving';
+import type {
+  FleContext,
+  FleMessages,
+  FleParams,
+  FleState,
+  FleTimer,
+  Role,
+  Zxid,
+} from './protocol/types';
+import { lengthUpTo, written } from './protocol/zxid';
 
-export type { FleParams, FleState } from './types';
+export type { FleParams, FleState } from './protocol/types';
 
 /** What the part above is told when the standing of this server changes. */
 export interface StandingEvent {

@@ -4,14 +4,14 @@
  * "Internals"). Start reading at `part.ts`, then `election.ts`; what it promises is in README.md.
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
-import { authority } from './authority';
-import { face } from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { params, resolveParams } from './params';
-import { fle } from './part';
+import { authority } from './protocol/authority';
+import { face } from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { params, resolveParams } from './protocol/params';
+import { fle } from './protocol/layer';
 import { guardsOf } from '../shared/ruleTable';
-import { rules, table } from './rules';
-import { written } from './zxid';
+import { rules, table } from './presentation/rules';
+import { written } from './protocol/zxid';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper-fle',

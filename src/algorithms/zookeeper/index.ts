@@ -5,13 +5,13 @@
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { embeddedFle, embeddedGuards } from '../zookeeper-fle/embedded';
-import { authority, storeLeader } from './authority';
-import { EMBEDDING, face } from './face';
-import { ELECTION_MESSAGES } from './messages';
-import { otherNodes, params, resolveParams } from './params';
-import { clientPart, serverPart } from './parts';
+import { authority, storeLeader } from './protocol/authority';
+import { EMBEDDING, face } from './presentation/visuals';
+import { ELECTION_MESSAGES } from './protocol/messages';
+import { otherNodes, params, resolveParams } from './protocol/params';
+import { clientPart, serverPart } from './protocol/layers';
 import { guardsOf } from '../shared/ruleTable';
-import { NEVER, rules, table } from './rules';
+import { NEVER, rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper',

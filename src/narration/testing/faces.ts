@@ -10,18 +10,22 @@ interface Claims {
   readonly ofParts?: boolean;
 }
 
-const files = import.meta.glob<Claims>('./faces/**/claims.ts', { eager: true });
+const files = import.meta.glob<Claims>('../../algorithms/*/tests/captions/**/claims.ts', {
+  eager: true,
+});
+
+const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions`;
 
 export function claimsOf(id: string, form: string): readonly Claim[] {
-  const file = files[`./faces/${id}/${form}/claims.ts`] ?? files[`./faces/${id}/claims.ts`];
+  const file = files[`${getFolder(id)}/${form}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
   return file?.claims ?? [];
 }
 
 /** How many protocols it is. */
 export function variantsOf(id: string): number {
-  return Object.keys(files).filter((file) => file.startsWith(`./faces/${id}/`)).length;
+  return Object.keys(files).filter((file) => file.startsWith(`${getFolder(id)}/`)).length;
 }
 
 export function speaksForParts(id: string): boolean {
-  return files[`./faces/${id}/claims.ts`]?.ofParts === true;
+  return files[`${getFolder(id)}/claims.ts`]?.ofParts === true;
 }

@@ -4,8 +4,8 @@
  */
 import { variantFor } from '../../engine/variants';
 import type { Algorithm, Phrase, Step } from '../../engine/protocol';
-import type { Trial } from '../../lab/schedule';
-import { drawTrial } from '../../lab/schedule';
+import type { Trial } from '../../fuzz/schedule';
+import { drawTrial } from '../../fuzz/schedule';
 import { nodeIds } from '../../scenario/nodes';
 import { beatsOf } from '../beats';
 import { deadEnd } from '../deadEnd';

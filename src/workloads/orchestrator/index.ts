@@ -4,12 +4,12 @@
  */
 import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
-import { face } from './face';
-import { figures, listOngoing } from './figures';
-import { otherNodes, params, resolveParams } from './params';
-import { presets } from './presets';
-import { rules } from './rules';
-import { apiPart, workerPart } from './worker';
+import { face } from './presentation/visuals';
+import { figures, listOngoing } from './metrics';
+import { otherNodes, params, resolveParams } from './protocol/params';
+import { presets } from './scenarios';
+import { rules } from './presentation/rules';
+import { apiPart, workerPart } from './protocol/worker';
 
 export const workload: Workload = {
   id: 'orchestrator',
@@ -29,4 +29,4 @@ export const workload: Workload = {
 };
 
 /** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./guards');
+export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');

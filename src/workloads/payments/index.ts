@@ -4,14 +4,14 @@
  */
 import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
-import { customerPart } from './customer';
-import { face } from './face';
-import { figures } from './figures';
-import { otherNodes, params, resolveParams } from './params';
-import { presets } from './presets';
-import { bankPart, databasePart } from './resources';
-import { rules } from './rules';
-import { serverPart } from './server';
+import { customerPart } from './protocol/customer';
+import { face } from './presentation/visuals';
+import { figures } from './metrics';
+import { otherNodes, params, resolveParams } from './protocol/params';
+import { presets } from './scenarios';
+import { bankPart, databasePart } from './protocol/resources';
+import { rules } from './presentation/rules';
+import { serverPart } from './protocol/server';
 
 export const workload: Workload = {
   id: 'payments',
@@ -33,4 +33,4 @@ export const workload: Workload = {
 };
 
 /** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./guards');
+export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');

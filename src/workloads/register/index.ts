@@ -4,13 +4,13 @@
  */
 import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
-import { face } from './face';
-import { figures, listOngoing } from './figures';
-import { otherNodes, params, resolveParams } from './params';
-import { presets } from './presets';
-import { rules } from './rules';
-import { serverPart } from './server';
-import { userPart } from './user';
+import { face } from './presentation/visuals';
+import { figures, listOngoing } from './metrics';
+import { otherNodes, params, resolveParams } from './protocol/params';
+import { presets } from './scenarios';
+import { rules } from './presentation/rules';
+import { serverPart } from './protocol/server';
+import { userPart } from './protocol/user';
 
 export const workload: Workload = {
   id: 'register',
@@ -30,4 +30,4 @@ export const workload: Workload = {
 };
 
 /** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./guards');
+export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');

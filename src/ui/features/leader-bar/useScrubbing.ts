@@ -8,8 +8,8 @@ import { useRef, useState } from 'react';
 import { useApp } from '../../state/context/app';
 import { getLocalPoint } from '../../lib/cssZoom';
 import type { Stores } from '../../state/stores/stores';
-import { scrubShare, SIGN_PX } from '../../../scene/strip/stripGeometry';
-import type { Mark } from '../../../scene/strip/stripTypes';
+import { scrubShare, SIGN_PX } from '../../../scene/leader-bar/stripGeometry';
+import type { Mark } from '../../../scene/leader-bar/stripTypes';
 import type { Loop } from '../../state/stores/timeStore';
 import { markLoop } from '../../state/stores/timeStore';
 

@@ -5,9 +5,9 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 import { useFail } from '../../components/ErrorBoundary';
 import { canBothLead } from '../../../narration/rivals';
-import { moments } from '../../../scene/strip/moments';
-import { spanFor, stripPicture } from '../../../scene/strip/stripGeometry';
-import type { StripPicture } from '../../../scene/strip/stripTypes';
+import { moments } from '../../../scene/leader-bar/moments';
+import { spanFor, stripPicture } from '../../../scene/leader-bar/stripGeometry';
+import type { StripPicture } from '../../../scene/leader-bar/stripTypes';
 
 /** Beyond so many px everything that may be written fits; it is looked at again every so many. */
 const NAME_PX = 112;

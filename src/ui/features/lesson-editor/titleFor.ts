@@ -4,7 +4,7 @@ import { say } from '../../../narration/words';
 import { LABEL_POINTS_MAX } from '../../../scenario/limits';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/app';
-import { moments } from '../../../scene/strip/moments';
+import { moments } from '../../../scene/leader-bar/moments';
 import { translator } from '../../lib/story';
 
 /** What the story came to last, as a title: its sentence without the full stop; empty: nothing yet. */

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SIGNS, SIGN_NAMES } from '../../../narration/beat';
-import { MarkGlyph } from '../../../render/strip/MarkGlyph';
+import { MarkGlyph } from '../../../render/leader-bar/MarkGlyph';
 import { timeTexts } from '../../../i18n/en/time';
 import { addPageTexts } from '../../../i18n/words';
 import './timeSheet.css';

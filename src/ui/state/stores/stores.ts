@@ -11,7 +11,7 @@ import { createStops } from './stopStore';
 import { createTool } from './toolStore';
 import { createView } from './viewStore';
 import { createLesson } from './lessonStore';
-import { FIRST_SPAN_US } from '../../../scene/strip/stripGeometry';
+import { FIRST_SPAN_US } from '../../../scene/leader-bar/stripGeometry';
 import { createTime } from './timeStore';
 import { createTimeline } from './timelineStore';
 

@@ -1,0 +1,174 @@
+/**
+ * What faults do to the textbooks' Bully: each breaks one of the things it assumes. Left out: duplicates and reordering,
+ * which may break it but need not, lost disks (it keeps nothing there) and the jump of a clock, which
+ * moves no timer.
+ */
+import type { Command, Scenario } from '../../../scenario/types';
+import { originalCells } from './faultExperimentsGarciaMolina';
+import {
+  attempts,
+  breaks,
+  depositions,
+  leadersNow,
+  ledTogether,
+} from '../../../fuzz/coverage/facts';
+import type { Cell } from '../../../fuzz/coverage/types';
+
+/** Always true of it, whatever happens. */
+const ALWAYS = ['B4'];
+
+/** Five nodes that follow n5 and ping it often, so that runs may be short. */
+function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+  return {
+    ...{ v: 2, algorithm: 'bully', nodes: 5, seed, commands, untilMs },
+    params: { pingEveryMs: 200 },
+    initial: { leader: 'n5' },
+  };
+}
+
+function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
+  return { algorithm: 'bully', properties: ALWAYS, unbroken: ALWAYS, ...rest };
+}
+
+/** The highest crashes: every election needs one. */
+const CRASH: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
+
+const torn = cell({
+  id: 'bully/partition',
+  what: 'Each side of the partition elects its own coordinator (B5).',
+  fault: 'the network is partitioned',
+  properties: ['B4', 'B5'],
+  unbroken: ['B4', 'B5'],
+  scenario: (seed, isFaulty) =>
+    five(
+      seed,
+      1500,
+      isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n5', 'any'], ['rest']] }] : [],
+    ),
+  isSeen: (run) => leadersNow(run).length > 1,
+});
+
+const slow = cell({
+  id: 'bully/delay-over-wait',
+  what: 'Two coordinators coexist for longer than one message delay (B3).',
+  fault: 'replies take longer than the timeout',
+  properties: ['B3', 'B4'],
+  scenario: (seed, isFaulty) => ({
+    ...five(seed, 2000, [CRASH]),
+    network: { delayMs: isFaulty ? [40, 90] : [5, 15] },
+  }),
+  isSeen: (run) => breaks(run, 'B3'),
+});
+
+const shortWait = cell({
+  id: 'bully/short-wait',
+  what: 'Two nodes declare themselves coordinator because the OK arrives after the timeout.',
+  fault: 'the OK timeout is 20 ms and messages take 12 to 15 ms (control: a 50 ms timeout)',
+  scenario: (seed, isFaulty) => ({
+    ...five(seed, 1500, [CRASH]),
+    network: { delayMs: [12, 15] },
+    params: { pingEveryMs: 200, okWaitMs: isFaulty ? 20 : 50 },
+  }),
+  isSeen: (run) => ledTogether(run),
+});
+
+const paused = cell({
+  id: 'bully/pause',
+  what: 'The paused coordinator is replaced without knowing it, so two coordinators coexist for longer than one message delay (B3).',
+  fault: 'the coordinator pauses for 0.6 s',
+  properties: ['B3', 'B4'],
+  scenario: (seed, isFaulty) =>
+    five(seed, 1500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 600 }] : []),
+  isSeen: (run) => breaks(run, 'B3'),
+});
+
+const unheard = cell({
+  id: 'bully/announcement-lost',
+  what: 'A new coordinator is elected, but one node never finds out.',
+  fault: 'COORDINATOR messages to n1 are dropped',
+  scenario: (seed, isFaulty) =>
+    five(seed, 1500, [
+      ...(isFaulty ? [{ atMs: 100, do: 'block', types: ['COORDINATOR'], to: 'n1' } as const] : []),
+      CRASH,
+    ]),
+  isSeen: ({ facts, kernel: { view } }) => {
+    const isDeclared = facts.some(
+      (fact) => fact.fact === 'belief' && fact.node === 'n4' && fact.leader === 'n4',
+    );
+    return isDeclared && view.node('n1').belief.leader !== 'n4';
+  },
+});
+
+const oneWay = cell({
+  id: 'bully/one-way-cut',
+  what: 'A node that cannot hear from the coordinator keeps starting new elections.',
+  fault: 'the network link from n5 to n1 is down, and all other links are up',
+  scenario: (seed, isFaulty) =>
+    five(
+      seed,
+      3000,
+      isFaulty ? [{ atMs: [200, 400], do: 'cut', from: 'n5', to: 'n1', oneWay: true }] : [],
+    ),
+  isSeen: (run) => attempts(run, 1_000_000) > 5 && attempts(run, 2_500_000) > 0,
+});
+
+const returns = cell({
+  id: 'bully/highest-loops',
+  what: 'A healthy coordinator is replaced every time the highest node restarts.',
+  fault: 'n5 restarts twice (control: it stays down)',
+  scenario: (seed, isFaulty) =>
+    five(seed, 2500, [
+      CRASH,
+      ...(isFaulty
+        ? ([
+            { atMs: [1000, 1100], do: 'restart', node: 'n5' },
+            { atMs: [1200, 1300], do: 'crash', node: 'n5' },
+            { atMs: [2000, 2100], do: 'restart', node: 'n5' },
+          ] as const)
+        : []),
+    ]),
+  isSeen: (run) => depositions(run, 0, 'n4') > 1,
+});
+
+/** Those who ask have clocks that run fast by so much. */
+function hasty(ppm: number): NonNullable<Scenario['clocks']> {
+  return { n1: { ppm }, n2: { ppm }, n3: { ppm } };
+}
+
+const drift = cell({
+  id: 'bully/clocks-apart',
+  what: 'Two nodes declare themselves coordinator because a fast clock makes the timeout expire early.',
+  fault: 'some clocks run 50% fast (control: 0.1% fast)',
+  scenario: (seed, isFaulty) => ({
+    ...five(seed, 1500, [CRASH]),
+    network: { delayMs: [12, 22] },
+    clocks: hasty(isFaulty ? 500_000 : 1_000),
+  }),
+  isSeen: (run) => ledTogether(run),
+});
+
+const lossy = cell({
+  id: 'bully/loss',
+  what: 'A lost reply is mistaken for a crash, which results in two coordinators.',
+  fault: '10% of messages are lost',
+  scenario: (seed, isFaulty) => ({
+    ...five(seed, 3000, []),
+    params: { pingEveryMs: 60 },
+    network: { delayMs: [5, 15], loss: isFaulty ? 0.1 : 0 },
+  }),
+  isSeen: (run) => ledTogether(run),
+});
+
+/** What faults do to Bully, in either form. */
+export const cells: readonly Cell[] = [
+  torn,
+  slow,
+  shortWait,
+  paused,
+  unheard,
+  oneWay,
+  returns,
+  drift,
+  lossy,
+  ...originalCells,
+];

@@ -1,0 +1,49 @@
+/**
+ * Deadlines are inclusive: a reply that arrives exactly when the wait for it ends still counts, as the bound
+ * T = 2 Tm + Tp requires. The engine handles simultaneous events in the order in which they were scheduled,
+ * so a timer comes before such a reply. At its deadline the timer is therefore set again for 0 ms, which puts
+ * it behind the messages of that instant.
+ */
+import type { Context, MessageMap, Micros, Step } from '../../../engine/protocol';
+import type { Waiting } from './types';
+
+type TimerContext<T extends string> = Pick<Context<MessageMap, T>, 'now' | 'setTimer' | 'rule'>;
+
+export function startWait<T extends string>(
+  s: Waiting,
+  timer: T,
+  us: Micros,
+  ctx: TimerContext<T>,
+): void {
+  s.deadline = { timer, localUs: ctx.now + us };
+  ctx.setTimer(timer, us);
+}
+
+/** False for a timer that is fired early by a command, or late after a pause. */
+function isAtDeadline({ deadline }: Waiting, timer: string | undefined, localUs: Micros): boolean {
+  return deadline !== null && deadline.timer === timer && deadline.localUs === localUs;
+}
+
+/** Wraps the timeout handler of a wait, so that it runs after the messages that arrive at the deadline. */
+export function deferTimeout<S extends Waiting, T extends string, C extends TimerContext<T>>(
+  rule: string,
+  timer: T,
+  onTimeout: (s: S, ctx: C) => void,
+): (s: S, ctx: C) => void {
+  return (s, ctx) => {
+    if (!isAtDeadline(s, timer, ctx.now)) {
+      onTimeout(s, ctx);
+      return;
+    }
+    ctx.rule(rule);
+    s.deadline = null;
+    ctx.setTimer(timer, 0);
+  };
+}
+
+/** True if the step does nothing but defer a timeout. */
+export function isDeferral({ event, node, before, world }: Step): boolean {
+  if (event.kind !== 'timer' || node === null || before === null) return false;
+  const state = before as Step['before'] & Waiting;
+  return isAtDeadline(state, event.timer?.name, world.node(node).clock.localUs);
+}

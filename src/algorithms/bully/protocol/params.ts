@@ -1,0 +1,101 @@
+/** The parameters of Bully: what a scenario may say, and how it reaches the handlers. */
+import type { Json, ParamSpec } from '../../../engine/protocol';
+import type { BullyParams, OriginalParams } from './types';
+
+/** Four hours, the longest time a scenario may ask for. */
+const LONGEST_MS = 14_400_000;
+
+function time(name: string, ms: number, source: string): ParamSpec {
+  return {
+    name,
+    unit: 'ms',
+    shape: 'number',
+    default: ms,
+    min: 0.001,
+    max: LONGEST_MS,
+    live: true,
+    source,
+    help: `param.${name}`,
+  };
+}
+
+export const params: readonly ParamSpec[] = [
+  time(
+    'okWaitMs',
+    50,
+    'Coulouris et al.: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
+  ),
+  time(
+    'coordinatorWaitMs',
+    150,
+    'Coulouris et al.: at least T + message delay + processing time. The default is 3T',
+  ),
+  time(
+    'pingEveryMs',
+    1000,
+    'Conclave’s default. The algorithm does not specify a failure detector',
+  ),
+  time('pingWaitMs', 50, 'Coulouris et al.: the same timeout T as for any other reply'),
+  {
+    name: 'shortcut',
+    unit: 'flag',
+    shape: 'flag',
+    default: false,
+    source:
+      'Coulouris et al.: in the best case, the node with the second-highest ID detects the failure and elects itself immediately',
+    help: 'param.shortcut',
+  },
+  {
+    name: 'announceTo',
+    unit: 'choice',
+    shape: 'choice',
+    choices: ['lower', 'all'],
+    default: 'lower',
+    source:
+      'Coulouris et al. send COORDINATOR to all processes with lower IDs. Some versions send it to every process',
+    help: 'param.announceTo',
+  },
+  {
+    name: 'incumbent',
+    unit: 'choice',
+    shape: 'choice',
+    choices: ['election', 'coordinator'],
+    default: 'election',
+    source:
+      'Coulouris et al.: any process that receives ELECTION starts an election. Replying with COORDINATOR is a common optimization',
+    help: 'param.incumbent',
+  },
+];
+
+/** Validated parameters in milliseconds to what handlers read. */
+export function resolveParams(given: { readonly [name: string]: Json }): BullyParams {
+  const us = (name: string, usual: number): number =>
+    Math.round(Number(given[name] ?? usual) * 1000);
+  return {
+    okWaitUs: us('okWaitMs', 50),
+    coordinatorWaitUs: us('coordinatorWaitMs', 150),
+    pingEveryUs: us('pingEveryMs', 1000),
+    pingWaitUs: us('pingWaitMs', 50),
+    shortcut: given['shortcut'] === true,
+    announceTo: given['announceTo'] === 'all' ? 'all' : 'lower',
+    incumbent: given['incumbent'] === 'coordinator' ? 'coordinator' : 'election',
+  };
+}
+
+/** The parameters of the paper's own variant: the times alone, its other choices are the textbooks'. */
+export const originalParams: readonly ParamSpec[] = [
+  time(
+    'okWaitMs',
+    50,
+    'Garcia-Molina: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
+  ),
+  time('coordinatorWaitMs', 150, 'Not specified in the paper. The default is three call timeouts'),
+  time('pingEveryMs', 1000, 'Not specified in the paper. Conclave uses one second'),
+  time('pingWaitMs', 50, 'Garcia-Molina: the same timeout T as for any other call'),
+];
+
+/** The same for the paper's own variant. */
+export function resolveOriginal(given: { readonly [name: string]: Json }): OriginalParams {
+  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveParams(given);
+  return { variant: 'garcia-molina', okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs };
+}

@@ -1,0 +1,87 @@
+/** A message that arrives exactly at a deadline counts, for every wait of both variants. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { loadProperties } from '../../../properties/registry';
+import type { Command, Scenario } from '../../../scenario/types';
+import { runToEnd } from '../../../session/runToEnd';
+import { summarise } from '../../../session/summary';
+import type { Summary } from '../../../session/summary';
+import { algorithm } from '../index';
+
+beforeAll(() => loadProperties('bully'));
+
+const FAILOVER: readonly Command[] = [
+  { atMs: 100, do: 'crash', node: 'n6' },
+  { atMs: 100, do: 'timeout', node: 'n1' },
+];
+
+/** Six nodes that follow n6. Every message takes 10 ms. */
+function run(params: NonNullable<Scenario['params']>, commands = FAILOVER): Summary {
+  const scenario: Scenario = {
+    v: 2,
+    algorithm: 'bully',
+    nodes: 6,
+    initial: { leader: 'n6' },
+    network: { delayMs: 10 },
+    params,
+    commands,
+    untilMs: 2500,
+  };
+  return summarise(runToEnd(scenario, algorithm));
+}
+
+const listLeaders = ({ reigns }: Summary): readonly string[] => reigns.map(({ leader }) => leader);
+
+describe('the textbook variant', () => {
+  it('elects one leader when okWait is exactly two delays', () => {
+    const summary = run({ okWaitMs: 20 });
+    expect(summary.messages.byType['COORDINATOR']).toBe(4);
+    expect(summary.reigns.at(-1)).toMatchObject({ leader: 'n5', fromMs: 140 });
+    expect(summary.splitBrainMs).toBe(0);
+    expect(summary.properties.filter(({ assumed }) => !assumed)).toEqual([]);
+    expect(summary.properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
+  });
+
+  it('has split brain when okWait is one microsecond shorter, and says why', () => {
+    const summary = run({ okWaitMs: 19.999 });
+    expect(summary.splitBrainMs).toBeGreaterThan(0);
+    expect(summary.properties.find(({ id }) => id === 'B1')?.why).toContain('19.999 ms');
+  });
+
+  it('accepts a PONG that arrives at the deadline', () => {
+    expect(run({ pingWaitMs: 20 }, []).elections).toEqual([]);
+    expect(run({ pingWaitMs: 19.999 }, []).elections).not.toEqual([]);
+  });
+
+  it('does not blame the algorithm if a command ends the wait for a PONG early', () => {
+    const summary = run({ shortcut: true }, [{ atMs: 1015, do: 'timeout', node: 'n5' }]);
+    expect(summary.splitBrainMs).toBeGreaterThan(0);
+    expect(summary.properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+  });
+
+  it('accepts a COORDINATOR that arrives at the deadline', () => {
+    // n1 gets its first OK at 120 ms and the announcement at 170 ms.
+    expect(run({ coordinatorWaitMs: 50 }).messages.byType['ELECTION']).toBe(15);
+    expect(run({ coordinatorWaitMs: 49.999 }).messages.byType['ELECTION']).toBeGreaterThan(15);
+  });
+});
+
+describe('the Garcia-Molina variant', () => {
+  const variant = 'garcia-molina';
+
+  it('accepts a reply that arrives at the deadline of a call', () => {
+    const summary = run({ variant, okWaitMs: 20, pingWaitMs: 20 });
+    expect(listLeaders(summary)).toEqual(['n6', 'n5']);
+    expect(summary.splitBrainMs).toBe(0);
+    expect(summary.properties.filter(({ assumed }) => !assumed)).toEqual([]);
+    expect(run({ variant, okWaitMs: 19.999 }).splitBrainMs).toBeGreaterThan(0);
+  });
+
+  it('accepts a NewCoordinator that arrives at the deadline of a halted node', () => {
+    // Halting the four lower nodes takes 80 ms, and so each of them waits that long.
+    const commands = FAILOVER.with(1, { atMs: 100, do: 'timeout', node: 'n5' });
+    const countRounds = (coordinatorWaitMs: number): number | undefined =>
+      run({ variant, coordinatorWaitMs }, commands).elections[0]?.rounds;
+    expect(countRounds(80)).toBe(1);
+    expect(countRounds(79.999)).toBeGreaterThan(1);
+  });
+});

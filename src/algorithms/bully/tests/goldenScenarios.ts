@@ -1,0 +1,109 @@
+/** Bully in every trouble there is, and in its own, in both of its forms. */
+import { HAND_TROUBLES } from '../../../tests/golden/handTroubles';
+import type { Trouble } from '../../../tests/golden/troubles';
+import { TROUBLES } from '../../../tests/golden/troubles';
+import { goldenOfOriginal } from './goldenScenariosGarciaMolina';
+
+/** Its variants, its own messages, timers and parameters. */
+const OWN: readonly Trouble[] = [
+  {
+    name: 'the lowest notices',
+    nodes: 5,
+    seed: '71',
+    initial: { leader: 'n5' },
+    commands: [
+      { atMs: 400, do: 'crash', node: 'n5' },
+      { atMs: 500, do: 'timeout', node: 'n1' },
+    ],
+    untilMs: 2500,
+  },
+  {
+    name: 'the shortcut, announced to all',
+    nodes: 5,
+    seed: '72',
+    params: { shortcut: true, announceTo: 'all', incumbent: 'coordinator' },
+    initial: { leader: 'n5' },
+    commands: [
+      { atMs: 400, do: 'crash', node: 'n5' },
+      { atMs: 500, do: 'timeout', node: 'n4' },
+      { atMs: 1500, do: 'restart', node: 'n5' },
+    ],
+    untilMs: 3000,
+  },
+  {
+    name: 'a wait that is too short',
+    nodes: 5,
+    seed: '73',
+    params: { okWaitMs: 40, pingWaitMs: 200 },
+    network: { delayMs: 30 },
+    initial: { leader: 'n5' },
+    commands: [
+      { atMs: 400, do: 'crash', node: 'n5' },
+      { atMs: 500, do: 'timeout', node: 'n3' },
+    ],
+    untilMs: 2500,
+  },
+  {
+    name: 'no announcements for a while',
+    nodes: 5,
+    seed: '74',
+    commands: [
+      { atMs: 0, do: 'block', types: ['COORDINATOR'], to: ['n1', 'n2'] },
+      { atMs: 900, do: 'unblock', types: ['COORDINATOR'], to: ['n1', 'n2'] },
+      { atMs: 1500, do: 'block', types: ['PONG'], from: 'leader' },
+      { atMs: 3000, do: 'unblock', types: ['PONG'], from: 'n5' },
+    ],
+    untilMs: 4500,
+  },
+  {
+    name: 'pings often, then seldom',
+    nodes: 5,
+    seed: '75',
+    params: { pingEveryMs: 60 },
+    commands: [
+      { atMs: 800, do: 'set', params: { pingEveryMs: 20, pingWaitMs: 15 } },
+      { atMs: 1500, do: 'set', params: { pingEveryMs: 500, pingWaitMs: 60, okWaitMs: 80 } },
+      { atMs: 2000, do: 'crash', node: 'leader' },
+    ],
+    untilMs: 4000,
+  },
+  {
+    name: 'timers are chosen',
+    nodes: 5,
+    seed: '76',
+    initial: { leader: 'n5' },
+    network: { delayMs: 5 },
+    commands: [
+      { atMs: 50, do: 'hold', kinds: ['timers'] },
+      { atMs: 400, do: 'crash', node: 'n5' },
+      { atMs: 1500, do: 'choose', node: 'n2', timer: 'ping' },
+      { atMs: 1700, do: 'choose', node: 'n2', timer: 'pingWait' },
+      { atMs: 1900, do: 'unhold' },
+    ],
+    untilMs: 3500,
+  },
+  {
+    name: 'priorities against the order of the list',
+    nodes: [
+      { id: 'n1', priority: 50 },
+      { id: 'n2', priority: 40 },
+      { id: 'n3', priority: 30 },
+      { id: 'n4', priority: 20 },
+      { id: 'n5', priority: 10 },
+    ],
+    seed: '77',
+    network: { loss: 0.1 },
+    commands: [
+      { atMs: 700, do: 'crash', node: 'n1' },
+      { atMs: 2500, do: 'restart', node: 'n1' },
+    ],
+    untilMs: 4000,
+  },
+];
+
+export const golden: readonly Trouble[] = [
+  ...TROUBLES,
+  ...HAND_TROUBLES,
+  ...OWN,
+  ...goldenOfOriginal,
+];

@@ -1,0 +1,125 @@
+/** B4, the conduct of each node: every rule of it is broken once by an algorithm with a mistake. */
+import { describe, expect, it } from 'vitest';
+import { bully as part } from '../../protocol/layer';
+import { playScenario } from '../runs';
+import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
+import type { Command } from '../../../../scenario/types';
+import { base, broken, crashHighest, withHandlers, withTimers } from './mutants';
+
+describe('every rule of B4 can be broken', () => {
+  it('B4: a node that takes an answer for silence declares itself all the same', () => {
+    const hasty = withHandlers({ OK: () => undefined });
+    const run = playScenario(crashHighest, hasty).to(3000);
+
+    expect(broken(run)).toContain('B4 bug');
+    expect(run.finding('B4')?.why).toMatch(
+      /declared itself coordinator even though n\d, which has a higher ID, had replied OK/,
+    );
+  });
+
+  it('B4: a node that follows whoever claims accepts a lower one', () => {
+    const meek = withHandlers({
+      COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
+        s.status = 'normal';
+        s.leader = m.leader;
+        ctx.believes(m.leader, 1);
+      },
+    });
+    const run = playScenario(
+      {
+        ...base,
+        params: { announceTo: 'all' },
+        network: { delayMs: 30 },
+        initial: { leader: 'n5' },
+        commands: [{ atMs: 100, do: 'timeout', node: 'n3' }],
+      },
+      meek,
+    ).to(3000);
+
+    expect(run.finding('B4')).toMatchObject({
+      verdict: 'bug',
+      why: expect.stringMatching(
+        /accepted n\d as coordinator even though n\d has a lower ID/,
+      ) as unknown,
+    });
+  });
+
+  it('B4: a node that cuts its wait short declares itself too early', () => {
+    const short = withTimers((name, us) => (name === 'okWait' ? us / 2 : us));
+    const run = playScenario(crashHighest, short).to(3000);
+
+    expect(run.finding('B4')?.why).toMatch(
+      /n\d declared itself coordinator after waiting only 25 ms instead of 50 ms/,
+    );
+  });
+
+  it('B4: a node without a timer waits for an announcement without end', () => {
+    const patient = withTimers((name, us) => (name === 'coordWait' ? null : us));
+    const run = playScenario(crashHighest, patient).to(3000);
+
+    expect(run.finding('B4')?.why).toMatch(/is waiting for a COORDINATOR message with no timeout/);
+  });
+
+  it('B4: a node that answers and goes back to sleep does not take over', () => {
+    const lazy = withHandlers({
+      ELECTION: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'OK' }),
+    });
+    const commands: readonly Command[] = [{ atMs: 300, do: 'timeout', node: 'n3' }];
+    const run = playScenario({ ...base, initial: { leader: 'n5' }, commands }, lazy).to(3000);
+
+    expect(run.finding('B4')?.why).toMatch(/n\d replied OK to n3 but did not take over/);
+  });
+
+  it('B4: a node that pings and sets no timer is waiting for a PONG with no timeout', () => {
+    const trusting = withHandlers(
+      {},
+      {
+        ping: (s: BullyState, ctx: BullyContext) => {
+          s.awaitingPong = true;
+          ctx.send('n5', { type: 'PING' });
+        },
+      },
+    );
+    const run = playScenario({ ...base, initial: { leader: 'n5' } }, trusting).to(3000);
+
+    expect(run.finding('B4')?.why).toMatch(/is waiting for a PONG with no timeout/);
+  });
+
+  it('B4: a node that asks everybody asks below itself and answers above', () => {
+    const loud = withHandlers(
+      {},
+      {
+        pingWait: (s: BullyState, ctx: BullyContext) => {
+          s.status = 'electing';
+          ctx.setTimer('okWait', 50_000);
+          ctx.broadcast({ type: 'ELECTION' });
+        },
+      },
+    );
+    const run = playScenario(crashHighest, loud).to(3000);
+
+    expect(run.finding('B4')?.why).toMatch(/sent ELECTION to n\d, which has a lower ID/);
+  });
+
+  it('B4: a node that shrugs at a lower claim starts no election', () => {
+    const shrugging = withHandlers({
+      COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
+        if (ctx.rank(m.leader) > ctx.rank(ctx.self)) part.on.COORDINATOR(s, m, ctx);
+      },
+    });
+    const run = playScenario(
+      {
+        ...base,
+        params: { announceTo: 'all' },
+        network: { delayMs: 10, links: { 'n5>n3': { delayMs: 90 }, 'n4>n3': { delayMs: 90 } } },
+        initial: { leader: 'n5' },
+        commands: [{ atMs: 100, do: 'timeout', node: 'n3' }],
+      },
+      shrugging,
+    ).to(170);
+
+    expect(run.finding('B4')?.why).toMatch(
+      /received COORDINATOR from n3, which has a lower ID, but did not start/,
+    );
+  });
+});

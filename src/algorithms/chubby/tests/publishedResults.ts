@@ -1,0 +1,8 @@
+/** Published figures and cases of Chubby and of leases. */
+import type { Oracle } from '../../../tests/published-results/list';
+
+export const oracles: readonly Oracle[] = [
+  { id: 'O-L1', what: 'lease safety condition: T_h (1 + ρ) ≤ T_g (1 - ρ)' },
+  { id: 'O-L2', what: 'the numbers published for Chubby' },
+  { id: 'O-L4', what: 'a session in jeopardy either becomes safe or expires' },
+];

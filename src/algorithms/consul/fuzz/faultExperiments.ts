@@ -1,0 +1,123 @@
+/**
+ * What faults do to Consul: pauses and clocks that outlast a session and its lock-delay, a store that nobody
+ * leads.
+ */
+import type { Command, Scenario } from '../../../scenario/types';
+import { breaks, isLeaderless } from '../../../fuzz/coverage/facts';
+import type { Cell } from '../../../fuzz/coverage/types';
+
+/** Always true of it, whatever happens. */
+const SAFE = ['K1', 'K2', 'K3', 'K4', 'K5'];
+
+/** Sessions of one second. */
+const QUICK = {
+  ttlMs: 1000,
+  lockDelayMs: 500,
+  retryMs: 170,
+  careful: true,
+  electionTimeoutMs: [150, 300],
+  heartbeatMs: 30,
+} as const;
+
+function three(
+  seed: string,
+  untilMs: number,
+  commands: readonly Command[],
+  params: NonNullable<Scenario['params']> = {},
+): Scenario {
+  return {
+    ...{ v: 2, algorithm: 'consul', nodes: 3, seed, commands, untilMs },
+    params: { ...QUICK, ...params },
+  };
+}
+
+function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
+  return { algorithm: 'consul', properties: SAFE, unbroken: SAFE, ...rest };
+}
+
+const cutOff = cell({
+  id: 'consul/cut-off',
+  what: 'Split brain occurs because the old leader is never told that its session renewal failed.',
+  fault: 'the leader is partitioned with “careful” off (control: with “careful” on)',
+  properties: [...SAFE, 'K7'],
+  scenario: (seed, isFaulty) =>
+    three(seed, 8000, [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }], {
+      careful: !isFaulty,
+    }),
+  isSeen: (run) => breaks(run, 'K7'),
+});
+
+const pause = cell({
+  id: 'consul/pause',
+  what: 'Split brain occurs because the old leader’s session expires while it is paused.',
+  fault: 'the leader is paused for more than four TTLs (control: for about a third of a TTL)',
+  properties: [...SAFE, 'K7'],
+  scenario: (seed, isFaulty) =>
+    three(seed, 8000, [
+      { atMs: [2000, 2400], do: 'pause', node: 'leader', forMs: isFaulty ? 4500 : 300 },
+    ]),
+  isSeen: (run) => breaks(run, 'K7'),
+});
+
+const drift = cell({
+  id: 'consul/drift',
+  what: 'Split brain occurs because the old leader’s slow clock shows that its session is still valid.',
+  fault:
+    'the partitioned leader’s clock is 50% slow and the server’s is 50% fast, with no lock-delay (control: 10% each)',
+  properties: [...SAFE, 'K7'],
+  scenario: (seed, isFaulty) =>
+    three(
+      seed,
+      6000,
+      [
+        { atMs: 1500, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : -100_000 },
+        { atMs: 1500, do: 'clock', node: 's1', ppm: isFaulty ? 500_000 : 100_000 },
+        { atMs: [2500, 2900], do: 'partition', groups: [['leader'], ['rest']] },
+      ],
+      { lockDelayMs: 0 },
+    ),
+  isSeen: (run) => breaks(run, 'K7'),
+});
+
+const alone = cell({
+  id: 'consul/no-majority',
+  what: 'There is no leader, because sessions cannot be renewed without a Raft leader.',
+  fault: 'two of three servers are down (control: one)',
+  scenario: (seed, isFaulty) =>
+    three(
+      seed,
+      6000,
+      [{ atMs: [2000, 2400], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
+      { replicas: 3 },
+    ),
+  isSeen: (run) => isLeaderless(run),
+});
+
+/**
+ * No renewal gets through, questions do: its session ends while a leader with a slow clock still trusts it,
+ * and the answer says that the lock is free.
+ */
+export function hearsOfLoss(seed: string): Scenario {
+  return three(seed, 5000, [
+    { atMs: 1500, do: 'clock', node: 'leader', ppm: -500_000 },
+    { atMs: 1500, do: 'clock', node: 's1', ppm: 500_000 },
+    { atMs: [2000, 2500], do: 'block', types: ['SessionRenew'] },
+  ]);
+}
+
+/** Servers that stand, all at once: one of them crashes before anybody has won, and comes back. */
+export function crashesStanding(seed: string): Scenario {
+  return three(
+    seed,
+    2000,
+    [
+      { atMs: 100, do: 'timeout', node: ['s1', 's2', 's3'] },
+      { atMs: 105, do: 'crash', node: 's1' },
+      { atMs: 400, do: 'restart', node: 's1' },
+    ],
+    { replicas: 3 },
+  );
+}
+
+/** What faults do to it. */
+export const cells: readonly Cell[] = [cutOff, pause, drift, alone];

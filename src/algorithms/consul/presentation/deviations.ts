@@ -1,0 +1,24 @@
+/** The differences from Consul that can decide a run. */
+import type { Deviation } from '../../../engine/protocol';
+import { blocksOnDisk, findNewFacts, wipesLog } from '../../shared/deviations';
+import type { ConsulParams } from '../protocol/types';
+
+export const deviations: readonly Deviation[] = [
+  {
+    key: 'about.differs.disk',
+    appliesTo: (step) => {
+      const { replicas, heartbeatUs } = step.params as ConsulParams;
+      if (replicas === 1 || step.node === null) return false;
+      return blocksOnDisk(step, heartbeatUs) && step.world.node(step.node).kind === 'replica';
+    },
+  },
+  {
+    key: 'about.differs.2',
+    appliesTo: (step, facts) =>
+      step.event.kind === 'command' &&
+      findNewFacts(step, facts).some(
+        (fact) => fact.fact === 'unseated' && (fact.why === 'crashed' || fact.why === 'linksLost'),
+      ),
+  },
+  { key: 'about.differs.wipe', appliesTo: wipesLog },
+];

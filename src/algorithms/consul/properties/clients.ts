@@ -1,0 +1,206 @@
+/**
+ * Consul's claims about candidates: what they may trust (K5), that there is a leader again (K6), and when there
+ * are never two (K7).
+ */
+import type { ConsulParams } from '../protocol/types';
+import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { breach, cell, history, remembering } from '../../../properties/history';
+import type { Assumed, Ledger, Property } from '../../../properties/types';
+import { believers, clientOf, forgotten, isBirth, nowOf, paramsOf, sends } from './view';
+
+export const trustedSessions: Property = {
+  id: 'K5',
+  kind: 'MUST',
+  claim:
+    'With “careful” on, a candidate acts as leader only while it knows that its session is valid.',
+  assumes: '',
+  source: 'consul docs, sessions: the TTL is a lower bound; api/lock.go does not enforce it',
+  start: () => {
+    /** By client and number of the request: when it was sent. */
+    const sent = history<string, Micros>();
+    /** By client: when the last one that was granted was sent. */
+    const granted = history<NodeId, Micros>();
+    return remembering([sent, granted], {
+      see: (step) => {
+        const seen = clientOf(step);
+        if (seen === null) return null;
+        const { node, before, after } = seen;
+        const now = nowOf(step, node);
+        if (isBirth(step)) granted.delete(node);
+        const { event, message } = step;
+        const isReply = event.kind === 'deliver' && message?.['done'] === true;
+        if (isReply && isGranted(before, message)) {
+          const us = sent.get(`${node} ${String(message['number'])}`);
+          if (us !== undefined) granted.set(node, Math.max(us, granted.get(node) ?? us));
+        }
+        for (const type of ['SessionCreate', 'SessionRenew'] as const) {
+          for (const one of sends(step, type)) sent.set(`${node} ${one.message.number}`, now);
+        }
+        if (after.role !== 'leader' || !paramsOf(step).careful) return null;
+        const last = granted.get(node);
+        if (last === undefined)
+          return breach(step, `${node} is acting as leader without a session`, [node]);
+        if (now - last < paramsOf(step).ttlUs) return null;
+        const why = `${node} is still acting as leader ${(now - last) / 1000} ms after sending its last successful session request`;
+        return breach(step, why, [node]);
+      },
+    });
+  },
+};
+
+/** True for the answer to the request for a session, or for its renewal, that is awaited. */
+function isGranted(
+  { awaited, renewal }: NonNullable<ReturnType<typeof clientOf>>['before'],
+  message: { readonly type?: unknown; readonly [field: string]: unknown },
+): boolean {
+  if (message.type === 'SessionCreateReply') return awaited?.number === message['number'];
+  return message.type === 'SessionRenewReply' && renewal?.number === message['number'];
+}
+
+/** Why two may believe that they lead; empty if they may not. */
+function overlaps(ledger: Ledger, params: ConsulParams): string {
+  if (ledger.byHand > 0) return 'messages or timers were controlled manually';
+  const heldUs = (params.ttlUs * 1_000_000) / ledger.slowestPpm;
+  const keptUs = (2 * params.ttlUs * 1_000_000) / ledger.fastestPpm;
+  if (heldUs >= keptUs) return 'clock rates differed by a factor of two or more';
+  if (heldUs + ledger.pauseUsMax >= keptUs)
+    return 'a node was paused or its disk stalled for too long';
+  return forgotten(ledger) || staleServer(params, ledger) || unnoticed(params, ledger);
+}
+
+/** Why a leader that is not careful may hear too late that its lock is lost; empty if it hears in time. */
+function unnoticed({ careful, lockDelayUs, replicas }: ConsulParams, ledger: Ledger): string {
+  if (careful) return '';
+  const { lost, blocked, cut, crashes, pauseUsMax, delayUsMax, writeUsMax } = ledger;
+  if (lost + blocked + cut + crashes + pauseUsMax > 0) {
+    return '“careful” is off, and a fault may have kept the leader from learning that it lost the lock';
+  }
+  // The next one has the lock two messages and a write after the lock-delay at the earliest.
+  const isTold = delayUsMax + (replicas > 1 ? writeUsMax : 0) < lockDelayUs;
+  return isTold ? '' : 'the lock-delay was too short for the old leader to be notified in time';
+}
+
+/** Why a server may go on serving that the others have replaced; empty if none may. */
+function staleServer(params: ConsulParams, ledger: Ledger): string {
+  if (params.replicas === 1) return '';
+  if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
+  const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
+  const slow = isSlow(ledger.delayUsMax) || isSlow(ledger.writeUsMax);
+  return slow ? 'messages or disk writes were too slow for the Raft election timeout' : '';
+}
+
+export const oneBeliever: Property = {
+  id: 'K7',
+  kind: 'IF',
+  claim: 'At most one candidate believes it is the leader at any time.',
+  assumes:
+    '“careful” is on, so a leader steps down when it cannot renew its session. Clocks run at similar rates, no node pauses for long, and no server is partitioned.',
+  source: 'consul docs, sessions: the TTL is a lower bound, and the server waits twice as long',
+  start: (run) =>
+    remembering([], {
+      see: (step) => {
+        const seen = clientOf(step);
+        if (seen === null || seen.after.role !== 'leader') return null;
+        const all = believers(step.world, run.candidates);
+        if (all.length < 2) return null;
+        return breach(step, `${all.join(' and ')} both believe they are the leader`, all);
+      },
+      assumed: (ledger): Assumed => {
+        const why = overlaps(ledger, run.params as ConsulParams);
+        return { held: why === '', why };
+      },
+    }),
+};
+
+// ------------------------------------------------------------------------------------ progress
+
+const serversOf = (world: WorldView): readonly NodeId[] =>
+  world.ids.filter((id) => world.node(id).kind === 'replica');
+
+const runs = (world: WorldView, id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
+
+function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
+  return a === b || (world.linked(a, b) && world.linked(b, a));
+}
+
+/** Why no leader can be expected; empty if one can. */
+function unfit(world: WorldView): string {
+  const all = serversOf(world);
+  const live = all.filter((id) => runs(world, id));
+  if (live.length * 2 <= all.length) return 'fewer than a majority of the servers are up';
+  if (!live.every((a) => live.every((b) => bothWays(world, a, b)))) {
+    return 'some servers cannot reach each other';
+  }
+  const isAble = (id: NodeId): boolean =>
+    runs(world, id) && all.every((one) => bothWays(world, id, one));
+  return world.candidates.some(isAble) ? '' : 'no running candidate can reach all of the servers';
+}
+
+/** Why messages, disks or clocks were not quick enough; empty if they were. */
+function tooSlow(params: ConsulParams, ledger: Ledger): string {
+  const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, ttlUs, answerUs } = params;
+  const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
+  if (trip * 5 > electionTimeoutUsMin) {
+    return 'messages or disk writes are too slow for the election timeout';
+  }
+  if ((heartbeatUs + trip) * 12 > electionTimeoutUsMin * 10) {
+    return 'the heartbeat interval is too long for the election timeout';
+  }
+  if (params.checkQuorum && (heartbeatUs + trip) * 12 > (params.quorumUs ?? Infinity) * 10) {
+    return 'the heartbeat interval is too long for the quorum check';
+  }
+  if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * trip) {
+    return 'the election timeout range is too narrow to prevent repeated split votes';
+  }
+  if (3 * trip > answerUs) return 'replies take too long for the candidates’ request timeout';
+  if (ttlUs / 2 + 2 * answerUs > ttlUs) return 'renewals take too long for the session TTL';
+  const isApart = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
+  return isApart ? 'clock rates differed by more than 10%' : '';
+}
+
+/** True if the step lost a message that could have arrived. */
+function losesMessage({ event, node, from, world }: Step): boolean {
+  if (event.kind !== 'drop' || node === null || from === null) return false;
+  return world.node(node).up && world.linked(from, node);
+}
+
+/** After so many election timeouts the servers have a leader: votes may split now and then. */
+const TIMEOUTS_TO_ELECT = 50;
+
+export const leaderInTime: Property = {
+  id: 'K6',
+  kind: 'IF',
+  liveness: true,
+  claim:
+    'After a fault, a new leader is elected once the old sessions have expired and the lock-delay has passed.',
+  assumes:
+    'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
+  source: 'consul docs: sessions, application leader election',
+  start: (run) => {
+    const lost = cell<Micros>(0);
+    const params = run.params as ConsulParams;
+    return remembering([lost], {
+      see: (step) => {
+        if (losesMessage(step)) lost.now = step.event.us;
+        return null;
+      },
+      judge: (world, ledger) => {
+        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
+        if (world.seats.length > 0 || unfit(world) !== '') return null;
+        const { ttlUs, lockDelayUs, retryUs, electionTimeoutUsMax } = params;
+        // A session of somebody who is gone, and that of one whose answers were lost.
+        const handOverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
+        if (waitedUs <= handOverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
+        const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
+        return { event: world.events - 1, us: world.us, why, nodes: [] };
+      },
+      assumed: (ledger, world): Assumed => {
+        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
+        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const why = unfit(world) || held || hand || tooSlow(params, ledger);
+        return { held: why === '', why };
+      },
+      remark: unfit,
+    });
+  },
+};

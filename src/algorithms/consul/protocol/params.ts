@@ -1,0 +1,110 @@
+/** The parameters of Consul: what a scenario may say, and how it reaches the handlers. */
+import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
+import { resolveRaft } from '../../raft/embedded';
+import type { ConsulParams } from './types';
+
+/** Four hours, the longest time a scenario may ask for. */
+const LONGEST_MS = 14_400_000;
+const REPLICAS_MAX = 5;
+
+export const params: readonly ParamSpec[] = [
+  {
+    ...{ name: 'ttlMs', unit: 'ms', shape: 'number', default: 15_000, min: 0.001, max: LONGEST_MS },
+    trial: 4000,
+    source: 'consul api/lock.go: 15 s by default; Consul allows 10 s to 24 h',
+    help: 'param.ttlMs',
+  },
+  {
+    ...{ name: 'lockDelayMs', unit: 'ms', shape: 'number', default: 15_000, min: 0 },
+    ...{ max: 60_000, trial: 4000 },
+    source: 'consul agent/structs/structs.go: 15 s by default, at most 60 s',
+    help: 'param.lockDelayMs',
+  },
+  {
+    ...{ name: 'careful', unit: 'flag', shape: 'flag', default: false },
+    source: 'consul api/lock.go: the library does not do this, but the documentation recommends it',
+    help: 'param.careful',
+  },
+  {
+    ...{ name: 'retryMs', unit: 'ms', shape: 'number', default: 5000, min: 1, max: LONGEST_MS },
+    trial: 1300,
+    source: 'consul api/lock.go: DefaultLockRetryTime is fixed at 5 s',
+    help: 'param.retryMs',
+  },
+  {
+    ...{ name: 'behavior', unit: 'choice', shape: 'choice', default: 'release' },
+    choices: ['release', 'delete'],
+    source: 'consul structs.go: release by default',
+    help: 'param.behavior',
+  },
+  {
+    ...{ name: 'replicas', unit: 'count', shape: 'number', default: 1, min: 1, max: REPLICAS_MAX },
+    typical: 3,
+    source: 'chosen for simplicity; production clusters have 3 or 5 servers',
+    help: 'param.replicas',
+  },
+  {
+    ...{ name: 'electionTimeoutMs', unit: 'ms', shape: 'range', default: [5000, 10_000] },
+    ...{ min: 0.001, max: LONGEST_MS, trial: [1000, 2000] },
+    source:
+      'hashicorp/raft: randomized between 1 s and 2 s; Consul multiplies this by 5 (raft_multiplier)',
+    help: 'param.electionTimeoutMs',
+  },
+  {
+    ...{ name: 'heartbeatMs', unit: 'ms', shape: 'number', default: 500, min: 0.001 },
+    ...{ max: LONGEST_MS, trial: 100 },
+    source: 'hashicorp/raft: at least one tenth of the heartbeat timeout, which is 5 s in Consul',
+    help: 'param.heartbeatMs',
+  },
+  {
+    ...{ name: 'checkQuorum', unit: 'flag', shape: 'flag', default: true },
+    source:
+      'hashicorp/raft: a leader steps down if it cannot reach a quorum within its lease (2.5 s in Consul)',
+    help: 'param.checkQuorum',
+  },
+  {
+    ...{ name: 'preVote', unit: 'flag', shape: 'flag', default: true },
+    source: 'hashicorp/raft: on by default since 1.7.0',
+    help: 'param.preVote',
+  },
+];
+
+/** The servers that a scenario asks for: s1, s2 ... Values may be unchecked. */
+export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
+  const count = Number(given['replicas']);
+  const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= REPLICAS_MAX;
+  return Array.from({ length: isKnown ? count : 1 }, (_, index) => ({
+    id: `s${index + 1}`,
+    kind: 'replica',
+  }));
+}
+
+/** A head of the servers that looks for its quorum more often than it asks for one steps down again and again. */
+export function doubts(params: object): readonly string[] {
+  const { checkQuorum, replicas, heartbeatUs, quorumUs } = params as ConsulParams;
+  return checkQuorum && replicas > 1 && heartbeatUs >= (quorumUs ?? Infinity)
+    ? ['doubt.noLeader']
+    : [];
+}
+
+/** Milliseconds to microseconds, once, when a run begins. */
+export function resolveParams(given: { readonly [name: string]: Json }): ConsulParams {
+  const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
+  const raft = resolveRaft({ ...given, noop: true, preVoteReading: 'etcd', reads: 'log' });
+  const ttlUs = us('ttlMs');
+  const lockDelayUs = us('lockDelayMs');
+  return {
+    ...raft,
+    // hashicorp/raft: the leader lease is half of the heartbeat timeout.
+    quorumUs: Math.max(1, Math.floor(raft.electionTimeoutUsMin / 2)),
+    ...{ ttlUs, lockDelayUs, replicas: Number(given['replicas']) },
+    behavior: given['behavior'] === 'delete' ? 'delete' : 'release',
+    ...{ careful: given['careful'] === true, retryUs: us('retryMs') },
+    // Both 15 s in api/lock.go.
+    waitUs: Math.max(1000, ttlUs),
+    // 5 min with the usual TTL: Go probes an idle connection every 30 s, Linux gives it up after nine.
+    tcpUs: 20 * Math.max(1000, ttlUs),
+    // Half of what an election takes: a new leader may be there when it asks again.
+    answerUs: Math.max(1000, Math.floor(raft.electionTimeoutUsMin / 2)),
+  };
+}

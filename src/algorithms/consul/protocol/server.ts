@@ -1,0 +1,279 @@
+/**
+ * A server: Raft below it, the database made from Raft's log; on the leader the timers of sessions and the
+ * blocking queries. Sources: hashicorp/consul agent/consul/session_ttl.go, kvs_endpoint.go, rpc.go.
+ */
+import { ROLE_NAMES, isAsked, propose, takeRole } from '../../shared/replicatedStore';
+import { NO_KEY, applied } from './database';
+import type { Outcome } from './database';
+import type {
+  Blocked,
+  Command,
+  Numbered,
+  OfSession,
+  Query,
+  ServerContext,
+  ServerMessageContext,
+  ServerState,
+  SessionCreate,
+  Waiting,
+} from './types';
+
+/** The log survives on disk; everything else is made from it again. */
+export function onServerStart(call: 'start' | 'restart') {
+  return (_s: ServerState, ctx: ServerContext): void => {
+    ctx.rule('SV1', { call });
+    ctx.becomes(ROLE_NAMES.follower, call);
+    ctx.down({ call });
+  };
+}
+
+// ---------------------------------------------------------------------------- leading or not
+
+/** Raft won or lost leadership: timers of sessions run on the leader only. */
+export function onRole(s: ServerState, news: object, ctx: ServerContext): void {
+  const turn = takeRole(s, news, ctx);
+  if (turn === 'won') establish(s, ctx);
+  if (turn === 'lost') stepDown(s, ctx);
+}
+
+/** The first entry of its own term is applied: its database is as new as any. */
+function establish(s: ServerState, ctx: ServerContext): void {
+  const { appliedTerm, term } = s;
+  if (!ctx.when('SV2', appliedTerm === term, { appliedTerm, term })) return;
+  s.ready = true;
+  // Nobody else knows when sessions were renewed last: each gets its whole time again.
+  s.timers = [];
+  for (const { session } of s.database.sessions) watchOver(s, session, ctx);
+}
+
+/** Leads no more: what only a leader does ends. */
+function stepDown(s: ServerState, ctx: ServerContext): void {
+  ctx.rule('SV3');
+  s.ready = false;
+  for (const { session } of s.timers) ctx.cancelTimer('session', String(session));
+  s.timers = [];
+  for (const one of s.blocked) {
+    ctx.cancelTimer('block', keyOf(one));
+    ctx.send(one.client, { type: 'NotLeader', number: one.number, leader: s.leader });
+  }
+  s.blocked = [];
+}
+
+/** A session is kept for twice its TTL from now: what was promised is the least, not the most. */
+function watchOver(s: ServerState, session: number, ctx: ServerContext): void {
+  const wholeUs = 2 * ctx.params.ttlUs;
+  const others = s.timers.filter((one) => one.session !== session);
+  const timer = { session, fromUs: ctx.now, endUs: ctx.now + wholeUs, ending: false };
+  s.timers = [...others, timer];
+  ctx.setTimer('session', wholeUs, String(session));
+}
+
+/** True for a leader that knows all that was committed before it. */
+export function isServing({ role, ready }: ServerState): boolean {
+  return role === 'leader' && ready;
+}
+
+/** False: this server does not serve, and has said who leads. */
+function leads(s: ServerState, { number }: Numbered, ctx: ServerMessageContext): boolean {
+  const { role } = s;
+  const leader = role === 'leader' ? null : s.leader;
+  if (!ctx.when('SV4', !isServing(s), { role, leader })) return true;
+  ctx.reply({ type: 'NotLeader', number, leader });
+  return false;
+}
+
+// ----------------------------------------------------------------------- what goes into the log
+
+function log(s: ServerState, command: Command, ctx: ServerContext): void {
+  propose(s, command as Partial<Waiting>, ctx);
+}
+
+export function onSessionCreate(s: ServerState, m: SessionCreate, ctx: ServerMessageContext): void {
+  if (!leads(s, m, ctx)) return;
+  ctx.rule('SV5');
+  const behavior = m.behavior === 'delete' ? 'delete' : 'release';
+  const fields = { from: ctx.from, number: m.number, ttlUs: m.ttl, behavior } as const;
+  log(s, { op: 'create', ...fields }, ctx);
+}
+
+/** A request in the name of a session: answered when its command is applied. */
+export function logged(op: 'release' | 'destroy') {
+  return (s: ServerState, m: OfSession, ctx: ServerMessageContext): void => {
+    if (!leads(s, m, ctx)) return;
+    ctx.rule('SV5');
+    ask(s, op, m, ctx);
+  };
+}
+
+function ask(
+  s: ServerState,
+  op: 'acquire' | 'release' | 'destroy',
+  { number, session }: OfSession,
+  ctx: ServerMessageContext,
+): void {
+  log(s, { op, from: ctx.from, number, session }, ctx);
+}
+
+/** The lock-delay is looked at before anything goes into the log: so the log needs no clock. */
+export function onAcquire(s: ServerState, m: OfSession, ctx: ServerMessageContext): void {
+  if (!leads(s, m, ctx)) return;
+  const { now } = ctx;
+  const { freeAt } = s;
+  if (ctx.when('LD1', freeAt !== null && now < freeAt, { now, freeAt })) {
+    const { number, session } = m;
+    ctx.reply({ type: 'AcquireReply', number, session, done: false, ...keyFields(s) });
+    return;
+  }
+  ctx.rule('SV5');
+  ask(s, 'acquire', m, ctx);
+}
+
+function keyFields({ database }: ServerState) {
+  const { lockIndex, lockedAt } = database.key ?? NO_KEY;
+  return { lockIndex, lockedAt, modifyIndex: database.modifyIndex };
+}
+
+// ----------------------------------------------------------------------------------- applying
+
+/** One entry of the log is committed. */
+export function onApply(s: ServerState, entry: object, ctx: ServerContext): void {
+  const { command: text, term } = entry as {
+    readonly command: string | null;
+    readonly term: number;
+  };
+  s.applied += 1;
+  s.appliedTerm = term;
+  if (text === null) ctx.rule('AP1');
+  else execute(s, text, ctx);
+  if (s.role === 'leader' && !s.ready) establish(s, ctx);
+}
+
+/** What is committed is done, on every server alike; a leader that serves also answers. */
+function execute(s: ServerState, text: string, ctx: ServerContext): void {
+  const command = JSON.parse(text) as Command;
+  const was = s.database;
+  const came = applied(was, command);
+  s.database = came.database;
+  const { holder, lockIndex } = came.database.key ?? NO_KEY;
+  ctx.rule('AP1', { held: was.key?.holder ?? null, holder, lockIndex, lost: came.lost });
+  if (ctx.when('LD2', came.lost)) {
+    s.freeAt = ctx.now + ctx.params.lockDelayUs;
+  } else if (command.op === 'acquire' && came.done) {
+    s.freeAt = null;
+  }
+  if (!isServing(s)) return;
+  keepTimers(s, ctx);
+  if (command.op === 'create') watchOver(s, came.session, ctx);
+  if (isAsked(s, command)) answer(s, command, came, ctx);
+  if (ctx.given('BQ3', s.database.modifyIndex !== was.modifyIndex)) wake(s, ctx);
+}
+
+/** Sessions that are gone need no timer. */
+function keepTimers(s: ServerState, ctx: ServerContext): void {
+  const gone = s.timers.filter(
+    ({ session }) => !s.database.sessions.some((one) => one.session === session),
+  );
+  if (!ctx.when('SE3', gone.length > 0)) return;
+  for (const { session } of gone) ctx.cancelTimer('session', String(session));
+  s.timers = s.timers.filter((one) => !gone.includes(one));
+}
+
+/** The answer to whoever asked for the command. */
+function answer(s: ServerState, command: Command, came: Outcome, ctx: ServerContext): void {
+  if (command.op === 'expire') return;
+  const { from: to, number } = command;
+  const { session, done } = came;
+  switch (command.op) {
+    case 'create':
+      ctx.send(to, { type: 'SessionCreateReply', number, session, done });
+      return;
+    case 'destroy':
+      ctx.send(to, { type: 'SessionDestroyReply', number, session, done });
+      return;
+    case 'release':
+      ctx.send(to, { type: 'ReleaseReply', number, session, done });
+      return;
+    case 'acquire':
+      ctx.send(to, { type: 'AcquireReply', number, session, done, ...keyFields(s) });
+      return;
+  }
+}
+
+// ----------------------------------------------------------------------------------- sessions
+
+/** Renewed in the leader's memory only: nothing of it goes into the log. */
+export function onSessionRenew(s: ServerState, m: OfSession, ctx: ServerMessageContext): void {
+  if (!leads(s, m, ctx)) return;
+  const { number, session } = m;
+  // Known, and its time is not over yet.
+  const done = s.timers.some((one) => one.session === session && !one.ending);
+  if (ctx.when('SE1', done, { session })) watchOver(s, session, ctx);
+  else ctx.rule('SE2', { session });
+  ctx.reply({ type: 'SessionRenewReply', number, session, done });
+}
+
+/** Nobody has renewed it for twice its TTL: it ends, once that is in the log. */
+export function onSession(s: ServerState, ctx: ServerContext, key: string): void {
+  if (!isServing(s)) return;
+  const timer = s.timers.find((one) => String(one.session) === key && !one.ending);
+  if (timer === undefined) return;
+  const { now } = ctx;
+  const { endUs } = timer;
+  if (!ctx.when('SE4', now >= endUs, { now, endUs })) {
+    ctx.setTimer('session', endUs - now, key);
+    return;
+  }
+  s.timers = s.timers.map((one) => (one === timer ? { ...one, ending: true } : one));
+  log(s, { op: 'expire', sessions: [timer.session] }, ctx);
+}
+
+// ----------------------------------------------------------------------------- blocking queries
+
+function keyOf({ client, number }: Pick<Blocked, 'client' | 'number'>): string {
+  return `${client}.${number}`;
+}
+
+export function onQuery(s: ServerState, m: Query, ctx: ServerMessageContext): void {
+  if (!leads(s, m, ctx)) return;
+  const { number, index, wait } = m;
+  const { modifyIndex } = s.database;
+  if (ctx.when('BQ1', index === 0 || modifyIndex !== index, { index, modifyIndex })) {
+    tell(s, { client: ctx.from, number }, ctx);
+    return;
+  }
+  ctx.rule('BQ2');
+  // A client has one query at a time: it has given up an earlier one.
+  for (const one of s.blocked) {
+    if (one.client === ctx.from) ctx.cancelTimer('block', keyOf(one));
+  }
+  const blocked = { client: ctx.from, number, index, untilUs: ctx.now + wait };
+  s.blocked = [...s.blocked.filter(({ client }) => client !== ctx.from), blocked];
+  ctx.setTimer('block', wait, keyOf(blocked));
+}
+
+function tell(
+  s: ServerState,
+  { client, number }: { readonly client: string; readonly number: number },
+  ctx: ServerContext,
+): void {
+  const { session, holder } = s.database.key ?? NO_KEY;
+  ctx.send(client, { type: 'QueryReply', number, session, holder, ...keyFields(s) });
+}
+
+/** The key has changed: whoever waits for that is told. */
+function wake(s: ServerState, ctx: ServerContext): void {
+  if (!ctx.when('BQ3', s.blocked.length > 0)) return;
+  for (const one of s.blocked) {
+    ctx.cancelTimer('block', keyOf(one));
+    tell(s, one, ctx);
+  }
+  s.blocked = [];
+}
+
+/** It has waited long enough: it is told how things stand, unchanged. */
+export function onBlock(s: ServerState, ctx: ServerContext, key: string): void {
+  const one = s.blocked.find((query) => keyOf(query) === key);
+  if (!ctx.when('BQ4', one !== undefined) || one === undefined) return;
+  s.blocked = s.blocked.filter((query) => query !== one);
+  tell(s, one, ctx);
+}

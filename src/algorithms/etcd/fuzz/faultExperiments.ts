@@ -1,0 +1,161 @@
+/**
+ * What faults do to etcd's election: a belief that outlasts its key, a store without a majority, leases that
+ * start anew. Left out: emptied disks, which with one replica empty the store.
+ */
+import type { Command, Scenario } from '../../../scenario/types';
+import type { Micros } from '../../../engine/protocol';
+import type { ObservedRun } from '../../../fuzz/observed';
+import { SelfBelievers, breaks, isLeaderless, leadersNow } from '../../../fuzz/coverage/facts';
+import type { Cell } from '../../../fuzz/coverage/types';
+
+/** Always true of it, whatever happens. */
+const SAFE = ['K1', 'K2', 'K3', 'K4', 'K9'];
+
+function store(
+  seed: string,
+  untilMs: number,
+  commands: readonly Command[],
+  params: NonNullable<Scenario['params']> = {},
+): Scenario {
+  return {
+    ...{ v: 2, algorithm: 'etcd', nodes: 3, seed, commands, untilMs },
+    params: { ttlMs: 3000, careful: true, ...params },
+  };
+}
+
+function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
+  return { algorithm: 'etcd', properties: SAFE, unbroken: SAFE, ...rest };
+}
+
+/** A lease's end is noticed up to a second late. True if two led together for clearly longer than that. */
+function ledLongTogether({ facts, kernel }: ObservedRun): boolean {
+  const believers = new SelfBelievers();
+  let sinceUs: Micros | null = null;
+  const isLong = (us: Micros): boolean => sinceUs !== null && us - sinceUs > 1_500_000;
+  for (const fact of facts) {
+    if (isLong(fact.us)) return true;
+    believers.note(fact);
+    sinceUs = believers.count > 1 ? (sinceUs ?? fact.us) : null;
+  }
+  return isLong(kernel.us);
+}
+
+const pause = cell({
+  id: 'etcd/pause',
+  what: 'Split brain occurs because the old leader’s lease expires while it is paused.',
+  fault: 'the leader pauses for longer than its lease TTL (control: for less than the TTL)',
+  scenario: (seed, isFaulty) =>
+    store(seed, 11_000, [
+      { atMs: [4000, 5000], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 1000 },
+    ]),
+  isSeen: ledLongTogether,
+});
+
+const drift = cell({
+  id: 'etcd/drift',
+  what: 'Split brain lasts a long time because the old leader’s slow clock shows that its lease is still valid.',
+  fault: 'the partitioned leader’s clock runs at half speed (control: at normal speed)',
+  scenario: (seed, isFaulty) =>
+    store(seed, 11_000, [
+      { atMs: 4000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 },
+      { atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] },
+    ]),
+  isSeen: ledLongTogether,
+});
+
+const heedless = cell({
+  id: 'etcd/heedless',
+  what: 'Split brain lasts indefinitely because the application never notices that its session has ended.',
+  fault: 'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
+  scenario: (seed, isFaulty) =>
+    store(seed, 12_000, [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }], {
+      careful: !isFaulty,
+    }),
+  isSeen: (run) => leadersNow(run).length > 1,
+});
+
+const unchecked = cell({
+  id: 'etcd/unchecked',
+  what: 'A candidate becomes the leader although its key has been deleted.',
+  fault:
+    'a candidate’s session expires during a pause, and then the leader crashes (control: with “checkKey” on)',
+  properties: [...SAFE, 'K5'],
+  scenario: (seed, isFaulty) => ({
+    ...store(
+      seed,
+      14_000,
+      [
+        { atMs: [4000, 4500], do: 'pause', node: 'n2', forMs: 4500 },
+        { atMs: 9500, do: 'crash', node: ['n1', 'n3'] },
+      ],
+      { careful: false, checkKey: !isFaulty },
+    ),
+    // So that n1 is the first in line, and n2 the next.
+    network: { delayMs: 10 },
+  }),
+  isSeen: (run) => breaks(run, 'K5'),
+});
+
+const majority = cell({
+  id: 'etcd/no-majority',
+  what: 'There is no leader, because etcd cannot renew leases or delete keys without a majority of its servers.',
+  fault: 'two of three servers are down (control: one)',
+  scenario: (seed, isFaulty) =>
+    store(
+      seed,
+      14_000,
+      [{ atMs: [4000, 4500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
+      { replicas: 3 },
+    ),
+  isSeen: (run) => isLeaderless(run),
+});
+
+const renewed = cell({
+  id: 'etcd/leases-anew',
+  what: 'A crashed leader’s lease lasts longer because a new Raft leader resets it to its full TTL.',
+  fault: 'the Raft leader crashes two seconds after the leader (control: the Raft leader stays up)',
+  scenario: (seed, isFaulty) =>
+    store(
+      seed,
+      9000,
+      [
+        { atMs: 4000, do: 'crash', node: 'leader' },
+        ...(isFaulty ? [{ atMs: 6000, do: 'crash' as const, node: 'store-leader' }] : []),
+      ],
+      { replicas: 3 },
+    ),
+  isSeen: (run) => isLeaderless(run),
+});
+
+/** Replicas that stand, and candidates that have just begun, crash and come back. */
+export function crashesStanding(seed: string): Scenario {
+  return {
+    ...store(
+      seed,
+      6000,
+      [
+        { atMs: 100, do: 'timeout', node: ['s1', 's2', 's3'] },
+        { atMs: 105, do: 'crash', node: ['s1'] },
+        { atMs: 400, do: 'restart', node: ['s1'] },
+        ...[1100, 1300, 1500, 1700, 1900, 2100, 2300, 2500].flatMap((atMs): readonly Command[] => [
+          { atMs: [atMs, atMs + 30], do: 'crash', node: ['n1', 'n2'] },
+          { atMs: atMs + 40, do: 'restart', node: ['n1', 'n2'] },
+        ]),
+      ],
+      { replicas: 3 },
+    ),
+    network: { delayMs: [5, 15], links: { 's1>n1': { delayMs: 80 }, 's2>n1': { delayMs: 80 } } },
+  };
+}
+
+/** A leader with a slow clock sleeps through the end of its lease, and proclaims. */
+export function proclaimsTooLate(seed: string): Scenario {
+  return store(seed, 11_000, [
+    { atMs: 3000, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: -500_000 },
+    { atMs: 5000, do: 'pause', node: ['n1', 'n2', 'n3'], forMs: 3000, resumeFirst: 'messages' },
+    { atMs: 7000, do: 'act', node: ['n1', 'n2', 'n3'], action: 'campaign', args: 'still me' },
+  ]);
+}
+
+/** What faults do to etcd's election. */
+export const cells: readonly Cell[] = [pause, drift, heedless, unchecked, majority, renewed];

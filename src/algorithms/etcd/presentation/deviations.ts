@@ -1,0 +1,26 @@
+/** The differences from etcd that can decide a run. */
+import type { Deviation, Step } from '../../../engine/protocol';
+import type { RaftState } from '../../raft/protocol/types';
+import { appliesRule, wipesLog } from '../../shared/deviations';
+import type { ClientState } from '../protocol/types';
+
+/** A lease expires at a store leader that is not the first. */
+function expiresAfterFailover(step: Step): boolean {
+  if (step.node === null || !appliesRule(step, 'LE1')) return false;
+  return (step.world.part(step.node, 'raft') as RaftState).stable.currentTerm > 1;
+}
+
+/** A client gives up on a replica that is down, paused or unreachable. */
+function leavesSilentReplica({ event, node, before, after, world }: Step): boolean {
+  if (event.timer?.part !== 'client' || node === null) return false;
+  const { store } = before as ClientState;
+  if (store === null || store === (after as ClientState).store) return false;
+  const { up, paused } = world.node(store);
+  return !up || paused || !world.linked(node, store) || !world.linked(store, node);
+}
+
+export const deviations: readonly Deviation[] = [
+  { key: 'about.differs.3', appliesTo: expiresAfterFailover },
+  { key: 'about.differs.silence', appliesTo: leavesSilentReplica },
+  { key: 'about.differs.wipe', appliesTo: wipesLog },
+];

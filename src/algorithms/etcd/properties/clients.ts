@@ -1,0 +1,277 @@
+/**
+ * etcd's claims about candidates: what makes a leader (K9, K5), who stops (K8), that there is one again (K6),
+ * and when there are never two (K7).
+ */
+import type { ClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
+import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { breach, cell, remembering, stateless } from '../../../properties/history';
+import type { Cell } from '../../../properties/history';
+import type { Assumed, Ledger, Property } from '../../../properties/types';
+import {
+  believers,
+  clientOf,
+  forgotten,
+  lateNews,
+  nowOf,
+  paramsOf,
+  replicasOf,
+  stateOf,
+} from './view';
+import type { Stepped } from './view';
+
+/** Who begins to lead in this step, and what the store had answered; null: nobody does. */
+function crowned(step: Step): { readonly node: NodeId; readonly reply: RangeReply | null } | null {
+  const seen = clientOf(step);
+  if (seen === null || seen.after.role !== 'leader' || seen.before.role === 'leader') return null;
+  const told = step.message?.type === 'RangeReply' ? step.message : null;
+  return { node: seen.node, reply: told as unknown as RangeReply | null };
+}
+
+export const firstInLine: Property = {
+  id: 'K9',
+  kind: 'MUST',
+  claim: 'A candidate becomes the leader only after etcd reports that no key precedes its own.',
+  assumes: '',
+  source: 'etcd: client/v3/concurrency/election.go and key.go, waitDeletes',
+  start: () =>
+    stateless((step) => {
+      const found = crowned(step);
+      if (found === null) return null;
+      const { node, reply } = found;
+      if (reply === null)
+        return breach(step, `${node} became the leader without checking the queue`, [node]);
+      if (reply.before === 0) return null;
+      return breach(
+        step,
+        `${node} became the leader although key ${reply.before} precedes its own`,
+        [node],
+      );
+    }),
+};
+
+export const checkedLeaders: Property = {
+  id: 'K5',
+  kind: 'IF',
+  claim: 'A candidate becomes the leader only after etcd confirms that its key still exists.',
+  assumes: 'Each candidate checks its own key before becoming the leader (`checkKey`).',
+  source: 'etcd: client/v3/concurrency/mutex.go; etcd-io/etcd#11007, #19597',
+  start: () => {
+    const unchecked = cell<NodeId | null>(null);
+    return remembering([unchecked], {
+      see: (step) => {
+        const found = crowned(step);
+        if (found === null) return null;
+        const { node, reply } = found;
+        if (!paramsOf(step).checkKey) unchecked.now ??= node;
+        if (reply?.mine === true) return null;
+        return breach(step, `${node} became the leader although its key had been deleted`, [node]);
+      },
+      assumed: () => ({
+        held: unchecked.now === null,
+        why: unchecked.now === null ? '' : `${unchecked.now} did not check its own key`,
+      }),
+    });
+  },
+};
+
+/** The client that hears or notices in this step that its session is over; null: none does. */
+function bereft(step: Step): Stepped<ClientState> | null {
+  const seen = clientOf(step);
+  if (seen === null || seen.before.lease === null || seen.before.isDone) return null;
+  const { lease, leaseEnd } = seen.before;
+  const reply = step.message as unknown as LeaseKeepAliveReply | null;
+  const isTold =
+    step.message?.type === 'LeaseKeepAliveReply' && reply?.ttl === 0 && reply.lease === lease;
+  const isLate =
+    step.event.timer?.name === 'leaseEnd' && nowOf(step, seen.node) > (leaseEnd ?? Infinity);
+  return isTold || isLate ? seen : null;
+}
+
+/** Notes whose program went on after the end of its session, because it does not watch `session.Done()`. */
+function heedless(): { readonly who: Cell<NodeId | null>; see(step: Step): void; why(): string } {
+  const who = cell<NodeId | null>(null);
+  return {
+    who,
+    see: (step) => {
+      const seen = clientOf(step);
+      if (seen?.after.isDone === true) who.now ??= seen.node;
+    },
+    why: () =>
+      who.now === null ? '' : `the application on ${who.now} did not watch session.Done()`,
+  };
+}
+
+export const stopsInTime: Property = {
+  id: 'K8',
+  kind: 'IF',
+  claim: 'A leader steps down when its client library detects that the session has ended.',
+  assumes: 'Applications watch `session.Done()` (`careful`).',
+  source: 'etcd: client/v3/lease.go; client/v3/concurrency/session.go, Done',
+  start: () => {
+    const lost = heedless();
+    return remembering([lost.who], {
+      see: (step) => {
+        lost.see(step);
+        const seen = bereft(step);
+        if (seen === null || seen.after.role !== 'leader') return null;
+        return breach(
+          step,
+          `${seen.node} is still acting as leader although its session has ended`,
+          [seen.node],
+        );
+      },
+      assumed: () => ({ held: lost.why() === '', why: lost.why() }),
+    });
+  },
+};
+
+/** Why clocks and nodes were not what leases assume of them; empty if they were. */
+function clocksFail(ledger: Ledger): string {
+  if (ledger.jumpUsMax > 0) return 'a clock jumped';
+  if (ledger.fastestPpm > ledger.slowestPpm) return 'clocks ran at different rates';
+  if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
+  return ledger.byHand + ledger.timersForced > 0
+    ? 'messages or timers were controlled manually'
+    : '';
+}
+
+export const oneBeliever: Property = {
+  id: 'K7',
+  kind: 'IF',
+  claim: 'At most one candidate believes it is the leader at any time.',
+  assumes:
+    'No node pauses, clocks run at the same rate, no messages are lost or delayed, and applications step down when their session ends.',
+  source: 'etcd: client/v3/lease.go; Jepsen on etcd 3.4',
+  start: (run) => {
+    const lost = heedless();
+    return remembering([lost.who], {
+      see: (step) => {
+        lost.see(step);
+        const seen = clientOf(step);
+        if (seen === null || seen.after.role !== 'leader') return null;
+        const all = believers(step.world);
+        if (all.length < 2) return null;
+        // One may have gone on since before this was asked.
+        lost.who.now ??= all.find((id) => stateOf(step.world, id).isDone) ?? null;
+        return breach(step, `${all.join(' and ')} both believe they are the leader`, all);
+      },
+      assumed: (ledger, world): Assumed => {
+        const params = run.params as EtcdParams;
+        // One that has slept since before this was asked is in no ledger.
+        const sleeps = world.ids.some((id) => world.node(id).paused) ? 'a node is paused' : '';
+        const why =
+          lost.why() ||
+          clocksFail(ledger) ||
+          sleeps ||
+          forgotten(ledger) ||
+          lateNews(params, ledger);
+        return { held: why === '', why };
+      },
+    });
+  },
+};
+
+// ------------------------------------------------------------------------------------ progress
+
+/** The replicas that are up, run, and are linked both ways with all others of them. */
+function core(world: WorldView): readonly NodeId[] {
+  const live = replicasOf(world).filter((id) => world.node(id).up && !world.node(id).paused);
+  let largest: readonly NodeId[] = [];
+  for (const group of world.groups) {
+    const found = live.filter((id) => group.includes(id));
+    if (found.length > largest.length) largest = found;
+  }
+  return largest;
+}
+
+function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
+  return a === b || (world.linked(a, b) && world.linked(b, a));
+}
+
+/** Why no leader can be expected; empty if one can. */
+function unfit(world: WorldView): string {
+  const all = replicasOf(world);
+  const live = core(world);
+  if (live.length * 2 <= all.length) return 'no majority of the servers is up and connected';
+  const others = all.filter((id) => world.node(id).up && !world.node(id).paused);
+  if (!others.every((a) => others.every((b) => bothWays(world, a, b)))) {
+    return 'some servers cannot reach each other';
+  }
+  const isAble = (id: NodeId): boolean =>
+    world.node(id).up && !world.node(id).paused && all.every((one) => bothWays(world, id, one));
+  const able = world.candidates.filter(isAble);
+  if (able.length === 0) return 'no running candidate can reach all of the servers';
+  const isLost = able.every((id) => stateOf(world, id).isDone);
+  return isLost
+    ? 'every available candidate has lost its session and is not watching session.Done()'
+    : '';
+}
+
+/** Why messages, disks or clocks were not quick enough; empty if they were. */
+function tooSlow(params: EtcdParams, ledger: Ledger): string {
+  const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, tickUs, keepAliveUs } = params;
+  const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
+  const least = electionTimeoutUsMin - (tickUs ?? 0);
+  if (trip * 5 > least) return 'messages or disk writes are too slow for the election timeout';
+  if (Math.max(heartbeatUs, tickUs ?? 0) * 12 + trip * 12 > least * 10) {
+    return 'the heartbeat interval is too long for the election timeout';
+  }
+  if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * Math.max(tickUs ?? 0, trip)) {
+    return 'the election timeout range is too narrow to prevent repeated split votes';
+  }
+  if (3 * trip > params.answerUs)
+    return 'replies take too long for the candidates’ request timeout';
+  const ttlUs = Math.max(params.ttlUs, params.ttlLeastUs);
+  if (Math.min(keepAliveUs, ttlUs / 3) + 2 * trip > ttlUs / 2) {
+    return 'keep-alives take too long for the lease TTL';
+  }
+  const isApart = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
+  return isApart ? 'clock rates differed by more than 10%' : '';
+}
+
+/** True if the step lost a message that could have arrived. */
+function losesMessage({ event, node, from, world }: Step): boolean {
+  if (event.kind !== 'drop' || node === null || from === null) return false;
+  return world.node(node).up && world.linked(from, node);
+}
+
+/** After so many election timeouts the store has a leader: votes may split now and then. */
+const TIMEOUTS_TO_ELECT = 50;
+
+export const leaderInTime: Property = {
+  id: 'K6',
+  kind: 'IF',
+  liveness: true,
+  claim:
+    'After a fault, a new leader is elected once etcd is available and the old leases have expired.',
+  assumes:
+    'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
+  source: 'etcd: client/v3/concurrency/election.go; server/lease/lessor.go',
+  start: (run) => {
+    const lost = cell<Micros>(0);
+    return remembering([lost], {
+      see: (step) => {
+        if (losesMessage(step)) lost.now = step.event.us;
+        return null;
+      },
+      judge: (world, ledger) => {
+        const { ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax } = run.params as EtcdParams;
+        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
+        if (world.seats.length > 0 || unfit(world) !== '') return null;
+        // A lease of somebody who is gone, and that of a session whose answers were lost.
+        const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
+        if (waitedUs <= leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
+        const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
+        return { event: world.events - 1, us: world.us, why, nodes: [] };
+      },
+      assumed: (ledger, world): Assumed => {
+        const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
+        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const params = run.params as EtcdParams;
+        const why = unfit(world) || held || hand || tooSlow(params, ledger);
+        return { held: why === '', why };
+      },
+      remark: unfit,
+    });
+  },
+};

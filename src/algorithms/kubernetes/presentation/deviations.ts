@@ -1,0 +1,30 @@
+/** The differences from client-go that can decide a run. */
+import type { Deviation, Fact, Step } from '../../../engine/protocol';
+import { appliesRule, findNewFacts } from '../../shared/deviations';
+import type { CandidateState, KubernetesParams } from '../protocol/types';
+
+/** A process leads again although it has given up leadership since it last started. */
+function leadsAgain(step: Step, facts: readonly Fact[]): boolean {
+  return findNewFacts(step, facts).some((fresh) => {
+    if (fresh.fact !== 'role' || fresh.role !== 'leader') return false;
+    const last = facts.findLast(
+      (fact) =>
+        fact.event < fresh.event &&
+        (fact.fact === 'crashed' || (fact.fact === 'role' && fact.role === 'leader')) &&
+        fact.node === fresh.node,
+    );
+    return last?.fact === 'role';
+  });
+}
+
+/** A leader steps down without one attempt since its last renewal. client-go would start a full round first. */
+function stopsBetweenRounds(step: Step): boolean {
+  if (!appliesRule(step, 'RD1')) return false;
+  const { deadline, triedUs } = step.before as CandidateState;
+  return deadline !== null && triedUs <= deadline - (step.params as KubernetesParams).actUs;
+}
+
+export const deviations: readonly Deviation[] = [
+  { key: 'about.differs.1', appliesTo: stopsBetweenRounds },
+  { key: 'about.differs.2', appliesTo: leadsAgain },
+];

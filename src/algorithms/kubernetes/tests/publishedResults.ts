@@ -1,0 +1,10 @@
+/** Published figures and cases of the Kubernetes leader election. */
+import type { Oracle } from '../../../tests/published-results/list';
+
+export const oracles: readonly Oracle[] = [
+  {
+    id: 'O-L25',
+    what: 'Kubernetes: the default timeouts of 15, 10 and 2 s, and the bounds they imply',
+  },
+  { id: 'C-K10', what: 'Kubernetes: how a candidate interprets the Lease object' },
+];

@@ -1,0 +1,9 @@
+/** The examples of all variants. */
+import type { Preset } from '../../engine/protocol';
+import { leasePresets } from './scenarios/lease';
+import { multiPresets } from './scenarios/multi';
+import { singlePresets } from './scenarios/single';
+
+export { presetTexts } from './presentation/scenarioTexts';
+
+export const presets: readonly Preset[] = [...singlePresets, ...multiPresets, ...leasePresets];

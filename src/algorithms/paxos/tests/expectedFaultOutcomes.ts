@@ -1,0 +1,21 @@
+/** What theory lets one expect of Paxos under each fault, and why some cells come out otherwise. */
+import type { Expected, Reason } from '../../../tests/fault-table/expected';
+
+export const expected: readonly Expected[] = [
+  ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, X'],
+  // What a holder believes rests on clock rates; whoever keeps its own deadline is safe against cuts.
+  ['paxos lease', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
+];
+
+export const reasons: readonly Reason[] = [
+  {
+    columns: 'paxos lease',
+    row: 'delay',
+    why: 'Acquiring the lease takes four message delays, and the timer starts after the second, so the lease expires before it is acquired.',
+  },
+  {
+    columns: 'paxos lease',
+    row: 'one-way',
+    why: 'A node that cannot receive messages gets no promises, and the leaseholder keeps its majority.',
+  },
+];

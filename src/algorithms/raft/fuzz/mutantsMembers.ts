@@ -1,0 +1,123 @@
+/** Raft with one mistake each in how the members of a cluster change. */
+import type { Json, NodeId, PartState } from '../../../engine/protocol';
+import { at } from '../../../lib/list';
+import type { Stepped } from '../properties/view';
+import type { Mutant } from '../../../fuzz/mutation/types';
+import { as, changedPart, onMessage } from '../../../fuzz/mutation/wrap';
+import type { Change, MessageHandler } from '../../../fuzz/mutation/wrap';
+
+type RaftState = Stepped['after'];
+type Members = RaftState['members'];
+
+function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
+  return { id, of: 'raft', breaks, noticedBy, exhibit: changedPart(change) };
+}
+
+/** Handles messages as if others belonged to the cluster, and then goes by the log again. */
+function pretending(pretend: (s: RaftState, from: NodeId) => Members) {
+  return (handle: MessageHandler): MessageHandler =>
+    (state, m, ctx) => {
+      const s = as<RaftState>(state);
+      const { members } = s;
+      const pretended = pretend(s, ctx.from);
+      s.members = pretended;
+      handle(state, m, ctx);
+      if (s.members === pretended) s.members = members;
+    };
+}
+
+/** Of two voters fewer, a majority is one vote less. Those left out have not been heard from. */
+export const byFewer = pretending(({ members, votes }, from) => {
+  const silent = members.voters.filter((id) => id !== from && votes[id] === undefined);
+  return { ...members, voters: members.voters.filter((id) => !silent.slice(-2).includes(id)) };
+});
+
+/** The configuration before the one that is not committed yet. */
+function before(s: RaftState): Members {
+  const { members, commitIndex, stable } = s;
+  if (members.index <= commitIndex) return members;
+  for (let index = members.index - 1; index > 0; index--) {
+    const command = at(stable.log, index - 1)?.command ?? '';
+    if (command.startsWith('{"members"')) {
+      const parsed = JSON.parse(command) as { members: Omit<Members, 'index'> };
+      return { index, ...parsed.members };
+    }
+  }
+  return members;
+}
+
+/** A learner stands in for a voter. */
+function withLearners({ members }: RaftState): Members {
+  const { voters, learners } = members;
+  return { ...members, voters: [...learners, ...voters].slice(0, voters.length) };
+}
+
+/** Whatever is asked for is done at once, as if nothing could go wrong. */
+const hasty: Change = (part) => {
+  const change = part.actions?.['change'];
+  const careless = (verb: string) => (state: PartState, args: Json, ctx: never) =>
+    change?.(state, { [verb]: args, careless: true }, ctx);
+  const verbs = ['add', 'addLearner', 'promote', 'demote', 'remove'];
+  return {
+    ...part,
+    actions: {
+      ...part.actions,
+      ...Object.fromEntries(verbs.map((verb) => [verb, careless(verb)])),
+    },
+  };
+};
+
+const keepsMembers = onMessage('AppendEntries', (handle) => (state, m, ctx) => {
+  const s = as<RaftState>(state);
+  const { members } = s;
+  handle(state, m, ctx);
+  s.members = members;
+});
+
+/** A snapshot of everything but the last request. */
+const staleSnapshot: Change = (part) => {
+  const late =
+    (handle: MessageHandler): MessageHandler =>
+    (state, m, ctx) => {
+      const s = as<RaftState>(state);
+      const { machine } = s;
+      const { snapshot } = s.stable;
+      handle(state, m, ctx);
+      const { snapshot: fresh } = s.stable;
+      if (fresh !== null && fresh !== snapshot) s.stable.snapshot = { ...fresh, machine };
+    };
+  return onMessage('AppendEntriesReply', late)(onMessage('AppendEntries', late)(part));
+};
+
+export const raftMembersMutants: readonly Mutant[] = [
+  mutant(
+    'quorum-of-old-members',
+    'A leader counts replicas under the old configuration until the change is committed.',
+    ['R9', 'R17'],
+    onMessage('AppendEntriesReply', pretending(before)),
+  ),
+  mutant(
+    'learner-counted',
+    "A learner's copy of an entry counts toward the majority.",
+    ['R9'],
+    onMessage('AppendEntriesReply', pretending(withLearners)),
+  ),
+  mutant(
+    'hasty-change',
+    'A leader changes the membership without waiting for its first entry or the previous change to be committed.',
+    ['R18'],
+    hasty,
+  ),
+  mutant(
+    'members-not-adopted',
+    'A follower stores a new configuration but keeps using the old one.',
+    ['R17'],
+    keepsMembers,
+  ),
+  mutant(
+    'stale-snapshot',
+    'A snapshot claims to cover entries that were not applied to its state.',
+    ['R5', 'R19'],
+    staleSnapshot,
+  ),
+];

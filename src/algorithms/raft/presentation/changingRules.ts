@@ -1,0 +1,194 @@
+/** Changes of membership (Raft §6; thesis, chapter 4): rules by id, with what is said of them, and their words. */
+import type { Values } from '../../../engine/protocol';
+import type { Rules, Told } from '../../shared/ruleTable';
+import type { RaftParams, RaftState } from '../protocol/types';
+
+const onChange = { group: 'On a membership change request' };
+const onCommit = { group: 'When a configuration is committed' };
+
+type Step = Told<RaftState, RaftParams>;
+
+const majorityOf = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
+
+/** Who has a say after a step. */
+function voters({ after }: Step): Values {
+  const { voters: now, old } = after.members;
+  return {
+    members: now.join(', '),
+    count: now.length,
+    majority: majorityOf(now),
+    ...(old !== null && { oldCount: old.length, oldMajority: majorityOf(old) }),
+  };
+}
+
+/** What a leader has changed, where that is one thing that became of one server. */
+function whatChanged({ before, after }: Step): Values {
+  const { members: was } = before;
+  const { members: is } = after;
+  if (is.old !== null) return { what: 'joint' };
+  const only = (some: readonly string[], than: readonly string[]): readonly string[] =>
+    some.filter((id) => !than.includes(id));
+  const [come, gone] = [only(is.voters, was.voters), only(was.voters, is.voters)];
+  const [learning, dropped] = [
+    only(is.learners, was.learners),
+    only(was.learners, is.learners).filter((id) => !is.voters.includes(id)),
+  ];
+  const touched = [...new Set([...come, ...gone, ...learning, ...dropped])];
+  const [who = ''] = touched;
+  if (touched.length !== 1) return { what: 'several' };
+  if (come.length === 1) return { who, what: was.learners.includes(who) ? 'promoted' : 'added' };
+  if (gone.length === 1) return { who, what: learning.length === 1 ? 'demoted' : 'removed' };
+  return { who, what: learning.length === 1 ? 'learner' : 'dropped' };
+}
+
+export const changingRules = {
+  MC1: {
+    ...onChange,
+    source: 'Raft thesis §4.1',
+    if: 'unknown server, not leader, no change, or no voters would remain',
+    do: 'do nothing',
+    say: {
+      by: 'why',
+      unknownNode:
+        '{{node}} rejects the membership change because it names a server that does not exist.',
+      notLeader: '{{node}} is not the leader, so it cannot change the cluster membership.',
+      noVotersLeft:
+        '{{node}} rejects the membership change because it would leave the cluster with no voters.',
+      noChange:
+        '{{node}} ignores the membership change because the configuration would stay the same.',
+    },
+    tell: ({ values: { invalid } }) => ({ why: String(invalid) }),
+  },
+  MC2: {
+    ...onChange,
+    source: 'Raft thesis §3.10, §4.1; etcd-io/raft',
+    if: 'a leadership transfer or another membership change is in progress',
+    do: 'reject',
+    say: {
+      by: 'transferee',
+      null: '{{node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
+      other:
+        '{{node}} rejects the membership change because it is transferring leadership to {{transferee}}.',
+    },
+  },
+  MC3: {
+    ...onChange,
+    source: 'Raft thesis §4.2.1; etcd',
+    if: 'a learner to be promoted is missing a committed entry older than one election timeout',
+    do: 'reject',
+    say: '{{node}} refuses to promote {{behind}}, which has not caught up with the log yet.',
+  },
+  MC4: {
+    ...onChange,
+    source: 'hashicorp/raft',
+    if: 'no entry from currentTerm is committed',
+    do: [
+      'append a no-op entry, unless the log has an entry from currentTerm',
+      'make the change once that entry is committed',
+    ],
+    news: 2,
+    say: '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
+  },
+  MC5: {
+    ...onChange,
+    source: 'Raft §6; thesis §4.1, §4.3',
+    do: [
+      'else: append the new configuration, which takes effect immediately',
+      '  if more than one voter changes: append a joint configuration, which requires',
+      '  a majority of the old voters and a majority of the new voters',
+      '  for each new server: matchIndex := 0; CheckQuorum counts it as active',
+      '  replicate the configuration to all of its members',
+    ],
+    news: 3,
+    say: {
+      by: 'what',
+      added:
+        '{{node}} adds {{who}} as a voter. A majority is now {{majority}} of {{count}} voters.',
+      promoted:
+        '{{node}} promotes {{who}} to voter. A majority is now {{majority}} of {{count}} voters.',
+      removed_one:
+        '{{node}} removes {{who}} from the cluster, leaving {{members}} as the only voter.',
+      removed_other:
+        '{{node}} removes {{who}} from the cluster. A majority is now {{majority}} of {{count}} voters.',
+      demoted_one: '{{node}} demotes {{who}} to learner, leaving {{members}} as the only voter.',
+      demoted_other:
+        '{{node}} demotes {{who}} to learner. A majority is now {{majority}} of {{count}} voters.',
+      learner: '{{node}} adds {{who}} as a learner, which receives log entries but does not vote.',
+      dropped:
+        '{{node}} removes the learner {{who}} from the cluster and stops sending it log entries.',
+      joint:
+        '{{node}} enters joint consensus. Decisions now need {{oldMajority}} of the {{oldCount}} old voters and {{majority}} of the {{count}} new voters ({{members}}).',
+      other:
+        '{{node}} makes several membership changes at once. The voters are now {{members}}, and a majority is {{majority}}.',
+    },
+    tell: (told) => ({ ...voters(told), ...whatChanged(told) }),
+  },
+  MC6: {
+    ...onCommit,
+    source: 'Raft §6; thesis §4.3',
+    do: [
+      'if it is joint, an entry from currentTerm is committed and no transfer is in progress:',
+      '  append the new configuration on its own',
+    ],
+    news: 3,
+    say: 'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
+    tell: voters,
+  },
+  MC7: {
+    ...onCommit,
+    source: 'Raft thesis §4.2.2',
+    do: 'if the leader is not a voter in that configuration: step down',
+    news: 4,
+    say: 'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
+  },
+  MC8: {
+    group: 'When the log changes',
+    source: 'Raft thesis §4.1',
+    do: 'use the latest configuration in the log, whether or not it is committed',
+    news: 2,
+    say: {
+      by: 'how',
+      cut: "{{node}} deletes entries that conflict with {{from}}'s log, including a configuration. Its list of voters is now {{members}}.",
+      joint:
+        '{{node}} stores a joint configuration, which requires majorities of both the old and the new voters.',
+      other: '{{node}} stores a new configuration. Its list of voters is now {{members}}.',
+    },
+    tell: (told) => ({
+      ...voters(told),
+      how: told.values['isCut'] === true ? 'cut' : told.after.members.old !== null ? 'joint' : '',
+    }),
+  },
+  MC9: {
+    group: 'On election timeout',
+    source: 'etcd-io/raft; Raft thesis §4.2.2',
+    if: 'not a voter in the latest configuration, and not needed to commit it',
+    do: 'wait for a message from a leader',
+    say: '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
+  },
+  MC10: {
+    group: 'On becoming leader during a membership change',
+    source: 'Raft §8; thesis §4.2.2',
+    if: 'the last configuration is joint, or not known to be committed',
+    do: 'append a no-op entry even if noop is off; committing it completes the change',
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+export const changingTexts = {
+  'action.add': 'add as a voter',
+  'action.addLearner': 'add as a learner',
+  'action.promote': 'promote to voter',
+  'action.demote': 'demote to learner',
+  'action.remove': 'remove from the cluster',
+  'action.change': 'change several members at once',
+  'role.learner': 'learner',
+  'role.outside': 'non-member',
+  'why.members': 'the membership changed',
+  'why.removed': 'it is no longer a voter',
+  'param.members':
+    'How many nodes are initially members of the cluster, starting with the first node. The rest can be added later. When off, all nodes are members.',
+  'mark.learner': 'learner: receives the log, does not vote',
+  'mark.outside': 'not a cluster member',
+  'count.old': 'old votes',
+  'count.new': 'new votes',
+  'var.members': "The cluster membership according to the latest configuration in this node's log.",
+};

@@ -1,0 +1,97 @@
+/** CheckQuorum and the leader lease: rules by id, with what is said of them, and their other words. */
+import type { Rules } from '../../shared/ruleTable';
+import type { RaftParams, RaftState } from '../protocol/types';
+
+const onQuorum = { group: 'CheckQuorum', source: 'etcd-io/raft, CheckQuorum' };
+const onLease = { group: 'Leader lease' };
+
+export const contactRules = {
+  CQ1: {
+    ...onQuorum,
+    if: 'servers that responded, including self >= majority',
+    lines: [
+      'if checkQuorum and leader, once every minimum election timeout:',
+      '  if a majority has responded since the last check: remain leader; clear active',
+    ],
+    say: {
+      by: 'how',
+      alone: '{{node}} is the only voter, so it passes the quorum check and remains the leader.',
+      joint:
+        'Majorities of both the old and the new voters have responded since the last quorum check, so {{node}} remains the leader.',
+      other:
+        '{{node}} has heard from {{active}} of {{voters}} voters, including itself, since the last quorum check. It remains the leader.',
+    },
+    tell: ({ step, after: { members } }) => {
+      const isAlone = members.voters.length === 1 && members.voters[0] === step.node;
+      return { how: members.old !== null ? 'joint' : isAlone ? 'alone' : 'many' };
+    },
+  },
+  CQ2: {
+    ...onQuorum,
+    do: ['  else: become follower in the same term'],
+    say: {
+      by: 'isJoint',
+      true: '{{node}} has not heard from majorities of both the old and the new voters since the last quorum check. It steps down.',
+      other:
+        '{{node}} has heard from only {{active}} of {{voters}} voters, including itself, since the last quorum check. It steps down.',
+    },
+  },
+  CQ3: {
+    ...onQuorum,
+    source: 'Raft thesis §4.2.3; etcd-io/raft',
+    if: 'leader, or heard from a leader within the minimum election timeout',
+    lines: [
+      'on RequestVote or PreVote with a higher term (not a transfer), if checkQuorum or leaderLease:',
+      '  if leader, or heard from a leader within the minimum election timeout: ignore it',
+    ],
+    say: {
+      by: 'role',
+      leader:
+        "{{node}} ignores {{from}}'s vote request because it is still the leader of term {{term}}.",
+      other:
+        "{{node}} ignores {{from}}'s vote request because it has recently heard from the leader, {{leader}}.",
+    },
+  },
+  LL1: {
+    ...onLease,
+    source: 'Raft thesis §6.4.1',
+    if: 'a majority has acknowledged a pending round of heartbeats',
+    lines: [
+      'if leaderLease, when a majority has acknowledged a round of heartbeats:',
+      '  lease expiry := time the round was sent + minimum election timeout / 1.1',
+    ],
+    say: "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs}} ms.",
+    tell: ({ step, after }) => {
+      const leftUs = after.leaseUntilUs - step.world.node(step.node ?? '').clock.localUs;
+      return { leftMs: Math.max(0, Math.round(leftUs / 1000)) };
+    },
+  },
+  LL2: {
+    ...onLease,
+    source: 'hashicorp/raft',
+    do: 'when the lease expires: become follower in the same term',
+    say: {
+      by: 'byHand',
+      true: "{{node}}'s lease timer is fired manually, so it steps down.",
+      false: "{{node}}'s lease expires before a majority renews it, so {{node}} steps down.",
+    },
+    tell: ({ step }) => ({ byHand: step.byHand }),
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+export const contactTexts = {
+  'wait.quorum': 'CheckQuorum timer',
+  'wait.lease': 'lease',
+  'mark.lease': "time left on the leader's lease",
+  'why.noQuorum': 'it lost contact with a majority',
+  'why.leaseOver': 'its lease expired',
+  'param.checkQuorum':
+    'A leader steps down if it loses contact with a majority, and voters ignore candidates while they are in contact with a leader.',
+  'param.leaderLease':
+    'The leader holds a lease that is renewed whenever a majority acknowledges its heartbeats. It steps down when the lease expires.',
+  'var.active': 'The nodes that have responded since the last quorum check.',
+  'var.round': 'The sequence number of the latest round of heartbeats.',
+  'var.answeredRound':
+    'For each follower, the latest round of heartbeats that it has acknowledged.',
+  'var.leaseUntil': "When the lease expires, in milliseconds on this node's clock.",
+};

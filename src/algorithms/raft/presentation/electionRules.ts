@@ -1,0 +1,336 @@
+/** Starting, terms and votes (Raft §5.1, §5.2, §5.4.1): rules by id, with what is said of them, and the messages. */
+import type { Face, Values } from '../../../engine/protocol';
+import type { Rules, Told } from '../../shared/ruleTable';
+import { getOwn } from '../../../lib/getOwn';
+import { lastIndex } from '../protocol/log';
+import type { RaftParams, RaftState, RequestVoteReply } from '../protocol/types';
+
+const FIGURE_2 = 'Raft, Figure 2';
+
+type Step = Told<RaftState, RaftParams>;
+
+/** The role that a server gives up in a step; a follower gives up none. */
+export function givenUp({ before, after }: Step): RaftState['role'] {
+  return before.role === after.role ? 'follower' : before.role;
+}
+
+const isWriting = ({ step }: Step): boolean =>
+  step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
+
+// --------------------------------------------------------------------------- starts and terms
+
+const onStart = { group: 'On start' };
+
+/**
+ * The newer term is itself the news where nothing else answers it: in a reply, and where it makes a
+ * candidate or leader follow somebody else.
+ */
+function newsOfTerm(told: Step): Values {
+  const role = givenUp(told);
+  const type = told.step.message?.type;
+  if (type === 'RequestVote' || type === 'TimeoutNow') return { news: 'none' };
+  if (type !== 'AppendEntries') return { news: role };
+  return { news: told.before.role === 'follower' ? 'none' : `${role} follows` };
+}
+
+const starting = {
+  ST1: {
+    ...onStart,
+    source: 'Raft §5.2',
+    do: [
+      'become follower in term 0',
+      'start the election timer with a random timeout in [min, max]',
+    ],
+    say: '{{node}} starts as a follower and waits to hear from a leader.',
+  },
+  ST2: {
+    ...onStart,
+    source: 'scenario',
+    lines: [
+      'if the scenario specifies initial logs or a leader:',
+      '  log := the specified log; currentTerm := the highest term in any log',
+      '  the leader sends AppendEntries to all other servers, which follow it',
+    ],
+    say: {
+      by: 'leader',
+      self: '{{node}} starts as the leader of term {{term}}.',
+      null: '{{node}} starts as a follower in term {{term}}, with the log specified in the scenario.',
+      other: '{{node}} starts as a follower of {{leader}} in term {{term}}.',
+    },
+    tell: ({ after }) => ({ leader: after.role === 'leader' ? 'self' : after.leaderHint }),
+  },
+  RS1: {
+    group: 'On restart',
+    source: FIGURE_2,
+    do: [
+      'load currentTerm, votedFor and log from disk',
+      'become follower; commitIndex := 0',
+      'start the election timer with a random timeout in [min, max]',
+    ],
+    say: {
+      by: 'kept',
+      // What was never written, or was on a disk that has been emptied, does not come back.
+      nothing:
+        '{{node}} restarts with an empty disk. It starts in term {{term}}, with no vote and an empty log.',
+      term_one:
+        '{{node}} restarts and recovers term {{term}} and {{count}} log entry from disk. It does not know the leader yet.',
+      term_other:
+        '{{node}} restarts and recovers term {{term}} and {{count}} log entries from disk. It does not know the leader yet.',
+      snapshot:
+        '{{node}} restarts and recovers term {{term}}, a snapshot up to index {{first}} and the rest of its log. It does not know the leader yet.',
+      vote_one:
+        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entry from disk. It does not know the leader yet.',
+      vote_other:
+        '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entries from disk. It does not know the leader yet.',
+    },
+    tell: ({ after }) => {
+      const { log, currentTerm, votedFor, snapshot } = after.stable;
+      if (snapshot !== null) return { kept: 'snapshot', first: snapshot.index };
+      const count = lastIndex(log);
+      if (count === 0 && currentTerm === 0) return { kept: 'nothing' };
+      return { kept: votedFor === null ? 'term' : 'vote', votedFor, count };
+    },
+  },
+  T1: {
+    group: 'On any message',
+    source: 'Raft §5.1',
+    if: 'message.term > currentTerm',
+    do: ['currentTerm := message.term; votedFor := none', 'become follower'],
+    news: 4,
+    say: {
+      by: 'news',
+      follower: '{{node}} learns of term {{term}} from {{from}} and updates its own term.',
+      leader: '{{node}} learns of term {{term}} from {{from}}, so it steps down as leader.',
+      candidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its election.',
+      precandidate: '{{node}} learns of term {{term}} from {{from}}, so it abandons its pre-vote.',
+      'leader follows':
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it steps down as leader.',
+      'candidate follows':
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its election.',
+      'precandidate follows':
+        '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its pre-vote.',
+    },
+    tell: newsOfTerm,
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+// ------------------------------------------------------------------------------ standing
+
+const onTimer = { group: 'On election timeout', source: 'Raft §5.2' };
+
+/** A timer that is up rings within this of its due, unless something keeps it; us of the local clock. */
+const LATE_US = 10;
+
+/** How long it waited, if that is what its clock and nobody's hand decided. */
+function waited({ step, before, after }: Step): Values {
+  const waitedUs = after.waitingSinceUs - before.waitingSinceUs;
+  const waitedMs = Math.round(waitedUs / 1000);
+  // Told to stop by hand, or a first timer that the scenario set at random.
+  const earlyUs = before.electionTimeoutUs - waitedUs;
+  if (earlyUs > 0) return { how: step.byHand ? 'early' : 'by its clock', waitedMs };
+  const how = before.role === 'candidate' ? 'again' : 'first';
+  // It slept or was held back: what it waited is what its clock says.
+  return { how: earlyUs < -LATE_US ? `${how}, late` : how, waitedMs };
+}
+
+const standing = {
+  E1: {
+    ...onTimer,
+    do: [
+      'if not leader (with preVote, only after winning the pre-vote):',
+      '  currentTerm := currentTerm + 1; become candidate',
+      '  votedFor := self',
+      '  reset the election timer to a random timeout in [min, max]',
+    ],
+    say: {
+      by: 'how',
+      first:
+        '{{node}} has not heard from a leader for {{waitedMs}} ms, so it starts an election for term {{term}}.',
+      again:
+        '{{node}} has not won a majority after {{waitedMs}} ms, so it starts a new election for term {{term}}.',
+      'first, late':
+        '{{node}} has not heard from a leader for {{waitedMs}} ms on its own clock, so it starts an election for term {{term}}.',
+      'again, late':
+        '{{node}} has not won a majority after {{waitedMs}} ms on its own clock, so it starts a new election for term {{term}}.',
+      early:
+        "{{node}}'s election timer is fired manually after {{waitedMs}} ms, so it starts an election for term {{term}}.",
+      'by its clock':
+        '{{node}} times out without hearing from a leader and starts an election for term {{term}}.',
+    },
+    tell: waited,
+  },
+  E2: {
+    ...onTimer,
+    do: [
+      '  send RequestVote(lastLogIndex, lastLogTerm) to all other servers',
+      '  persist currentTerm and votedFor before counting any reply',
+    ],
+  },
+  E3: {
+    ...onTimer,
+    if: 'leader',
+    do: 'do nothing',
+    say: '{{node}} ignores the election timeout because it is the leader of term {{term}}.',
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+// -------------------------------------------------------------------------------- voting
+
+const onVote = { group: 'On RequestVote' };
+
+/** How a vote was given: anew, once more, by one that wanted to lead itself, or to be written first. */
+function granting(told: Step): Values {
+  const { currentTerm, votedFor } = told.before.stable;
+  const { term, candidate } = told.message;
+  if (currentTerm === term && votedFor === candidate) return { how: 'again' };
+  const role = givenUp(told);
+  if (role === 'leader' || role === 'candidate') return { how: role };
+  return { how: isWriting(told) ? 'written' : 'first' };
+}
+
+const voting = {
+  RV1: {
+    ...onVote,
+    source: FIGURE_2,
+    if: 'message.term < currentTerm',
+    do: 'reject; reply with currentTerm',
+    say: "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
+  },
+  RV2: {
+    ...onVote,
+    source: 'Raft §5.4.1',
+    if: "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)",
+    do: ['reject'],
+    say: {
+      by: 'role',
+      leader:
+        "{{node}} sees term {{term}} and steps down as leader. It rejects {{from}}'s vote request because its own log is more up-to-date.",
+      candidate:
+        "{{node}} sees term {{term}} and abandons its election. It rejects {{from}}'s vote request because its own log is more up-to-date.",
+      other:
+        "{{node}} rejects {{from}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
+    },
+    tell: (told) => ({ role: givenUp(told) }),
+  },
+  RV3: {
+    ...onVote,
+    source: 'Raft §5.2',
+    if: 'votedFor is another server',
+    do: 'reject',
+    say: {
+      by: 'whom',
+      self: "{{node}} rejects {{from}}'s vote request because it has already voted for itself in term {{term}}.",
+      other:
+        "{{node}} rejects {{from}}'s vote request because it has already voted for {{votedFor}} in term {{term}}.",
+    },
+    tell: ({ step, values }) => ({ whom: values['votedFor'] === step.node ? 'self' : 'other' }),
+  },
+  RV4: {
+    ...onVote,
+    source: 'Raft §5.2, §5.4.1',
+    do: [
+      'else: votedFor := the candidate; reset the election timer',
+      '  persist currentTerm and votedFor, then grant the vote',
+    ],
+    say: {
+      by: 'how',
+      first: '{{node}} has not voted in term {{term}} yet, so it votes for {{from}}.',
+      written:
+        '{{node}} votes for {{from}} in term {{term}} and writes the vote to disk before replying.',
+      leader: '{{node}} sees term {{term}}, steps down as leader and votes for {{from}}.',
+      candidate: '{{node}} sees term {{term}}, abandons its election and votes for {{from}}.',
+      again:
+        '{{node}} has already voted for {{from}} in term {{term}}, so it grants the same vote again.',
+    },
+    tell: granting,
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+/** How a count of votes is told; in a joint configuration both groups are counted. */
+export function tellCount({ after, before, step, values }: Step): Values {
+  const { members } = after;
+  const { granted } = values;
+  if (members.old === null) return { how: String(granted) };
+  const votes = {
+    ...before.votes,
+    [step.from ?? '']: getOwn(before.votes, step.from ?? '') ?? granted,
+  };
+  const yes = (group: readonly string[]): number =>
+    group.filter((id) => getOwn(votes, id) === true).length;
+  return {
+    how: 'joint',
+    ...{ oldYes: yes(members.old), oldVoters: members.old.length },
+    ...{ newYes: yes(members.voters), newVoters: members.voters.length },
+  };
+}
+
+const onReply = { group: 'On RequestVoteReply', source: 'Raft §5.2' };
+
+const counting = {
+  RVR1: {
+    ...onReply,
+    source: FIGURE_2,
+    if: 'not candidate, or message.term < currentTerm',
+    do: 'ignore',
+    say: {
+      by: 'role',
+      leader:
+        '{{node}} is already the leader of term {{term}}, so it ignores the reply from {{from}}.',
+      other:
+        '{{node}} is no longer a candidate in term {{asked}}, so it ignores the reply from {{from}}.',
+    },
+  },
+  RVR2: {
+    ...onReply,
+    do: 'count the first reply from each voter in this term',
+    say: {
+      by: 'how',
+      true: "{{node}} receives {{from}}'s vote and now has {{yes}} of the {{majority}} votes it needs.",
+      false:
+        '{{from}} has denied the vote request, so {{node}} still has {{yes}} of the {{majority}} votes it needs.',
+      joint:
+        "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
+    },
+    tell: tellCount,
+  },
+  RVR3: {
+    ...onReply,
+    if: 'votes granted >= majority',
+    lines: ['if a majority of voters have granted their vote: become leader'],
+    news: 1,
+    say: {
+      by: 'isJoint',
+      true: '{{node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
+      other:
+        '{{node}} is elected leader for term {{term}} with {{yes}} of {{voters}} votes and announces itself with AppendEntries.',
+    },
+  },
+  RVR4: {
+    ...onReply,
+    source: 'not in the paper; etcd does the same',
+    if: 'voters that have not rejected < majority',
+    lines: ['if rejections have made a majority impossible:', '  become follower in the same term'],
+    say: {
+      by: 'isJoint',
+      true: '{{node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',
+      other:
+        '{{no}} of {{voters}} voters have rejected {{node}}, so it cannot win term {{term}} and reverts to follower.',
+    },
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+export const electionRules = { ...starting, ...standing, ...voting, ...counting };
+
+export const electionMessages: Face['messages'] = {
+  RequestVote: () => ({ word: 'word.requestVote', initial: 'RV', shape: 'request', colour: 'ask' }),
+  RequestVoteReply: (m) =>
+    (m as unknown as RequestVoteReply).granted
+      ? { word: 'word.yes', initial: 'RVR', shape: 'grant', colour: 'yes' }
+      : { word: 'word.no', initial: 'RVR', shape: 'refusal', colour: 'no' },
+};
+
+export const electionTexts = {
+  'word.requestVote': 'Vote for me?',
+  'word.yes': 'Yes',
+  'word.no': 'No',
+};

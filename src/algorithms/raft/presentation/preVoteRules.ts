@@ -1,0 +1,144 @@
+/** PreVote (Raft thesis §9.6): rules by id, with what is said of them, its messages and its other words. */
+import type { Face } from '../../../engine/protocol';
+import type { Rules } from '../../shared/ruleTable';
+import { tellCount } from './electionRules';
+import type { PreVoteReply, RaftParams, RaftState } from '../protocol/types';
+
+const THESIS = 'Raft thesis §9.6';
+const ETCD = 'etcd-io/raft';
+
+const onAsked = { group: 'On PreVote', source: THESIS };
+const onReply = { group: 'On PreVoteReply', source: THESIS };
+
+export const preVoteRules = {
+  PV1: {
+    group: 'On election timeout, with PreVote',
+    source: THESIS,
+    if: 'preVote',
+    lines: [
+      'if preVote and not leader: become pre-candidate; keep currentTerm and votedFor',
+      '  reset the election timer to a random timeout in [min, max]',
+      '  send PreVote(currentTerm + 1, lastLogIndex, lastLogTerm) to all other servers',
+    ],
+    say: '{{node}} times out. Before starting term {{next}}, it sends PreVote to find out whether it could win.',
+    tell: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
+  },
+  PV2: {
+    ...onAsked,
+    source: ETCD,
+    if: 'message.term < currentTerm',
+    do: 'reject; reply with currentTerm',
+    say: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
+  },
+  PV6: {
+    ...onAsked,
+    source: ETCD,
+    if: [
+      'message.term = currentTerm',
+      'voted for another server, or has not voted but knows the leader',
+    ],
+    lines: [
+      'if message.term = currentTerm and (voted for another server, or has not voted but knows the leader):',
+      '  reject',
+    ],
+    say: {
+      by: 'votedFor',
+      null: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because {{leader}} is already the leader of that term.",
+      other:
+        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it has already voted for {{votedFor}} in that term.",
+    },
+  },
+  PV3: {
+    ...onAsked,
+    if: "the candidate's log is less up-to-date than the voter's",
+    do: 'reject',
+    say: "{{node}} rejects {{from}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
+  },
+  PV4: {
+    ...onAsked,
+    source: 'Raft thesis §9.6; not in etcd-io/raft',
+    if: [
+      'preVoteReading = thesis',
+      'leader, or heard from a leader within the minimum election timeout',
+    ],
+    do: 'reject',
+    say: {
+      by: 'role',
+      leader:
+        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is still the leader of term {{term}}.",
+      other:
+        "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it has recently heard from the leader, {{leader}}.",
+    },
+  },
+  PV5: {
+    ...onAsked,
+    do: 'else: grant the pre-vote, without persisting anything or resetting the timer',
+    say: "{{node}} grants {{from}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
+  },
+  PVR1: {
+    ...onReply,
+    source: ETCD,
+    if: 'not pre-candidate, or the pre-vote was granted for a different term',
+    do: 'ignore',
+    say: '{{node}} ignores the reply from {{from}} because it belongs to an earlier pre-vote round.',
+  },
+  PVR2: {
+    ...onReply,
+    do: 'count the first reply from each voter',
+    say: {
+      by: 'how',
+      true: "{{node}} receives {{from}}'s pre-vote and now has {{yes}} of the {{majority}} pre-votes it needs.",
+      false:
+        '{{from}} has denied the pre-vote request, so {{node}} still has {{yes}} of the {{majority}} pre-votes it needs.',
+      joint:
+        "After {{from}}'s reply, {{node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
+    },
+    tell: tellCount,
+  },
+  PVR3: {
+    ...onReply,
+    if: 'pre-votes granted >= majority',
+    lines: ['if a majority of voters have granted their pre-vote: start an election (E1)'],
+    news: 1,
+    say: {
+      by: 'isJoint',
+      true: '{{node}} has pre-votes from majorities of both the old and the new voters, so it starts an election for term {{term}}.',
+      other:
+        '{{node}} has pre-votes from {{yes}} of {{voters}} voters, a majority, so it starts an election for term {{term}}.',
+    },
+  },
+  PVR4: {
+    ...onReply,
+    source: ETCD,
+    if: 'voters that have not rejected < majority',
+    lines: ['if rejections have made a majority impossible: become follower in the same term'],
+    say: {
+      by: 'isJoint',
+      true: '{{node}} can no longer get pre-votes from majorities of both the old and the new voters. It reverts to follower in term {{term}}.',
+      other:
+        "{{no}} of {{voters}} voters have rejected {{node}}'s PreVote, so it reverts to follower in term {{term}}.",
+    },
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+export const preVoteMessages: Face['messages'] = {
+  PreVote: () => ({ word: 'word.preVote', initial: 'PV', shape: 'request', colour: 'ask' }),
+  PreVoteReply: (m) =>
+    (m as unknown as PreVoteReply).granted
+      ? { word: 'word.would', initial: 'PVR', shape: 'grant', colour: 'yes' }
+      : { word: 'word.wouldNot', initial: 'PVR', shape: 'refusal', colour: 'no' },
+};
+
+export const preVoteTexts = {
+  'role.precandidate': 'pre-candidate',
+  'word.preVote': 'Could I win?',
+  'word.would': 'Would vote',
+  'word.wouldNot': 'Would not vote',
+  'mark.precandidate': 'pre-candidate: requests pre-votes',
+  'mark.preVotes': 'pre-votes received',
+  'why.preVoted': 'it won the pre-vote',
+  'param.preVote':
+    'Before starting a new term, a node checks that a majority would vote for it. This keeps a rejoining node from disrupting the cluster.',
+  'param.preVoteReading':
+    "What a voter checks before granting a pre-vote. With “thesis”, it checks the candidate's log and whether it has recently heard from a leader. With “etcd”, it checks only the log.",
+};

@@ -1,0 +1,82 @@
+/** Reads (Raft §8; thesis §6.4): rules by id, with what is said of them, and their other words. */
+import type { Values } from '../../../engine/protocol';
+import type { Rules, Told } from '../../shared/ruleTable';
+import type { RaftParams, RaftState } from '../protocol/types';
+
+const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
+
+/** The answer that was given last, if it found something. */
+function answer({ after }: Told<RaftState, RaftParams>): Values {
+  const { key = '', value = null } = after.answered.at(-1) ?? {};
+  return { key, value };
+}
+
+export const readsRules = {
+  RD1: {
+    ...onRead,
+    source: 'the stale reads that Raft §8 warns about',
+    if: 'reads = local, or (reads = leader and this server is the leader)',
+    do: 'reply from the local state machine',
+    say: {
+      by: 'value',
+      null: '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The key has no value.',
+      other:
+        '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The value is “{{value}}”.',
+    },
+    tell: answer,
+  },
+  RD2: {
+    ...onRead,
+    source: 'Raft thesis §6.4.1',
+    if: [
+      'reads = lease',
+      'the lease is valid, no transfer has started and the commit index is known',
+    ],
+    lines: [
+      'if reads = lease, the lease is valid, no transfer has started',
+      '  and the commit index from earlier terms is known: reply immediately',
+    ],
+    say: {
+      by: 'value',
+      null: '{{node}} holds a lease, so it serves the read of {{key}} immediately. The key has no value.',
+      other:
+        '{{node}} holds a lease, so it serves the read of {{key}} immediately. The value is “{{value}}”.',
+    },
+    tell: answer,
+  },
+  RD3: {
+    ...onRead,
+    do: 'else if reads = lease or readIndex: send a round of heartbeats and wait for the replies',
+    news: 1,
+    say: 'Before serving the read of {{key}}, {{node}} sends heartbeats to confirm that it is still the leader.',
+  },
+  RD4: {
+    ...onRead,
+    if: 'a pending read is ready to be served',
+    lines: [
+      'reply once a majority has acknowledged the round and an entry from currentTerm is committed',
+      "  (or all entries are); if reads = log, reply once the read's entry is applied",
+    ],
+    news: 2,
+    say: {
+      by: 'what',
+      many: '{{node}} serves {{count}} pending reads.',
+      nothing: '{{node}} serves the read of {{key}}. The key has no value.',
+      value: '{{node}} serves the read of {{key}}. The value is “{{value}}”.',
+    },
+    tell: (told) => {
+      const { key = '', value = null } = answer(told);
+      const count = told.after.answered.length;
+      return { count, key, value, what: count > 1 ? 'many' : value === null ? 'nothing' : 'value' };
+    },
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+export const readsTexts = {
+  'param.reads':
+    'How reads are served: through the log (log), by any node (local), by any node that believes it is the leader (leader), or by a leader that has confirmed its leadership (lease, readIndex).',
+  'var.machine':
+    'The state machine: the key-value pairs that result from applying the log up to lastApplied.',
+  'var.reading': 'Reads that this node has accepted but not yet served.',
+  'var.answered': 'The reads that this node served most recently.',
+};

@@ -1,0 +1,294 @@
+/** Log replication (Raft §5.3, §5.4.2, §8): rules by id, with what is said of them, and the messages. */
+import type { AnyMessage, Face, Values } from '../../../engine/protocol';
+import type { Rules, Told } from '../../shared/ruleTable';
+import { getOwn } from '../../../lib/getOwn';
+import { mayPredateRemoval } from '../protocol/progress';
+import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from '../protocol/types';
+
+const FIGURE_2 = 'Raft, Figure 2';
+
+const onBecoming = { group: 'On becoming leader' };
+
+const leading = {
+  L1: {
+    ...onBecoming,
+    source: 'Raft §5.3',
+    do: [
+      'for each follower: nextIndex := last log index + 1; matchIndex := 0',
+      'send AppendEntries to all other servers immediately',
+    ],
+  },
+  L2: {
+    ...onBecoming,
+    source: 'Raft §8',
+    if: 'noop',
+    do: 'append a no-op entry in currentTerm',
+  },
+  L3: {
+    group: 'When the heartbeat timer fires',
+    source: 'Raft §5.2',
+    do: ['send an empty AppendEntries to all other servers', 'reset the heartbeat timer'],
+    say: {
+      by: 'isAlone',
+      true: '{{node}} is the leader of a single-node cluster, so it has no heartbeats to send.',
+      other:
+        '{{node}}, the leader of term {{term}}, sends heartbeats to keep its followers from starting an election.',
+    },
+    tell: ({ step, after: { members } }) => ({
+      isAlone: [...members.voters, ...members.learners, ...(members.old ?? [])].every(
+        (id) => id === step.node,
+      ),
+    }),
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+// ---------------------------------------------------------------------------- the follower
+
+const onEntries = { group: 'On AppendEntries', source: 'Raft §5.3' };
+
+const following = {
+  AE1: {
+    ...onEntries,
+    source: FIGURE_2,
+    if: 'message.term < currentTerm',
+    lines: [
+      'if message.term < currentTerm: reject; reply with currentTerm',
+      '  (the stale leader adopts that term, which lets a server stuck in a higher term rejoin)',
+    ],
+    say: '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
+  },
+  AE2: {
+    ...onEntries,
+    source: 'Raft §5.2',
+    if: 'candidate or pre-candidate',
+    do: 'become follower, since this term already has a leader',
+    news: 3,
+    say: {
+      by: 'role',
+      precandidate:
+        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its pre-vote and becomes a follower.',
+      other:
+        '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its election and becomes a follower.',
+    },
+  },
+  AE3: {
+    ...onEntries,
+    source: 'Raft §5.2',
+    do: ['leader := the sender', 'reset the election timer to a random timeout in [min, max]'],
+    say: {
+      by: 'isNews',
+      true: '{{node}} recognizes {{from}} as the leader of term {{term}}.',
+      false: '{{node}} hears from the leader, {{from}}, and resets its election timer.',
+    },
+  },
+  AE4: {
+    ...onEntries,
+    if: 'the log has no entry at prevIndex with term prevTerm',
+    do: ['reject with hint min(last log index, prevIndex - 1)'],
+    say: {
+      by: 'found',
+      '-1': '{{node}} rejects AppendEntries because it has no entry at index {{prevIndex}}, so {{from}} must send earlier entries first.',
+      other:
+        '{{node}} rejects AppendEntries because its entry {{prevIndex}} is from term {{found}}, not term {{prevTerm}}. The leader must send earlier entries first.',
+    },
+  },
+  AE5: {
+    ...onEntries,
+    if: 'an existing entry conflicts with a new one',
+    do: 'delete the existing entry and all that follow it',
+    news: 2,
+    say: "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
+  },
+  AE6: {
+    ...onEntries,
+    do: 'append any entries not already in the log; persist the log, then reply',
+    news: 1,
+    say: '{{node}} stores the entries from the leader, {{from}}, up to index {{last}}.',
+  },
+  AE7: {
+    ...onEntries,
+    source: FIGURE_2,
+    if: 'min(leaderCommit, index of the last new entry) > commitIndex',
+    lines: ['commitIndex := min(leaderCommit, index of the last new entry), if that is higher'],
+    say: '{{node}} learns that the entries up to index {{index}} are committed.',
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+// ------------------------------------------------------------------------------ the leader
+
+const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
+
+type Step = Told<RaftState, RaftParams>;
+
+function stored({ step, before, message }: Step): Values {
+  const index = Number(message['matchIndex']);
+  const sendsOn = step.effects.some((effect) => effect.do === 'send');
+  const from = step.from ?? '';
+  const isAhead = index > (getOwn(before.matchIndex, from) ?? 0);
+  const isNews = isAhead && !mayPredateRemoval(before, from, index);
+  return { index, what: sendsOn ? 'rest' : isNews ? 'news' : 'nothing' };
+}
+
+function refused({ step, before, after }: Step): Values {
+  const from = step.from ?? '';
+  const next = getOwn(after.nextIndex, from) ?? 0;
+  return { next, isLate: next === getOwn(before.nextIndex, from) };
+}
+
+const onCommit = { group: 'Commit' };
+
+const answers = {
+  AER1: {
+    ...onReply,
+    source: FIGURE_2,
+    if: 'not leader, or message.term is stale, or the sender is not a member',
+    do: 'ignore',
+    say: {
+      by: 'why',
+      leader: '{{node}} ignores the reply from {{from}} because it belongs to an earlier term.',
+      removed: '{{node}} ignores the reply from {{from}}, which is no longer a member.',
+      other: '{{node}} is no longer the leader, so it ignores the reply from {{from}}.',
+    },
+    tell: ({ values: { role = null, asked, currentTerm } }) => ({
+      why: role === 'leader' && asked === currentTerm ? 'removed' : role,
+    }),
+  },
+  AER2: {
+    ...onReply,
+    if: 'success',
+    lines: [
+      'if success: advance matchIndex and nextIndex for the follower',
+      '  if the last message hit the size limit: send the next batch of entries',
+      '  if the follower was already behind at the last heartbeat: resend the missing entries',
+    ],
+    news: -1,
+    say: {
+      by: 'what',
+      rest: '{{from}} has acknowledged the entries up to index {{index}}, so {{node}} sends the ones that follow.',
+      news: "{{from}} has acknowledged {{node}}'s entries up to index {{index}}.",
+      nothing: '{{node}} receives an acknowledgment from its follower {{from}}.',
+    },
+    tell: stored,
+  },
+  AER3: {
+    ...onReply,
+    do: 'if rejected: lower nextIndex for the follower to hint + 1 and retry',
+    news: -1,
+    say: {
+      by: 'isLate',
+      true: 'The rejection from {{from}} is out of date, so {{node}} leaves nextIndex unchanged.',
+      false:
+        "{{from}}'s log fails the consistency check, so {{node}} backs up and retries from index {{next}}.",
+    },
+    tell: refused,
+  },
+  C1: {
+    ...onCommit,
+    source: 'Raft §5.3, §5.4.2',
+    if: ['N > commitIndex', 'log[N].term = currentTerm'],
+    lines: [
+      'N := the highest index stored on a majority',
+      'if N > commitIndex and log[N].term = currentTerm:',
+      '  commitIndex := N; apply the entries; notify all followers immediately',
+    ],
+    say: {
+      by: 'how',
+      alone:
+        '{{node}} is the only voter, so entry {{index}} is committed as soon as it is on disk.',
+      joint:
+        'Entry {{index}} is stored on majorities of both the old and the new voters, so {{node}} commits it.',
+      other:
+        'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node}} commits the log up to that entry.',
+    },
+    tell: ({ before, after, step }) => {
+      // What is committed may let the leader write the next configuration in the same step.
+      const { voters, old } = (step.message === null ? after : before).members;
+      const isAlone = voters.length === 1 && voters[0] === step.node;
+      return {
+        how: old !== null ? 'joint' : isAlone ? 'alone' : 'many',
+        voters: voters.length,
+        majority: Math.floor(voters.length / 2) + 1,
+      };
+    },
+  },
+  C2: {
+    ...onCommit,
+    source: 'Raft §5.4.2, Figure 8',
+    do: 'if log[N].term < currentTerm: do not commit yet; the entry could still be overwritten',
+    say: {
+      by: 'isJoint',
+      true: 'Entries from earlier terms have reached both majorities, but {{node}} cannot commit them until it commits one from term {{term}}.',
+      other:
+        'Entries from earlier terms have reached {{majority}} nodes, but {{node}} cannot commit them until it commits one from term {{term}}.',
+    },
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+const onRequest = { group: 'On a client request', source: 'Raft §8' };
+
+const requests = {
+  CR1: {
+    ...onRequest,
+    source: 'Raft §5.3',
+    do: [
+      'if leader: append (currentTerm, request) to the log',
+      '  send AppendEntries to all other servers immediately',
+    ],
+    news: 1,
+    say: '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
+  },
+  CR2: {
+    ...onRequest,
+    if: 'not leader',
+    do: 'reject and redirect to the leader, if known',
+    say: {
+      by: 'leader',
+      null: '{{node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
+      other:
+        '{{node}} rejects the request because it is not the leader. It redirects the client to {{leader}}.',
+    },
+  },
+  CR3: {
+    ...onRequest,
+    source: 'Raft thesis §3.10',
+    if: 'a leadership transfer is in progress',
+    do: 'reject',
+    say: '{{node}} rejects the request because it is transferring leadership to {{target}}.',
+  },
+  CR4: {
+    ...onRequest,
+    if: 'pending requests > 0',
+    lines: ['on stepping down: fail all pending requests with “leadership lost”'],
+  },
+} satisfies Rules<RaftState, RaftParams>;
+
+export const replicationRules = { ...leading, ...following, ...answers, ...requests };
+
+// ------------------------------------------------------------------------------- messages
+
+/** True for an AppendEntries that says no more than that its leader is there. */
+export function isHeartbeat(message: AnyMessage): boolean {
+  return (message as AnyMessage & AppendEntries).entries.length === 0;
+}
+
+export const replicationMessages: Face['messages'] = {
+  AppendEntries: (message) =>
+    isHeartbeat(message)
+      ? { word: 'word.heartbeat', initial: 'AE', shape: 'routine', colour: 'lead' }
+      : { word: 'word.entries', initial: 'AE', shape: 'announce', colour: 'lead' },
+  AppendEntriesReply: (message) => {
+    const { success, hint } = message as AnyMessage & AppendEntriesReply;
+    if (success) return { word: 'word.ok', initial: 'AER', shape: 'answer', colour: 'quiet' };
+    return hint === null
+      ? { word: 'word.oldTerm', initial: 'AER', shape: 'refusal', colour: 'no' }
+      : { word: 'word.goBack', initial: 'AER', shape: 'refusal', colour: 'no' };
+  },
+};
+
+export const replicationTexts = {
+  'word.heartbeat': 'heartbeat',
+  'word.entries': 'entries',
+  'word.ok': 'OK',
+  'word.goBack': 'Log mismatch',
+  'word.oldTerm': 'Stale term',
+};

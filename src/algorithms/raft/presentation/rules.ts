@@ -1,0 +1,27 @@
+/**
+ * Raft as numbered pseudocode, in the order in which it is told: Figure 2 of the paper, then what is off by
+ * default or done on request. Each feature has its rules beside its handlers.
+ */
+import { pseudocodeOf } from '../../shared/ruleTable';
+import { changingRules } from './changingRules';
+import { contactRules } from './contactRules';
+import { electionRules } from './electionRules';
+import { preVoteRules } from './preVoteRules';
+import { readsRules } from './readsRules';
+import { replicationRules } from './replicationRules';
+import { snapshotRules } from './snapshotRules';
+import { transferRules } from './transferRules';
+
+export const table = {
+  ...electionRules,
+  ...replicationRules,
+  ...preVoteRules,
+  ...contactRules,
+  ...readsRules,
+  ...transferRules,
+  ...changingRules,
+  ...snapshotRules,
+};
+export type RaftRule = keyof typeof table;
+
+export const rules = pseudocodeOf(table);

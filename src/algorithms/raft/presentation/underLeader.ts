@@ -1,0 +1,65 @@
+/** What is out of the ordinary under a leader of Raft: a lost entry, members that change, a log that is far behind. */
+import type { NodeId, Phrase, WorldView } from '../../../engine/protocol';
+import { getOwn } from '../../../lib/getOwn';
+import { lastIndex, lastTerm } from '../protocol/log';
+import { belongs, isVoter } from '../protocol/members';
+import { knowsCommitted } from '../protocol/reads';
+import type { RaftState } from '../protocol/types';
+
+/** A few entries are on their way at any time; from so many on, a log is behind. */
+const BEHIND = 5;
+
+export const underLeaderTexts = {
+  'under.lost':
+    '{{leader}} is the leader. Its log is missing an entry that {{node}} has committed, so committed data has been lost.',
+  'under.joint':
+    '{{leader}} is the leader. The membership is changing, so it needs majorities of both the old and the new voters.',
+  'under.leaving':
+    '{{leader}} is the leader but no longer a voter. It will step down once the remaining voters have committed that change.',
+  'under.wiped':
+    '{{leader}} is the leader and will not resend the acknowledged entries that {{node}} has lost. Remove {{node}} and add it again.',
+  'under.reading':
+    '{{leader}} is the leader but cannot serve reads until it commits an entry from its own term. It is waiting for a write.',
+  'under.behind': "{{leader}} is the leader. {{node}}'s log is {{count}} entries behind.",
+  'under.snapshot':
+    "{{leader}} is the leader. {{node}}'s log is {{count}} entries behind and needs a snapshot to catch up.",
+  'under.learner':
+    '{{leader}} is the leader. {{node}} is a learner, so it receives log entries but does not vote.',
+  'under.outside':
+    '{{leader}} is the leader. {{node}} is not a member of the cluster, so it does not vote.',
+};
+
+export function underLeader(world: WorldView, leader: NodeId): Phrase | null {
+  const stateOf = (id: NodeId): RaftState => world.node(id).state as RaftState;
+  const state = stateOf(leader);
+  const { members, stable, matchIndex } = state;
+  const tell = (key: string, values = {}): Phrase => ({
+    key: `under.${key}`,
+    values: { leader, ...values },
+  });
+  const others = world.candidates.filter((id) => id !== leader);
+  const robbed = others.find((id) => {
+    const { commitIndex, stable: own } = stateOf(id);
+    return own.currentTerm <= stable.currentTerm && commitIndex > lastIndex(stable.log);
+  });
+  if (robbed !== undefined) return tell('lost', { node: robbed });
+  if (members.old !== null) return tell('joint');
+  if (!isVoter(members, leader)) return tell('leaving');
+  const hasOwnEntry = lastTerm(stable.log) === stable.currentTerm;
+  if (state.reading.length > 0 && !knowsCommitted(state) && !hasOwnEntry) return tell('reading');
+  for (const node of others.filter((id) => belongs(members, id))) {
+    const { log, currentTerm } = stateOf(node).stable;
+    const last = lastIndex(log);
+    // In a later term, another leader may have overwritten the entries.
+    const hasLostEntries =
+      (getOwn(matchIndex, node) ?? 0) > last && currentTerm <= stable.currentTerm;
+    if (world.node(node).up && hasLostEntries) return tell('wiped', { node });
+    const count = lastIndex(stable.log) - last;
+    const isCompacted = (stable.snapshot?.index ?? 0) > last;
+    if (count >= BEHIND) return tell(isCompacted ? 'snapshot' : 'behind', { node, count });
+  }
+  const [learner] = members.learners.filter((id) => id !== leader);
+  if (learner !== undefined) return tell('learner', { node: learner });
+  const outside = others.find((id) => world.node(id).up && !belongs(members, id));
+  return outside === undefined ? null : tell('outside', { node: outside });
+}

@@ -1,0 +1,51 @@
+/** Who can still commit: a leader and its term, with a majority of the voters in its configuration behind it. */
+import type { NodeId, VoterGroups, WorldView } from '../../../engine/protocol';
+import { authorityByNumber } from '../../shared/quorum';
+import type { Members, RaftState } from './types';
+
+const stateOf = (world: WorldView, node: NodeId): RaftState => world.node(node).state as RaftState;
+
+/** The live server whose log goes furthest: where nobody leads, its configuration is the one that counts. */
+function furthest(world: WorldView): NodeId | null {
+  let best: NodeId | null = null;
+  let bestTerm = -1;
+  let bestLength = -1;
+  for (const id of world.candidates) {
+    if (!world.node(id).up) continue; // It reads its log when it starts again.
+    const { log } = stateOf(world, id).stable;
+    const term = log.chunks.at(-1)?.at(-1)?.term ?? 0;
+    if (term < bestTerm || (term === bestTerm && log.length <= bestLength)) continue;
+    [best, bestTerm, bestLength] = [id, term, log.length];
+  }
+  return best;
+}
+
+/** The configuration in force: that of the leader with the newest term, else that of the furthest log. */
+export function membersNow(world: WorldView): Members | null {
+  let leader: NodeId | null = null;
+  let newest = -1;
+  for (const id of world.candidates) {
+    const { role, stable } = stateOf(world, id);
+    if (role !== 'leader' || stable.currentTerm <= newest || !world.node(id).up) continue;
+    [leader, newest] = [id, stable.currentTerm];
+  }
+  const node = leader ?? furthest(world);
+  return node === null ? null : stateOf(world, node).members;
+}
+
+export function voters(world: WorldView, node: NodeId | null): VoterGroups | null {
+  const members = node === null ? membersNow(world) : stateOf(world, node).members;
+  if (members === null) return null;
+  const { voters: now, old } = members;
+  if (old !== null) return [now, old];
+  return now.length === world.candidates.length ? null : [now];
+}
+
+export const authority = authorityByNumber({
+  leads: (state) => {
+    const { role, stable } = state as RaftState;
+    return role === 'leader' ? stable.currentTerm : null;
+  },
+  agreedTo: (state) => (state as RaftState).stable.currentTerm,
+  voters,
+});

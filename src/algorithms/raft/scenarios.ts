@@ -1,0 +1,205 @@
+/**
+ * Examples of Raft at work: those of Figure 2 here, those of its features in `presets/`. What each `watch` text
+ * promises is what `presets.test.ts` checks; a change of defaults or of behaviour that breaks a promise fails there.
+ */
+import { presetTextsOf, presetsOf } from '../shared/presetTable';
+import type { Examples } from '../shared/presetTable';
+import { contactExamples } from './scenarios/contact';
+import { disksExamples } from './scenarios/disks';
+import { membersExamples } from './scenarios/members';
+import { preVoteExamples } from './scenarios/preVote';
+import { readsExamples } from './scenarios/reads';
+import { ticksExamples } from './scenarios/ticks';
+import { transferExamples } from './scenarios/transfer';
+
+/** All five go down. */
+const EVERYBODY = ['n1', 'n2', 'n3', 'n4', 'n5'];
+
+/** The requests of n1 reach n3 first and n4 late, those of n2 the other way round. */
+const CROSSED = {
+  'n1>n3': { delayMs: 5 },
+  'n1>n4': { delayMs: 15 },
+  'n2>n3': { delayMs: 15 },
+  'n2>n4': { delayMs: 5 },
+};
+
+/** Five logs of five lengths: only the two longest of the other four can win a majority. */
+const STAIRS = {
+  n1: [1, 1, 1, 1, 1],
+  n2: [1, 1, 1, 1],
+  n3: [1, 1, 1],
+  n4: [1, 1],
+  n5: [1],
+};
+
+const examples: Examples = {
+  'leader-crashes': {
+    title: 'Leader crash',
+    watch:
+      'The leader crashes and its heartbeats stop. The first follower to time out starts an election for the next term and needs three of the five votes to win. The old leader later rejoins as a follower.',
+    scenario: {
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '1',
+      commands: [
+        { atMs: 1000, do: 'crash', node: 'leader' },
+        { atMs: 2500, do: 'restart', node: 'crashed' },
+      ],
+    },
+  },
+  'old-leader': {
+    title: 'Stale leader after a partition',
+    watch:
+      'n1 still believes it is the leader of term 1, but it can reach only n2, so its new entry stays uncommitted. The majority side elects a leader in a higher term. When the partition heals, n1 steps down and its entry is overwritten.',
+    scenario: {
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '1',
+      initial: { leader: 'n1' },
+      commands: [
+        {
+          atMs: 400,
+          do: 'partition',
+          groups: [
+            ['n1', 'n2'],
+            ['n3', 'n4', 'n5'],
+          ],
+        },
+        { atMs: 600, do: 'request', node: 'n1', op: { put: ['x', 'lost'] } },
+        { atMs: 1300, do: 'request', node: 'leader', op: { put: ['x', 'kept'] } },
+        { atMs: 2000, do: 'heal' },
+      ],
+    },
+  },
+  'split-vote': {
+    title: 'Split vote',
+    watch:
+      'n1 and n2 become candidates at the same moment, and each gets two of the three votes it needs. Term 2 ends without a leader. Randomized timeouts break the tie: the next node to time out starts a new election and wins.',
+    scenario: {
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '1',
+      network: { delayMs: 10, links: CROSSED },
+      initial: { leader: 'n5' },
+      commands: [
+        { atMs: 400, do: 'crash', node: 'n5' },
+        { atMs: 430, do: 'timeout', node: 'n1' },
+        { atMs: 430, do: 'timeout', node: 'n2' },
+      ],
+    },
+  },
+  'majority-lost': {
+    title: 'Loss of quorum',
+    watch:
+      'Only two of the five nodes are still up. They start one election after another and the term keeps rising, but neither can win. Once a third node restarts, a leader is elected.',
+    scenario: {
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '1',
+      initial: { leader: 'n1' },
+      commands: [
+        { atMs: 400, do: 'crash', node: ['n1', 'n2', 'n3'] },
+        { atMs: 2400, do: 'restart', node: 'n3' },
+      ],
+    },
+  },
+  'restart-all': {
+    title: 'Full cluster restart',
+    watch:
+      'All five nodes crash and restart. Each recovers its term, vote and log from disk, but not the identity of the leader or the commit index. The new leader commits the old entries together with the first entry of its own term.',
+    scenario: {
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '1',
+      initial: { leader: 'n1' },
+      commands: [
+        { atMs: 200, do: 'request', node: 'leader', op: { put: ['x', '1'] } },
+        { atMs: 300, do: 'request', node: 'leader', op: { put: ['y', '2'] } },
+        { atMs: 800, do: 'crash', node: EVERYBODY },
+        { atMs: 1200, do: 'restart', node: EVERYBODY },
+        { atMs: 2200, do: 'request', node: 'leader', op: { put: ['z', '3'] } },
+      ],
+    },
+  },
+  'log-repair': {
+    title: 'Log repair',
+    watch:
+      'The nodes start with the seven logs from Figure 7 of the Raft paper. n1 is elected for term 8 even though n4 and n5 vote against it. For each follower, n1 backs up to the last matching entry and replaces everything after it with its own entries.',
+    scenario: {
+      algorithm: 'raft',
+      nodes: 7,
+      seed: '1',
+      params: { noop: true },
+      initial: {
+        logs: {
+          n1: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
+          n2: [1, 1, 1, 4, 4, 5, 5, 6, 6],
+          n3: [1, 1, 1, 4],
+          n4: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
+          n5: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+          n6: [1, 1, 1, 4, 4, 4, 4],
+          n7: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+        },
+      },
+      commands: [{ atMs: 100, do: 'timeout', node: 'n1' }],
+    },
+  },
+  'published-downtime': {
+    title: 'Downtime after a leader crash',
+    watch:
+      'The authors of the Raft paper (extended version, section 9.3, Figure 16) crashed the leader of a five-node cluster 1,000 times. With timeouts of 150 to 155 ms, several nodes often time out together and split the vote, and the median downtime was 287 ms. This run shows one such crash, in which the first election fails and the second succeeds. The median over 1,000 seeds here is also 287 ms, but only because we fitted the split between network and disk delay, which the paper does not give.',
+    scenario: {
+      name: 'Downtime after a leader crash: the experiment from the Raft paper',
+      about:
+        'Based on the 150-155 ms line in Figure 16 of the Raft paper (extended version, section 9.3). Five ' +
+        'servers have logs of different lengths. The leader sends a heartbeat that reaches all followers at ' +
+        'once, then crashes at a random point in the heartbeat interval. The paper gives a broadcast time of ' +
+        '15 ms, modeled here as 2.5 ms of network delay each way and a 10 ms disk write. Replies to the old ' +
+        'leader are blocked so that it cannot repair the logs first.',
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '8',
+      params: { electionTimeoutMs: [150, 155], heartbeatMs: 75 },
+      network: { delayMs: 2.5 },
+      disk: { writeMs: 10 },
+      initial: { leader: 'n1', logs: STAIRS },
+      commands: [
+        { atMs: 0, do: 'block', types: ['AppendEntriesReply'], to: 'n1' },
+        { atMs: [0, 75], do: 'crash', node: 'n1' },
+      ],
+      untilMs: 3000,
+      shiftMs: 0,
+    },
+  },
+  'first-timeout': {
+    title: 'Earliest of four timeouts',
+    watch:
+      'Four election timers start together, each with a random timeout between 150 and 300 ms. The Raft thesis (section 9.1) shows that the earliest fires, on average, a fifth of the way through that range, at 180 ms. Over 1,000 seeds here, the mean time without a leader is 180.7 ms.',
+    scenario: {
+      about:
+        'Based on section 9.1 of the Raft thesis. All election timers start together, and the experiment measures how ' +
+        'long it takes for the first to fire. Network delay is negligible, so it does not affect the result.',
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '1',
+      network: { delayMs: 0.1 },
+      initial: { leader: 'n1' },
+      commands: [{ atMs: 1, do: 'crash', node: 'n1' }],
+      untilMs: 1000,
+      shiftMs: 0,
+    },
+  },
+};
+
+const all: Examples = {
+  ...examples,
+  ...preVoteExamples,
+  ...contactExamples,
+  ...readsExamples,
+  ...transferExamples,
+  ...ticksExamples,
+  ...disksExamples,
+  ...membersExamples,
+};
+export const presets = presetsOf(all);
+export const presetTexts = presetTextsOf(all);

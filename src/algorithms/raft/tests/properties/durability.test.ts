@@ -1,0 +1,158 @@
+/**
+ * An emptied disk: what Raft promises rests on disks that keep what was written. What breaks after one
+ * was emptied is a lesson, never a bug; what broke before is a bug all the same.
+ */
+import { describe, expect, it } from 'vitest';
+import { algorithm as raft } from '../../index';
+import { disksExamples } from '../../scenarios/disks';
+import { changing } from '../members';
+import { runFacts } from '../runs';
+import { Kernel } from '../../../../engine/kernel';
+import type { Algorithm, Fact } from '../../../../engine/protocol';
+import { Trace } from '../../../../engine/trace';
+import { assemble } from '../../../../scenario/assemble';
+import type { Command, Scenario } from '../../../../scenario/types';
+import { Monitor } from '../../../../properties/monitor';
+import { properties } from '../../properties/index';
+import type { Finding } from '../../../../properties/types';
+import { forgetful, hup, put, staged, withMessages } from './mutants';
+import { raft as part } from '../../protocol/layer';
+
+function findings(scenario: Scenario, algorithm: Algorithm = raft, ms = 3000): readonly Finding[] {
+  const spec = assemble(scenario, algorithm);
+  const kernel = new Kernel(spec);
+  const trace = new Trace(spec.actors.map(({ id }) => id));
+  const facts: Fact[] = [];
+  const monitor = new Monitor(runFacts(spec), [], properties, trace);
+  kernel.observe({ trace, facts, onStep: (step) => monitor.see(step, facts) });
+  while ((kernel.nextUs() ?? Infinity) <= ms * 1000) kernel.step();
+  return monitor.findings(kernel.view, ms * 1000, kernel.oldestFlightUs());
+}
+
+const broken = (all: readonly Finding[]) => all.filter(({ breach }) => breach !== null);
+
+/** n3 votes for n1, forgets it, and votes for n2 in the same term. */
+function votesTwice(loss: Command['do'] & ('crash' | 'wipe')): Scenario {
+  return staged(3, [
+    { atMs: 1, do: 'cut', from: 'n1', to: 'n2' },
+    hup(10, 'n1'),
+    { atMs: 13, do: loss, node: 'n3' },
+    { atMs: 14, do: 'restart', node: 'n3' },
+    hup(20, 'n2'),
+  ]);
+}
+
+/** What n1 and n2 have committed is forgotten by n2, which then elects n3 that never had it. */
+const FORGETS_ENTRY = staged(
+  3,
+  [
+    { atMs: 1, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
+    put(10, 'n1', 'a'),
+    { atMs: 30, do: 'crash', node: 'n1' },
+    { atMs: 31, do: 'wipe', node: 'n2' },
+    { atMs: 32, do: 'restart', node: 'n2' },
+    { atMs: 33, do: 'heal' },
+    hup(40, 'n3'),
+    put(60, 'n3', 'b'),
+    { atMs: 70, do: 'restart', node: 'n1' },
+    hup(90, 'n3'),
+  ],
+  { initial: { leader: 'n1' } },
+);
+
+describe('an emptied disk', () => {
+  it('lets two lead in one term: a lesson, with its reason', () => {
+    expect(broken(findings(votesTwice('crash')))).toEqual([]);
+    const found = broken(findings(votesTwice('wipe')));
+    expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R1', 'R6']));
+    for (const { verdict, assumed, why } of found) {
+      expect(verdict).toBe('lesson');
+      expect(assumed).toBe(false);
+      expect(why).toMatch(/a disk was wiped, so a server lost its persistent state$/);
+    }
+  });
+
+  it('loses a committed entry: a lesson, with its reason', () => {
+    const found = broken(findings(FORGETS_ENTRY));
+    expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R4', 'R5']));
+    expect(found.filter(({ verdict }) => verdict !== 'lesson')).toEqual([]);
+  });
+
+  it('blames the leader that lacks the entry, not one from before the terms were forgotten', () => {
+    const { scenario } = disksExamples['forgotten-terms'] ?? {};
+    const r4 = findings({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
+    expect(r4?.breach?.why).toBe(
+      'n2 became the leader of term 2 without entry 4 from term 1, which was committed in term 1',
+    );
+  });
+
+  it('finds an entry lost by a later leader whose term is lower', () => {
+    const all = ['n1', 'n2', 'n3'];
+    const scenario = staged(
+      3,
+      [
+        put(10, 'n1', 'a'),
+        { atMs: 30, do: 'wipe', node: all },
+        { atMs: 31, do: 'restart', node: all },
+        hup(40, 'n2'),
+      ],
+      { initial: { leader: 'n1', logs: { n1: [3], n2: [3], n3: [3] } } },
+    );
+    expect(findings(scenario).find(({ id }) => id === 'R4')?.breach?.why).toBe(
+      'n2 became the leader of term 1 without entry 2 from term 3, which was committed in term 3',
+    );
+  });
+
+  it('does not expect a leader to commit what it accepted in the same term before the wipe', () => {
+    const all = ['n1', 'n2', 'n3'];
+    const scenario = changing(3, 3, [
+      { atMs: 21, do: 'wipe', node: all },
+      { atMs: 100, do: 'restart', node: all },
+      hup(110, 'n1'),
+    ]);
+    expect(findings(scenario).find(({ id }) => id === 'R11')?.verdict).toBe('holds');
+  });
+
+  it('explains why nothing commits when a wiped voter was not removed and added again', () => {
+    const scenario = changing(3, 3, [
+      { atMs: 200, do: 'wipe', node: 'n3' },
+      { atMs: 210, do: 'restart', node: 'n3' },
+      { atMs: 400, do: 'crash', node: 'n2' },
+      put(500, 'n1', 'b'),
+    ]);
+    expect(findings(scenario).find(({ id }) => id === 'R11')).toMatchObject({
+      verdict: 'lesson',
+      unmet: 'n3 lost entries that it had acknowledged, and was not removed and added again',
+    });
+  });
+
+  it('excuses nothing that had broken before', () => {
+    const careless = withMessages({
+      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, forgetful(ctx)),
+    });
+    const late = { ...votesTwice('crash') };
+    const wiped = { ...late, commands: [...(late.commands ?? []), WIPE_LATER] };
+    const found = findings(wiped, careless).find(({ id }) => id === 'R6');
+    expect(found).toMatchObject({ verdict: 'bug', assumed: true });
+  });
+
+  it('breaks nothing that does not rest on it, however often it happens', () => {
+    const fine = ['R2', 'R7', 'R8', 'R10', 'R13'];
+    for (let seed = 1; seed <= 40; seed++) {
+      const wipes = [500, 800, 1100, 1400, 1700].flatMap((atMs, i): Command[] => [
+        { atMs, do: 'wipe', node: ['any', 'leader'] },
+        put(atMs + 60, 'leader', String(i)),
+        { atMs: atMs + 150, do: 'restart', node: ['n1', 'n2', 'n3', 'n4', 'n5'] },
+      ]);
+      const scenario: Scenario = {
+        ...{ v: 2, algorithm: 'raft', nodes: 5, seed: String(seed), commands: wipes },
+        disk: { writeMs: [0, 8] },
+      };
+      const all = broken(findings(scenario));
+      expect(all.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+      expect(all.filter(({ id }) => fine.includes(id))).toEqual([]);
+    }
+  });
+});
+
+const WIPE_LATER: Command = { atMs: 900, do: 'wipe', node: 'n1' };

@@ -1,0 +1,118 @@
+/** G2 and G3: what an undisturbed election comes to, and how soon. */
+import type { RingParams, RingState } from '../protocol/types';
+import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
+import { breach, cell, remembering } from '../../../properties/history';
+import type { Breach, Property, RunFacts } from '../../../properties/types';
+import { ASSUMES, assumedOf, roundOf } from './surroundings';
+import { takesPart } from './view';
+
+function findBest(run: RunFacts, nodes: readonly NodeId[]): NodeId | null {
+  const sign = (run.params as RingParams).winner === 'max' ? -1 : 1;
+  return nodes.toSorted((a, b) => sign * (run.rank(a) - run.rank(b)))[0] ?? null;
+}
+
+/**
+ * How the outcome of a finished election violates G2; empty if it does not. `contenders` are the nodes that
+ * may win, crashed or not.
+ */
+function describeViolation(world: WorldView, run: RunFacts, contenders: readonly NodeId[]): string {
+  const isUp = (id: NodeId): boolean => world.node(id).up;
+  const getLeader = (id: NodeId): NodeId | null => world.node(id).belief.leader;
+  const live = run.candidates.filter(isUp);
+  const [first] = live;
+  if (first === undefined) return '';
+  const isPartitioned = live.some((a) => live.some((b) => a !== b && !world.linked(a, b)));
+  const prefix = isPartitioned ? 'the ring is partitioned, and ' : '';
+  const leaderless = live.find((id) => getLeader(id) === null);
+  const leader = getLeader(first);
+  if (leader === null || leaderless !== undefined) {
+    return `${prefix}the election stalled, leaving ${leaderless} without a coordinator`;
+  }
+  const dissenter = live.find((id) => getLeader(id) !== leader);
+  if (dissenter !== undefined) {
+    return `${prefix}the election ended without agreement: ${first} recognizes ${leader} as coordinator, but ${dissenter} recognizes ${getLeader(dissenter)}`;
+  }
+  // A winner that crashes while it is being announced has still won.
+  const eligible = contenders.filter((id) => isUp(id) || id === leader);
+  const expected = findBest(run, eligible);
+  return expected === leader ? '' : `${leader} was elected instead of ${expected ?? 'a candidate'}`;
+}
+
+export const oneWinner: Property = {
+  id: 'G2',
+  kind: 'IF',
+  claim:
+    'Every election has exactly one winner, the top-ranked live node, and every live node learns the result.',
+  assumes: ASSUMES,
+  source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
+  start: (run) => {
+    const round = roundOf(run.candidates);
+    const led = cell<readonly NodeId[] | null>(null);
+    return remembering([...round.memory, led], {
+      see: (step): Breach | null => {
+        round.see(step);
+        if (led.now === null && round.initiators().length > 0) {
+          led.now = run.candidates.filter((id) => step.world.node(id).belief.leader === id);
+        }
+        // Alone, it talks to itself only, and what goes round is not seen.
+        const isAlone = run.candidates.length === 1;
+        if (isAlone || round.initiators().length === 0 || !round.isOver(step.world)) return null;
+        // In the passive variant only the initiators and the previous leader compete.
+        const isPassive = (run.params as RingParams).variant === 'passive';
+        const contenders = isPassive ? [...(led.now ?? []), ...round.initiators()] : run.candidates;
+        const why = describeViolation(step.world, run, contenders);
+        round.close();
+        led.now = null;
+        return why === '' ? null : breach(step, why, run.candidates);
+      },
+      assumed: (ledger, world) => assumedOf(run, ledger, world, round),
+      remark: () => (round.lastBeginUs() === null ? 'no node started an election' : ''),
+    });
+  },
+};
+
+/** Within how many message delays an election is over, its announcement gone round. */
+function hopsMax({ variant }: RingParams, n: number): number {
+  let phases = 0;
+  for (let reach = 1; reach < n; reach *= 2) phases += 1;
+  // There and back in ways that double; or two messages round the ring for each phase.
+  if (variant === 'hirschberg-sinclair') return 8 * n + 2 * phases + 4;
+  if (variant === 'peterson') return 2 * n * (phases + 2);
+  return 3 * n;
+}
+
+export const soonOver: Property = {
+  id: 'G3',
+  kind: 'IF',
+  liveness: true,
+  claim: 'Every election finishes within a few trips around the ring.',
+  assumes: ASSUMES,
+  source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Liveness',
+  start: (run) => {
+    const round = roundOf(run.candidates);
+    const hops = hopsMax(run.params as RingParams, run.candidates.length);
+    return remembering(round.memory, {
+      see: (step: Step, _facts: readonly Fact[]): Breach | null => {
+        round.see(step);
+        return null;
+      },
+      judge: (world, ledger): Breach | null => {
+        const since = round.lastBeginUs();
+        // Skipping a crashed node takes one acknowledgment timeout on each of up to three laps.
+        const down = run.candidates.filter((id) => !world.node(id).up).length;
+        const skippingUs = 3 * down * ((run.params as RingParams).ackWaitUs ?? 0);
+        const limitUs = hops * Math.max(ledger.delayUsMax, run.delayUs.min) + skippingUs;
+        if (since === null || world.us - since <= limitUs) return null;
+        const busy = run.candidates.find((id) => {
+          const { up, state } = world.node(id);
+          return up && state !== null && takesPart(state as RingState);
+        });
+        if (busy === undefined) return null;
+        const why = `${busy} still has no coordinator ${(world.us - since) / 1000} ms after the last election started`;
+        return { event: world.events - 1, us: world.us, why, nodes: [busy] };
+      },
+      assumed: (ledger, world) => assumedOf(run, ledger, world, round),
+      remark: () => (round.lastBeginUs() === null ? 'no node started an election' : ''),
+    });
+  },
+};

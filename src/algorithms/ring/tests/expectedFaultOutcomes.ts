@@ -1,0 +1,57 @@
+/** What theory lets one expect of the rings under each fault, and why some cells come out otherwise. */
+import type { Expected, Reason } from '../../../tests/fault-table/expected';
+
+export const expected: readonly Expected[] = [
+  // A ring that cannot close up is stuck, never split.
+  ['ring', 'H S, H S, H S, H, H S, V, H, H S, H S, H, H, H, H, X'],
+  // One that closes up over whom it takes for dead can close into two.
+  ['ring list', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
+];
+
+export const reasons: readonly Reason[] = [
+  {
+    columns: 'ring',
+    row: 'crash-restart',
+    why: 'The restarted node closes the gap in the ring and immediately starts an election.',
+  },
+  {
+    columns: 'ring',
+    row: 'disk-lost',
+    why: 'The coordinator stays down, so the ring remains broken. The contents of the disks are irrelevant.',
+  },
+  {
+    columns: 'ring',
+    row: 'duplicate',
+    why: 'A violation is possible but rare. For an ID to circulate forever, its owner must crash while two copies are in flight.',
+  },
+  {
+    columns: 'ring',
+    row: 'delay',
+    why: 'The election is slow but correct. It takes so many message delays that it does not finish before the run ends.',
+  },
+  {
+    columns: 'ring',
+    row: 'partition',
+    why: 'The old coordinator keeps the one follower on its side, and the other nodes cannot elect a coordinator.',
+  },
+  {
+    columns: 'ring',
+    row: 'drift-beyond',
+    why: 'A node with a fast clock repeatedly suspects the coordinator, and the same coordinator is reelected each time.',
+  },
+  {
+    columns: 'ring passive',
+    row: 'loss',
+    why: 'A lost message stalls an election that was unnecessary, because the suspected coordinator is still alive.',
+  },
+  {
+    columns: 'ring passive',
+    row: 'one-way',
+    why: 'As with message loss, the elections stall, and the nodes that the coordinator can reach keep following it.',
+  },
+  {
+    columns: 'ring list',
+    row: 'one-way',
+    why: 'The other nodes skip the node they cannot reach, so that node never learns of an election that it could win.',
+  },
+];

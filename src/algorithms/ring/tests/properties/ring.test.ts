@@ -1,0 +1,176 @@
+/** What must hold of the ring elections holds in undisturbed runs of every variant, and is seen broken. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { algorithm } from '../../index';
+import type { Algorithm, Json, Part } from '../../../../engine/protocol';
+import type { Command, Scenario } from '../../../../scenario/types';
+import { runToEnd } from '../../../../session/runToEnd';
+import { loadProperties, propertiesOf } from '../../../../properties/registry';
+import type { Finding } from '../../../../properties/types';
+
+beforeAll(() => loadProperties('ring'));
+
+const IDS = [3, 1, 4, 2, 5];
+
+function ring(params: { readonly [name: string]: Json }, seed = '7'): Scenario {
+  return {
+    ...{ v: 2, algorithm: 'ring', seed, untilMs: 3000, params },
+    nodes: IDS.map((priority, index) => ({ id: `n${index + 1}`, priority })),
+    network: { delayMs: [1, 15], fifo: true },
+  };
+}
+
+/** What the run came to, by the id of the property. */
+function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
+  const findings = runToEnd(scenario, played, propertiesOf).findings();
+  return new Map(findings.map((one) => [one.id, one]));
+}
+
+/** Chang-Roberts with another handler for one message. */
+function changed(type: string, handle: (part: Part) => Part['on'][string]): Algorithm {
+  const form = algorithm.variants?.['chang-roberts'];
+  const part = form?.kinds?.['replica']?.parts['ring'];
+  if (part === undefined) throw new Error('there is no such form');
+  const parts = { ring: { ...part, on: { ...part.on, [type]: handle(part) } } };
+  const kinds = { replica: { parts, order: ['ring'] } };
+  return { ...algorithm, variants: { ...algorithm.variants, 'chang-roberts': { ...form, kinds } } };
+}
+
+describe('an undisturbed election', () => {
+  it.each(algorithm.variantNames)('%s: nothing breaks, and what it assumes held', (variant) => {
+    for (const seed of ['1', '2', '3']) {
+      const findings = found(ring({ variant }, seed));
+      for (const id of ['G1', 'G2', 'G3', 'G5']) {
+        expect(findings.get(id), `${id}, seed ${seed}`).toMatchObject({
+          breach: null,
+          assumed: true,
+        });
+      }
+    }
+  });
+
+  it('G4: is counted where all begin and where one does', () => {
+    for (const initiators of ['all', ['n2']] as const) {
+      const counted = found(ring({ initiators: initiators as Json })).get('G4');
+      expect(counted).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
+    }
+    expect(found(ring({ initiators: ['n1', 'n2'] })).get('G4')?.verdict).not.toBe('holds');
+  });
+});
+
+/** A ring that elects nobody until the commands make it. */
+function createIdleRing(
+  nodes: number,
+  params: { readonly [name: string]: Json },
+  commands: readonly Command[],
+): Scenario {
+  return {
+    v: 2,
+    algorithm: 'ring',
+    nodes,
+    params: { initiators: 'detector', ...params },
+    network: { delayMs: 10, fifo: true },
+    commands,
+    untilMs: 1000,
+  };
+}
+
+const crash = (atMs: number, ...node: string[]): Command => ({ atMs, do: 'crash', node });
+const timeout = (atMs: number, node: string): Command => ({ atMs, do: 'timeout', node });
+
+function listViolations(scenario: Scenario): readonly string[] {
+  return [...found(scenario).values()].flatMap(({ id, breach }) =>
+    breach === null ? [] : [`${id}: ${breach.why}`],
+  );
+}
+
+describe('a ring with crashed nodes', () => {
+  it.each(['list', 'chang-roberts', 'passive'])('%s: skipping them violates nothing', (variant) => {
+    for (const down of [['n4'], ['n2'], ['n3', 'n4'], ['n2', 'n3', 'n4']]) {
+      for (const winner of ['max', 'min']) {
+        const commands = [crash(50, ...down), timeout(100, 'n1')];
+        const scenario = createIdleRing(4, { variant, winner, ackWaitMs: 50 }, commands);
+        expect(listViolations(scenario), `${down.join()} down, ${winner}`).toEqual([]);
+      }
+    }
+  });
+
+  it('G2 holds if the winner crashes after every node has learned the result', () => {
+    // n3 wins at 130 ms, and its announcement reaches n2 at 150 ms.
+    const scenario = createIdleRing(3, { ackWaitMs: 50 }, [timeout(100, 'n3'), crash(155, 'n3')]);
+    expect(listViolations(scenario)).toEqual([]);
+  });
+
+  it('G2 and G3 name a live node when the election dies out', () => {
+    const commands = [timeout(100, 'n1'), crash(115, 'n1'), timeout(900, 'n2')];
+    const scenario = createIdleRing(3, {}, commands);
+    expect(listViolations(scenario)).toEqual([
+      'G2: The election stalled, leaving n2 without a coordinator',
+      expect.stringContaining('G3: n2 still has no coordinator'),
+    ]);
+  });
+
+  it('G2 reports both leaders of a partitioned ring', () => {
+    const scenario = createIdleRing(4, { variant: 'list' }, [
+      { atMs: 50, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
+      timeout(100, 'n1'),
+      timeout(100, 'n3'),
+    ]);
+    expect(found(scenario).get('G2')?.breach?.why).toContain(
+      'n1 recognizes n2 as coordinator, but n3 recognizes n4',
+    );
+  });
+});
+
+describe('overlapping elections', () => {
+  it('G4 does not count one that starts during an announcement with the one before', () => {
+    // n2 wins at 130 ms, and its announcement returns at 150 ms.
+    const scenario = createIdleRing(2, {}, [timeout(100, 'n1'), timeout(135, 'n2')]);
+    expect(listViolations(scenario)).toEqual([]);
+  });
+
+  it('may stall without FIFO channels, which is no bug', () => {
+    // n1 forwards the announcement at 140 ms. Its own ELECTION reaches n2 first and is discarded.
+    const scenario = createIdleRing(3, {}, [
+      timeout(100, 'n3'),
+      { atMs: 141, do: 'set', network: { delayMs: 5, fifo: false } },
+      timeout(142, 'n1'),
+    ]);
+    expect(found(scenario).get('G2')).toMatchObject({
+      verdict: 'lesson',
+      unmet: expect.stringContaining('messages were reordered'),
+    });
+  });
+
+  it('G4 does not count a retry with the first attempt', () => {
+    const scenario = createIdleRing(2, { restartMs: 15 }, [timeout(100, 'n2')]);
+    expect(found(scenario).get('G4')?.breach ?? null).toBeNull();
+  });
+});
+
+describe('each checker finds its mistake', () => {
+  it('G4 and G2: whoever hears of the winner keeps it to itself', () => {
+    const silent = changed('ELECTED', () => () => undefined);
+    const findings = found(ring({}), silent);
+    expect(findings.get('G4')?.breach?.why).toBe(
+      'The election took 1 ELECTED messages instead of 5',
+    );
+    expect(findings.get('G2')?.breach?.why).toContain('without a coordinator');
+  });
+
+  it('G3: a message of an election goes round for ever', () => {
+    const endless = changed('ELECTION', () => (_s, m, ctx) => {
+      const next = ctx.all[(ctx.all.indexOf(ctx.self) + 1) % ctx.all.length] ?? ctx.self;
+      ctx.send(next, { type: 'ELECTION', ...m });
+    });
+    expect(found(ring({}), endless).get('G3')?.breach?.why).toContain('still has no coordinator');
+  });
+
+  it('G1: a node takes the first id that comes for its own', () => {
+    const hasty = changed('ELECTION', ({ on }) => (s, m, ctx) => {
+      on['ELECTION']?.(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
+    });
+    expect(found(ring({}), hasty).get('G1')?.breach?.why).toContain(
+      'before its own message had returned',
+    );
+  });
+});

@@ -1,0 +1,168 @@
+/**
+ * From a decision to a leader that serves: rules by id, with what is said of them. The page "Internals" of
+ * ZooKeeper, Leader Activation.
+ */
+import type { Rules } from '../../shared/ruleTable';
+import type { FleParams, FleState } from '../protocol/types';
+import { shownZxid } from '../protocol/zxid';
+
+const INTERNALS = 'ZooKeeper Internals, Leader Activation';
+const LEADER = 'Leader.java';
+const LEARNER = 'Learner.java';
+
+const onInfo = { group: 'On FOLLOWERINFO', source: INTERNALS };
+const onLeaderInfo = { group: 'On LEADERINFO from the leader' };
+
+const connecting = {
+  FI1: {
+    ...onInfo,
+    source: LEARNER,
+    if: 'not LEADING',
+    do: 'refuse the connection with CLOSE',
+    say: '{{from}} sends FOLLOWERINFO, but {{node}} has not been elected and closes the connection.',
+  },
+  FI2: {
+    ...onInfo,
+    do: [
+      'if LEADING: add the sender to learners',
+      '  if an epoch has been proposed: reply LEADERINFO(epoch)',
+    ],
+    say: {
+      by: 'who',
+      itself: '{{node}} counts itself toward the quorum it needs.',
+      early: '{{from}} has connected to {{node}}, which is still waiting for a quorum.',
+      late: '{{from}} has connected to {{node}}, which replies with LEADERINFO for epoch {{epoch}}.',
+    },
+    tell: ({ after, step }) => ({
+      who: step.from === step.node ? 'itself' : after.epoch > 0 ? 'late' : 'early',
+    }),
+  },
+  FI3: {
+    ...onInfo,
+    if: ['learners includes this server', 'learners >= quorum'],
+    lines: [
+      '  else if learners is a quorum that includes this server:',
+      '    epoch := the highest acceptedEpoch among learners + 1',
+      '    acceptedEpoch := epoch; persist; send LEADERINFO(epoch) to all learners',
+      '    restart the initLimit timer',
+    ],
+    say: 'With {{majority}} of {{voters}} servers connected, {{node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
+  },
+  LI2: {
+    ...onLeaderInfo,
+    source: LEARNER,
+    if: 'epoch = acceptedEpoch',
+    do: 'reply with an ACKEPOCH that does not count toward the quorum',
+    say: '{{node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from}} does not count toward the quorum.',
+  },
+  LI1: {
+    ...onLeaderInfo,
+    source: INTERNALS,
+    do: [
+      'if epoch > acceptedEpoch: acceptedEpoch := epoch; persist',
+      '  reply ACKEPOCH(currentEpoch, last zxid); restart the initLimit timer',
+    ],
+    say: '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
+  },
+} satisfies Rules<FleState, FleParams>;
+
+const onAckEpoch = { group: 'On ACKEPOCH from a connected server', source: INTERNALS };
+
+const agreeing = {
+  AE2: {
+    ...onAckEpoch,
+    source: LEADER,
+    if: [
+      'NEWLEADER has not been sent',
+      'the ACKEPOCH counts toward the quorum',
+      'sender’s log > my log (epoch, last zxid)',
+    ],
+    do: 'reply CLOSE',
+    say: '{{from}}’s log is ahead of {{node}}’s, so {{node}} should not have been elected. It closes the connection.',
+  },
+  AE1: {
+    ...onAckEpoch,
+    do: 'else: record the sender’s last zxid; count the ACKEPOCH unless it is a repeat',
+    say: {
+      by: 'counts',
+      true: '{{from}} has accepted epoch {{epoch}} from {{node}}.',
+      false:
+        '{{from}} had already accepted epoch {{epoch}}, so {{node}} does not count its ACKEPOCH.',
+    },
+    tell: ({ message }) => ({ counts: message['currentEpoch'] !== null }),
+  },
+  AE4: {
+    ...onAckEpoch,
+    if: 'NEWLEADER has already been sent',
+    do: 'send NEWLEADER to this follower too',
+    say: '{{node}} sends NEWLEADER to {{from}} to synchronize its log for epoch {{epoch}}.',
+  },
+  AE3: {
+    ...onAckEpoch,
+    if: ['my own ACKEPOCH has been counted', 'counted ACKEPOCHs >= quorum'],
+    do: [
+      'currentEpoch := epoch; persist',
+      'send each follower NEWLEADER with its missing transactions; restart the initLimit timer',
+    ],
+    say: '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
+  },
+} satisfies Rules<FleState, FleParams>;
+
+const onAck = { group: 'On ACK', source: LEADER };
+
+const synchronizing = {
+  NL1: {
+    group: 'On NEWLEADER for the accepted epoch',
+    source: INTERNALS,
+    do: [
+      'log := the leader’s log; currentEpoch := epoch; persist',
+      '  reply ACK; restart the initLimit timer',
+    ],
+    say: {
+      by: 'what',
+      entries_one:
+        '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transaction, and enters epoch {{epoch}}.',
+      entries_other:
+        '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transactions, and enters epoch {{epoch}}.',
+    },
+    tell: ({ message }) => ({
+      ...{ what: 'entries', count: (message['entries'] as readonly unknown[]).length },
+    }),
+  },
+  AK1: {
+    ...onAck,
+    do: 'record the last zxid that the sender has stored',
+    say: {
+      by: 'whose',
+      own: '{{node}} has written its own log to disk in epoch {{epoch}} (last zxid: {{stored}}).',
+      other:
+        '{{from}} acknowledges that it has stored {{node}}’s log in epoch {{epoch}} (last zxid: {{stored}}).',
+    },
+    tell: ({ step, message }) => ({
+      whose: step.from === step.node ? 'own' : 'other',
+      stored: shownZxid(Number(message['zxid'])),
+    }),
+  },
+  AK2: {
+    ...onAck,
+    source: INTERNALS,
+    if: 'ACKs for NEWLEADER >= quorum',
+    do: 'start serving; send UPTODATE to those followers',
+    say: '{{majority}} of {{voters}} servers have synchronized, so {{node}} becomes the leader in epoch {{epoch}} and starts serving.',
+  },
+  AK3: {
+    ...onAck,
+    if: 'this is a follower’s first ACK while serving',
+    do: 'reply UPTODATE',
+    news: 1,
+    say: '{{from}} has joined {{node}} in epoch {{epoch}}.',
+  },
+  UD1: {
+    group: 'On UPTODATE from the leader',
+    source: INTERNALS,
+    do: 'start serving; become LOOKING if the leader is silent for syncLimit',
+    say: '{{node}} has caught up with {{from}} and follows it in epoch {{epoch}}.',
+  },
+} satisfies Rules<FleState, FleParams>;
+
+export const activationRules = { ...connecting, ...agreeing, ...synchronizing };

@@ -1,0 +1,275 @@
+/**
+ * Fast Leader Election: rules by id, with what is said of them, in the order in which things happen. From a
+ * start to a decision; what follows one is in `activationRules.ts`.
+ */
+import type { Values } from '../../../engine/protocol';
+import type { Rules, Told } from '../../shared/ruleTable';
+import type { FleParams, FleState } from '../protocol/types';
+
+const FLE = 'FastLeaderElection.java, lookForLeader';
+const WORKER = 'FastLeaderElection.java, WorkerReceiver';
+const RUN = 'QuorumPeer.java, run';
+
+type Step = Told<FleState, FleParams>;
+
+const isOwn = ({ step }: Step): boolean => step.from === step.node;
+/** Whether a decision is for the server itself. */
+const forWhom = ({ step, after }: Step): Values => ({
+  whom: after.vote.leader === step.node ? 'self' : 'other',
+});
+
+const starting = {
+  ST1: {
+    group: 'On start',
+    source: RUN,
+    do: 'acceptedEpoch, currentEpoch := 0; become LOOKING',
+    say: '{{node}} starts in the LOOKING state and votes for itself in round {{round}}.',
+  },
+  ST2: {
+    group: 'On start',
+    source: 'scenario',
+    lines: [
+      'if the scenario specifies initial logs or a leader:',
+      '  log := the given log; acceptedEpoch := the highest epoch in any log',
+      '  a server missing only proposals from the leader’s epoch starts as a follower',
+      '  any other server starts connected to the leader and waits for NEWLEADER',
+      '  the leader sends the missing transactions before its first broadcast',
+    ],
+    say: {
+      by: 'as',
+      looking:
+        '{{node}} starts with its initial log in the LOOKING state and votes for itself in round {{round}}.',
+      leading: '{{node}} starts as the leader in epoch {{epoch}}.',
+      following: '{{node}} starts as a follower of {{leader}} in epoch {{epoch}}.',
+      joining: '{{node}} is connected to {{leader}} and is waiting to synchronize its log.',
+    },
+    tell: ({ after }) => {
+      if (after.state === 'FOLLOWING') return { as: after.synced ? 'following' : 'joining' };
+      return { as: after.state === 'LEADING' ? 'leading' : 'looking' };
+    },
+  },
+  RS1: {
+    group: 'On restart',
+    source: RUN,
+    do: ['load acceptedEpoch, currentEpoch and log from disk', 'become LOOKING'],
+    say: '{{node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
+  },
+  LK1: {
+    group: 'On becoming LOOKING',
+    source: FLE,
+    do: [
+      'close all connections',
+      'round := round + 1; recvset, outofelection := empty',
+      'vote := (currentEpoch, last zxid, my ID)',
+      'send NOTIFICATION to all servers, including self',
+    ],
+  },
+  LK2: {
+    group: 'When no notification arrives within notTimeout',
+    source: FLE,
+    do: [
+      'if LOOKING and not finalizing:',
+      '  notTimeout := min(2 x notTimeout, 60 s)',
+      '  send NOTIFICATION to all servers, including self',
+    ],
+    say: '{{node}} times out waiting for notifications and resends its vote for {{leader}}. The next timeout is {{silenceMs}} ms.',
+  },
+  LK3: {
+    group: 'On a new connection',
+    source: 'QuorumCnxManager.java, SendWorker.run',
+    if: 'LOOKING',
+    do: 'resend my vote, in case it was lost with the old connection',
+  },
+} satisfies Rules<FleState, FleParams>;
+
+const onAny = { group: 'On NOTIFICATION n, in any state', source: WORKER };
+const onFinalizing = { group: 'On NOTIFICATION n, while finalizing', source: FLE };
+
+const waiting = {
+  WR1: {
+    ...onAny,
+    if: ['state is not LOOKING', 'the sender is LOOKING'],
+    do: 'reply with my vote and state',
+    say: {
+      by: 'as',
+      LEADING: '{{from}} is LOOKING, so {{node}} replies that it is the leader.',
+      other: '{{from}} is LOOKING, so {{node}} replies that it follows {{leader}}.',
+    },
+    tell: ({ after }) => ({ as: after.state }),
+  },
+  WR2: {
+    ...onAny,
+    if: ['both servers are LOOKING', 'n.round < round'],
+    do: 'reply with my vote',
+  },
+  FW1: {
+    ...onFinalizing,
+    if: 'n.vote <= vote (epoch, zxid, ID)',
+    do: ['discard the notification', 'restart the finalizeWait timer'],
+    say: {
+      by: 'whose',
+      own: '{{node}} receives its own vote for {{named}} and waits another {{finalizeMs}} ms.',
+      same: '{{from}} also votes for {{named}}, which already has a quorum, so {{node}} waits another {{finalizeMs}} ms for a better vote.',
+      worse:
+        '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}} and waits another {{finalizeMs}} ms for a better one.',
+    },
+    tell: (told) => ({ whose: counted(told)['vote'] ?? '' }),
+  },
+  FW2: { ...onFinalizing, do: 'else: stop finalizing and process the notification as below' },
+} satisfies Rules<FleState, FleParams>;
+
+const onLooking = { group: 'On NOTIFICATION n from a LOOKING server, while LOOKING', source: FLE };
+
+/** Whose vote it was, and whether it is that of the server. */
+function counted(told: Step): Values {
+  if (isOwn(told)) return { vote: 'own' };
+  return { vote: told.message['leader'] === told.after.vote.leader ? 'same' : 'worse' };
+}
+
+const reading = {
+  NO3: {
+    ...onLooking,
+    if: 'n.round < round',
+    do: 'ignore the vote',
+    say: {
+      by: 'while',
+      looking:
+        '{{from}} is still in round {{its}}, so {{node}} replies with its own vote from round {{round}}.',
+      finalizing:
+        '{{from}} has a better vote but is still in round {{its}}, so {{node}} replies with its own vote from round {{round}} and stops waiting.',
+    },
+    tell: ({ before }) => ({ while: before.finalizing ? 'finalizing' : 'looking' }),
+  },
+  NO1: {
+    ...onLooking,
+    if: 'n.round > round',
+    do: [
+      'round := n.round; recvset := empty',
+      'vote := the better of n.vote and my initial vote; broadcast vote',
+    ],
+    say: '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{leader}}.',
+  },
+  NO2: {
+    ...onLooking,
+    if: 'n.vote > vote (epoch, zxid, ID)',
+    lines: [
+      'if n.round = round and n.vote > vote (epoch, zxid, ID):',
+      '  vote := n.vote; broadcast vote',
+    ],
+    say: '{{from}} sends a better vote, so {{node}} now votes for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
+  },
+  NO4: {
+    ...onLooking,
+    do: 'recvset[sender] := n.vote',
+    news: -1,
+    say: {
+      by: 'vote',
+      own: '{{node}} counts its own vote for {{named}}. Votes are ranked by epoch, then zxid, then server ID.',
+      same: '{{from}} votes for {{named}}, which matches {{node}}’s vote.',
+      worse:
+        '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
+    },
+    tell: counted,
+  },
+  NO5: {
+    ...onLooking,
+    if: 'matching votes in recvset >= quorum',
+    do: 'start the finalizeWait timer',
+    say: '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
+  },
+} satisfies Rules<FleState, FleParams>;
+
+const onSettled = {
+  group: 'On NOTIFICATION n from a FOLLOWING or LEADING server, while LOOKING',
+  source: FLE,
+};
+
+const deciding = {
+  NO6: {
+    ...onSettled,
+    if: [
+      'n.round = round',
+      'votes matching n.vote in recvset >= quorum',
+      'the proposed leader reports LEADING (checkLeader)',
+    ],
+    lines: [
+      'if n.round = round: recvset[sender] := n.vote',
+      '  if a quorum in recvset agrees and checkLeader passes: decide on n.vote',
+    ],
+    say: {
+      by: 'whom',
+      self: 'A quorum votes for {{leader}} in this round. It is elected, but becomes the leader only after a quorum joins it.',
+      other:
+        'A quorum has elected {{leader}} in this round and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
+    },
+    tell: forWhom,
+  },
+  NO7: {
+    ...onSettled,
+    do: 'else: outofelection[sender] := n.vote',
+    say: {
+      by: 'state',
+      LEADING:
+        '{{from}} reports that it is the leader, but {{node}} still needs confirmation from a quorum.',
+      other:
+        '{{from}} reports that it follows {{named}}, but {{node}} needs more confirmation before joining.',
+    },
+    tell: ({ message }) => ({ state: message['state'] as string }),
+  },
+  NO8: {
+    ...onSettled,
+    if: [
+      'votes matching n.vote in outofelection >= quorum',
+      'the proposed leader reports LEADING (checkLeader)',
+    ],
+    lines: [
+      '  if a quorum in outofelection agrees and checkLeader passes:',
+      '    round := n.round; decide on n.vote',
+    ],
+    say: {
+      by: 'whom',
+      self: 'A quorum already follows {{leader}}. It is elected, but becomes the leader only after a quorum joins it.',
+      other:
+        'A quorum has elected {{leader}} and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
+    },
+    tell: forWhom,
+  },
+  FW3: {
+    group: 'When finalizeWait expires',
+    source: FLE,
+    do: 'if still finalizing: decide on my vote',
+    say: {
+      by: 'how',
+      other:
+        'No better vote arrived in time, so {{node}} settles on {{leader}} and sends it FOLLOWERINFO.',
+      self: 'No better vote arrived in time, so {{node}} is elected, but becomes the leader only after a quorum joins it.',
+      'other, by hand':
+        '{{node}} is forced to decide early. It settles on {{leader}} and sends it FOLLOWERINFO.',
+      'self, by hand':
+        '{{node}} is forced to decide early. It is elected, but becomes the leader only after a quorum joins it.',
+    },
+    tell: (told) => {
+      const { whom = '' } = forWhom(told);
+      return { how: told.step.byHand ? `${String(whom)}, by hand` : whom };
+    },
+  },
+  DE1: {
+    group: 'On deciding',
+    source: FLE,
+    if: 'the vote is for this server',
+    do: [
+      'become LEADING; send FOLLOWERINFO to self',
+      'become LOOKING if no reply arrives within initLimit',
+    ],
+  },
+  DE2: {
+    group: 'On deciding',
+    source: FLE,
+    do: [
+      'else: become FOLLOWING; send FOLLOWERINFO(acceptedEpoch) to the leader',
+      '  become LOOKING if no reply arrives within initLimit',
+    ],
+  },
+} satisfies Rules<FleState, FleParams>;
+
+export const electionRules = { ...starting, ...waiting, ...reading, ...deciding };

@@ -1,0 +1,136 @@
+/**
+ * F12: progress. It needs a majority that is up and linked, quiet, and delays well below the limits;
+ * whether that held is read from what happened.
+ */
+import type { FleParams, FleState } from '../protocol/types';
+import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
+import { breach, cell, history, remembering } from '../../../properties/history';
+import type { Breach, Ledger, Property } from '../../../properties/types';
+import { majorityOf } from './view';
+
+/** The shortest wait is at least so many times the longest delay or write. */
+const MARGIN = 10;
+/** A leader is there after so many elections that came to nothing. */
+const ELECTIONS = 4;
+
+/** Live servers that are linked with each other as one group; the largest such group. */
+function largestCore(world: WorldView): readonly NodeId[] {
+  let largest: readonly NodeId[] = [];
+  for (const group of world.groups) {
+    const live = group.filter((id) => {
+      const { candidate, up, paused } = world.node(id);
+      return candidate && up && !paused;
+    });
+    if (live.length > largest.length) largest = live;
+  }
+  return largest;
+}
+
+/** Why no group can be expected to keep a leader; empty if one can. */
+function unfit(world: WorldView, voters: readonly NodeId[]): string {
+  const core = largestCore(world);
+  if (core.length < majorityOf(voters))
+    return 'there is no majority of running servers that can reach each other';
+  for (const id of voters) {
+    if (!world.node(id).up || world.node(id).paused) continue;
+    const isInside = core.includes(id);
+    for (const other of core) {
+      if (id === other) continue;
+      const [there, back] = [world.linked(id, other), world.linked(other, id)];
+      if (isInside && !(there && back))
+        return 'some servers in the majority cannot reach each other';
+      if (!isInside && (there || back)) return 'a server outside the majority can still disrupt it';
+    }
+  }
+  return '';
+}
+
+/** Which assumption about speed failed; empty if none. */
+function tooSlow({ finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams, ledger: Ledger): string {
+  const shortest = Math.min(finalizeWaitUs, syncLimitUs, initLimitUs);
+  if (ledger.delayUsMax * MARGIN > shortest) {
+    return 'a message took longer than one tenth of the shortest timeout';
+  }
+  if (ledger.writeUsMax * MARGIN > shortest) {
+    return 'a disk write took longer than one tenth of the shortest timeout';
+  }
+  if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
+  return '';
+}
+
+/** True if something else than the algorithm has just decided what happens. */
+function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
+  if (step.byHand || (step.event.kind === 'drop' && step.node !== null)) return true;
+  return facts.some(
+    (fact) => fact.fact === 'resumed' || (fact.fact === 'command' && fact.effect === 'done'),
+  );
+}
+
+/** How long an election that comes to nothing may take, and the longest silence in between. */
+function patience(params: FleParams, world: WorldView, voters: readonly NodeId[]): Micros {
+  const { finalizeWaitUs, initLimitUs, syncLimitUs } = params;
+  let silence = 0;
+  for (const id of voters) {
+    silence = Math.max(silence, (world.node(id).state as FleState).notTimeoutUs);
+  }
+  return ELECTIONS * (finalizeWaitUs + initLimitUs + syncLimitUs) + 2 * silence;
+}
+
+export const liveness: Property = {
+  id: 'F12',
+  kind: 'IF',
+  liveness: true,
+  claim: 'A leader is eventually elected, starts serving, and remains the leader.',
+  assumes:
+    'A majority of the servers are up and can reach each other, no messages are lost or held back, and message delays are short.',
+  source: 'ZooKeeper Internals, Leader Activation',
+  start: (run) => {
+    const quietSince = cell<Micros>(0);
+    const versions = cell<readonly FleParams[]>([run.params as FleParams]);
+    const seated = history<NodeId, Micros>();
+    const deposed = cell<Breach | null>(null);
+    return remembering([quietSince, versions, seated, deposed], {
+      see: (step, facts) => {
+        const { us } = step.event;
+        if (versions.now.at(-1) !== step.params) {
+          versions.now = [...versions.now, step.params as FleParams];
+        }
+        if (isDisturbed(step, facts)) quietSince.now = us;
+        for (const fact of facts) {
+          if (fact.fact === 'seated') seated.set(fact.node, us);
+          if (fact.fact !== 'unseated' || fact.why !== 'steppedDown') continue;
+          const from = seated.get(fact.node) ?? us;
+          const isQuiet = quietSince.now < from && us > from;
+          if (deposed.now !== null || !isQuiet || unfit(step.world, run.candidates) !== '')
+            continue;
+          const why = `${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
+          deposed.now = breach(step, why, [fact.node]);
+        }
+        return null;
+      },
+      judge: (world, ledger) => {
+        if (deposed.now !== null) return deposed.now;
+        if (unfit(world, run.candidates) !== '' || world.seats.length > 0) return null;
+        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, quietSince.now);
+        const longest = Math.max(
+          ...versions.now.map((params) => patience(params, world, run.candidates)),
+        );
+        if (waitedUs <= longest) return null;
+        const why = `there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
+        return { event: world.events - 1, us: world.us, why, nodes: [] };
+      },
+      assumed: (ledger, world) => {
+        const hand =
+          world.holding.length > 0 || ledger.byHand > 0
+            ? 'messages or timers were controlled manually'
+            : '';
+        const slow = versions.now
+          .map((params) => tooSlow(params, ledger))
+          .find((why) => why !== '');
+        const why = unfit(world, run.candidates) || hand || (slow ?? '');
+        return { held: why === '', why };
+      },
+      remark: (world) => unfit(world, run.candidates),
+    });
+  },
+};

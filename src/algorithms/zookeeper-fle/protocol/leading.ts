@@ -1,0 +1,198 @@
+/**
+ * The leader's side of the activation: collecting those who follow, proposing the next epoch, giving
+ * them its log, serving once a quorum has it. Leader.java, lead; the page "Internals", Leader Activation.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import { majority } from '../../shared/quorum';
+import { getOwn } from '../../../lib/getOwn';
+import { countOf, isAhead, missing, nextEpoch, put, storedByQuorum, without } from './learners';
+import { NO_LEARNERS } from './state';
+import { lastZxid } from './zxid';
+import type { FleRule } from '../presentation/rules';
+import type {
+  Ack,
+  AckEpoch,
+  FleContext,
+  FleMessageContext,
+  FleState,
+  FollowerInfo,
+  Learner,
+} from './types';
+
+/** DE1: the decision names this server. It is elected, and leads nobody yet. */
+export function lead(s: FleState, ctx: FleContext): void {
+  s.state = 'LEADING';
+  s.zab = 'DISCOVERY';
+  s.epoch = 0;
+  s.learners = NO_LEARNERS;
+  s.pings = 0;
+  ctx.becomes('elected', 'decided');
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  // It answers its own questions, and counts like everybody else.
+  ctx.send(ctx.self, { type: 'FOLLOWERINFO', acceptedEpoch: s.stable.acceptedEpoch });
+}
+
+export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageContext): void {
+  if (ctx.when('FI1', s.state !== 'LEADING', { state: s.state })) {
+    ctx.reply({ type: 'CLOSE' });
+    return;
+  }
+  ctx.rule('FI2');
+  s.learners = put(s.learners, ctx.from, {
+    acceptedEpoch: m.acceptedEpoch,
+    zxid: null,
+    counts: false,
+    told: false,
+    acked: null,
+    heardAt: s.pings,
+  });
+  if (s.epoch > 0) {
+    ctx.reply({ type: 'LEADERINFO', epoch: s.epoch });
+    return;
+  }
+  if (!ctx.given('FI3', getOwn(s.learners, ctx.self) !== undefined)) return;
+  if (!isQuorum('FI3', s, () => true, ctx)) return;
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  s.epoch = nextEpoch(s.learners, ctx.all);
+  const { currentEpoch, log } = s.stable;
+  s.stable.acceptedEpoch = s.epoch;
+  ctx.persist();
+  toLearners(s, ctx, (peer) => ctx.send(peer, { type: 'LEADERINFO', epoch: s.epoch }));
+  ctx.send(ctx.self, { type: 'ACKEPOCH', currentEpoch, zxid: lastZxid(log) });
+}
+
+/** True if a quorum of all servers has connected and is like this: the last condition of a rule. */
+function isQuorum(
+  rule: FleRule,
+  { learners }: FleState,
+  isIn: (one: Learner) => boolean,
+  ctx: FleContext,
+): boolean {
+  const count = countOf(learners, ctx.all, isIn);
+  const quorum = majority(ctx.all.length);
+  return ctx.when(rule, count >= quorum, { count, quorum });
+}
+
+/** Does something for every other server that has connected, in list order. */
+function toLearners(s: FleState, ctx: FleContext, act: (peer: NodeId) => void): void {
+  for (const peer of ctx.peers) if (getOwn(s.learners, peer) !== undefined) act(peer);
+}
+
+export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): void {
+  const learner = getOwn(s.learners, ctx.from);
+  if (s.state !== 'LEADING' || s.epoch === 0 || learner === undefined) return;
+  const isOpen = s.zab === 'DISCOVERY';
+  if (ctx.given('AE2', isOpen) && isElectedInVain(s, m, ctx)) {
+    s.learners = without(s.learners, ctx.all, ctx.from);
+    ctx.reply({ type: 'CLOSE' });
+    return;
+  }
+  ctx.rule('AE1');
+  const counts = m.currentEpoch !== null;
+  const known = { ...learner, zxid: m.zxid, counts, heardAt: s.pings };
+  s.learners = put(s.learners, ctx.from, known);
+  if (ctx.when('AE4', !isOpen)) {
+    tellLeads(s, ctx.from, ctx);
+    return;
+  }
+  if (!ctx.given('AE3', getOwn(s.learners, ctx.self)?.counts === true)) return;
+  if (!isQuorum('AE3', s, (one) => one.counts, ctx)) return;
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  s.zab = 'SYNCHRONIZATION';
+  s.stable.currentEpoch = s.epoch;
+  ctx.persist();
+  toLearners(s, ctx, (peer) => {
+    if (getOwn(s.learners, peer)?.zxid !== null) tellLeads(s, peer, ctx);
+  });
+  ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: lastZxid(s.stable.log) });
+}
+
+/** True if somebody who accepts its epoch has more than this server: it should not have been elected. */
+function isElectedInVain(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
+  if (!ctx.given('AE2', m.currentEpoch !== null) || m.currentEpoch === null) return false;
+  const its = { epoch: m.currentEpoch, last: m.zxid };
+  const own = { epoch: s.stable.currentEpoch, last: lastZxid(s.stable.log) };
+  const values = { its: its.epoch, itsLast: its.last, own: own.epoch, ownLast: own.last };
+  return ctx.when('AE2', isAhead(its, own), values);
+}
+
+/** NEWLEADER with what the follower lacks. */
+function tellLeads(s: FleState, peer: NodeId, ctx: FleContext): void {
+  const learner = getOwn(s.learners, peer);
+  if (learner === undefined || learner.zxid === null) return;
+  s.learners = put(s.learners, peer, { ...learner, told: true });
+  const lacks = missing(s.stable.log, learner.zxid);
+  ctx.send(peer, { type: 'NEWLEADER', epoch: s.epoch, ...lacks });
+}
+
+/**
+ * Sends lagging followers what they missed before the run began. This happens just before the leader's first
+ * broadcast, not at 0 ms, so that a scenario that crashes the leader early keeps the logs it specified.
+ */
+export function sendBacklogs(s: FleState, ctx: FleContext): void {
+  for (const peer of ctx.peers) {
+    const learner = getOwn(s.learners, peer);
+    if (learner?.hasBacklog !== true) continue;
+    s.learners = put(s.learners, peer, { ...learner, hasBacklog: false });
+    if (learner.acked === null) {
+      tellLeads(s, peer, ctx);
+      continue;
+    }
+    for (const entry of missing(s.stable.log, learner.acked).entries) {
+      ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, ...entry });
+    }
+  }
+}
+
+/** True for an acknowledgement that a leader waits for. */
+function isAwaitedAck(s: FleState, m: Ack, from: NodeId, self: NodeId): boolean {
+  const learner = getOwn(s.learners, from);
+  const isOpen = s.zab === 'SYNCHRONIZATION' || s.zab === 'BROADCAST';
+  if (s.state !== 'LEADING' || !isOpen || m.epoch !== s.epoch || learner === undefined)
+    return false;
+  return learner.told || from === self;
+}
+
+export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
+  const learner = getOwn(s.learners, ctx.from);
+  if (learner === undefined || !isAwaitedAck(s, m, ctx.from, ctx.self)) return;
+  ctx.rule('AK1');
+  const isFirst = learner.acked === null;
+  const acked = Math.max(learner.acked ?? 0, m.zxid);
+  s.learners = put(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
+  if (s.zab === 'SYNCHRONIZATION') {
+    if (isQuorum('AK2', s, ({ acked: upTo }) => upTo !== null, ctx)) activate(s, ctx);
+    return;
+  }
+  if (ctx.when('AK3', isFirst && ctx.from !== ctx.self)) {
+    ctx.reply({ type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
+  }
+  advanceCommit(s, ctx);
+}
+
+/** AK2: a quorum has its log and its epoch: from now on it leads. */
+function activate(s: FleState, ctx: FleContext): void {
+  s.zab = 'BROADCAST';
+  s.vote = { ...s.vote, peerEpoch: s.epoch };
+  s.committed = Math.max(s.committed, storedByQuorum(s.learners, ctx.all));
+  ctx.becomes('leading', 'quorum');
+  ctx.believes(ctx.self, s.epoch);
+  ctx.cancelTimer('initLimit');
+  ctx.setTimer('ping', ctx.params.pingEveryUs);
+  toLearners(s, ctx, (peer) => {
+    if (getOwn(s.learners, peer)?.acked === null) return;
+    ctx.send(peer, { type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
+  });
+}
+
+/** CO1: what a quorum has stored is committed, and all who have taken over the log are told. */
+export function advanceCommit(s: FleState, ctx: FleContext): void {
+  const stored = storedByQuorum(s.learners, ctx.all);
+  if (!ctx.when('CO1', stored > s.committed, { stored, known: s.committed })) return;
+  s.committed = stored;
+  sendBacklogs(s, ctx);
+  toLearners(s, ctx, (peer) => {
+    if (getOwn(s.learners, peer)?.told !== true) return;
+    ctx.send(peer, { type: 'COMMIT', epoch: s.epoch, zxid: stored });
+  });
+}

@@ -1,0 +1,123 @@
+/**
+ * What goes on while a leader serves: requests, pings both ways, connections that end, limits that run
+ * out. Leader.java (propose, ping), LearnerHandler.java, Learner.java.
+ */
+import type { Op } from '../../../engine/protocol';
+import { getOwn } from '../../../lib/getOwn';
+import { append } from '../../../lib/list';
+import { majority } from '../../shared/quorum';
+import { TRIES, commitUpTo, hear, isServed } from './following';
+import { countOf, isHeard, put, without } from './learners';
+import { advanceCommit, sendBacklogs } from './leading';
+import { look } from './looking';
+import { lastZxid, nextZxid } from './zxid';
+import type { FleContext, FleMessageContext, FleState, Ping } from './types';
+
+/** A request from outside. Only a leader that serves may make a transaction of it. */
+export function onRequest(s: FleState, op: Op, ctx: FleContext): void {
+  const { state, zab } = s;
+  if (ctx.when('RQ2', state !== 'LEADING' || zab !== 'BROADCAST', { state, zab })) {
+    const knows = state === 'FOLLOWING' && s.synced;
+    ctx.note(knows ? `refused: ask ${s.vote.leader}` : 'refused: no leader known');
+    ctx.refuse(state === 'LEADING' ? 'notServing' : 'notLeader');
+    return;
+  }
+  propose(s, [JSON.stringify(op)], ctx);
+}
+
+/** RQ1: makes transactions of some requests and sends them to all who have taken over the log. */
+export function propose(s: FleState, commands: readonly string[], ctx: FleContext): void {
+  ctx.rule('RQ1');
+  sendBacklogs(s, ctx);
+  let zxid = lastZxid(s.stable.log);
+  for (const command of commands) {
+    zxid = nextZxid(s.stable.log, s.epoch);
+    s.stable.log = append(s.stable.log, { zxid, command });
+    for (const peer of ctx.peers) {
+      if (getOwn(s.learners, peer)?.told !== true) continue;
+      ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, zxid, command });
+    }
+  }
+  // Followers may store it while this disk still writes; its own copy counts afterwards.
+  ctx.persist();
+  ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid });
+}
+
+/** It is time for another ping. */
+export function onPingDue(s: FleState, ctx: FleContext): void {
+  if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // Made to ring by hand.
+  s.pings += 1;
+  const self = getOwn(s.learners, ctx.self);
+  if (self !== undefined) s.learners = put(s.learners, ctx.self, { ...self, heardAt: s.pings });
+  const count = countOf(s.learners, ctx.all, (one) => isHeard(one, s.pings, ctx.params));
+  const quorum = majority(ctx.all.length);
+  if (ctx.when('PI2', count < quorum, { count, quorum })) {
+    look(s, 'noQuorum', ctx);
+    return;
+  }
+  ctx.rule('PI1');
+  sendBacklogs(s, ctx);
+  ctx.setTimer('ping', ctx.params.pingEveryUs);
+  for (const peer of ctx.peers) {
+    if (getOwn(s.learners, peer)?.acked === null || getOwn(s.learners, peer) === undefined)
+      continue;
+    ctx.send(peer, {
+      type: 'PING',
+      epoch: s.epoch,
+      zxid: lastZxid(s.stable.log),
+      committed: s.committed,
+    });
+  }
+}
+
+export function onPing(s: FleState, m: Ping, ctx: FleMessageContext): void {
+  if (s.state === 'LEADING') onPong(s, m, ctx);
+  else if (isServed(s, ctx.from, m.epoch) && s.zab === 'BROADCAST') onPinged(s, m, ctx);
+}
+
+/** A follower answers, unless it finds that something was lost on the way. */
+function onPinged(s: FleState, m: Ping, ctx: FleMessageContext): void {
+  const last = lastZxid(s.stable.log);
+  if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
+    look(s, 'gap', ctx);
+    return;
+  }
+  ctx.rule('PG1');
+  hear(s, ctx);
+  commitUpTo(s, m.committed);
+  ctx.reply({ type: 'PING', epoch: m.epoch, zxid: last, committed: s.committed });
+}
+
+/** The answer of a follower, which says how far it has stored the log. */
+function onPong(s: FleState, m: Ping, ctx: FleMessageContext): void {
+  const learner = getOwn(s.learners, ctx.from);
+  if (learner === undefined || learner.acked === null || m.epoch !== s.epoch) return;
+  ctx.rule('PO1');
+  const acked = Math.max(learner.acked, m.zxid);
+  s.learners = put(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
+  advanceCommit(s, ctx);
+}
+
+/** The other end has closed the connection, or nobody has listened there. */
+export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
+  if (s.state === 'LEADING') {
+    if (!ctx.when('CL1', getOwn(s.learners, ctx.from) !== undefined)) return;
+    s.learners = without(s.learners, ctx.all, ctx.from);
+    return;
+  }
+  if (s.state !== 'FOLLOWING' || s.vote.leader !== ctx.from) return;
+  const isRefused = ctx.given('CL2', s.zab === 'DISCOVERY', { zab: s.zab });
+  if (isRefused && ctx.when('CL2', s.tries < TRIES, { tries: s.tries, most: TRIES })) {
+    ctx.setTimer('connect', ctx.params.connectUs);
+    return;
+  }
+  ctx.rule('CL3');
+  look(s, 'closed', ctx, ctx.from);
+}
+
+/** Joining, or being joined, has taken too long. */
+export function onInitLimit(s: FleState, ctx: FleContext): void {
+  if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // Made to ring by hand.
+  ctx.rule('IL1');
+  look(s, 'tooLate', ctx);
+}

@@ -1,0 +1,16 @@
+/** Published figures and cases of ZooKeeper's election. */
+import type { Oracle } from '../../../tests/published-results/list';
+
+export const oracles: readonly Oracle[] = [
+  { id: 'O-L12', what: 'FLE decides 200 ms after a quorum agrees' },
+  { id: 'C-Z1', what: 'how votes are ranked' },
+  { id: 'C-Z2', what: 'votes from servers that have left the election' },
+  { id: 'C-Z3', what: 'the election round never decreases' },
+  { id: 'C-Z4', what: 'a lost notification' },
+  { id: 'C-Z5', what: 'rejoining the ensemble and starting a new epoch' },
+  {
+    id: 'C-Z6',
+    what: 'servers with zero weight',
+    left: 'Weights and groups are not modeled, so a quorum is always a simple majority.',
+  },
+];

@@ -1,0 +1,113 @@
+/** The parameters of the ZooKeeper recipe: what a scenario may say, and how it reaches the handlers. */
+import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
+import type { ZooKeeperParams } from './types';
+
+/** Four hours, the longest time a scenario may ask for. */
+const LONGEST_MS = 14_400_000;
+/** Nobody has larger ensembles: each server more makes writes slower. */
+const REPLICAS_MAX = 7;
+
+export const params: readonly ParamSpec[] = [
+  {
+    name: 'sessionTimeoutMs',
+    unit: 'ms',
+    shape: 'number',
+    default: 600,
+    min: 0.001,
+    max: LONGEST_MS,
+    source: 'one tenth of Kafka’s former default of 6 s; ZooKeeper 3.9.3 allows 2 to 20 ticks',
+    help: 'param.sessionTimeoutMs',
+  },
+  {
+    name: 'tickMs',
+    unit: 'ms',
+    shape: 'number',
+    default: 200,
+    min: 0.001,
+    max: LONGEST_MS,
+    source:
+      'one tenth of tickTime in ZooKeeper 3.9.3’s zoo_sample.cfg, as in the ZooKeeper FLE simulation',
+    help: 'param.tickMs',
+  },
+  {
+    name: 'careful',
+    unit: 'flag',
+    shape: 'flag',
+    default: false,
+    source:
+      'off matches the ZooKeeper 3.9.3 client library; on follows its documentation (recipes, error handling)',
+    help: 'param.careful',
+  },
+  {
+    name: 'wallClock',
+    unit: 'flag',
+    shape: 'flag',
+    default: false,
+    source:
+      'on matches ZooKeeper before 3.5.1 (ZOOKEEPER-1366); later versions of ExpiryQueue.java use a monotonic clock',
+    help: 'param.wallClock',
+  },
+  {
+    name: 'replicas',
+    unit: 'count',
+    shape: 'number',
+    default: 1,
+    min: 1,
+    max: REPLICAS_MAX,
+    typical: 3,
+    source: 'one server for simplicity; real ensembles have 3 or 5',
+    help: 'param.replicas',
+  },
+];
+
+/** How many servers there are. The value may be unchecked. */
+function replicasOf(given: { readonly [name: string]: Json }): number {
+  const count = Number(given['replicas']);
+  return Number.isSafeInteger(count) && count >= 1 && count <= REPLICAS_MAX ? count : 1;
+}
+
+/** The servers s1, s2 ... Only where there are several do they have an election of their own. */
+export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
+  const count = replicasOf(given);
+  const kind = count === 1 ? 'server' : 'replica';
+  return Array.from({ length: count }, (_, index) => ({
+    ...{ id: `s${index + 1}`, kind, priority: index + 1 },
+  }));
+}
+
+/** The session timeout that the service grants: at least 2 and at most 20 ticks. */
+export function negotiated(askedUs: Micros, tickUs: Micros): Micros {
+  return Math.max(2 * tickUs, Math.min(askedUs, 20 * tickUs));
+}
+
+/** What is a fixed time in ZooKeeper is a tenth of it here, where tickMs is a tenth of its tick. */
+const FIXED_US = { finalizeWaitUs: 200_000, resendUs: 200_000, connectUs: 100_000 } as const;
+const RECONNECT_US = 100_000;
+/** However long a session, its client says something at least so often. Source: MAX_SEND_PING_INTERVAL. */
+const PING_US = 10_000_000;
+
+/** Milliseconds to microseconds, once, when a run begins. */
+export function resolveParams(given: { readonly [name: string]: Json }): ZooKeeperParams {
+  const tickUs = Math.round(Number(given['tickMs']) * 1000);
+  const askedUs = Math.round(Number(given['sessionTimeoutMs']) * 1000);
+  const sessionTimeoutUs = negotiated(askedUs, tickUs);
+  const replicas = replicasOf(given);
+  const silenceUs = Math.max(1, Math.floor((2 * sessionTimeoutUs) / 3));
+  return {
+    variant: given['variant'] === 'herd' ? 'herd' : 'successor',
+    sessionTimeoutUs,
+    tickUs,
+    careful: given['careful'] === true,
+    wallClock: given['wallClock'] === true,
+    replicas,
+    silenceUs,
+    expiryUs: Math.floor((4 * sessionTimeoutUs) / 3),
+    idleUs: Math.min(PING_US, Math.max(1, Math.floor(silenceUs / 2))),
+    connectWaitUs: Math.max(1, Math.floor(sessionTimeoutUs / replicas)),
+    reconnectUs: Math.min(RECONNECT_US, Math.floor(sessionTimeoutUs / 6)),
+    ...FIXED_US,
+    pingEveryUs: Math.max(1, Math.floor(tickUs / 2)),
+    initLimitUs: 10 * tickUs,
+    syncLimitUs: 5 * tickUs,
+  };
+}

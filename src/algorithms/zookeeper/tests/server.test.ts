@@ -1,0 +1,55 @@
+/** What a server does with a request that reaches it a second time. */
+import { describe, expect, it } from 'vitest';
+import type { Step } from '../../../engine/protocol';
+import type { Command } from '../../../scenario/types';
+import { playDocument } from './runs';
+import type { Played } from './runs';
+
+describe('a create that a server passes on to its leader, copied on its way by hand', () => {
+  const play = (commands: readonly Command[]) =>
+    playDocument({
+      ...{ v: 2, algorithm: 'zookeeper', nodes: 3, seed: '1', network: { delayMs: 10 } },
+      ...{ params: { replicas: 3 }, commands },
+    }).to(2000);
+  const passedOn = ({ steps }: Played) =>
+    steps.filter(
+      ({ event, message }) =>
+        event.kind === 'deliver' && message?.type === 'Request' && message['op'] === 'create',
+    );
+
+  it('makes one node: no session ever has two', () => {
+    const plain = play([]);
+    const [{ event, from, node }] = passedOn(plain) as [Step];
+    const onLink = plain.steps.flatMap((step) =>
+      step.effects.flatMap((one) =>
+        one.do === 'send' && step.node === from && one.to === node ? [one.sent] : [],
+      ),
+    );
+    const message = `${from}>${node}#${onLink.indexOf(event.message ?? -1) + 1}`;
+    const atMs = event.us / 1000 - 1;
+    const run = play([{ atMs, do: 'duplicate', message, type: 'Request' }]);
+    expect(passedOn(run)).toHaveLength(passedOn(plain).length + 1);
+    const { nodes } = run.server('s1').tree;
+    expect(nodes.map(({ owner }) => owner).sort()).toEqual(['n1', 'n2', 'n3']);
+  });
+});
+
+describe('a request for a connection, copied on its way by hand', () => {
+  const run = playDocument({
+    ...{ v: 2, algorithm: 'zookeeper', nodes: 1, seed: '1', network: { delayMs: 10 } },
+    params: { replicas: 1 },
+    commands: [{ atMs: 5, do: 'duplicate', message: 'n1>s1#1' }],
+  }).to(3000);
+
+  it('reaches the server twice', () => {
+    expect(run.delivered('Connect')).toHaveLength(2);
+  });
+
+  it('opens one session, and what is created on the connection lives as long as that one', () => {
+    const { tree } = run.server('s1');
+    expect(run.applied('CN1')).toHaveLength(1);
+    expect(tree.sessions).toHaveLength(1);
+    expect(tree.nodes.map(({ session }) => session)).toEqual([run.client('n1').session]);
+    expect(run.seated()).toHaveLength(1);
+  });
+});

@@ -1,0 +1,99 @@
+/**
+ * TEACH: what a fault is expected to do is seen in at least a fifth of the seeds with it and in none
+ * without. A fault that does nothing teaches nothing; an effect without its fault is a bug.
+ */
+import { findInFolder } from '../lib/findInFolder';
+import type { Algorithm } from '../engine/protocol';
+import type { Property } from '../properties/types';
+import { assemble } from '../scenario/assemble';
+import type { Scenario } from '../scenario/types';
+import type { Cell, Row, RowVerdict } from './coverage/types';
+import { ObservedRun } from './observed';
+
+/** Expected of a fault at least in one seed of so many. */
+const ONE_IN = 5;
+
+const files = import.meta.glob<{ readonly cells: readonly Cell[] }>(
+  '../{algorithms,workloads}/*/fuzz/faultExperiments.ts',
+  {
+    eager: true,
+  },
+);
+
+/** The cells of an algorithm or a workload, by its id. */
+export function cellsOf(id: string): readonly Cell[] {
+  return findInFolder(files, id)?.cells ?? [];
+}
+
+/** Plays a scenario to its end under some properties. */
+export function played(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  properties: readonly Property[],
+): ObservedRun {
+  const run = new ObservedRun(assemble(scenario, algorithm), properties);
+  while (run.kernel.step());
+  return run;
+}
+
+/** One side of a cell, over all seeds. */
+interface Side {
+  readonly seen: readonly string[];
+  /** `R4 with seed 7`: what broke that must hold on either side, and what is a bug wherever it breaks. */
+  readonly broken: readonly string[];
+}
+
+function sideOf(
+  cell: Cell,
+  isFaulty: boolean,
+  seeds: number,
+  algorithm: Algorithm,
+  properties: readonly Property[],
+): Side {
+  const asked = properties.filter(({ id }) => cell.properties.includes(id));
+  const seen: string[] = [];
+  const broken: string[] = [];
+  for (let number = 1; number <= seeds; number++) {
+    const seed = String(number);
+    const run = played(cell.scenario(seed, isFaulty), algorithm, asked);
+    if (cell.isSeen(run)) seen.push(seed);
+    for (const { id, verdict } of run.findings(run.kernel.us)) {
+      const isBug = verdict === 'bug' || verdict === 'stalled';
+      const isKept = verdict === 'holds' || !cell.unbroken.includes(id);
+      if (isBug || !isKept) broken.push(`${id} with seed ${seed}`);
+    }
+  }
+  return { seen, broken };
+}
+
+function verdictOf(faulty: Side, sound: Side, seeds: number): readonly [RowVerdict, string] {
+  const broken = [...faulty.broken, ...sound.broken];
+  if (broken.length > 0)
+    return ['leaks', `Unexpected violations: ${broken.slice(0, 5).join(', ')}.`];
+  if (sound.seen.length > 0) {
+    return [
+      'leaks',
+      `The effect also occurred without the fault (seeds: ${sound.seen.slice(0, 5).join(', ')}).`,
+    ];
+  }
+  if (faulty.seen.length * ONE_IN >= seeds) return ['ok', ''];
+  return [
+    'weak',
+    `The fault had the expected effect in only ${faulty.seen.length} of ${seeds} runs.`,
+  ];
+}
+
+/** Counts a cell over `seeds` seeds a side. */
+export function teach(
+  cell: Cell,
+  seeds: number,
+  algorithm: Algorithm,
+  properties: readonly Property[],
+): Row {
+  const faulty = sideOf(cell, true, seeds, algorithm, properties);
+  const sound = sideOf(cell, false, seeds, algorithm, properties);
+  const [verdict, why] = verdictOf(faulty, sound, seeds);
+  const { id, what, fault } = cell;
+  const counts = { with: faulty.seen.length, without: sound.seen.length, seeds };
+  return { id, kind: 'TEACH', what, fault, ...counts, verdict, why };
+}

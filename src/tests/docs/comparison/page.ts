@@ -1,0 +1,129 @@
+/** Comparisons as the table and the picture of docs/experiments.md. */
+import type { ClusterReport, Comparison } from '../../../lab/compare';
+import type { Measure } from '../../../lab/measures';
+import { measure } from '../../../lab/measures';
+import { CLUSTERS, FAULTS } from './faults';
+
+/** What one table holds: how its figures are found, and what stands above it. */
+export interface Figure {
+  readonly title: string;
+  readonly unit: string;
+  readonly of: (cluster: ClusterReport) => Measure;
+}
+
+const NONE = measure([]);
+
+export const FIGURES: readonly Figure[] = [
+  {
+    title: 'Election messages',
+    unit: '',
+    of: ({ measures }) => measures.messages,
+  },
+  {
+    title: 'Time without a leader',
+    unit: ' ms',
+    of: ({ measures }) => measures.compared?.leaderlessMs ?? NONE,
+  },
+  {
+    title: 'Split-brain time',
+    unit: ' ms',
+    of: ({ measures }) => measures.compared?.splitBrainMs ?? NONE,
+  },
+];
+
+const NEVER = 'never recovered';
+
+const whole = (value: number | null): string =>
+  value === null ? NEVER : String(Math.round(value));
+
+/** `192 (165–240) ms`, or one number where nearly all runs have the same. */
+function cell({ of, unit }: Figure, cluster: ClusterReport): string {
+  const { p5, p50, p95, neverRecovered } = of(cluster);
+  if (p50 === null) return neverRecovered > 0 ? NEVER : '–';
+  const span = whole(p5) === whole(p95) ? '' : ` (${whole(p5)}–${whole(p95)})`;
+  return `${whole(p50)}${span}${unit}`;
+}
+
+/** One line for each fault and figure, one column for each cluster. */
+export function tableOf(comparisons: readonly Comparison[]): string {
+  const head = ['Fault', 'Median (5th–95th percentile)', ...CLUSTERS.map(({ name }) => name)];
+  const rows = comparisons.flatMap(({ clusters }, index) =>
+    FIGURES.map((figure, place) => [
+      place === 0 ? (FAULTS[index]?.name ?? '') : '',
+      figure.title,
+      ...clusters.map((cluster) => cell(figure, cluster)),
+    ]),
+  );
+  return [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('');
+}
+
+// Measures of the picture, in its own units: names on the left, then a panel for each time.
+const NAMES = 190;
+const PANEL = 250;
+const BETWEEN = 30;
+const LINE = 22;
+const TOP = 64;
+const GAP = 18;
+const BLOCK = CLUSTERS.length * LINE + GAP;
+const BOTTOM = TOP + BLOCK * FAULTS.length;
+const COLOURS = ['#0072b2', '#d55e00', '#009e73'] as const;
+
+/** The next round number that is no smaller; a quarter of it is round too. */
+function roundUp(ms: number): number {
+  for (let power = 1; ; power *= 10) {
+    for (const step of [1, 1.2, 1.6, 2, 3, 4, 6, 8]) if (step * power >= ms) return step * power;
+  }
+}
+
+const text = (x: number, y: number, anchor: string, words: string): string =>
+  `<text x="${x}" y="${y}" text-anchor="${anchor}">${words}</text>`;
+
+/** One time of all clusters after all faults: a bar from the 5th to the 95th of a hundred runs, a mark at the median. */
+function panel(figure: Figure, left: number, comparisons: readonly Comparison[]): string[] {
+  const isEndless = (cluster: ClusterReport): boolean => figure.of(cluster).p50 === null;
+  const shown = comparisons.flatMap(({ clusters }) => clusters.filter((one) => !isEndless(one)));
+  const longest = roundUp(Math.max(...shown.map((one) => figure.of(one).p95 ?? 0)));
+  const x = (ms: number | null): number => Math.round(left + (PANEL * (ms ?? longest)) / longest);
+  const ticks = [0, 1, 2, 3, 4].flatMap((tick) => {
+    const ms = (tick * longest) / 4;
+    const line = `<path d="M${x(ms)} ${TOP - 8}V${BOTTOM - GAP + 4}" stroke="#ddd"/>`;
+    return [line, text(x(ms), BOTTOM + 4, 'middle', String(ms))];
+  });
+  const bars = comparisons.flatMap(({ clusters }, row) =>
+    clusters.flatMap((cluster, index) => {
+      const y = TOP + row * BLOCK + index * LINE;
+      const { p5, p50, p95 } = figure.of(cluster);
+      const [from, to] = isEndless(cluster) ? [left, left + PANEL] : [x(p5), x(p95)];
+      const size = `width="${Math.max(2, to - from)}" height="14"`;
+      const bar = `<rect x="${from}" y="${y}" ${size} fill="${COLOURS[index]}" opacity="0.35"/>`;
+      if (isEndless(cluster)) return [bar, text(left + PANEL / 2, y + 12, 'middle', NEVER)];
+      const mark = `<rect x="${x(p50) - 2}" y="${y - 2}" width="4" height="18" fill="${COLOURS[index]}"/>`;
+      return [bar, mark];
+    }),
+  );
+  return [text(left, TOP - 16, 'start', `${figure.title} (ms)`), ...ticks, ...bars];
+}
+
+/** The times of the table side by side. */
+export function pictureOf(comparisons: readonly Comparison[]): string {
+  const names = CLUSTERS.flatMap(({ name }, index) => [
+    `<rect x="${NAMES + 110 * index}" y="10" width="12" height="12" fill="${COLOURS[index]}"/>`,
+    text(NAMES + 110 * index + 18, 21, 'start', name),
+  ]);
+  const faults = FAULTS.map(({ name }, row) =>
+    text(8, TOP + row * BLOCK + LINE * 1.5 - 2, 'start', name),
+  );
+  const times = FIGURES.filter(({ unit }) => unit !== '');
+  const panels = times.flatMap((figure, index) =>
+    panel(figure, NAMES + index * (PANEL + BETWEEN), comparisons),
+  );
+  const [width, height] = [NAMES + times.length * (PANEL + BETWEEN), BOTTOM + 14];
+  const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="sans-serif" font-size="13">`,
+    '<title>Time without a leader and split-brain time after three faults</title>',
+    '<rect width="100%" height="100%" fill="#fff"/>',
+    ...[...names, ...faults, ...panels],
+    '</svg>\n',
+  ].join('\n');
+}

@@ -1,0 +1,156 @@
+/**
+ * The mutants are found: the swarm finds every mutant within its seeds, and nothing of a mistake is left
+ * behind. Each hunt begins with the seed that the table of README.md names, and ends at the first find; `npm run unit`
+ * hunts every third of them. With CONCLAVE_DEEP=1 (`npm run test:deep`) it goes through all seeds, prints the table and holds
+ * that of README.md against it. UPDATE_MUTANTS=1 as well writes it anew; alone it hunts only the mutants that the
+ * table does not have yet, and adds them.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { loadAlgorithm, registry } from '../../algorithms/registry';
+import { Kernel } from '../../engine/kernel';
+import type { Algorithm } from '../../engine/protocol';
+import { loadProperties } from '../../properties/registry';
+import { assemble } from '../../scenario/assemble';
+import type { Scenario } from '../../scenario/types';
+import { TABLE_HEAD, collection, labelOf, rowOf, seedsFor } from './collection';
+import { engineMutants } from './engine';
+import { Trials, hunt } from './hunt';
+import type { Mutant } from '../../fuzz/mutation/types';
+import { isDeep, part } from '../../lib/testing/amount';
+
+const isUpdate = process.env['UPDATE_MUTANTS'] === '1';
+const README = new URL('./README.md', import.meta.url);
+const trials = new Map<string, Trials>();
+const rows: string[] = [];
+
+/** Engine mutants are tried on Raft: it uses all that the engine has. */
+const playedBy = (of: string): string => (of === 'engine' ? 'raft' : of);
+
+async function algorithmOf(id: string): Promise<Algorithm> {
+  const algorithm = await loadAlgorithm(id);
+  if (algorithm === null) throw new Error(`There is no algorithm ${id}`);
+  return algorithm;
+}
+
+beforeAll(async () => {
+  for (const { id } of registry) {
+    trials.set(id, new Trials(await algorithmOf(id), await loadProperties(id)));
+  }
+}, 60_000);
+
+/** The table as README.md shows it, row by row. */
+function shownRows(): readonly string[] {
+  const text = readFileSync(README, 'utf8');
+  const start = text.indexOf(TABLE_HEAD);
+  return start < 0
+    ? []
+    : text
+        .slice(start + TABLE_HEAD.length)
+        .trim()
+        .split('\n');
+}
+
+/** The row that says where a mutant is found; undefined: there is none, or it is about another mistake. */
+function shownRow(mutant: Mutant): string | undefined {
+  return shown.find((one) => one.startsWith(`${labelOf(mutant)} seed `));
+}
+
+/** The seed in which the table says that a mutant is first found; the first one where it says nothing. */
+function shownSeed(mutant: Mutant): number {
+  return Number(/\| seed (\d+), /.exec(shownRow(mutant) ?? '')?.[1] ?? 1);
+}
+
+/** Writes the table anew. */
+function writeRows(): void {
+  const text = readFileSync(README, 'utf8');
+  const start = text.indexOf(TABLE_HEAD);
+  const kept = start < 0 ? text : text.slice(0, start);
+  writeFileSync(README, `${kept}${TABLE_HEAD}\n${rows.join('\n')}\n`);
+}
+
+const shown = shownRows();
+
+describe('the swarm finds', () => {
+  it.each(
+    (isUpdate ? collection : part(collection)).map(
+      (mutant) => [mutant.of, mutant.id, mutant] as const,
+    ),
+  )(
+    '%s: %s',
+    (_of, _id, mutant) => {
+      const known = isUpdate && !isDeep ? shownRow(mutant) : undefined;
+      if (known !== undefined) {
+        rows.push(known);
+        return;
+      }
+      const swarm = trials.get(playedBy(mutant.of));
+      if (swarm === undefined) throw new Error(`No trials for ${mutant.of}`);
+      const untilFound = isDeep || isUpdate ? null : shownSeed(mutant);
+      const hunted = hunt(mutant, swarm, seedsFor(mutant), { untilFound });
+      rows.push(rowOf(hunted));
+      expect(hunted.firstSeed, rowOf(hunted)).not.toBeNull();
+    },
+    isDeep || isUpdate ? 600_000 : 60_000,
+  );
+});
+
+describe('the collection', () => {
+  it('has at least five mutants of each algorithm and of the engine, each with a name of its own', () => {
+    for (const of of [...registry.map(({ id }) => id), 'engine']) {
+      expect(collection.filter((mutant) => mutant.of === of).length, of).toBeGreaterThanOrEqual(5);
+    }
+    const ids = collection.map(({ id }) => id);
+    expect(new Set(ids).size).toBe(ids.length);
+  });
+
+  it('is described by the table of README.md, row by row', () => {
+    if (isDeep) process.stdout.write(`\n${TABLE_HEAD}\n${rows.join('\n')}\n\n`);
+    if (isUpdate) writeRows();
+    const now = shownRows();
+    expect(now.map((row) => row.split(' |').slice(0, 4).join(' |') + ' |')).toEqual(
+      collection.map(labelOf),
+    );
+    for (const row of now) expect(row).not.toMatch(/never \||\b0 of/);
+    if (isDeep) expect(now).toEqual(rows);
+  });
+});
+
+describe('no mistake outlives its run', () => {
+  const scenario: Scenario = {
+    ...{ v: 2, algorithm: 'raft', nodes: 5, seed: '1', untilMs: 3000 },
+    network: { delayMs: [5, 15], loss: 0.1, fifo: true },
+    disk: { writeMs: [1, 5] },
+    commands: [
+      { atMs: 900, do: 'crash', node: 'leader' },
+      { atMs: 1400, do: 'restart', node: 'crashed' },
+    ],
+  };
+  const hashOf = (algorithm: Algorithm): string => {
+    const kernel = new Kernel(assemble(scenario, algorithm));
+    while (kernel.step());
+    return kernel.hash();
+  };
+
+  it.each(engineMutants.map((mutant) => [mutant.id, mutant] as const))(
+    '%s, not even if the run throws',
+    async (_id, mutant) => {
+      const raft = await algorithmOf('raft');
+      const before = hashOf(raft);
+      const throws = (): never => {
+        throw new Error('stopped');
+      };
+      expect(() => mutant.exhibit(raft, throws)).toThrow('stopped');
+      expect(hashOf(raft)).toBe(before);
+    },
+  );
+
+  it('the algorithm that a mutant was made of is as it was', async () => {
+    const raft = await algorithmOf('raft');
+    const before = hashOf(raft);
+    for (const mutant of collection.filter(({ of }) => of === 'raft')) {
+      mutant.exhibit(raft, (changed) => expect(changed).not.toBe(raft));
+    }
+    expect(hashOf(raft)).toBe(before);
+  });
+});

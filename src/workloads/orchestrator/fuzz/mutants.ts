@@ -1,0 +1,59 @@
+/** The orchestrator with one mistake each: checks and starts as one can get them wrong. */
+import type { WorkerState } from '../protocol/types';
+import type { WorkloadMutant } from '../../../fuzz/mutation/types';
+import { disguised, inServers, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
+
+function mutant(
+  id: string,
+  breaks: string,
+  noticedBy: readonly string[],
+  broken: WorkloadMutant['broken'],
+): WorkloadMutant {
+  return { id, of: 'orchestrator', breaks, noticedBy, broken };
+}
+
+export const mutants: readonly WorkloadMutant[] = [
+  mutant(
+    'starts-at-once',
+    'A worker restarts a node in half the required time.',
+    ['ORC1'],
+    inServers(
+      onTimer('checkWait', (handle) => (s, ctx, key) => {
+        const spawn: typeof ctx.spawn = (node, us) => ctx.spawn(node, Math.floor(us / 2));
+        handle(s, disguised(ctx, { spawn }), key);
+      }),
+    ),
+  ),
+  mutant(
+    'everyone-watches-all',
+    'A worker restarts other workers even though it is not the leader.',
+    ['ORC2'],
+    inServers(
+      onTimer('checkRound', (handle) => (s, ctx, key) => {
+        handle(s, ctx, key);
+        const worker = s as object as WorkerState;
+        worker.mine = true;
+      }),
+    ),
+  ),
+  mutant(
+    'knows-better',
+    'A worker keeps its API servers in service regardless of the leader’s order.',
+    ['ORC4'],
+    inServers(
+      onMessage('Order', (handle) => (s, _order, ctx) => {
+        handle(s, { type: 'Order', serve: true }, ctx);
+      }),
+    ),
+  ),
+  mutant(
+    'never-starts',
+    'A worker notices that a server is down but does not restart it.',
+    ['ORC3'],
+    inServers(
+      onTimer('checkWait', (handle) => (s, ctx, key) => {
+        handle(s, disguised(ctx, { spawn: () => undefined }), key);
+      }),
+    ),
+  ),
+];

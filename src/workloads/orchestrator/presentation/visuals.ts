@@ -1,0 +1,113 @@
+/** How the orchestrator looks: API servers beside the workers, and what each worker is mending. */
+import type {
+  Face,
+  Json,
+  NodeId,
+  Ornament,
+  PartState,
+  Phrase,
+  WorldView,
+} from '../../../engine/protocol';
+import type { Over, WorkloadFace } from '../../types';
+import { sentences } from './sentences';
+import { en } from './texts';
+import type { ApiState, OrchestratorParams, WorkerState } from '../protocol/types';
+import { careOf } from '../protocol/worker';
+
+const messages: Face['messages'] = {
+  Check: () => ({
+    ...{ word: 'orchestrator.word.Check', initial: 'CHK', shape: 'routine', colour: 'quiet' },
+  }),
+  CheckReply: () => ({
+    ...{ word: 'orchestrator.word.CheckReply', initial: 'CR', shape: 'routine', colour: 'quiet' },
+  }),
+  Order: ({ serve }) => ({
+    ...{
+      word: 'orchestrator.word.Order',
+      initial: 'ORD',
+      shape: 'announce',
+    },
+    colour: serve === true ? 'lead' : 'no',
+    ...(serve !== true && { carries: 'stop' }),
+  }),
+  Switch: ({ serve }) => ({
+    ...{
+      word: 'orchestrator.word.Switch',
+      initial: 'SW',
+      shape: 'routine',
+    },
+    colour: serve === true ? 'quiet' : 'no',
+    ...(serve !== true && { carries: 'stop' }),
+  }),
+};
+
+function one(name: string, value: Json) {
+  return { name, value, durable: false, help: `orchestrator.var.${name}` };
+}
+
+/** Whom this worker watches: API servers in its care, and the other workers if that falls to it. */
+function watchedBy({ mine }: WorkerState, world: WorldView, self: NodeId): readonly NodeId[] {
+  const { workers, elect } = (world.params as Over<OrchestratorParams>).workload;
+  const all = world.candidates;
+  const apis = world.ids.filter((id) => world.node(id).kind === 'api');
+  const isBoss = elect ? mine : all[0] === self;
+  const others = isBoss ? all.filter((id) => id !== self) : [];
+  return [...careOf(self, all, apis, workers), ...others];
+}
+
+function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
+  return candidates.indexOf(node) + 1 === (params as Over<OrchestratorParams>).workload.wrong;
+}
+
+/** A leader that orders the wrong thing, or API servers that still do what one ordered. */
+function underLeader(_app: PartState, world: WorldView, leader: NodeId): Phrase | null {
+  if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
+  const isOff = world.ids
+    .map((id) => world.node(id))
+    .some(({ kind, up, state }) => kind === 'api' && up && !(state as ApiState).serves);
+  return isOff ? { key: 'orchestrator.under.stopped', values: { leader } } : null;
+}
+
+export const face: WorkloadFace = {
+  roles: {
+    inService: { glyph: 'plain', word: 'orchestrator.role.inService' },
+    switchedOff: { glyph: 'plain', word: 'orchestrator.role.switchedOff' },
+  },
+  kinds: {
+    api: {
+      ...{ glyph: 'gateway', word: 'orchestrator.kind.api', place: 'resource' },
+      badge: () => null,
+      variables: (state) => {
+        const { checks, serves } = state as ApiState;
+        return [one('checks', checks), one('serves', serves)];
+      },
+    },
+  },
+  messages,
+  routine: ({ type, serve }) => !['Order', 'Switch'].includes(type) || serve === true,
+  waits: {
+    checkRound: { word: 'orchestrator.wait.checkRound', arc: false },
+    checkWait: { word: 'orchestrator.wait.checkWait', arc: false },
+  },
+  sentences,
+  onCandidate: (app, world, node) => {
+    const worker = app as WorkerState;
+    const worn: Ornament[] = watchedBy(worker, world, node).map((to) => ({
+      ...{ kind: 'sight', to, label: 'orchestrator.mark.watches' },
+    }));
+    if (isFaulty(world, node)) {
+      worn.push({ kind: 'count', word: 'orchestrator.count.faulty', alarm: true });
+    }
+    if (worker.mending.length > 0) {
+      const value = worker.mending.join(' ');
+      worn.push({ kind: 'count', word: 'orchestrator.count.mending', value });
+    }
+    return worn;
+  },
+  ornaments: (state) =>
+    (state as ApiState).serves
+      ? []
+      : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
+  underLeader,
+  texts: { en },
+};

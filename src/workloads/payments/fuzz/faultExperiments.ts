@@ -1,0 +1,74 @@
+/**
+ * What faults do to payments, on Raft: whoever leads when, it is the bank that counts. Work takes 100 ms of
+ * every 200, so that a fault at a random instant hits it often.
+ */
+import type { Command, Scenario } from '../../../scenario/types';
+import { figures } from '../metrics';
+import type { ObservedRun } from '../../../fuzz/observed';
+import type { Cell } from '../../../fuzz/coverage/types';
+
+/** Always true, whatever happens. */
+const SAFE = ['PAY1', 'PAY2', 'PAY3', 'PAY5', 'PAY6'];
+
+type Workload = NonNullable<Scenario['workload']>;
+
+/** Three servers, n1 leads, one customer; its orders arrive at 210 ms, 410 ms and so on. */
+function paying(
+  seed: string,
+  workload: Omit<Workload, 'kind'>,
+  commands: readonly Command[],
+): Scenario {
+  return {
+    ...{ v: 2, algorithm: 'raft', nodes: 3, seed, commands, untilMs: 2500 },
+    network: { delayMs: 10 },
+    initial: { leader: 'n1' },
+    workload: { ...workload, kind: 'payments', customers: 1, workMs: 100 },
+  };
+}
+
+function isDouble({ kernel }: ObservedRun): boolean {
+  return (figures(kernel.view)['doubleCharges'] ?? 0) > 0;
+}
+
+/** The leader stops for a second while it works: between its check and its charge. */
+const STOPPED: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 1000 };
+
+function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
+  return {
+    ...rest,
+    ...{ algorithm: 'payments', properties: SAFE, unbroken: SAFE, isSeen: isDouble },
+  };
+}
+
+/** What faults do to payments. */
+export const cells: readonly Cell[] = [
+  cell({
+    id: 'payments/no-election',
+    what: 'An invoice is charged more than once.',
+    fault: 'no leader is elected (control: only the leader processes orders)',
+    scenario: (seed, isFaulty) => paying(seed, { elect: !isFaulty }, []),
+  }),
+  cell({
+    id: 'payments/paused',
+    what: 'An invoice is charged twice, once by the paused leader and once by its successor.',
+    fault:
+      'the leader pauses while processing an order, without fencing (control: fencing at the bank)',
+    scenario: (seed, isFaulty) => paying(seed, { fence: isFaulty ? 'none' : 'bank' }, [STOPPED]),
+  }),
+  cell({
+    id: 'payments/wrong-door',
+    what: 'An invoice is charged twice even though the database rejects the stale leader.',
+    fault: 'only the database checks fencing tokens (control: charges carry idempotency keys)',
+    scenario: (seed, isFaulty) =>
+      paying(seed, { fence: 'database', idempotency: !isFaulty }, [STOPPED]),
+  }),
+  cell({
+    id: 'payments/crash-between',
+    what: 'An invoice is charged twice. The second charge has a higher token, so fencing does not stop it.',
+    fault: 'the leader crashes between Charge and Mark (control: it crashes before Charge)',
+    scenario: (seed, isFaulty) =>
+      paying(seed, { fence: 'bank' }, [
+        { atMs: isFaulty ? [331, 349] : [235, 325], do: 'crash', node: 'n1' },
+      ]),
+  }),
+];

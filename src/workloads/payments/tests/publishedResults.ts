@@ -1,0 +1,14 @@
+/** Published figures and cases of fencing. */
+import type { Oracle } from '../../../tests/published-results/list';
+
+export const oracles: readonly Oracle[] = [
+  {
+    id: 'C-F1',
+    what: 'a leader that pauses between its check and its write causes a duplicate effect',
+  },
+  {
+    id: 'C-F2',
+    what: 'which requests a resource rejects when it remembers the highest token',
+  },
+  { id: 'C-F3', what: 'which safeguards prevent a double charge' },
+];

@@ -1,0 +1,59 @@
+/** What a partition does to one value for all, on Raft and on Bully: answers given up, or their truth. */
+import type { Scenario } from '../../../scenario/types';
+import { figures } from '../metrics';
+import type { ObservedRun } from '../../../fuzz/observed';
+import type { Cell } from '../../../fuzz/coverage/types';
+
+function isStale({ kernel }: ObservedRun): boolean {
+  return (figures(kernel.view)['staleReads'] ?? 0) > 0;
+}
+
+function split(seed: string, rest: Pick<Scenario, 'algorithm' | 'workload' | 'params'>): Scenario {
+  const leader = rest.algorithm === 'bully' ? 'n3' : 'n1';
+  return {
+    ...{ v: 2, nodes: 3, seed, untilMs: 4000, network: { delayMs: [5, 10] }, initial: { leader } },
+    ...rest,
+    commands: [
+      { atMs: [1000, 1200], do: 'partition', groups: [[leader, 'u1', 'u2'], ['rest']] },
+      { atMs: 3000, do: 'heal' },
+    ],
+  };
+}
+
+/** What faults do to the register. */
+export const cells: readonly Cell[] = [
+  {
+    id: 'register/leader-reads',
+    algorithm: 'register',
+    what: 'A user reads a stale value from a leader that has been replaced.',
+    fault: 'the isolated leader answers reads on its own (control: it contacts a majority first)',
+    properties: ['REG1'],
+    unbroken: [],
+    scenario: (seed, isFaulty) =>
+      split(seed, {
+        algorithm: 'raft',
+        workload: {
+          ...{ kind: 'register', clients: 6, readRatio: 0.8 },
+          reads: isFaulty ? 'leader' : 'readIndex',
+        },
+      }),
+    isSeen: isStale,
+  },
+  {
+    id: 'register/no-majority',
+    algorithm: 'register',
+    what: 'Users on the two sides of a partition read different values.',
+    fault: 'a Bully cluster is partitioned (control: no partition)',
+    properties: ['REG1'],
+    unbroken: [],
+    scenario: (seed, isFaulty) => {
+      const scenario = split(seed, {
+        algorithm: 'bully',
+        params: { pingEveryMs: 200 },
+        workload: { kind: 'register', clients: 6, reads: 'leader' },
+      });
+      return isFaulty ? scenario : { ...scenario, commands: [] };
+    },
+    isSeen: isStale,
+  },
+];

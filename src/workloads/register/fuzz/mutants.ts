@@ -1,0 +1,31 @@
+/** The register with one mistake each: majorities, promises and answers as one can get them wrong. */
+import type { AnyMessage, MessageContext } from '../../../engine/protocol';
+import type { Read, ServerState } from '../protocol/types';
+import type { WorkloadMutant } from '../../../fuzz/mutation/types';
+import { inServers, onMessage } from '../../../fuzz/mutation/wrap';
+
+function mutant(
+  id: string,
+  breaks: string,
+  noticedBy: readonly string[],
+  broken: WorkloadMutant['broken'],
+): WorkloadMutant {
+  return { id, of: 'register', breaks, noticedBy, broken };
+}
+
+const as = (state: object): ServerState => state as ServerState;
+
+export const mutants: readonly WorkloadMutant[] = [
+  mutant(
+    'answers-at-once',
+    'A leader answers a read from its own copy instead of contacting a majority.',
+    ['REG1'],
+    inServers(
+      onMessage('Read', (handle) => (state, m, ctx: MessageContext) => {
+        const s = as(state);
+        if (!s.mine || !s.ready) handle(state, m, ctx);
+        else ctx.reply({ type: 'ReadReply', op: (m as Read).op, value: s.shown } as AnyMessage);
+      }),
+    ),
+  ),
+];

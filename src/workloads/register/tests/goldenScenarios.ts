@@ -1,0 +1,32 @@
+/** The register in its own troubles: every way to read, and two sides that write. */
+import type { Trouble } from '../../../tests/golden/troubles';
+
+export const golden: readonly Trouble[] = [
+  ...(['readIndex', 'lease'] as const).map((reads, place): Trouble => ({
+    name: `${reads}, a leader cut off and one paused`,
+    algorithm: 'raft',
+    nodes: 3,
+    seed: `42${place + 1}`,
+    disk: { writeMs: [0, 4] },
+    workload: { kind: 'register', reads },
+    commands: [
+      { atMs: 1000, do: 'partition', groups: [['leader', 'u1'], ['rest']] },
+      { atMs: 2200, do: 'heal' },
+      { atMs: 2600, do: 'pause', node: 'leader', forMs: 700 },
+    ],
+    untilMs: 4000,
+  })),
+  {
+    name: 'two sides write, and meet',
+    algorithm: 'bully',
+    nodes: 4,
+    seed: '423',
+    network: { delayMs: [2, 15], loss: 0.03 },
+    workload: { kind: 'register', reads: 'local', clients: 4, readRatio: 0.6 },
+    commands: [
+      { atMs: 1000, do: 'partition', groups: [['n1', 'n2', 'u1', 'u2'], ['rest']] },
+      { atMs: 2500, do: 'heal' },
+    ],
+    untilMs: 4000,
+  },
+];
