@@ -37,7 +37,8 @@ const rooms = (...names) => names.map(room);
 const TABLE = {
   lib: { ours: [], packages: ['seedrandom', 'fflate'] },
   engine: { ours: [SHARED_TYPES, ...rooms('lib')], packages: [] },
-  workloads: { ours: [SHARED_TYPES, ...rooms('lib')], packages: [] },
+  sdk: { ours: [SHARED_TYPES, ...rooms('lib')], packages: [] },
+  workloads: { ours: [SHARED_TYPES, ...rooms('sdk', 'lib')], packages: [] },
   properties: {
     ours: [SHARED_TYPES, INSIDE, ALGORITHM_TYPES, WORKLOAD_TYPES, ...rooms('lib')],
     packages: [],
@@ -105,7 +106,7 @@ const TABLE = {
 
 /** Tests of these rooms set up whole runs, so they may reach every room without a page. */
 const RUNNERS =
-  'algorithms|workloads|properties|scenario|session|lab|fuzz|narration|scene|lessons|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|session|lab|fuzz|narration|scene|lessons|cli|tests';
 const RUNNABLE = [room('lib'), room('engine'), room(`(${RUNNERS})`)];
 
 const tableRules = Object.entries(TABLE).map(([name, { ours }]) => ({
@@ -145,7 +146,7 @@ const algorithmRules = [
         '^src/algorithms/shared/',
         '^src/algorithms/[^/]+/(index|embedded)\\.ts$',
         ALGORITHM_TYPES,
-        room('lib'),
+        ...rooms('sdk', 'lib'),
       ],
     },
   },
@@ -182,7 +183,10 @@ const algorithmRules = [
     comment: 'algorithms/shared knows no algorithm.',
     severity: 'error',
     from: { path: '^src/algorithms/shared/', pathNot: TESTS },
-    to: { path: '^src/', pathNot: [SHARED_TYPES, INSIDE, '^src/algorithms/shared/', room('lib')] },
+    to: {
+      path: '^src/',
+      pathNot: [SHARED_TYPES, INSIDE, '^src/algorithms/shared/', ...rooms('sdk', 'lib')],
+    },
   },
   {
     name: 'table-registry',

@@ -8,7 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'oxlint';
 
 /** Rooms that decide a run: equal bits in every engine. */
-const DECIDING = 'lib,engine,algorithms,workloads,properties,scenario,session,lab,fuzz'.split(',');
+const DECIDING = 'lib,engine,sdk,algorithms,workloads,properties,scenario,session,lab,fuzz'.split(
+  ',',
+);
 /** Rooms that only draw or tell it: pure all the same, but free to use sines. */
 const PURE = [...DECIDING, 'narration', 'scene', 'lessons'];
 const TESTS = ['**/*.test.{ts,tsx}', '**/testing/**', '**/tests/**'];
@@ -246,7 +248,7 @@ export default defineConfig({
     },
     {
       // Faces and presets are data about an algorithm, read after the run is decided.
-      files: filesOf(['engine', 'algorithms']),
+      files: filesOf(['engine', 'sdk', 'algorithms']),
       excludeFiles: [
         ...TESTS,
         'src/algorithms/*/{presentation,properties,fuzz}/**',

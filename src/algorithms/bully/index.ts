@@ -5,7 +5,7 @@
  * what not is in README.md.
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
-import { authority } from '../shared/authority';
+import { authority } from '../../sdk/authority';
 import { face } from './presentation/visuals';
 import { originalFace } from './presentation/garcia-molina/visuals';
 import { original } from './protocol/garcia-molina/layer';

@@ -4,7 +4,7 @@
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';
-import { guardsOf } from '../shared/ruleTable';
+import { guardsOf } from '../../sdk/ruleTable';
 import { RAFT, authority, storeLeader } from './protocol/authority';
 import { face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';

@@ -10,7 +10,7 @@ import { face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { otherNodes, params, resolveParams } from './protocol/params';
 import { clientPart, storePart } from './protocol/layers';
-import { guardsOf } from '../shared/ruleTable';
+import { guardsOf } from '../../sdk/ruleTable';
 import { rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {

@@ -24,7 +24,7 @@ import { raft } from './protocol/layer';
 import { readsRules } from './presentation/readsRules';
 import { onRequest } from './protocol/replication';
 import { ofServers } from '../shared/headOfServers';
-import { guardsOf } from '../shared/ruleTable';
+import { guardsOf } from '../../sdk/ruleTable';
 import { rules, table } from './presentation/rules';
 import { snapshotMessages, snapshotRules } from './presentation/snapshotRules';
 import { transferMessages, transferRules } from './presentation/transferRules';

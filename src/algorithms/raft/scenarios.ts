@@ -2,8 +2,8 @@
  * Examples of Raft at work: those of Figure 2 here, those of its features in `presets/`. What each `watch` text
  * promises is what `presets.test.ts` checks; a change of defaults or of behaviour that breaks a promise fails there.
  */
-import { presetTextsOf, presetsOf } from '../shared/presetTable';
-import type { Examples } from '../shared/presetTable';
+import { presetTextsOf, presetsOf } from '../../sdk/presetTable';
+import type { Examples } from '../../sdk/presetTable';
 import { contactExamples } from './scenarios/contact';
 import { disksExamples } from './scenarios/disks';
 import { membersExamples } from './scenarios/members';

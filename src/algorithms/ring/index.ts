@@ -4,7 +4,7 @@
  * what they promise and what not is in README.md.
  */
 import type { Algorithm, Variant, Guards, Part } from '../../engine/protocol';
-import { authority } from '../shared/authority';
+import { authority } from '../../sdk/authority';
 import {
   changRobertsFace,
   hirschbergSinclairFace,

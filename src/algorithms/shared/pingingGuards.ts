@@ -1,7 +1,7 @@
 /** The conditions of the rules of `pinging.ts`, with what they found. */
 import type { Guard, Guards, NodeId } from '../../engine/protocol';
-import { guard, onMessage, onTimer, shown } from './guards';
-import type { Ask } from './guards';
+import { guard, onMessage, onTimer, shown } from '../../sdk/guards';
+import type { Ask } from '../../sdk/guards';
 import type { Pinging } from './pinging';
 
 function followsAnother(s: Pinging, self: NodeId | null, follows: boolean): Guard {

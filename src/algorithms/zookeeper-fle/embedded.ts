@@ -19,7 +19,7 @@ import type {
   WorldView,
 } from '../../engine/protocol';
 import { slice } from '../../lib/list';
-import { guardsOf } from '../shared/ruleTable';
+import { guardsOf } from '../../sdk/ruleTable';
 import { face } from './presentation/visuals';
 import { fle } from './protocol/layer';
 import { rules, table } from './presentation/rules';

@@ -9,7 +9,7 @@ import { face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { params, resolveParams } from './protocol/params';
 import { fle } from './protocol/layer';
-import { guardsOf } from '../shared/ruleTable';
+import { guardsOf } from '../../sdk/ruleTable';
 import { rules, table } from './presentation/rules';
 import { written } from './protocol/zxid';
 

@@ -10,7 +10,7 @@ import { EMBEDDING, face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { otherNodes, params, resolveParams } from './protocol/params';
 import { clientPart, serverPart } from './protocol/layers';
-import { guardsOf } from '../shared/ruleTable';
+import { guardsOf } from '../../sdk/ruleTable';
 import { NEVER, rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {

@@ -4,7 +4,7 @@
  * The conformance suite compares them with what was applied, both ways.
  */
 import type { Guard, Guards, RuleText, Step } from '../../../engine/protocol';
-import type { Ask } from '../../shared/guards';
+import type { Ask } from '../../../sdk/guards';
 import {
   applies,
   compares,
@@ -14,7 +14,7 @@ import {
   onMessage,
   onTimer,
   shown,
-} from '../../shared/guards';
+} from '../../../sdk/guards';
 import { pingingGuards } from '../../shared/pingingGuards';
 import { isDeferral } from '../protocol/deadline';
 import { guards as original } from './garcia-molina/guards';

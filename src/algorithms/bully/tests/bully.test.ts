@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import { variantFor } from '../../../engine/variants';
 import type { Algorithm, Step } from '../../../engine/protocol';
-import { authority } from '../../shared/authority';
+import { authority } from '../../../sdk/authority';
 import { algorithm } from '../index';
 import { bully } from '../protocol/layer';
 import { playPreset, playScenario } from './runs';

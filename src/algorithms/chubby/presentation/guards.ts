@@ -12,8 +12,8 @@ import {
   guard,
   onEvent,
   shown,
-} from '../../shared/guards';
-import type { Ask } from '../../shared/guards';
+} from '../../../sdk/guards';
+import type { Ask } from '../../../sdk/guards';
 import { isValid, mayAcquire } from '../protocol/changing';
 import { clientGuards } from './guardsClient';
 import { isReplica, isSeated, nowOf, on, paramsOf, ring, timely } from './guardsView';

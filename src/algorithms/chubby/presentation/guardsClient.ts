@@ -11,8 +11,8 @@ import {
   onMessage,
   onTimer,
   shown,
-} from '../../shared/guards';
-import type { Ask } from '../../shared/guards';
+} from '../../../sdk/guards';
+import type { Ask } from '../../../sdk/guards';
 import { isGranted, isSafe, listens, shouldBackOff, trustedUntil } from '../protocol/client';
 import { trusted } from '../protocol/params';
 import type {

@@ -3,8 +3,8 @@
  * with which every step of a replica begins.
  */
 import type { Guard, NodeId, Step, Micros } from '../../../engine/protocol';
-import { onMessage, onTimer } from '../../shared/guards';
-import type { Ask } from '../../shared/guards';
+import { onMessage, onTimer } from '../../../sdk/guards';
+import type { Ask } from '../../../sdk/guards';
 import { isLeaseOver } from '../protocol/voting';
 import type { ChubbyParams, ReplicaState } from '../protocol/types';
 

@@ -4,8 +4,8 @@
  */
 import type { Json, RuleText, Values } from '../../../engine/protocol';
 import { embeddedRules } from '../../raft/embedded';
-import { pseudocodeOf } from '../../shared/ruleTable';
-import type { Rules, Told } from '../../shared/ruleTable';
+import { pseudocodeOf } from '../../../sdk/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import type { ClientState, ConsulParams, ServerState } from '../protocol/types';
 
 const SERVER = 'hashicorp/consul agent/consul/leader.go';

@@ -14,7 +14,7 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { embeddedFace } from '../../raft/embedded';
-import { sentencesOf, textsOf } from '../../shared/ruleTable';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
 import type { RaftState } from '../../raft/protocol/types';
 import { deviations } from './deviations';
 import { RAFT, latest } from '../protocol/authority';

@@ -2,7 +2,7 @@
  * The rules of a client by id, with the names of the Go library: pseudocode, conditions and sentences. The
  * handlers decide them; nothing in here does.
  */
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import type { ClientState, EtcdParams } from '../protocol/types';
 
 const ELECTION = 'client/v3/concurrency/election.go';

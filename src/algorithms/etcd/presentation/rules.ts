@@ -3,7 +3,7 @@
  * their part path.
  */
 import { embeddedRules } from '../../raft/embedded';
-import { pseudocodeOf } from '../../shared/ruleTable';
+import { pseudocodeOf } from '../../../sdk/ruleTable';
 import { clientRules } from './clientRules';
 import { storeRules } from './storeRules';
 

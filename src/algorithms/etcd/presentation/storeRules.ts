@@ -2,7 +2,7 @@
  * The rules of a replica by id, with the names of etcd's lessor and server: pseudocode, conditions and
  * sentences. The handlers decide them; nothing in here does.
  */
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import { head } from '../protocol/database';
 import type { EtcdParams, StoreState } from '../protocol/types';
 

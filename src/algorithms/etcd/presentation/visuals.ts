@@ -20,7 +20,7 @@ import type { RaftState } from '../../raft/protocol/types';
 import { deviations } from './deviations';
 import { RAFT, latest } from '../protocol/authority';
 import { queue } from '../protocol/database';
-import { sentencesOf, textsOf } from '../../shared/ruleTable';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
 import { table } from './rules';
 import { en } from './texts';
 import type { ClientState, EtcdParams, StoreState } from '../protocol/types';

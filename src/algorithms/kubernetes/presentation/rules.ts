@@ -3,8 +3,8 @@
  * nothing in here does.
  */
 import type { Json, Values } from '../../../engine/protocol';
-import { pseudocodeOf } from '../../shared/ruleTable';
-import type { Rules, Told } from '../../shared/ruleTable';
+import { pseudocodeOf } from '../../../sdk/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import { nodeOf } from '../protocol/electing';
 import type { CandidateState, KubernetesParams, ServerState } from '../protocol/types';
 

@@ -15,7 +15,7 @@ import type {
   Until,
   WorldView,
 } from '../../../engine/protocol';
-import { sentencesOf, textsOf } from '../../shared/ruleTable';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
 import { deviations } from './deviations';
 import { isMine, nodeOf } from '../protocol/electing';
 import { SERVER, longestRetry } from '../protocol/params';

@@ -1,6 +1,6 @@
 /** Single-decree Paxos as a variant: one decision for ever, on which node leads. */
 import type { Variant } from '../../../engine/protocol';
-import { authority } from '../../shared/authority';
+import { authority } from '../../../sdk/authority';
 import { resolveSingle, singleParams } from '../protocol/params';
 import { singleFace } from '../presentation/single/visuals';
 import { SINGLE_ELECTION_MESSAGES } from '../protocol/messages';

@@ -1,6 +1,6 @@
 /** Changes of membership (Raft §6; thesis, chapter 4): rules by id, with what is said of them, and their words. */
 import type { Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../shared/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onChange = { group: 'On a membership change request' };

@@ -1,5 +1,5 @@
 /** CheckQuorum and the leader lease: rules by id, with what is said of them, and their other words. */
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onQuorum = { group: 'CheckQuorum', source: 'etcd-io/raft, CheckQuorum' };

@@ -1,6 +1,6 @@
 /** Starting, terms and votes (Raft §5.1, §5.2, §5.4.1): rules by id, with what is said of them, and the messages. */
 import type { Face, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../shared/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import { getOwn } from '../../../lib/getOwn';
 import { lastIndex } from '../protocol/log';
 import type { RaftParams, RaftState, RequestVoteReply } from '../protocol/types';

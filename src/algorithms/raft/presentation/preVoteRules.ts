@@ -1,6 +1,6 @@
 /** PreVote (Raft thesis §9.6): rules by id, with what is said of them, its messages and its other words. */
 import type { Face } from '../../../engine/protocol';
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import { tellCount } from './electionRules';
 import type { PreVoteReply, RaftParams, RaftState } from '../protocol/types';
 

@@ -1,6 +1,6 @@
 /** Reads (Raft §8; thesis §6.4): rules by id, with what is said of them, and their other words. */
 import type { Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../shared/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };

@@ -1,6 +1,6 @@
 /** Log replication (Raft §5.3, §5.4.2, §8): rules by id, with what is said of them, and the messages. */
 import type { AnyMessage, Face, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../shared/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import { getOwn } from '../../../lib/getOwn';
 import { mayPredateRemoval } from '../protocol/progress';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from '../protocol/types';

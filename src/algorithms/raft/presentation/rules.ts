@@ -2,7 +2,7 @@
  * Raft as numbered pseudocode, in the order in which it is told: Figure 2 of the paper, then what is off by
  * default or done on request. Each feature has its rules beside its handlers.
  */
-import { pseudocodeOf } from '../../shared/ruleTable';
+import { pseudocodeOf } from '../../../sdk/ruleTable';
 import { changingRules } from './changingRules';
 import { contactRules } from './contactRules';
 import { electionRules } from './electionRules';

@@ -1,6 +1,6 @@
 /** Snapshots (Raft thesis §5.1): rules by id, with what is said of them, the message and other words. */
 import type { Face } from '../../../engine/protocol';
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const THESIS = 'Raft thesis §5.1';

@@ -1,5 +1,5 @@
 /** The words of Raft in English that belong to no single feature; the others stand with the rules of theirs. */
-import { textsOf } from '../../shared/ruleTable';
+import { textsOf } from '../../../sdk/ruleTable';
 import { changingTexts } from './changingRules';
 import { contactTexts } from './contactRules';
 import { electionTexts } from './electionRules';

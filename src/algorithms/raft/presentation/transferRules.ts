@@ -1,6 +1,6 @@
 /** Leadership transfer (Raft thesis §3.10): rules by id, with what is said of them, its message and other words. */
 import type { Face } from '../../../engine/protocol';
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onTransfer = { group: 'Leadership transfer', source: 'Raft thesis §3.10' };

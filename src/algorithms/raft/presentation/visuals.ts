@@ -16,8 +16,8 @@ import type {
 import { getOwn } from '../../../lib/getOwn';
 import { at } from '../../../lib/list';
 import { majority } from '../../shared/quorum';
-import { sentencesOf } from '../../shared/ruleTable';
-import type { Told } from '../../shared/ruleTable';
+import { sentencesOf } from '../../../sdk/ruleTable';
+import type { Told } from '../../../sdk/ruleTable';
 import { wipesLog } from '../../shared/deviations';
 import { membersNow } from '../protocol/authority';
 import { lastIndex } from '../protocol/log';

@@ -1,5 +1,5 @@
 /** Examples of CheckQuorum: links that work one way. */
-import type { Examples } from '../../shared/presetTable';
+import type { Examples } from '../../../sdk/presetTable';
 import { five, put } from './parts';
 import type { Commands } from './parts';
 

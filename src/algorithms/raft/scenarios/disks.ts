@@ -1,5 +1,5 @@
 /** An example of a disk that keeps the log and loses the rest. */
-import type { Examples } from '../../shared/presetTable';
+import type { Examples } from '../../../sdk/presetTable';
 
 /** Three entries, the last of a late term. */
 const LOG = [1, 3, 5];

@@ -1,6 +1,6 @@
 /** Examples of changes of membership, and of the accidents that have happened with them. */
 import type { Json } from '../../../engine/protocol';
-import type { Examples } from '../../shared/presetTable';
+import type { Examples } from '../../../sdk/presetTable';
 import { put } from './parts';
 import type { Commands } from './parts';
 

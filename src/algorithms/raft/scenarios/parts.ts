@@ -1,6 +1,6 @@
 /** What the examples of Raft's features are made of. */
 import type { Json } from '../../../engine/protocol';
-import type { Example } from '../../shared/presetTable';
+import type { Example } from '../../../sdk/presetTable';
 
 type Params = { readonly [name: string]: Json };
 export type Commands = readonly { readonly [field: string]: Json }[];

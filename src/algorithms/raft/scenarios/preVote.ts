@@ -1,5 +1,5 @@
 /** Examples of PreVote: a server returns with and without it. */
-import type { Examples } from '../../shared/presetTable';
+import type { Examples } from '../../../sdk/presetTable';
 import { five, put } from './parts';
 import type { Commands } from './parts';
 

@@ -1,5 +1,5 @@
 /** Examples of reads: what an old leader answers. */
-import type { Examples } from '../../shared/presetTable';
+import type { Examples } from '../../../sdk/presetTable';
 import { five, get, put } from './parts';
 import type { Commands } from './parts';
 

@@ -1,5 +1,5 @@
 /** Examples of timers that count ticks. */
-import type { Examples } from '../../shared/presetTable';
+import type { Examples } from '../../../sdk/presetTable';
 
 export const ticksExamples: Examples = {
   ticks: {

@@ -1,5 +1,5 @@
 /** Examples of leadership transfer. */
-import type { Examples } from '../../shared/presetTable';
+import type { Examples } from '../../../sdk/presetTable';
 import { five, put } from './parts';
 
 export const transferExamples: Examples = {

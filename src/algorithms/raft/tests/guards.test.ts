@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import { Driver } from '../../../engine/testing/driver';
-import { guardsOf } from '../../shared/ruleTable';
+import { guardsOf } from '../../../sdk/ruleTable';
 import { algorithm } from '../index';
 import { table } from '../presentation/rules';
 

@@ -4,7 +4,7 @@
  * decided here. The conformance suite compares them with what was applied, both ways.
  */
 import type { Guard, Guards, NodeId, Step } from '../../../engine/protocol';
-import type { Ask } from '../../shared/guards';
+import type { Ask } from '../../../sdk/guards';
 import {
   applies,
   compares,
@@ -15,7 +15,7 @@ import {
   onMessage,
   onTimer,
   shown,
-} from '../../shared/guards';
+} from '../../../sdk/guards';
 import { pingingGuards } from '../../shared/pingingGuards';
 import { takesPart } from '../protocol/leading';
 import { neighbour } from '../protocol/order';

@@ -2,7 +2,7 @@
  * From a decision to a leader that serves: rules by id, with what is said of them. The page "Internals" of
  * ZooKeeper, Leader Activation.
  */
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';
 import { shownZxid } from '../protocol/zxid';
 

@@ -3,7 +3,7 @@
  * start to a decision; what follows one is in `activationRules.ts`.
  */
 import type { Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../shared/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';
 
 const FLE = 'FastLeaderElection.java, lookForLeader';

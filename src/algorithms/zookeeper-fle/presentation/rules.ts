@@ -4,8 +4,8 @@
  */
 import type { Values } from '../../../engine/protocol';
 import { majority } from '../../shared/quorum';
-import { pseudocodeOf } from '../../shared/ruleTable';
-import type { Told } from '../../shared/ruleTable';
+import { pseudocodeOf } from '../../../sdk/ruleTable';
+import type { Told } from '../../../sdk/ruleTable';
 import { activationRules } from './activationRules';
 import { electionRules } from './electionRules';
 import { servingRules } from './servingRules';

@@ -1,5 +1,5 @@
 /** The broadcast and lost contact: rules by id, with what is said of them. */
-import type { Rules } from '../../shared/ruleTable';
+import type { Rules } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';
 
 const MESSAGING = 'ZooKeeper Internals, Active Messaging';

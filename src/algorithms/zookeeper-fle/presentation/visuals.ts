@@ -16,7 +16,7 @@ import type {
 import { getOwn } from '../../../lib/getOwn';
 import { at } from '../../../lib/list';
 import { majority } from '../../shared/quorum';
-import { sentencesOf, textsOf } from '../../shared/ruleTable';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
 import { blocksOnDisk } from '../../shared/deviations';
 import { common, table } from './rules';
 import { en } from './texts';

@@ -1,7 +1,7 @@
 /** The values beside the rules in a few well-known steps; agreement at large is in conformance. */
 import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
-import { guardsOf } from '../../shared/ruleTable';
+import { guardsOf } from '../../../sdk/ruleTable';
 import { table } from '../presentation/rules';
 import { play, playPreset } from './runs';
 import { written } from '../protocol/zxid';

@@ -1,6 +1,6 @@
 /** A candidate, its session and the recipe: rules by id, with what is said of them. */
 import type { NodeId, Step, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../shared/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import { isServer } from '../protocol/authority';
 import type { ClientState, GetChildrenReply, ZooKeeperParams } from '../protocol/types';
 

@@ -3,7 +3,7 @@
  * of the servers' own election come from the embedded part.
  */
 import type { RuleText } from '../../../engine/protocol';
-import { pseudocodeOf } from '../../shared/ruleTable';
+import { pseudocodeOf } from '../../../sdk/ruleTable';
 import { embeddedRules } from '../../zookeeper-fle/embedded';
 import { clientRules } from './clientRules';
 import { serverRules } from './serverRules';

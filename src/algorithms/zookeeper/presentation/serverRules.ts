@@ -1,6 +1,6 @@
 /** A server, its clients and its ensemble: rules by id, with what is said of them. */
 import type { NodeId, Step, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../shared/ruleTable';
+import type { Rules, Told } from '../../../sdk/ruleTable';
 import { sentTo } from './clientRules';
 import { treeOf } from '../protocol/tree';
 import type { ServerState, ZooKeeperParams } from '../protocol/types';

@@ -20,7 +20,7 @@ import { embeddedFace, embeddingIn } from '../../zookeeper-fle/embedded';
 import { blocksOnDisk } from '../../shared/deviations';
 import { isServer, newestTree } from '../protocol/authority';
 import { NEVER, table } from './rules';
-import { sentencesOf, textsOf } from '../../shared/ruleTable';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
 import { en } from './texts';
 import { treeOf } from '../protocol/tree';
 import type { ClientState, ServerState, ZooKeeperParams } from '../protocol/types';

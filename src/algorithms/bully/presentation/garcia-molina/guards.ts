@@ -4,7 +4,7 @@
  * questions below follow that way. No handler is called and nothing is decided here.
  */
 import type { Guard, Guards, Step } from '../../../../engine/protocol';
-import type { Ask } from '../../../shared/guards';
+import type { Ask } from '../../../../sdk/guards';
 import {
   applies,
   either,
@@ -14,7 +14,7 @@ import {
   onMessage,
   onTimer,
   shown,
-} from '../../../shared/guards';
+} from '../../../../sdk/guards';
 import { higher } from '../rules';
 import type { Call, NormalAnswer, OriginalState, Stage } from '../../protocol/types';
 

@@ -12,8 +12,8 @@ import {
   onMessage,
   onTimer,
   shown,
-} from '../../../shared/guards';
-import type { Ask } from '../../../shared/guards';
+} from '../../../../sdk/guards';
+import type { Ask } from '../../../../sdk/guards';
 import { majority } from '../../../shared/quorum';
 import { proposersOf } from '../../protocol/ballots';
 import { named } from '../../protocol/lease/ballot';

@@ -13,8 +13,8 @@ import {
   onEvent,
   onMessage,
   onTimer,
-} from '../../../shared/guards';
-import type { Ask } from '../../../shared/guards';
+} from '../../../../sdk/guards';
+import type { Ask } from '../../../../sdk/guards';
 import type {
   Ballot,
   Heartbeat,

@@ -3,7 +3,7 @@
  * read from the step; the words are in `texts.ts`.
  */
 import type { NodeId, Phrase, Step } from '../../../../engine/protocol';
-import { waitsForDisk } from '../../../shared/guards';
+import { waitsForDisk } from '../../../../sdk/guards';
 import { majority } from '../../../shared/quorum';
 import type { MultiState, NumberedSlot } from '../../protocol/types';
 import { multiRules } from './rules';

@@ -14,8 +14,8 @@ import {
   onMessage,
   onTimer,
   shown,
-} from '../../../shared/guards';
-import type { Ask } from '../../../shared/guards';
+} from '../../../../sdk/guards';
+import type { Ask } from '../../../../sdk/guards';
 import { proposersOf } from '../../protocol/ballots';
 import type {
   Accept,

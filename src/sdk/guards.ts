@@ -2,7 +2,7 @@
  * How guards are written: which steps come to a rule, and conditions that carry their values. Nothing in
  * here knows an algorithm; it compares and formats, and decides no run.
  */
-import type { AnyMessage, Guard, Json, NodeId, PartState, Step } from '../../engine/protocol';
+import type { AnyMessage, Guard, Json, NodeId, PartState, Step } from '../engine/protocol';
 
 /** One rule's question: its conditions in a step; null: the step never came to it. */
 export type Ask = (step: Step) => readonly Guard[] | null;

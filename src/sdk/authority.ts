@@ -3,7 +3,7 @@
  * no node can refuse the orders of a leader that others have replaced, so everyone who thinks it leads
  * could act. Shown is the seated leader whose orders reach most of those who follow it.
  */
-import type { NodeId, WorldView } from '../../engine/protocol';
+import type { NodeId, WorldView } from '../engine/protocol';
 
 /** The seated leader with most followers in reach, the higher rank on a tie; null if none is seated. */
 export function authority(

@@ -15,7 +15,7 @@ import type {
   RuleText,
   Step,
   Values,
-} from '../../engine/protocol';
+} from '../engine/protocol';
 import { shown } from './guards';
 
 /** A step in which a rule was applied, for what only the step knows. */

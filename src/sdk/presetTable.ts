@@ -1,6 +1,6 @@
 /** The examples of an algorithm as one table by id: title, what to watch, and the scenario stand together. */
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the examples is that of the library; it decides no run */
-import type { Json, Preset } from '../../engine/protocol';
+import type { Json, Preset } from '../engine/protocol';
 
 export interface Example {
   readonly title: string;
