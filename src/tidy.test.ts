@@ -57,7 +57,7 @@ describe('files', () => {
     const rooms =
       'lib|engine|algorithms|workloads|properties|scenario|session|sdk|lab|fuzz|tests|narration|scene|render|export|lessons|i18n|styles|ui/(lib|components|state|features/[^/]+|app)|cli';
     const known = new RegExp(
-      `^src/((${rooms})/|main\\.tsx$|[\\w-]+\\.(css|html|d\\.ts|test\\.ts)$)`,
+      `^src/((${rooms})/|main\\.tsx$|ui/README\\.md$|[\\w-]+\\.(css|html|d\\.ts|test\\.ts)$)`,
     );
     expect(FILES.filter((file) => file.startsWith('src/') && !known.test(file))).toEqual([]);
   });

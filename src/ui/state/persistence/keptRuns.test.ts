@@ -5,7 +5,7 @@ import { texts } from '../../../narration/texts';
 import type { LinkContent } from '../../../scenario/types';
 import { noticeStore } from '../stores/noticeStore';
 import { openedTexts } from '../../../i18n/en/opened';
-import { page } from '../../../i18n/en/page';
+import { noticeTexts } from '../../../i18n/en/notices';
 import { addPageTexts, startWords } from '../../../i18n/words';
 import { keepRun, loadKept } from './keptRuns';
 import type * as Codec from './linkCodec';
@@ -23,7 +23,7 @@ const localStorage = {
 
 let codec: typeof Codec;
 beforeAll(async () => {
-  startWords(page, texts);
+  startWords(noticeTexts, texts);
   codec = await import('./linkCodec');
   // Another test may have begun the words anew after this module was loaded.
   addPageTexts(openedTexts);
