@@ -12,7 +12,6 @@ import { embedPage } from './scripts/lib/embed.mjs';
 import { offlineWorker } from './scripts/lib/offline.mjs';
 import { oneFile } from './scripts/lib/oneFile.mjs';
 import { headersIn } from './scripts/lib/serve.mjs';
-import { treeshake } from './scripts/lib/treeshake.mjs';
 
 /** Puts the policy into the built page, before anything it governs, and writes `_headers` for hosts. */
 function contentSecurityPolicy(): Plugin {
@@ -78,10 +77,6 @@ function preloadFonts(): Plugin {
   };
 }
 
-/** What the first run shares with others. */
-const COMMON =
-  /src\/(lib\/(list|orNull)|algorithms\/shared\/(guards|presetTable|quorum|ruleTable)|properties\/(engine|history))\b/;
-
 const createSiteConfig = (): ViteUserConfig => ({
   base: './',
   // One page and nothing else: an unknown address is a 404, not the page again.
@@ -102,19 +97,8 @@ const createSiteConfig = (): ViteUserConfig => ({
     reportCompressedSize: false,
     // Weighed by `npm run size`, compressed, as a browser fetches it.
     chunkSizeWarningLimit: 800,
+    // Keeps what the entry point imports statically in one chunk, however many lazy chunks share its modules.
     rolldownOptions: {
-      treeshake,
-      // Fewer files compress better; left to itself it cuts them by who else uses a part: what the first frame needs, and
-      // what most algorithms do.
-      output: {
-        codeSplitting: {
-          groups: [
-            { name: 'first', tags: ['$initial'] },
-            { name: 'common', test: COMMON },
-            { name: 'icons', test: /lucide-react/ },
-          ],
-        },
-      },
     },
   },
   worker: { format: 'es' },
@@ -139,7 +123,7 @@ const createSiteConfig = (): ViteUserConfig => ({
 const createSingleFileConfig = (): ViteUserConfig => ({
   base: './',
   define: { 'import.meta.env.CONCLAVE_ONE_FILE': 'true' },
-  plugins: [react(), oneFile('conclave.html', { treeshake, output: { codeSplitting: false } })],
+  plugins: [react(), oneFile('conclave.html', { output: { codeSplitting: false } })],
   build: {
     target: BROWSER_TARGETS,
     outDir: 'dist-file',

@@ -4,7 +4,6 @@
  */
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { inlineMore } from '../src/cli/compiler';
 import { isWorker, serve } from '../src/cli/worker';
 import { report } from './report';
 import type { Bench, BenchResult } from './types';
@@ -55,8 +54,4 @@ function isWanted(name: string, wanted: readonly string[]): boolean {
 
 // The pool of worker threads starts its threads from this very bundle.
 if (isWorker()) serve();
-else {
-  // As the command does.
-  inlineMore();
-  await main(process.argv.slice(2), process.env['BENCH_COMMIT'] ?? 'none');
-}
+else await main(process.argv.slice(2), process.env['BENCH_COMMIT'] ?? 'none');

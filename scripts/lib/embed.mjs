@@ -9,7 +9,6 @@ import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { codeInPage, hashOf } from './oneFile.mjs';
 import { ROOT } from './project.mjs';
-import { treeshake } from './treeshake.mjs';
 
 const NAME = 'embed.html';
 const TEMPLATE = 'src/embed.html';
@@ -69,7 +68,6 @@ async function makePage() {
       assetsInlineLimit: () => true,
       chunkSizeWarningLimit: 10_000,
       rolldownOptions: {
-        treeshake,
         input: SOURCE,
         output: { format: 'iife', codeSplitting: false },
       },

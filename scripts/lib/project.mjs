@@ -21,7 +21,6 @@ const SOURCES = [
   'scripts/lib/embed.mjs',
   'scripts/lib/offline.mjs',
   'scripts/lib/oneFile.mjs',
-  'scripts/lib/treeshake.mjs',
   'package.json',
 ];
 

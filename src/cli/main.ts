@@ -3,7 +3,6 @@
  * command's worker threads start from this same file.
  */
 import { fileURLToPath } from 'node:url';
-import { inlineMore } from './compiler';
 import { isWorker, serve } from './worker';
 
 if (isWorker()) {
@@ -15,7 +14,6 @@ if (isWorker()) {
     throw error;
   });
 
-  inlineMore();
   // Only here: a thread has no use for what all the verbs set up, and would start the later for it.
   const [{ command }, { processIo }] = await Promise.all([import('./command'), import('./io')]);
   // This file is built into a folder of the project.

@@ -4,7 +4,6 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { withThreads } from './compiler';
 import type { Answered, Asked } from './worker';
 import { WORKER_DATA, perform } from './worker';
 
@@ -166,9 +165,7 @@ export async function runJobs<T>(
       throw error;
     });
   // All threads have ended before anybody hears how it went.
-  const ends = await withThreads(threads, () =>
-    Promise.allSettled(Array.from({ length: threads }, place)),
-  );
+  const ends = await Promise.allSettled(Array.from({ length: threads }, place));
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
   return board.all;
 }

@@ -2,7 +2,6 @@
  * What the kernel keeps of one simulated actor: its parts with their states and timers, whether it is
  * up, its clock, its inbox and the disk write it may be waiting for. No behaviour of the protocol.
  */
-import { mapped } from '../lib/mapped';
 import { Stream } from '../lib/random';
 import type { StreamState } from '../lib/random';
 import { localTime } from './clock';
@@ -302,7 +301,7 @@ export function makeActor(
     throw new Error(`Algorithm ${spec.algorithm.id} has no kind of node named ${of.kind}`);
   }
   const env = new ActorEnv(rosterOf(spec.actors), of.id, of.kind, live);
-  const parts = mapped(kind.order, (name, position): PartRuntime => {
+  const parts = kind.order.map((name, position): PartRuntime => {
     const part = kind.parts[name];
     if (part === undefined) throw new Error(`Kind ${of.kind} lists no part named ${name}`);
     const state = part.init(env);

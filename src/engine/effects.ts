@@ -2,7 +2,6 @@
  * What a handler's requests do to the world: sends, timers, writes, roles and beliefs. After a
  * `persist()` with a write time everything is put off until the write ends.
  */
-import { mapped } from '../lib/mapped';
 import { localNow, unarmed } from './actor';
 import type {
   Actor,
@@ -81,8 +80,8 @@ export class Effects implements Host {
   command: number | null = null;
 
   constructor(private readonly world: World) {
-    this.contexts = mapped(world.actors, (actor) =>
-      mapped(actor.parts, (runtime, part) => new PartContext(this, actor, part, runtime)),
+    this.contexts = world.actors.map((actor) =>
+      actor.parts.map((runtime, part) => new PartContext(this, actor, part, runtime)),
     );
   }
 

@@ -2,7 +2,6 @@
  * The kernel: one run of one scenario, event by event. Start reading at `step`. It knows virtual time
  * only; who calls it, how often and why makes no difference to what happens.
  */
-import { mapped } from '../lib/mapped';
 import { Commands } from './commands';
 import { DueCheck } from './due';
 import { GUARD } from './guards';
@@ -173,11 +172,13 @@ export class Kernel {
    */
   setCommands(commands: readonly CommandSpec[]): void {
     const { seed } = this.spec;
-    this.timed = mapped(commands, (spec, index): Timed => {
-      const span = spec.atHiUs - spec.atLoUs;
-      const draw = span === 0 ? 0 : commandStream(seed, spec).between(0, span);
-      return { spec, index, us: spec.atLoUs + draw };
-    }).sort((a, b) => a.us - b.us || a.spec.after - b.spec.after || a.index - b.index);
+    this.timed = commands
+      .map((spec, index): Timed => {
+        const span = spec.atHiUs - spec.atLoUs;
+        const draw = span === 0 ? 0 : commandStream(seed, spec).between(0, span);
+        return { spec, index, us: spec.atLoUs + draw };
+      })
+      .sort((a, b) => a.us - b.us || a.spec.after - b.spec.after || a.index - b.index);
   }
 
   /** The drawn instant of each command, by index in the list. */

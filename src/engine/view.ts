@@ -2,7 +2,6 @@
  * The kernel seen from outside: live, read-only views of the world and its nodes. They hold no copies,
  * so they cost nothing until read and always show the kernel's present.
  */
-import { mapped } from '../lib/mapped';
 import { localNow } from './actor';
 import type { Actor, PartRuntime } from './actor';
 import type { Holding } from './holding';
@@ -106,12 +105,9 @@ export class LiveWorld implements WorldView {
 
   constructor(private readonly kernel: Viewed) {
     const { actors } = kernel;
-    this.ids = mapped(actors, (actor) => actor.id);
-    this.candidates = mapped(
-      actors.filter((actor) => actor.candidate),
-      (actor) => actor.id,
-    );
-    this.views = mapped(actors, (actor) => new ActorView(actor, kernel));
+    this.ids = actors.map((actor) => actor.id);
+    this.candidates = actors.filter((actor) => actor.candidate).map((actor) => actor.id);
+    this.views = actors.map((actor) => new ActorView(actor, kernel));
     for (const { id, index } of actors) this.indices.set(id, index);
   }
 

@@ -4,7 +4,6 @@
  */
 import { Sink } from '../lib/hash';
 import type { HashState } from '../lib/hash';
-import { mapped } from '../lib/mapped';
 import { Queue } from '../lib/queue';
 import { Stream } from '../lib/random';
 import type { StreamState } from '../lib/random';
@@ -146,9 +145,9 @@ export class World {
   constructor(readonly spec: RunSpec) {
     this.given = spec.given;
     this.params = spec.params;
-    this.actors = mapped(spec.actors, (actor, index) => makeActor(spec, actor, index, this));
+    this.actors = spec.actors.map((actor, index) => makeActor(spec, actor, index, this));
     this.links = new Links(
-      mapped(this.actors, (actor) => actor.id),
+      this.actors.map((actor) => actor.id),
       spec,
     );
     this.init = new Stream(`${spec.seed}/init`);

@@ -7,7 +7,6 @@ import { isGuardReason } from '../engine/guards';
 import type { GuardReason } from '../engine/guards';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
-import { mapped } from '../lib/mapped';
 import { History } from '../properties/reigns';
 import type { ElectionRecord } from '../properties/reigns';
 import type { Property } from '../properties/types';
@@ -232,7 +231,7 @@ export class Batch {
         ...listCensored(election, end),
         ...ongoing.map((name) => `workload.${name}`),
       ]);
-    const rows = mapped(selected(history.elections, facts, selection), (one) => {
+    const rows = selected(history.elections, facts, selection).map((one) => {
       let metrics = electionFigures(one, leaderless);
       // The election is still open, but the outage is over, so its length is known.
       if (one.endUs === null && end.hasLeader) {
