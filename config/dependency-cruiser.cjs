@@ -45,7 +45,7 @@ const TABLE = {
   },
   scenario: {
     ours: [SHARED_TYPES, REGISTRY, ...rooms('engine', 'workloads', 'lib')],
-    packages: ['zod', 'fflate'],
+    packages: ['zod', 'fflate', 'jsonc-parser'],
   },
   session: {
     ours: [SHARED_TYPES, ...rooms('engine', 'scenario', 'properties', 'lib')],

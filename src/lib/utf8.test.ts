@@ -60,6 +60,8 @@ describe('utf8', () => {
 
   it('says where the first broken byte stands', () => {
     expect(fromUtf8(Uint8Array.from([0x61, 0xc3, 0xa9, 0xff]))).toEqual({ ok: false, at: 3 });
+    // A real U+FFFD, then a truncated one.
+    expect(fromUtf8(Uint8Array.from([0xef, 0xbf, 0xbd, 0xef, 0xbf]))).toEqual({ ok: false, at: 3 });
     expect(fromUtf8(Uint8Array.from([0x61, 0xe2, 0x82]))).toEqual({ ok: false, at: 1 });
   });
 });

@@ -1,18 +1,13 @@
-/**
- * Text to JSON for everything that comes from outside: size first, then a scan of grammar and depth,
- * and only then `JSON.parse`. What the JSON means is looked at elsewhere.
- */
+/** Parses untrusted text as JSON, within limits on size and depth. Other modules validate the content. */
 import type { Json } from '../engine/protocol';
 import type { Result } from './types';
+import { findFirstToken, parseJsonText } from './jsonParser';
 import { FILE_BYTES_MAX } from './limits';
-import { refuse, refuseAt } from './problems';
-import { beginOf, scanJson, strictJson } from './scan';
+import { refuseAt } from './problems';
 
 /** The value of a JSON text, or the first thing that is wrong with it. */
 export function parseJson(text: string): Result<Json> {
-  const problem = scanJson(text);
-  if (problem !== null) return refuse([problem]);
-  return { ok: true, value: JSON.parse(text) as Json };
+  return parseJsonText(text);
 }
 
 /** Bytes of a text in UTF-8, counted no further than just past `max`. */
@@ -42,13 +37,13 @@ const BANNER = /^\s*(?:> .*\n\s*)+(?=\{)/;
  * is.
  */
 export function unwrapped(text: string): string {
-  if (text.charAt(beginOf(text)) === '{') return text;
+  if (text.charAt(findFirstToken(text)) === '{') return text;
   const banner = BANNER.exec(text)?.[0].length ?? 0;
   if (banner > 0) return partOf(text, banner);
   const [open, close] = text.slice(0, FILE_BYTES_MAX).matchAll(FENCE);
   if (open === undefined) return text;
   const inner = partOf(text, open.index + open[0].length, close?.index);
-  return inner.charAt(beginOf(inner)) === '{' ? inner : text;
+  return inner.charAt(findFirstToken(inner)) === '{' ? inner : text;
 }
 
 /**
@@ -63,6 +58,5 @@ export function parseFile(text: string): Result<Json> {
   if (text.trim() === '') {
     return refuseAt('', 'The file is empty.', 'Choose a file saved by Conclave.');
   }
-  const json = strictJson(unwrapped(text));
-  return typeof json === 'string' ? { ok: true, value: JSON.parse(json) as Json } : refuse([json]);
+  return parseJsonText(unwrapped(text), { isLenient: true });
 }

@@ -9,6 +9,7 @@ import type { Mode } from './schema';
 import { migrateEventCounts } from './bullyVersion1';
 import type { Run } from './bullyVersion1';
 import { parseFile, parseJson, unwrapped } from './document';
+import { findFirstToken } from './jsonParser';
 import { FILE_BYTES_MAX, PROBLEMS_MAX } from './limits';
 import type { DecodedLink } from './link';
 import { KEPT_PREFIX, LINK_PREFIX, allOk, decodeContent, decodeLink, openLink } from './link';
@@ -20,7 +21,6 @@ import { isJsonObject, plainJson } from './plain';
 import { problemAt, refuseAt } from './problems';
 import { versionsShape } from './shape';
 import { spelt, speltParams } from './spelling';
-import { beginOf } from './scan';
 import { loadWithWorkload, workloadOf } from './withWorkload';
 import { algorithmOf, validate } from './schema';
 
@@ -220,7 +220,7 @@ export async function loadFile(text: string): Promise<Result<Loaded>> {
 /** A document, not what `sim link` prints. */
 function isDocument(text: string): boolean {
   const document = unwrapped(text);
-  return /^\{(?!\s*"link")/.test(document.slice(beginOf(document)));
+  return /^\{(?!\s*"link")/.test(document.slice(findFirstToken(document)));
 }
 
 /** Opens whatever a file or somebody's clipboard holds: a document, or a text with a link in it. */
