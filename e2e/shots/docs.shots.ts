@@ -12,7 +12,10 @@ async function saveAnnotated(page: Page, name: string, targets: readonly Locator
     await target.evaluate((element, number) => {
       const box = element.getBoundingClientRect();
       const [left, top] = [Math.max(2, box.left - 4), Math.max(2, box.top - 4)];
-      const [right, bottom] = [Math.min(innerWidth - 2, box.right + 4), Math.min(innerHeight - 2, box.bottom + 4)];
+      const [right, bottom] = [
+        Math.min(innerWidth - 2, box.right + 4),
+        Math.min(innerHeight - 2, box.bottom + 4),
+      ];
       const outline = document.createElement('div');
       outline.style.cssText = `position: fixed; inset: ${top}px auto auto ${left}px; width: ${right - left}px; height: ${bottom - top}px;
         margin: 0; padding: 0; box-sizing: border-box; overflow: visible; background: none; border: 2px solid #b0007a; border-radius: 8px`;
@@ -37,7 +40,13 @@ test('overview', async ({ page }) => {
   await showState(page, 'raft', 'rest', 5);
   const { stage, strip } = new Conclave(page);
   const [caption, playback] = [page.locator('.caption'), page.locator('.transport')];
-  await saveAnnotated(page, 'overview', [page.getByRole('banner'), stage, caption, strip, playback]);
+  await saveAnnotated(page, 'overview', [
+    page.getByRole('banner'),
+    stage,
+    caption,
+    strip,
+    playback,
+  ]);
 });
 
 test('election', async ({ page }) => {

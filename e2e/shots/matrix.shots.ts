@@ -1,6 +1,16 @@
 /** The matrix of pictures that look.md asks for: every state in every size, both themes. */
 import { test } from '../support/test';
-import { ALGORITHMS, fileOf, NODES, showIfAny, SIZES, sizeName, STATES, THEMES, wear } from './picture';
+import {
+  ALGORITHMS,
+  fileOf,
+  NODES,
+  showIfAny,
+  SIZES,
+  sizeName,
+  STATES,
+  THEMES,
+  wear,
+} from './picture';
 
 for (const algorithm of ALGORITHMS) {
   for (const state of STATES) {

@@ -15,8 +15,7 @@ interface Cell {
 }
 
 /** One clear pixel. */
-const NOTHING =
-  'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
+const NOTHING = 'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
 
 async function cellsOf(algorithm: string, size: Size, theme: Theme): Promise<readonly Cell[]> {
   const cells = STATES.flatMap((state) =>

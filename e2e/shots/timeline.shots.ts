@@ -19,7 +19,9 @@ const PICTURES: readonly (readonly [State, number, Size])[] = [
 
 for (const algorithm of ALGORITHMS) {
   for (const [state, nodes, size] of PICTURES) {
-    test(`timeline: ${algorithm}, ${state}, ${nodes} nodes, ${sizeName(size)}`, async ({ page }) => {
+    test(`timeline: ${algorithm}, ${state}, ${nodes} nodes, ${sizeName(size)}`, async ({
+      page,
+    }) => {
       await page.setViewportSize(size);
       await wear(page, 'paper');
       if (!(await showIfAny(page, algorithm, state, nodes))) return;
