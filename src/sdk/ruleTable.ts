@@ -36,6 +36,12 @@ export interface Sentences {
   readonly [value: string]: string;
 }
 
+/**
+ * The text of a condition, or a function that formats both its text and the values that the handler recorded.
+ * A rule that uses a function gives its pseudocode in `lines`.
+ */
+export type Condition = string | ((values: Values, step: Step) => Omit<Guard, 'holds'>);
+
 /** One rule. `S`: the state of the part that applies it; `P`: the parameters as handlers read them. */
 export interface Rule<S = object, P = object> {
   /** Heading under which it stands: a handler. */
@@ -46,7 +52,12 @@ export interface Rule<S = object, P = object> {
    * Its conditions in the order in which the handler notes them. One that is written as a comparison
    * (`its term < currentTerm`) compares the first half of the numbers of its note with the second.
    */
-  readonly if?: string | readonly string[];
+  readonly if?: Condition | readonly Condition[];
+  /**
+   * Makes this rule the else branch of rule `of`. It inherits that rule's conditions, with the last one negated
+   * and worded as `if`, so the handler tests each condition only once.
+   */
+  readonly else?: { readonly of: string; readonly if: Condition };
   /** What it does. With conditions they are put before it; several lines then stand below them. */
   readonly do?: string | readonly string[];
   /** The whole pseudocode, where conditions and deeds do not make it up. */
@@ -66,8 +77,8 @@ export interface Rule<S = object, P = object> {
 export type Rules<S, P> = { readonly [id: string]: Rule<S, P> };
 export type RuleTable = Rules<never, never>;
 
-const listed = (text: string | readonly string[] = []): readonly string[] =>
-  typeof text === 'string' ? [text] : text;
+const listed = <T extends Condition>(items: T | readonly T[] = []): readonly T[] =>
+  typeof items === 'object' ? items : [items];
 
 // --------------------------------------------------------------------------------- pseudocode
 
@@ -139,17 +150,33 @@ function found(text: string, values: Values, write: Write): string {
 
 /** Why each rule was applied or not, as its handler decided it. */
 export function guardsOf(table: RuleTable, write: Write = shown): Guards {
-  const ask = (id: string, rule: RuleTable[string]) => {
-    const conditions = listed(rule.if);
-    return (step: Step): readonly Guard[] | null =>
-      decided(step, id)
-        ?.filter(({ as }) => as !== 'rule')
-        .map(({ holds, values }, place) => {
-          const text = conditions[place] ?? '';
-          return { text, value: found(text, values, write), holds };
-        }) ?? null;
+  const toGuard = (condition: Condition, { holds, values }: Reason, step: Step): Guard =>
+    typeof condition === 'string'
+      ? { text: condition, value: found(condition, values, write), holds }
+      : { ...condition(values, step), holds };
+
+  const inherit = (branch: NonNullable<Rule['else']>, step: Step): readonly Guard[] => {
+    const guards = explain(branch.of, step) ?? [];
+    const last = decided(step, branch.of)?.at(-1);
+    if (last?.as !== 'when') return guards;
+    return [...guards.slice(0, -1), toGuard(branch.if, { ...last, holds: !last.holds }, step)];
   };
-  return Object.fromEntries(Object.entries(table).map(([id, rule]) => [id, ask(id, rule)]));
+
+  const explain = (id: string, step: Step): readonly Guard[] | null => {
+    const rule = table[id];
+    const inherited = rule?.else === undefined ? [] : inherit(rule.else, step);
+    const reasons = decided(step, id);
+    if (reasons === null) return inherited.every(({ holds }) => holds) ? null : inherited;
+    const conditions = listed(rule?.if);
+    const own = reasons
+      .filter(({ as }) => as !== 'rule')
+      .map((reason, place) => toGuard(conditions[place] ?? '', reason, step));
+    return [...inherited, ...own];
+  };
+
+  return Object.fromEntries(
+    Object.keys(table).map((id) => [id, (step: Step) => explain(id, step)]),
+  );
 }
 
 // ---------------------------------------------------------------------------------- sentences
