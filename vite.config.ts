@@ -9,6 +9,7 @@ import type { ViteUserConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/lib/browserTargets.mjs';
 import { headersFile, pagePolicy } from './scripts/lib/csp.mjs';
 import { embedPage } from './scripts/lib/embed.mjs';
+import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
 import { offlineWorker } from './scripts/lib/offline.mjs';
 import { oneFile } from './scripts/lib/oneFile.mjs';
 import { headersIn } from './scripts/lib/serve.mjs';
@@ -83,6 +84,7 @@ const createSiteConfig = (): ViteUserConfig => ({
   appType: 'mpa',
   plugins: [
     react(),
+    createLicensesPlugin(),
     contentSecurityPolicy(),
     preloadFonts(),
     previewHeaders(),
@@ -99,6 +101,7 @@ const createSiteConfig = (): ViteUserConfig => ({
     chunkSizeWarningLimit: 800,
     // Keeps what the entry point imports statically in one chunk, however many lazy chunks share its modules.
     rolldownOptions: {
+      output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },
   },
   worker: { format: 'es' },
@@ -123,7 +126,11 @@ const createSiteConfig = (): ViteUserConfig => ({
 const createSingleFileConfig = (): ViteUserConfig => ({
   base: './',
   define: { 'import.meta.env.CONCLAVE_ONE_FILE': 'true' },
-  plugins: [react(), oneFile('conclave.html', { output: { codeSplitting: false } })],
+  plugins: [
+    react(),
+    createLicensesPlugin(),
+    oneFile('conclave.html', { output: { codeSplitting: false } }),
+  ],
   build: {
     target: BROWSER_TARGETS,
     outDir: 'dist-file',

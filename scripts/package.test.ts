@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { headers, headersFile, pagePolicy } from './lib/csp.mjs';
 import { withEndings } from './lib/declarations.mjs';
 import { embedOfParts, embedPolicy } from './lib/embed.mjs';
+import { appendLicenses } from './lib/licenses.mjs';
 import { codeInPage, filePolicy, pageOfParts } from './lib/oneFile.mjs';
 import { LOOPBACK } from './lib/project.mjs';
 import { fileAt, headersIn, serve } from './lib/serve.mjs';
@@ -115,6 +116,10 @@ describe('the page as one file', () => {
     const parts = { script: '', style: '', icon: '' };
     expect(() => pageOfParts(html.replace('stylesheet', 'x'), parts)).toThrow(/stylesheet/);
   });
+});
+
+it('license text cannot close the HTML comment that holds it', () => {
+  expect(appendLicenses('<p>', 'a --> b --!> c\n')).toBe('<p><!--\na -- > b -- !> c\n-->\n');
 });
 
 describe('a run in a frame', () => {

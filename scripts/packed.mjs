@@ -5,7 +5,7 @@
 import './lib/node-version.mjs';
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -149,10 +149,34 @@ async function changeRun(page, url) {
   await dialog.getByRole('slider', { name: /one dot per run/ }).waitFor();
 }
 
+/**
+ * @param {string} file
+ * @param {string[]} packages those it must name besides the ones that every bundle contains
+ */
+function checkLicenses(file, packages) {
+  const text = readFileSync(file, 'utf8');
+  for (const name of ['zod', '@fontsource-variable/atkinson-hyperlegible-next', ...packages]) {
+    assert.ok(text.includes(`\n## ${name} - `), `${file} has no license notice for ${name}`);
+  }
+  for (const wording of [
+    'Permission is hereby granted',
+    'SIL OPEN FONT LICENSE',
+    'Johannes Baagøe',
+  ]) {
+    assert.ok(text.includes(wording), `${file} lacks the license text "${wording}"`);
+  }
+}
+
 const folder = mkdtempSync(join(tmpdir(), 'conclave-packed-'));
 const browser = await chromium.launch({ executablePath: await ensureBrowser(), args: LAUNCH_ARGS });
 try {
   await install(folder);
+  const installed = join(folder, 'node_modules/conclave');
+  const pagePackages = ['react', '@fontsource-variable/atkinson-hyperlegible-mono'];
+  checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), pagePackages);
+  checkLicenses(join(installed, 'dist/embed.html'), pagePackages);
+  checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), ['commander']);
+  checkLicenses(join(installed, 'dist-cli/library.js.LICENSE.txt'), []);
   await useEngine(folder);
   await servePage(folder, [], (url) => usePage(browser, url));
   // A class on this very machine: nobody else is let in.
@@ -165,6 +189,7 @@ try {
   const file = ['build', '--mode', 'file', '--outDir', join(folder, 'file')];
   await must(process.execPath, [tool('vite/bin/vite.js'), ...file], ROOT);
   assert.deepEqual(readdirSync(join(folder, 'file')), ['conclave.html']);
+  checkLicenses(join(folder, 'file/conclave.html'), pagePackages);
   await usePage(browser, pathToFileURL(join(folder, 'file/conclave.html')).href);
   console.log('The page as one file works from a disk.');
 } finally {

@@ -2,6 +2,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
+import { createLicensesPlugin, getLicenseText } from './licenses.mjs';
 import { ROOT } from './project.mjs';
 
 /**
@@ -13,6 +14,7 @@ export async function bundle(entry, output) {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
+    plugins: [createLicensesPlugin()],
     ssr: { noExternal: true },
     build: {
       ssr: entry,
@@ -26,6 +28,7 @@ export async function bundle(entry, output) {
   const { output: files } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);
   const file = join(ROOT, output);
   mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${file}.LICENSE.txt`, getLicenseText(files));
   // Written beside and renamed: two commands started at once never read half a file.
   writeFileSync(`${file}.${process.pid}`, files[0].code);
   renameSync(`${file}.${process.pid}`, file);

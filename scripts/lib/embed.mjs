@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
+import { appendLicenses, createLicensesPlugin, getLicenseText } from './licenses.mjs';
 import { codeInPage, hashOf } from './oneFile.mjs';
 import { ROOT } from './project.mjs';
 
@@ -58,7 +59,7 @@ async function makePage() {
     configFile: false,
     logLevel: 'error',
     base: './',
-    plugins: [react()],
+    plugins: [react(), createLicensesPlugin()],
     build: {
       target: BROWSER_TARGETS,
       write: false,
@@ -76,13 +77,14 @@ async function makePage() {
   const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);
   const script = output.find((part) => part.type === 'chunk');
   const style = output.find((part) => part.fileName.endsWith('.css'));
-  if (output.length !== 2 || script?.type !== 'chunk' || style?.type !== 'asset') {
+  if (output.length !== 3 || script?.type !== 'chunk' || style?.type !== 'asset') {
     throw new Error(`${NAME} would need a file beside it: ${output.map((one) => one.fileName)}`);
   }
-  return embedOfParts(readFileSync(join(ROOT, TEMPLATE), 'utf8'), {
+  const page = embedOfParts(readFileSync(join(ROOT, TEMPLATE), 'utf8'), {
     script: script.code,
     style: String(style.source),
   });
+  return appendLicenses(page, getLicenseText(output));
 }
 
 /**

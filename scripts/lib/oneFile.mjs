@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { TRUSTED_TYPES_POLICY, reactAriaStyleHashes } from './csp.mjs';
+import { LICENSES_FILE, appendLicenses, getLicenseText } from './licenses.mjs';
 import { ROOT } from './project.mjs';
 
 const WORKER = '?worker&url';
@@ -120,6 +121,8 @@ export function oneFile(name, options) {
     generateBundle: {
       order: 'post',
       handler(_, bundle) {
+        const licenses = getLicenseText(Object.values(bundle));
+        delete bundle[LICENSES_FILE];
         /** @type {Record<string, string>} */
         const texts = {};
         for (const [file, part] of Object.entries(bundle)) {
@@ -133,7 +136,7 @@ export function oneFile(name, options) {
         if (left.length > 0)
           throw new Error(`the page would need a file beside it: ${left.join()}`);
         const icon = readFileSync(join(ROOT, 'public/favicon.svg'), 'utf8');
-        const source = pageOfParts(html, { script, style, icon });
+        const source = appendLicenses(pageOfParts(html, { script, style, icon }), licenses);
         this.emitFile({ type: 'asset', fileName: name, source });
       },
     },

@@ -19,13 +19,19 @@ const SOURCES = [
   'scripts/lib/browserTargets.mjs',
   'scripts/lib/csp.mjs',
   'scripts/lib/embed.mjs',
+  'scripts/lib/licenses.mjs',
   'scripts/lib/offline.mjs',
   'scripts/lib/oneFile.mjs',
   'package.json',
 ];
 
 /** What the headless command and the engine for Node are made of. */
-export const COMMAND_SOURCES = ['src', 'package.json', 'scripts/lib/bundle.mjs'];
+export const COMMAND_SOURCES = [
+  'src',
+  'package.json',
+  'scripts/lib/bundle.mjs',
+  'scripts/lib/licenses.mjs',
+];
 
 /**
  * Whether `output` (relative to the root) is missing or older than any source it is made of.
