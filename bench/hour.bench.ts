@@ -102,7 +102,12 @@ function measure(): BenchResult[] {
   if (session.reigns.length < 100) throw new Error(`it has only ${session.reigns.length} reigns`);
   results.push(megabytes('peak while computing', peak - before));
   results.push(milliseconds('computed in', seconds));
-  results.push({ id: 'hour/raft-5/checked', value: length / seconds, unit: 'events/s' });
+  results.push({
+    id: 'hour/raft-5/checked',
+    value: length / seconds,
+    unit: 'events/s',
+    goal: { share: 0.03 },
+  });
   results.push(milliseconds('seek p95', seekP95(session), 10));
   const silent = sum(held(true));
   let beats = 0;

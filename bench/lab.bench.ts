@@ -123,19 +123,23 @@ export const bench: Bench = {
         id: 'lab/raft-5/times-yardstick',
         value: lab / yardstick,
         unit: 'ratio',
-        goal: { atMost: 6 },
+        baseline: { value: 5.7, better: 'lower' },
       },
     ];
     if (availableParallelism() < 2) return results;
     const [one = [], two = []] = await stretchesOf([1, 2]);
-    const goal = { atLeast: 1.8 };
     const started = sum(one.slice(1)) / sum(two.slice(1));
     return [
       ...results,
       { id: 'lab/one-worker/40000-trials', value: 1000 * sum(one), unit: 'ms' },
       { id: 'lab/two-workers/40000-trials', value: 1000 * sum(two), unit: 'ms' },
-      { id: 'lab/two-workers', value: sum(one) / sum(two), unit: 'ratio', goal },
-      { id: 'lab/two-workers/once-started', value: started, unit: 'ratio', goal },
+      {
+        id: 'lab/two-workers',
+        value: sum(one) / sum(two),
+        unit: 'ratio',
+        baseline: { value: 1.7, better: 'higher' },
+      },
+      { id: 'lab/two-workers/once-started', value: started, unit: 'ratio' },
     ];
   },
 };

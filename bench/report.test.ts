@@ -34,6 +34,20 @@ describe('the report of the benchmarks', () => {
     expect(report([fps], nothing).missed).toEqual([]);
   });
 
+  it.each([
+    ['lower', [5, 11.9], 12.1],
+    ['higher', [20, 8.1], 7.9],
+  ] as const)(
+    'flags only a regression of more than 20%% when %s is better',
+    (better, fine, bad) => {
+      const findMissed = (value: number) =>
+        report([{ id: 'ratio', value, unit: 'ratio', baseline: { value: 10, better } }], nothing)
+          .missed;
+      expect(fine.flatMap(findMissed)).toEqual([]);
+      expect(findMissed(bad)).toEqual(['ratio']);
+    },
+  );
+
   it('measures growth against the smallest n', () => {
     const cost = (n: number, value: number): BenchResult => ({
       id: `cost/${n}`,

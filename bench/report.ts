@@ -27,13 +27,14 @@ export function report(
 }
 
 const MISSED = 'MISSED';
+const MAX_REGRESSION = 0.2;
 
 function row(
   result: BenchResult,
   yardstick: number | null,
   before: ReadonlyMap<string, number>,
 ): string[] {
-  const { id, value, unit, goal } = result;
+  const { id, value, unit, goal, baseline } = result;
   const share = unit === 'events/s' && yardstick !== null ? value / yardstick : null;
   const earlier = before.get(id);
   const goals: [wanted: string, met: boolean][] = [];
@@ -42,6 +43,13 @@ function row(
   if (goal?.atMost !== undefined) goals.push([`<= ${figure(goal.atMost)}`, value <= goal.atMost]);
   if (goal?.share !== undefined) {
     goals.push([`share >= ${goal.share.toFixed(2)}`, share !== null && share >= goal.share]);
+  }
+  if (baseline !== undefined) {
+    const regression = (value / baseline.value - 1) * (baseline.better === 'lower' ? 1 : -1);
+    goals.push([
+      `at most ${100 * MAX_REGRESSION}% worse than ${baseline.value}`,
+      regression <= MAX_REGRESSION,
+    ]);
   }
   return [
     id,

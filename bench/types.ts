@@ -16,6 +16,8 @@ export interface BenchResult {
     readonly atMost?: number;
     readonly share?: number;
   };
+  /** A recorded value, for a metric without a goal. The run fails if the result is more than 20% worse. */
+  readonly baseline?: { readonly value: number; readonly better: 'lower' | 'higher' };
   /** Places the figure in a table of growth: same `series`, growing `n`. */
   readonly growth?: {
     readonly series: string;

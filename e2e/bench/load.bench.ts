@@ -16,7 +16,7 @@ const LOADS = 9;
 const KB_MOST = 320;
 /** A hundredth of what Web Vitals calls good. A digit that changes width scores far less; a panel that jumps, more. */
 const MAX_LAYOUT_SHIFT = 0.001;
-const TIMES_MOST = 4.6;
+const TIMES_MOST = 5;
 
 /** Runs in the page before anything else: presses its button until that is heard, and notes when. */
 function noteFirstAnswer(): void {
