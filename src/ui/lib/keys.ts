@@ -1,6 +1,6 @@
 /**
  * Keys of the page in general: how they are written, where they rest (fields, lists, menus, sliders), how
- * they are bound. Which there are is said in `acts/pageActs.ts`.
+ * they are bound. Which there are is said in `state/actions/pageActs.ts`.
  */
 
 /** The keys of something that can be done. Bindings are in tinykeys' words. */

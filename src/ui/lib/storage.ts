@@ -1,5 +1,5 @@
 /**
- * The page’s small memory: theme, keys, the last run and those too long for a link, a learner’s name. With `writing/deviceDrawer.ts` the one place
+ * The page’s small memory: theme, keys, the last run and those too long for a link, a learner’s name. With `lesson-editor/deviceDrawer.ts` the one place
  * that touches storage, because merely touching it may throw (private windows, blocked sites, embedded frames).
  */
 

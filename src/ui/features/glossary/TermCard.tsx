@@ -1,5 +1,5 @@
 /**
- * A glossary entry next to the word that opened it. Loaded on first use, with the text of all entries. It is a portal
+ * A glossary entry next to the word that opened it. It is a portal
  * and not a popover because Safari 16 has no Popover API.
  */
 import type { ReactNode } from 'react';

@@ -4,7 +4,7 @@
  * plays, what has gone keeps its place for a while: nobody reads a line whose words jump.
  */
 import type { ReactNode, RefObject } from 'react';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Drawing } from '../../../render/Drawing';
 import { useApp } from '../../state/context/app';
@@ -90,15 +90,13 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
   const dots = scene.messages.some(({ form }) => form === 'dot');
   const now = of.legend;
   const entries = useEntries(of);
-  const { frames, session } = useApp();
+  const { session } = useApp();
   const wordsOf = ({ key, of: last }: LegendEntry): string =>
     entryWords(key, last, session.algorithm, (id, values = {}) => t(id, values), words);
   // What has gone does not say again what something else says.
   const shown = entries.filter(
     (one) => now.includes(one.key) || !now.some((key) => wordsOf({ key, of }) === wordsOf(one)),
   );
-  // The picture that was painted before this was loaded named no marks; a run at rest paints no other.
-  useEffect(() => frames.invalidate(), [frames]);
   const list = useRef<HTMLUListElement>(null);
   const [wanted, want] = useState(false);
   const lines = useLines(list, shown.map(({ key }) => key).join(), wanted);
