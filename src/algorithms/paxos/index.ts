@@ -4,6 +4,10 @@
  * promise and what not is in README.md.
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
+import { guardsOf } from '../../sdk/ruleTable';
+import { leaseTable } from './presentation/lease/rules';
+import { multiTable } from './presentation/multi/rules';
+import { singleTable } from './presentation/single/rules';
 import { leaseVariant } from './variants/lease';
 import { multiVariant } from './variants/multi';
 import { singleVariant } from './variants/single';
@@ -21,5 +25,6 @@ export const algorithm: Algorithm = {
   candidates: 'replica',
 };
 
-/** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');
+/** Why each rule was applied or not, from the conditions that the handlers noted. */
+export const why = (): Promise<{ readonly guards: Guards }> =>
+  Promise.resolve({ guards: guardsOf({ ...singleTable, ...multiTable, ...leaseTable }) });

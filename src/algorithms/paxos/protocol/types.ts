@@ -5,6 +5,8 @@
  * single-decree Paxos, then Multi-Paxos.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
+import type { MultiRule } from '../presentation/multi/rules';
+import type { SingleRule } from '../presentation/single/rules';
 import type { MULTI, SINGLE } from './messages';
 import type { List } from '../../../lib/list';
 
@@ -93,8 +95,13 @@ export type Chosen = SingleMessages['Chosen'];
 /** `propose`: its turn to propose for the first time. `retry`: the ballot took too long. */
 export type SingleTimer = 'propose' | 'retry';
 
-export type SingleContext = Context<SingleMessages, SingleTimer, SingleParams>;
-export type SingleMessageContext = MessageContext<SingleMessages, SingleTimer, SingleParams>;
+export type SingleContext = Context<SingleMessages, SingleTimer, SingleParams, SingleRule>;
+export type SingleMessageContext = MessageContext<
+  SingleMessages,
+  SingleTimer,
+  SingleParams,
+  SingleRule
+>;
 
 // ------------------------------------------------------------------------------ Multi-Paxos
 
@@ -171,7 +178,7 @@ export type HeartbeatReply = MultiMessages['HeartbeatReply'];
 /** `retry`: nothing was heard of a leader, or the own ballot took too long. */
 export type MultiTimer = 'retry' | 'heartbeat';
 
-export type MultiContext = Context<MultiMessages, MultiTimer, MultiParams>;
-export type MultiMessageContext = MessageContext<MultiMessages, MultiTimer, MultiParams>;
+export type MultiContext = Context<MultiMessages, MultiTimer, MultiParams, MultiRule>;
+export type MultiMessageContext = MessageContext<MultiMessages, MultiTimer, MultiParams, MultiRule>;
 
 export type * from './lease/types';

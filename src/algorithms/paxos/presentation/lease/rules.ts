@@ -1,8 +1,16 @@
 /**
- * PaxosLease as numbered pseudocode, in the order in which things happen. Handlers cite these ids. `i` is
- * the node itself; T the timespan of a lease, M the wait of a restarted acceptor.
+ * The rules of PaxosLease by ID: pseudocode, conditions and sentences. The handlers decide them.
+ * `i` is the node itself, T the lease duration, and M the wait of a restarted acceptor.
  */
-import type { RuleText } from '../../../../engine/protocol';
+import type { Json, Step, Values } from '../../../../engine/protocol';
+import { shown } from '../../../../sdk/guards';
+import { pseudocodeOf } from '../../../../sdk/ruleTable';
+import type { Condition, Rules, Told } from '../../../../sdk/ruleTable';
+import { appliesRule } from '../../../shared/deviations';
+import { named } from '../../protocol/lease/ballot';
+import type { LeaseParams, LeaseState } from '../../protocol/lease/types';
+import { defineCondition } from '../conditions';
+import { findTimerMs, getCommonValues } from '../sentenceValues';
 
 const BASIC = 'PaxosLease, section 3';
 const RELEASING = 'PaxosLease, section 7: releasing leases';
@@ -21,127 +29,404 @@ const ACCEPT = 'Acceptor';
 const LEARN = 'Learner: hints';
 const RELEASE = 'Release';
 
-function rule(id: string, source: string, group: string, ...lines: readonly string[]): RuleText {
-  return { id, source, group, lines };
+type LeaseStep = Told<LeaseState, LeaseParams>;
+
+const formatBallot = (ballot: Json | undefined, { world }: Step): string =>
+  named(Number(ballot), world.candidates);
+
+const formatLeft = (us: Json | undefined): string => `${Number(us) / 1000} ms left`;
+
+const formatRound = ({ b, ballot, phase }: Values, step: Step): string =>
+  `${formatBallot(b, step)}, ${formatBallot(ballot, step)} ${shown(phase)}`;
+
+const formatAcceptance = ({ b, phase, leftUs }: Values, step: Step): string =>
+  `${formatBallot(b, step)}, ${phase === 'propose' ? formatLeft(leftUs) : shown(phase)}`;
+
+const formatRelease = ({ accepted, b }: Values, step: Step): string =>
+  `${formatBallot(accepted, step)}, ${formatBallot(b, step)}`;
+
+const formatLearn = ({ holder, phase, leftUs }: Values): string =>
+  `${holder === true ? 'holder' : shown(phase)}, ${formatLeft(leftUs)}`;
+
+function compareBallots(text: string): Condition {
+  return defineCondition(text, ({ b, promised }, step) => {
+    const sign = b === promised ? '=' : Number(b) < Number(promised) ? '<' : '>';
+    return `${formatBallot(b, step)} ${sign} ${formatBallot(promised, step)}`;
+  });
 }
 
-export const leaseRules: readonly RuleText[] = [
-  rule('LST1', BASIC, START, 'on start, if i is a proposer: start a round after proposeAt'),
-  rule(
-    'LST3',
-    BASIC,
-    START,
-    'on restart: restarts := restarts + 1; persist; start the retry timer',
-  ),
-  rule('LST4', BASIC, START, '  clear the acceptor state; if M is set, do not reply for M'),
-  rule(
-    'LST6',
-    'scenario',
-    START,
-    'if the scenario names a holder: start as if all had just accepted it',
-  ),
+/** `from` is always a node ID here. `asker` (the sender) and `whom` (the receiver) may be "itself". */
+export function getLeaseValues(told: Told<unknown, unknown>): Values {
+  const { from, node } = told.step;
+  const [asker, whom] = from === node ? ['itself', 'itself'] : [from, node];
+  return { ...getCommonValues(told), from, asker, whom };
+}
 
-  rule('LRT1', LIVENESS, TRY, 'when the retry timer fires: start a round'),
-  rule('LEX1', KEYSPACE, TRY, 'when the extend timer fires, if i holds the lease: start a round'),
-  rule(
-    'LPR1',
-    BASIC,
-    TRY,
-    'to start a round: b := (highest run seen + 1, restarts, i)',
-    'send Prepare(b) to all; restart the retry timer',
-  ),
+const tellIfRoundStarts = ({ step }: LeaseStep): Values => ({
+  startsRound: appliesRule(step, 'LPR1'),
+});
 
-  rule('LPR2', BASIC, PREPARED, 'if the reply is empty or names i as the owner: count it as open'),
-  rule(
-    'LPR3',
-    BASIC,
-    PREPARED,
-    '  if a majority is open: start the lease timer T,',
-    '    then send Propose(b, i, T) to all',
-  ),
-  rule('LPR4', BASIC, PREPARED, 'if the reply names another owner: count it as a rejection'),
-  rule('LPR5', OURS, PREPARED, 'if a majority is no longer possible: wait for the retry timer'),
-  rule(
-    'LPR6',
-    OURS,
-    PREPARED,
-    'if the reply is from another round, a duplicate or late: ignore it',
-  ),
+/** Why a ProposeReply is not counted. */
+function classifyIgnoredReply({ step, before, message }: LeaseStep): string {
+  if (message['b'] !== before.ballot) return 'stale';
+  if (before.phase !== 'propose') return before.held === null ? 'stale' : 'surplus';
+  return before.accepts.some((node) => node === step.from) ? 'duplicate' : 'late';
+}
 
-  rule('LPP1', BASIC, PROPOSED, 'count the acceptance'),
-  rule(
-    'LPP2',
-    BASIC,
-    PROPOSED,
-    '  if a majority has accepted: i holds the lease',
-    '    until its timer expires; send Learn; extend after 1/7 of the time left',
-  ),
-  rule('LPP3', BASIC, PROPOSED, 'if stale, a duplicate, or less than T/14 is left: ignore it'),
+export const leaseTable = {
+  LST1: {
+    group: START,
+    source: BASIC,
+    lines: ['on start, if i is a proposer: start a round after proposeAt'],
+    if: 'i is a proposer',
+    say: {
+      by: 'startsRound',
+      true: '{{node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
+      false: '{{node}} starts and will request the lease in {{waitMs}} ms.',
+    },
+    tell: (told) => ({ ...tellIfRoundStarts(told), waitMs: findTimerMs(told.step, 'retry') }),
+  },
+  LST3: {
+    group: START,
+    source: BASIC,
+    do: 'on restart: restarts := restarts + 1; persist; start the retry timer',
+    say: {
+      by: 'silentMs',
+      null: '{{node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
+      other:
+        '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs}} ms.',
+    },
+    tell: ({ step }) => ({ silentMs: findTimerMs(step, 'silence') }),
+  },
+  LST4: {
+    group: START,
+    source: BASIC,
+    do: '  clear the acceptor state; if M is set, do not reply for M',
+  },
+  LST6: {
+    group: START,
+    source: 'scenario',
+    lines: ['if the scenario names a holder: start as if all had just accepted it'],
+    if: 'the scenario names a holder',
+    say: {
+      by: 'isHolder',
+      true: 'The run starts with {{node}} already holding the lease.',
+      false: 'At the start of the run, {{node}} has already accepted {{owner}} as the leaseholder.',
+    },
+    tell: ({ after }) => ({ isHolder: after.held !== null, owner: after.accepted?.owner ?? null }),
+  },
+  LRT1: {
+    group: TRY,
+    source: LIVENESS,
+    lines: ['when the retry timer fires: start a round'],
+    if: 'i is a proposer',
+    say: {
+      by: 'isHolder',
+      false: '{{node}} tries to acquire the lease and sends Prepare to all acceptors.',
+      true: '{{node}} tries again to extend its lease and sends Prepare to all acceptors.',
+    },
+    tell: ({ after }) => ({ isHolder: after.held !== null }),
+  },
+  LEX1: {
+    group: TRY,
+    source: KEYSPACE,
+    lines: ['when the extend timer fires, if i holds the lease: start a round'],
+    if: 'i holds the lease',
+    say: '{{node}} tries to extend its lease and sends Prepare to all acceptors.',
+  },
+  LPR1: {
+    group: TRY,
+    source: BASIC,
+    lines: [
+      'to start a round: b := (highest run seen + 1, restarts, i)',
+      'send Prepare(b) to all; restart the retry timer',
+    ],
+    if: 'i is a proposer',
+  },
+  LPR2: {
+    group: PREPARED,
+    source: BASIC,
+    lines: ['if the reply is empty or names i as the owner: count it as open'],
+    if: [
+      defineCondition('the reply is for the current round', formatRound),
+      'the reply is not a duplicate',
+      'the retry timeout has not expired',
+      'the reply is empty or names i',
+    ],
+    say: {
+      by: 'isEmpty',
+      true: '{{from}} reports to {{whom}} that the lease is free. The proposer has {{open}} of the {{needed}} replies it needs.',
+      false:
+        '{{from}} reports to {{whom}} that there is no competing lease. The proposer has {{open}} of the {{needed}} replies it needs.',
+    },
+    tell: ({ after, message }) => ({ isEmpty: message['owner'] === null, open: after.open.length }),
+  },
+  LPR3: {
+    group: PREPARED,
+    source: BASIC,
+    lines: [
+      '  if a majority is open: start the lease timer T,',
+      '    then send Propose(b, i, T) to all',
+    ],
+    if: 'open >= majority',
+    say: {
+      by: 'isHolder',
+      false:
+        'A majority reports that the lease is free. {{node}} starts its {{leaseMs}} ms lease timer and then sends Propose.',
+      true: 'A majority reports no competing lease. {{node}} starts a new {{leaseMs}} ms lease timer and then sends Propose to extend its lease.',
+    },
+    tell: ({ before, params }) => ({
+      isHolder: before.held !== null,
+      leaseMs: params.leaseUs / 1000,
+    }),
+  },
+  LPR4: {
+    group: PREPARED,
+    source: BASIC,
+    lines: ['if the reply names another owner: count it as a rejection'],
+    if: 'the reply names another owner',
+    say: '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}.',
+  },
+  LPR5: {
+    group: PREPARED,
+    source: OURS,
+    lines: ['if a majority is no longer possible: wait for the retry timer'],
+    if: 'acceptors that have not rejected < majority',
+    say: {
+      by: 'type',
+      PrepareReply:
+        '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}. Unable to win a majority, {{node}} will retry later.',
+      Nack: '{{node}} receives a Nack because {{from}} has promised a higher ballot. Unable to win a majority, {{node}} will retry later.',
+    },
+  },
+  LPR6: {
+    group: PREPARED,
+    source: OURS,
+    lines: ['if the reply is from another round, a duplicate or late: ignore it'],
+    if: defineCondition('the reply is from another round, a duplicate or late', formatRound),
+    say: '{{node}} ignores a late PrepareReply from {{asker}}.',
+  },
+  LPP1: {
+    group: PROPOSED,
+    source: BASIC,
+    lines: ['count the acceptance'],
+    if: defineCondition(
+      'the reply is current, not a duplicate, and at least T/14 is left',
+      formatAcceptance,
+    ),
+    say: '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
+    tell: ({ after }) => ({ accepts: after.accepts.length }),
+  },
+  LPP2: {
+    group: PROPOSED,
+    source: BASIC,
+    lines: [
+      '  if a majority has accepted: i holds the lease',
+      '    until its timer expires; send Learn; extend after 1/7 of the time left',
+    ],
+    if: 'accepted >= majority',
+    say: {
+      by: 'wasHolder',
+      false:
+        'A majority has accepted {{node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs}} ms.',
+      true: 'A majority has accepted {{node}}’s extension. By its own timer, it holds the lease for the next {{leftMs}} ms.',
+    },
+    tell: ({ before, values }) => ({
+      wasHolder: before.held !== null,
+      leftMs: Math.round(Number(values['leftUs']) / 1000),
+    }),
+  },
+  LPP3: {
+    group: PROPOSED,
+    source: BASIC,
+    lines: ['if stale, a duplicate, or less than T/14 is left: ignore it'],
+    else: {
+      of: 'LPP1',
+      if: defineCondition('the reply is stale, a duplicate or too late', formatAcceptance),
+    },
+    say: {
+      by: 'reply',
+      surplus: '{{node}} receives a ProposeReply from {{asker}} but already holds the lease.',
+      stale:
+        '{{node}} ignores a ProposeReply from {{asker}} because it belongs to an earlier round.',
+      duplicate: '{{node}} ignores a duplicate ProposeReply from {{asker}}.',
+      late: '{{node}} ignores a ProposeReply from {{asker}} because too little time is left on the lease.',
+    },
+    tell: (told) => ({ reply: classifyIgnoredReply(told) }),
+  },
+  LNK1: {
+    group: REFUSED,
+    source: OURS,
+    lines: ['on Nack(b, c): record c; count it as a rejection'],
+    if: 'the Nack is for the current round and not a duplicate',
+    say: '{{node}} receives a Nack because {{from}} has promised a higher ballot.',
+  },
+  LNK2: {
+    group: REFUSED,
+    source: OURS,
+    lines: ['on any other Nack(b, c): only record c'],
+    else: { of: 'LNK1', if: 'the Nack is from another round or a duplicate' },
+    say: '{{node}} receives a Nack from {{asker}} that no longer affects its current round.',
+  },
+  LLE1: {
+    group: END,
+    source: BASIC,
+    lines: [
+      'when the lease timer expires: give up the lease,',
+      '  or drop the proposal if it is still pending',
+    ],
+    if: defineCondition('i holds the lease or has a pending proposal', ({ holder, phase }) =>
+      holder === true ? 'holds the lease' : shown(phase),
+    ),
+    say: {
+      by: 'holder',
+      true: '{{node}}’s lease timer expires, so it no longer holds the lease.',
+      false:
+        '{{node}}’s lease timer expires before a majority has accepted, so it abandons the proposal.',
+    },
+  },
+  LAC7: {
+    group: ACCEPT,
+    source: BASIC,
+    lines: ['during the restart wait: do not reply to any message'],
+    if: 'i is in its restart wait',
+    say: '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
+  },
+  LAC1: {
+    group: ACCEPT,
+    source: BASIC,
+    lines: [
+      'on Prepare(b), b >= promised: promised := b',
+      '  reply with the accepted proposal, or empty',
+    ],
+    if: compareBallots('b >= promised'),
+    say: {
+      by: 'isFree',
+      true: '{{node}} replies to {{asker}} that the lease is free.',
+      false: '{{node}} replies to {{asker}} that it has granted the lease to {{owner}}.',
+    },
+    tell: ({ before: { accepted } }) => ({
+      isFree: accepted === null,
+      owner: accepted?.owner ?? null,
+    }),
+  },
+  LAC2: {
+    group: ACCEPT,
+    source: BASIC,
+    lines: ['on Prepare(b) or Propose(b), b < promised: reply Nack if nack is on'],
+    if: compareBallots('b < promised'),
+    say: {
+      by: 'nack',
+      true: '{{node}} sends a Nack to {{asker}} because it has promised a higher ballot.',
+      false: '{{node}} does not reply to {{asker}} because it has promised a higher ballot.',
+    },
+    tell: ({ params }) => ({ nack: params.nack }),
+  },
+  LAC3: {
+    group: ACCEPT,
+    source: BASIC,
+    lines: [
+      'on Propose(b, p, T), b >= promised: promised := b',
+      '  accepted := (b, p); start timer T; reply',
+    ],
+    if: compareBallots('b >= promised'),
+    say: '{{node}} accepts {{owner}} as the leaseholder for the next {{leaseMs}} ms.',
+    tell: ({ message }) => ({ leaseMs: Number(message['forUs']) / 1000 }),
+  },
+  LAC4: {
+    group: ACCEPT,
+    source: BASIC,
+    lines: ['when timer T expires: accepted := empty; keep promised'],
+    if: 'a proposal is accepted',
+    say: 'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
+  },
+  LAC8: {
+    group: ACCEPT,
+    source: BASIC,
+    lines: ['when the restart wait M expires: resume replying'],
+    if: 'i is in its restart wait',
+    say: '{{node}} has waited long enough after its restart and resumes replying to proposers.',
+  },
+  LLN1: {
+    group: LEARN,
+    source: HINTS,
+    lines: [
+      'on Learn(b, left): holder := sender for left - T/14',
+      '  do not start a round until this hint expires',
+    ],
+    else: {
+      of: 'LLN2',
+      if: defineCondition(
+        'i is neither the holder nor proposing, and the Learn is current',
+        formatLearn,
+      ),
+    },
+    say: '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
+  },
+  LLN2: {
+    group: LEARN,
+    source: HINTS,
+    lines: ['  ignore it if i is the holder or is proposing, or if it is stale or late'],
+    if: defineCondition(
+      'i is the holder or is proposing, or the Learn is stale or late',
+      formatLearn,
+    ),
+    say: '{{node}} ignores a Learn message in which {{from}} claims the lease.',
+  },
+  LLN3: {
+    group: LEARN,
+    source: HINTS,
+    lines: ['when the hint expires: holder := none; if i is a proposer, start a round'],
+    if: 'a holder is known',
+    say: {
+      by: 'startsRound',
+      true: '{{node}} has not heard from the leaseholder {{owner}} in time, so it sends Prepare to all acceptors.',
+      false:
+        '{{node}} has not heard from the leaseholder {{owner}} in time and no longer knows who holds the lease.',
+    },
+    tell: tellIfRoundStarts,
+  },
+  LRE1: {
+    group: RELEASE,
+    source: RELEASING,
+    lines: ['on a release request: give up the lease,', '  then send Release(b) to all'],
+    if: 'i holds the lease',
+    say: '{{node}} steps down and then sends Release to all acceptors.',
+  },
+  LRE2: {
+    group: RELEASE,
+    source: RELEASING,
+    lines: ['  if i does not hold the lease: do nothing'],
+    else: { of: 'LRE1', if: 'i does not hold the lease' },
+    say: '{{node}} has no lease to release.',
+  },
+  LAC5: {
+    group: RELEASE,
+    source: RELEASING,
+    lines: ['on Release(b), if the accepted ballot is b: accepted := empty'],
+    if: defineCondition('the accepted ballot is b', formatRelease),
+    say: '{{node}} receives Release from {{asker}} and now considers the lease free.',
+  },
+  LAC6: {
+    group: RELEASE,
+    source: RELEASING,
+    lines: ['on any other Release: ignore it'],
+    else: { of: 'LAC5', if: defineCondition('the accepted ballot is not b', formatRelease) },
+    say: '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
+  },
+  LLN4: {
+    group: RELEASE,
+    source: RELEASING,
+    lines: ['on Release from the known holder: expire the hint'],
+    if: 'the sender is the known holder',
+    say: {
+      by: 'startsRound',
+      true: '{{from}} has released the lease, so {{node}} sends Prepare to all acceptors.',
+      false: '{{from}} has released the lease, so {{node}} no longer considers it the leader.',
+    },
+    tell: tellIfRoundStarts,
+  },
+} satisfies Rules<LeaseState, LeaseParams>;
 
-  rule('LNK1', OURS, REFUSED, 'on Nack(b, c): record c; count it as a rejection'),
-  rule('LNK2', OURS, REFUSED, 'on any other Nack(b, c): only record c'),
-
-  rule(
-    'LLE1',
-    BASIC,
-    END,
-    'when the lease timer expires: give up the lease,',
-    '  or drop the proposal if it is still pending',
-  ),
-
-  rule('LAC7', BASIC, ACCEPT, 'during the restart wait: do not reply to any message'),
-  rule(
-    'LAC1',
-    BASIC,
-    ACCEPT,
-    'on Prepare(b), b >= promised: promised := b',
-    '  reply with the accepted proposal, or empty',
-  ),
-  rule(
-    'LAC2',
-    BASIC,
-    ACCEPT,
-    'on Prepare(b) or Propose(b), b < promised: reply Nack if nack is on',
-  ),
-  rule(
-    'LAC3',
-    BASIC,
-    ACCEPT,
-    'on Propose(b, p, T), b >= promised: promised := b',
-    '  accepted := (b, p); start timer T; reply',
-  ),
-  rule('LAC4', BASIC, ACCEPT, 'when timer T expires: accepted := empty; keep promised'),
-  rule('LAC8', BASIC, ACCEPT, 'when the restart wait M expires: resume replying'),
-
-  rule(
-    'LLN1',
-    HINTS,
-    LEARN,
-    'on Learn(b, left): holder := sender for left - T/14',
-    '  do not start a round until this hint expires',
-  ),
-  rule(
-    'LLN2',
-    HINTS,
-    LEARN,
-    '  ignore it if i is the holder or is proposing, or if it is stale or late',
-  ),
-  rule(
-    'LLN3',
-    HINTS,
-    LEARN,
-    'when the hint expires: holder := none; if i is a proposer, start a round',
-  ),
-
-  rule(
-    'LRE1',
-    RELEASING,
-    RELEASE,
-    'on a release request: give up the lease,',
-    '  then send Release(b) to all',
-  ),
-  rule('LRE2', RELEASING, RELEASE, '  if i does not hold the lease: do nothing'),
-  rule('LAC5', RELEASING, RELEASE, 'on Release(b), if the accepted ballot is b: accepted := empty'),
-  rule('LAC6', RELEASING, RELEASE, 'on any other Release: ignore it'),
-  rule('LLN4', RELEASING, RELEASE, 'on Release from the known holder: expire the hint'),
-];
+export const leaseRules = pseudocodeOf(leaseTable);
+export type LeaseRule = keyof typeof leaseTable;

@@ -1,7 +1,6 @@
-/**
- * What PaxosLease says, in English. Keys are used by `face.ts`, `sentences.ts`, `params.ts`. Templates in
- * double braces; every value comes from the step that is told.
- */
+/** The English texts of PaxosLease. The sentences of its rules are in `rules.ts`. */
+import { textsOf } from '../../../../sdk/ruleTable';
+import { leaseTable } from './rules';
 import { sharedTexts } from '../single/texts';
 
 const words = {
@@ -50,89 +49,6 @@ const why = {
   'why.released': 'the lease was released',
   'why.told': 'it learned which node holds the lease',
   'why.hintEnded': 'its hint about the leaseholder expired',
-};
-
-const starting = {
-  'say.begins.start':
-    '{{node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
-  'say.waits.start': '{{node}} starts and will request the lease in {{waitMs}} ms.',
-  'say.back':
-    '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs}} ms.',
-  'say.backAtOnce':
-    '{{node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
-  'say.seatedHolder': 'The run starts with {{node}} already holding the lease.',
-  'say.seatedOther':
-    'At the start of the run, {{node}} has already accepted {{owner}} as the leaseholder.',
-};
-
-const proposing = {
-  'say.begins.retry': '{{node}} tries to acquire the lease and sends Prepare to all acceptors.',
-  'say.begins.retry.more':
-    '{{node}} tries again to extend its lease and sends Prepare to all acceptors.',
-  'say.begins.extend': '{{node}} tries to extend its lease and sends Prepare to all acceptors.',
-  'say.begins.hintEnds':
-    '{{node}} has not heard from the leaseholder {{owner}} in time, so it sends Prepare to all acceptors.',
-  'say.waits.hintEnds':
-    '{{node}} has not heard from the leaseholder {{owner}} in time and no longer knows who holds the lease.',
-  'say.begins.released':
-    '{{from}} has released the lease, so {{node}} sends Prepare to all acceptors.',
-  'say.waits.released':
-    '{{from}} has released the lease, so {{node}} no longer considers it the leader.',
-  'say.open':
-    '{{from}} reports to {{whom}} that the lease is free. The proposer has {{open}} of the {{needed}} replies it needs.',
-  'say.openOwn':
-    '{{from}} reports to {{whom}} that there is no competing lease. The proposer has {{open}} of the {{needed}} replies it needs.',
-  'say.proposes':
-    'A majority reports that the lease is free. {{node}} starts its {{leaseMs}} ms lease timer and then sends Propose.',
-  'say.proposesMore':
-    'A majority reports no competing lease. {{node}} starts a new {{leaseMs}} ms lease timer and then sends Propose to extend its lease.',
-  'say.against': '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}.',
-  'say.taken':
-    '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}. Unable to win a majority, {{node}} will retry later.',
-  'say.refused': '{{node}} receives a Nack because {{from}} has promised a higher ballot.',
-  'say.outbid':
-    '{{node}} receives a Nack because {{from}} has promised a higher ballot. Unable to win a majority, {{node}} will retry later.',
-  'say.late': '{{node}} ignores a late PrepareReply from {{asker}}.',
-  'say.accepted':
-    '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
-  'say.holds':
-    'A majority has accepted {{node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs}} ms.',
-  'say.extends':
-    'A majority has accepted {{node}}’s extension. By its own timer, it holds the lease for the next {{leftMs}} ms.',
-  'say.moreAcceptance':
-    '{{node}} receives a ProposeReply from {{asker}} but already holds the lease.',
-  'say.oldAcceptance':
-    '{{node}} ignores a ProposeReply from {{asker}} because it belongs to an earlier round.',
-  'say.sameAcceptance': '{{node}} ignores a duplicate ProposeReply from {{asker}}.',
-  'say.slowAcceptance':
-    '{{node}} ignores a ProposeReply from {{asker}} because too little time is left on the lease.',
-  'say.lateNack':
-    '{{node}} receives a Nack from {{asker}} that no longer affects its current round.',
-  'say.ends': '{{node}}’s lease timer expires, so it no longer holds the lease.',
-  'say.proposalEnds':
-    '{{node}}’s lease timer expires before a majority has accepted, so it abandons the proposal.',
-  'say.releases': '{{node}} steps down and then sends Release to all acceptors.',
-  'say.nothingToRelease': '{{node}} has no lease to release.',
-};
-
-const accepting = {
-  'say.promises': '{{node}} replies to {{asker}} that the lease is free.',
-  'say.promisesHeld': '{{node}} replies to {{asker}} that it has granted the lease to {{owner}}.',
-  'say.refuses': '{{node}} sends a Nack to {{asker}} because it has promised a higher ballot.',
-  'say.ignores': '{{node}} does not reply to {{asker}} because it has promised a higher ballot.',
-  'say.accepts': '{{node}} accepts {{owner}} as the leaseholder for the next {{leaseMs}} ms.',
-  'say.expires':
-    'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
-  'say.released': '{{node}} receives Release from {{asker}} and now considers the lease free.',
-  'say.releasedOther':
-    '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
-  'say.silent':
-    '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
-  'say.silenceEnds':
-    '{{node}} has waited long enough after its restart and resumes replying to proposers.',
-  'say.hears':
-    '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
-  'say.hearsNothingNew': '{{node}} ignores a Learn message in which {{from}} claims the lease.',
 };
 
 const panel = {
@@ -187,9 +103,7 @@ export const en: { readonly [key: string]: string } = {
   ...sharedTexts,
   ...words,
   ...why,
-  ...starting,
-  ...proposing,
-  ...accepting,
+  ...textsOf(leaseTable),
   ...panel,
   ...about,
 };

@@ -18,7 +18,8 @@ import { majority } from '../../../shared/quorum';
 import { appliesRule } from '../../../shared/deviations';
 import { holdsLease } from '../../protocol/lease/authority';
 import { placeOf, runOf } from '../../protocol/lease/ballot';
-import { sentences } from './sentences';
+import { sentencesOf } from '../../../../sdk/ruleTable';
+import { getLeaseValues, leaseTable } from './rules';
 import { en } from './texts';
 import type { LeaseParams, LeaseState } from '../../protocol/lease/types';
 
@@ -210,7 +211,7 @@ export const leaseFace: Face = {
   heldBy,
   electedBy: () => 'why.holds',
   badge: () => null,
-  sentences,
+  sentences: sentencesOf(leaseTable, getLeaseValues),
   variables,
   ornaments,
   about: {

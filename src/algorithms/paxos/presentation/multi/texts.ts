@@ -1,7 +1,6 @@
-/**
- * What Multi-Paxos says, in English. Keys are used by `face.ts`, `sentences.ts` and the parameters.
- * Templates in double braces; every value comes from the step that is told.
- */
+/** The English texts of Multi-Paxos. The sentences of its rules are in `rules.ts`. */
+import { textsOf } from '../../../../sdk/ruleTable';
+import { multiTable } from './rules';
 import { sharedTexts } from '../single/texts';
 
 const words = {
@@ -24,93 +23,6 @@ const why = {
   'why.deposed': 'it saw a higher ballot',
   'why.refused': 'its ballot was rejected',
   'why.seated': 'the scenario starts in this state',
-};
-
-const phase1 = {
-  'say.starts': '{{node}} starts and waits to hear from a leader.',
-  'say.restarts':
-    '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
-  'say.seated': '{{node}} starts with the log that the scenario specifies.',
-  'say.seatedLeader': 'The run starts with {{node}} as the leader in ballot {{b}}.',
-  'say.seatedFollower': 'The run starts with {{node}} as a follower of {{leader}}.',
-  'say.stands':
-    '{{node}} has not heard from a leader. It starts ballot {{b}} and sends Prepare to all acceptors for slots {{first}} and up.',
-  'say.stands.writes':
-    '{{node}} has not heard from a leader. It starts ballot {{b}} and writes it to disk before sending Prepare.',
-  'say.leadsAlready': '{{node}} is already the leader, so it ignores the election timeout.',
-  'say.promises':
-    '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has no accepted values to report.',
-  'say.promisesBound_one':
-    '{{node}} sends Promise({{b}}) to {{from}} and reports the value it has accepted for one slot.',
-  'say.promisesBound_other':
-    '{{node}} sends Promise({{b}}) to {{from}} and reports the values it has accepted for {{count}} slots.',
-  'say.promises.writes':
-    '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}.',
-  'say.refuses':
-    '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
-  'say.ignores':
-    '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
-  'say.countsPromise': '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
-  'say.leads':
-    'A majority has promised ballot {{b}}, so {{node}} is the leader. There is nothing to recover from earlier ballots.',
-  'say.leadsAgain':
-    'A majority has promised ballot {{b}}, so {{node}} is the leader. It re-proposes what the acceptors reported for {{slots}}.',
-  'say.leadsGaps':
-    'A majority has promised ballot {{b}}, so {{node}} is the leader. It sends Accept for {{slots}}, with a no-op in {{gaps}}.',
-  'say.latePromise': '{{node}} ignores a late Promise for ballot {{b}}.',
-  'say.refused':
-    '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
-  'say.givesUp': 'Ballot {{b}} can no longer win a majority, so {{node}} abandons it.',
-  'say.lateRefusal':
-    '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
-  'say.deposed':
-    '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
-};
-
-const phase2 = {
-  'say.request':
-    'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
-  'say.requestNobody':
-    '{{node}} is not the leader, so it rejects the request. It does not know of any leader.',
-  'say.requestElsewhere':
-    '{{node}} is not the leader, so it rejects the request. It believes that {{leader}} is the leader.',
-  'say.accepts':
-    '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and sends Accepted to {{from}}.',
-  'say.accepts.writes':
-    '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and writes the value to disk before replying.',
-  'say.refusesValue':
-    '{{node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
-  'say.ignoresValue':
-    '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
-  'say.countsAcceptance':
-    '{{node}} has {{yes}} of the {{needed}} acceptances it needs for slot {{slot}}.',
-  'say.chosen': 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen.',
-  'say.chosen.tells':
-    'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen. {{node}} sends Chosen to the other nodes.',
-  'say.lateAcceptance': '{{node}} ignores a late Accepted message for slot {{slot}}.',
-  'say.learns':
-    '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger is complete up to slot {{chosen}}.',
-  'say.learnsBeyond':
-    '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger has a gap and is complete only up to slot {{chosen}}.',
-  'say.knowsAlready': '{{node}} already knows the value chosen for slot {{slot}}.',
-};
-
-const beats = {
-  'say.beats':
-    '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
-  'say.beatsAgain':
-    '{{node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
-  'say.hearsLeader':
-    '{{node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader}} as the leader.',
-  'say.refusesLeader':
-    '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
-  'say.ignoresLeader':
-    '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
-  'say.hasAll': '{{node}} learns from a HeartbeatReply that {{from}}’s ledger is up to date.',
-  'say.makesUp':
-    '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
-  'say.oldAnswer':
-    '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
 };
 
 const panel = {
@@ -149,9 +61,7 @@ export const en: { readonly [key: string]: string } = {
   ...sharedTexts,
   ...words,
   ...why,
-  ...phase1,
-  ...phase2,
-  ...beats,
+  ...textsOf(multiTable),
   ...panel,
   ...about,
 };

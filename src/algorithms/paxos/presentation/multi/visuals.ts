@@ -13,7 +13,9 @@ import type {
 import { at } from '../../../../lib/list';
 import { answers, withBallot } from '../single/visuals';
 import type { MultiParams, MultiState, NumberedSlot } from '../../protocol/types';
-import { sentences } from './sentences';
+import { sentencesOf } from '../../../../sdk/ruleTable';
+import { getCommonValues } from '../sentenceValues';
+import { multiTable } from './rules';
 import { en } from './texts';
 
 /** So many cells of a log are shown. */
@@ -141,7 +143,7 @@ export const multiFace: Face = {
     const { maxBal } = (state as MultiState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences,
+  sentences: sentencesOf(multiTable, getCommonValues),
   variables,
   ornaments,
   about: {

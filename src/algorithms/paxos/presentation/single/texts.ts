@@ -1,7 +1,6 @@
-/**
- * What single-decree Paxos says, in English. Keys are used by `face.ts`, `sentences.ts` and the
- * parameters. Templates in double braces; every value comes from the step that is told.
- */
+/** The English texts of single-decree Paxos. The sentences of its rules are in `rules.ts`. */
+import { textsOf } from '../../../../sdk/ruleTable';
+import { singleTable } from './rules';
 
 /** Words that all variants with ballots share. */
 export const sharedTexts: { readonly [key: string]: string } = {
@@ -74,85 +73,9 @@ const why = {
   'why.seated': 'the scenario starts in this state',
 };
 
-/** Why a ballot begins, up to what the node does. */
-const CAUSES = [
-  ['turn', 'It is {{node}}’s turn to propose. It starts ballot {{b}}'],
-  [
-    'again',
-    '{{node}} times out without a decision. It abandons ballot {{old}}, starts ballot {{b}}',
-  ],
-  ['first', '{{node}} times out without a decision. It starts ballot {{b}}'],
-] as const;
-
-const beginning: { readonly [key: string]: string } = Object.fromEntries(
-  CAUSES.flatMap(([cause, head]) => [
-    [`say.begins.${cause}`, `${head} and sends Prepare to all acceptors.`],
-    [`say.begins.${cause}.writes`, `${head} and writes it to disk before sending Prepare.`],
-  ]),
-);
-
-const phases = {
-  'say.waitsTurn': '{{node}} starts and will send its first Prepare in {{ms}} ms.',
-  'say.waits':
-    '{{node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
-  'say.returnsToFind':
-    '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
-  'say.returns':
-    '{{node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
-  'say.seatedLeader': 'The run starts with {{node}} already chosen as the leader.',
-  'say.seatedLearner':
-    'At the start of the run, {{node}} already knows that {{leader}} is the chosen leader.',
-  'say.nothingToPropose':
-    '{{node}} already knows that {{chosen}} was chosen. The decision is final, so there is nothing to propose.',
-  'say.promises':
-    '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has not accepted a value yet.',
-  'say.promises.writes':
-    '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}.',
-  'say.promisesBound':
-    '{{node}} sends Promise({{b}}) to {{from}} and reports that it accepted {{vVal}} in ballot {{vBal}}.',
-  'say.promisesBound.writes':
-    '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}. It will report that it accepted {{vVal}} in ballot {{vBal}}.',
-  'say.refuses':
-    '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
-  'say.ignores':
-    '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
-  'say.countsPromise': '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
-  'say.free':
-    'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node}} sends Accept with itself as the value.',
-  'say.bound':
-    'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node}} must propose {{v}}.',
-  'say.latePromise': '{{node}} ignores a late Promise for ballot {{b}}.',
-  'say.accepts.proposer': '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to {{whom}}.',
-  'say.accepts.everybody':
-    '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to all learners.',
-  'say.accepts.writes':
-    '{{node}} accepts {{v}} in ballot {{b}} and writes the value to disk before replying.',
-  'say.refusesValue':
-    '{{node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
-  'say.ignoresValue':
-    '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
-  'say.refused':
-    '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
-  'say.givesUp':
-    'Ballot {{b}} can no longer win a majority. {{node}} abandons it and waits before retrying with a higher ballot.',
-  'say.lateRefusal':
-    '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
-};
-
 const learning = {
   'stranded.chosen':
     'The network is partitioned, but {{leader}} remains the leader. Although {{others}} cannot reach it, the decision is final.',
-  'say.countsAcceptance':
-    '{{node}} has counted {{yes}} of the {{needed}} acceptances needed to choose {{v}} in ballot {{b}}.',
-  'say.chosen.own': 'A majority has accepted {{node}} in ballot {{b}}, so {{node}} is chosen.',
-  'say.chosen.own.tells':
-    'A majority has accepted {{node}} in ballot {{b}}, so {{node}} is chosen. It sends Chosen to the other nodes.',
-  'say.chosen.other':
-    'A majority has accepted {{v}} in ballot {{b}}, so {{node}} learns that {{v}} is chosen.',
-  'say.chosen.other.tells':
-    'A majority has accepted {{v}} in ballot {{b}}, so {{v}} is chosen. {{node}} sends Chosen to the other nodes.',
-  'say.knowsAlready': '{{node}} already knows that {{chosen}} was chosen.',
-  'say.learns': '{{node}} learns from {{from}} that {{v}} was chosen in ballot {{b}}.',
 };
 
 const panel = {
@@ -190,9 +113,8 @@ export const en: { readonly [key: string]: string } = {
   ...sharedTexts,
   ...words,
   ...why,
-  ...beginning,
-  ...phases,
   ...learning,
+  ...textsOf(singleTable),
   ...panel,
   ...about,
 };

@@ -16,7 +16,9 @@ import type {
 } from '../../../../engine/protocol';
 import { majority } from '../../../shared/quorum';
 import type { SingleParams, SingleState } from '../../protocol/types';
-import { sentences } from './sentences';
+import { sentencesOf } from '../../../../sdk/ruleTable';
+import { getCommonValues } from '../sentenceValues';
+import { singleTable } from './rules';
 import { en } from './texts';
 
 const LOOKS: { readonly [type: string]: MessageFace } = {
@@ -171,7 +173,7 @@ export const singleFace: Face = {
     const { maxBal } = (state as SingleState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences,
+  sentences: sentencesOf(singleTable, getCommonValues),
   variables,
   ornaments,
   about: {

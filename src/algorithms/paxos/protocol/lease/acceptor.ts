@@ -4,7 +4,7 @@
  * accepted has ended. PaxosLease, sections 3 and 7.
  */
 import { attemptOf, runOf } from './ballot';
-import { begin, isProposer, leastUs } from './proposer';
+import { begin, leastUs, listProposers } from './proposer';
 import type {
   LeaseContext,
   LeaseLearn,
@@ -20,26 +20,24 @@ function hear(s: LeaseState, ballot: number): void {
   s.run = Math.max(s.run, runOf(ballot));
 }
 
-/** True if the acceptor has restarted not long ago and answers nothing. */
-function staysSilent(s: LeaseState, ctx: LeaseContext): boolean {
-  if (s.silent) ctx.rule('LAC7');
-  return s.silent;
-}
-
-function refuse(s: LeaseState, b: number, ctx: LeaseMessageContext): void {
-  ctx.rule('LAC2');
-  if (ctx.params.nack) ctx.reply({ type: 'Nack', b, maxBal: s.promised });
+/** Applies the rule if `b` is at least the promised ballot, and otherwise rejects `b`. */
+function admitBallot(
+  rule: 'LAC1' | 'LAC3',
+  { promised }: LeaseState,
+  b: number,
+  ctx: LeaseMessageContext,
+): boolean {
+  if (ctx.when('LAC2', b < promised, { b, promised }) && ctx.params.nack) {
+    ctx.reply({ type: 'Nack', b, maxBal: promised });
+  }
+  return ctx.when(rule, b >= promised, { b, promised });
 }
 
 export function onPrepare(s: LeaseState, m: LeasePrepare, ctx: LeaseMessageContext): void {
   const { b } = m;
   hear(s, b);
-  if (staysSilent(s, ctx)) return;
-  if (b < s.promised) {
-    refuse(s, b, ctx);
-    return;
-  }
-  ctx.rule('LAC1');
+  if (ctx.when('LAC7', s.silent)) return;
+  if (!admitBallot('LAC1', s, b, ctx)) return;
   s.promised = b;
   const { ballot = null, owner = null } = s.accepted ?? {};
   ctx.reply({ type: 'PrepareReply', b, accepted: ballot, owner, extends: m.extends });
@@ -48,12 +46,8 @@ export function onPrepare(s: LeaseState, m: LeasePrepare, ctx: LeaseMessageConte
 export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageContext): void {
   const { b, owner, forUs } = m;
   hear(s, b);
-  if (staysSilent(s, ctx)) return;
-  if (b < s.promised) {
-    refuse(s, b, ctx);
-    return;
-  }
-  ctx.rule('LAC3');
+  if (ctx.when('LAC7', s.silent)) return;
+  if (!admitBallot('LAC3', s, b, ctx)) return;
   s.promised = b;
   s.accepted = { ballot: b, owner };
   ctx.setTimer('accepted', forUs);
@@ -62,29 +56,26 @@ export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageConte
 
 /** LAC4: the proposal is over; the promise is kept. */
 export function onAcceptedEnd(s: LeaseState, ctx: LeaseContext): void {
-  if (s.accepted === null) return; // Made to ring by hand: there is nothing to drop.
-  ctx.rule('LAC4');
-  s.accepted = null;
+  if (ctx.when('LAC4', s.accepted !== null, { owner: s.accepted?.owner ?? null }))
+    s.accepted = null;
 }
 
 export function onSilenceEnd(s: LeaseState, ctx: LeaseContext): void {
-  if (!s.silent) return; // Made to ring by hand: it answers already.
-  ctx.rule('LAC8');
-  s.silent = false;
+  if (ctx.when('LAC8', s.silent)) s.silent = false;
 }
 
 export function onRelease(s: LeaseState, { b }: LeaseRelease, ctx: LeaseMessageContext): void {
-  if (!staysSilent(s, ctx)) {
-    if (s.accepted?.ballot === b) {
-      ctx.rule('LAC5');
+  if (!ctx.when('LAC7', s.silent)) {
+    const accepted = s.accepted?.ballot ?? null;
+    if (ctx.when('LAC5', accepted === b, { accepted, b })) {
       s.accepted = null;
       ctx.cancelTimer('accepted');
     } else {
       ctx.rule('LAC6');
     }
   }
-  if (s.hint?.owner !== ctx.from) return;
-  ctx.rule('LLN4');
+  const owner = s.hint?.owner ?? null;
+  if (!ctx.when('LLN4', owner === ctx.from, { owner })) return;
   ctx.cancelTimer('hint');
   forget(s, 'released', ctx);
 }
@@ -95,10 +86,8 @@ export function onLearn(s: LeaseState, m: LeaseLearn, ctx: LeaseMessageContext):
   const hintUs = m.forUs - leastUs(ctx.params.leaseUs);
   const isBusy = s.held !== null || s.phase === 'propose';
   const isOld = s.hint !== null && m.b < s.hint.ballot;
-  if (isBusy || isOld || hintUs <= 0) {
-    ctx.rule('LLN2');
-    return;
-  }
+  const values = { holder: s.held !== null, phase: s.phase, leftUs: m.forUs };
+  if (ctx.when('LLN2', isBusy || isOld || hintUs <= 0, values)) return;
   ctx.rule('LLN1');
   const isNews = s.hint?.owner !== ctx.from;
   const stoodBy = s.phase === 'none';
@@ -111,8 +100,7 @@ export function onLearn(s: LeaseState, m: LeaseLearn, ctx: LeaseMessageContext):
 }
 
 export function onHintEnd(s: LeaseState, ctx: LeaseContext): void {
-  if (s.hint === null) return; // Made to ring by hand: it was told nothing.
-  ctx.rule('LLN3');
+  if (!ctx.when('LLN3', s.hint !== null, { owner: s.hint?.owner ?? null })) return;
   forget(s, 'hintEnded', ctx);
 }
 
@@ -120,6 +108,7 @@ export function onHintEnd(s: LeaseState, ctx: LeaseContext): void {
 function forget(s: LeaseState, why: string, ctx: LeaseContext): void {
   s.hint = null;
   ctx.believes(null, null);
-  if (isProposer(ctx)) begin(s, why, ctx);
+  const proposers = listProposers(ctx);
+  if (ctx.given('LPR1', proposers.includes(ctx.self), { proposers })) begin(s, why, ctx);
   else ctx.becomes('waiting', why);
 }

@@ -4,7 +4,7 @@
  * moment longer. M. Trencseni, A. Gazso, H. Reinhardt, "PaxosLease", 2012, sections 3, 6, 7; what Keyspace
  * adds: when to extend, and that a lease with little left is not claimed.
  */
-import type { Env, Micros } from '../../../../engine/protocol';
+import type { Env, Micros, NodeId } from '../../../../engine/protocol';
 import { majority } from '../../../shared/quorum';
 import { proposersOf } from '../ballots';
 import { attemptOf, pack, runOf } from './ballot';
@@ -28,9 +28,9 @@ export function extendAfterUs(remainingUs: Micros): Micros {
   return Math.floor(remainingUs / 7);
 }
 
-/** True for a node that wants the lease. */
-export function isProposer({ self, all, rank, params }: Env<LeaseParams>): boolean {
-  return proposersOf(params, all, rank).includes(self);
+/** The nodes that compete for the lease. */
+export function listProposers({ all, rank, params }: Env<LeaseParams>): readonly NodeId[] {
+  return proposersOf(params, all, rank);
 }
 
 /** Tries again after a while, drawn anew each time. */
@@ -72,15 +72,12 @@ function rest(s: LeaseState, why: string, ctx: LeaseContext): void {
   if (s.held === null) ctx.becomes(s.hint === null ? 'waiting' : 'follower', why);
 }
 
-/** No majority can come of this round: wait until it is time to try again. */
-function giveUp(s: LeaseState, why: string, ctx: LeaseContext): void {
-  ctx.rule('LPR5');
-  rest(s, why, ctx);
-}
-
-/** So many are against it that the others are no majority. */
-function isHopeless({ against }: LeaseState, { all }: LeaseContext): boolean {
-  return all.length - against.length < majority(all.length);
+/** Counts a rejection. If a majority is no longer possible, the node waits for its retry timer. */
+function countRejection(s: LeaseState, why: string, ctx: LeaseMessageContext): void {
+  s.against = [...s.against, ctx.from];
+  const acceptors = ctx.all.length - s.against.length;
+  const needed = majority(ctx.all.length);
+  if (ctx.when('LPR5', acceptors < needed, { acceptors, needed })) rest(s, why, ctx);
 }
 
 export function onPrepareReply(
@@ -89,26 +86,24 @@ export function onPrepareReply(
   ctx: LeaseMessageContext,
 ): void {
   const { from, self, all, now } = ctx;
-  const isCurrent = s.phase === 'prepare' && b === s.ballot && now < s.roundUntilUs;
-  if (!isCurrent || s.open.includes(from) || s.against.includes(from)) {
-    ctx.rule('LPR6');
+  const { ballot, phase } = s;
+  const isAwaited =
+    ctx.given('LPR2', phase === 'prepare' && b === ballot, { b, ballot, phase }) &&
+    ctx.given('LPR2', !s.open.includes(from) && !s.against.includes(from), { from }) &&
+    ctx.given('LPR2', now < s.roundUntilUs);
+  if (ctx.when('LPR6', !isAwaited, { b, ballot, phase })) return;
+  const isOpen = ctx.when('LPR2', owner === null || owner === self, { owner: owner ?? 'empty' });
+  if (ctx.when('LPR4', !isOpen, { owner: owner ?? 'empty' })) {
+    countRejection(s, 'taken', ctx);
     return;
   }
-  if (owner !== null && owner !== self) {
-    ctx.rule('LPR4');
-    s.against = [...s.against, from];
-    if (isHopeless(s, ctx)) giveUp(s, 'taken', ctx);
-    return;
-  }
-  ctx.rule('LPR2');
   s.open = [...s.open, from];
-  if (s.open.length < majority(all.length)) return;
-  propose(s, ctx);
+  const needed = majority(all.length);
+  if (ctx.when('LPR3', s.open.length >= needed, { open: s.open.length, needed })) propose(s, ctx);
 }
 
 /** LPR3: the own timer first, then the messages: it ends before that of any acceptor. */
 function propose(s: LeaseState, ctx: LeaseContext): void {
-  ctx.rule('LPR3');
   const { leaseUs } = ctx.params;
   s.phase = 'propose';
   s.against = [];
@@ -127,20 +122,21 @@ export function onProposeReply(
 ): void {
   const { from, all, now, params } = ctx;
   const remainingUs = s.untilUs - now;
-  const isCurrent = s.phase === 'propose' && b === s.ballot;
-  if (!isCurrent || s.accepts.includes(from) || remainingUs < leastUs(params.leaseUs)) {
+  const { phase } = s;
+  const isCurrent = phase === 'propose' && b === s.ballot;
+  const counts = isCurrent && !s.accepts.includes(from) && remainingUs >= leastUs(params.leaseUs);
+  if (!ctx.when('LPP1', counts, { b, phase, leftUs: remainingUs })) {
     ctx.rule('LPP3');
     return;
   }
-  ctx.rule('LPP1');
   s.accepts = [...s.accepts, from];
-  if (s.accepts.length < majority(all.length)) return;
-  hold(s, remainingUs, ctx);
+  const accepts = s.accepts.length;
+  const needed = majority(all.length);
+  if (ctx.when('LPP2', accepts >= needed, { accepts, needed })) hold(s, remainingUs, ctx);
 }
 
 /** LPP2: the lease, until the own timer ends that was started before the proposal was sent. */
 function hold(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
-  ctx.rule('LPP2');
   const { held } = s;
   if (held !== null) ctx.cancelTimer('lease', held.timer);
   const first = held?.first ?? s.ballot;
@@ -160,36 +156,27 @@ function hold(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
 /** LNK1: somebody uses a higher ballot. The next one of this node goes above it. */
 export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
   s.run = Math.max(s.run, runOf(maxBal));
-  const { from } = ctx;
   const isAsked = s.phase !== 'none' && b === s.ballot;
-  if (!isAsked || s.against.includes(from)) {
-    ctx.rule('LNK2');
-    return;
-  }
-  ctx.rule('LNK1');
-  s.against = [...s.against, from];
-  if (isHopeless(s, ctx)) giveUp(s, 'outbid', ctx);
+  if (ctx.when('LNK1', isAsked && !s.against.includes(ctx.from))) countRejection(s, 'outbid', ctx);
+  else ctx.rule('LNK2');
 }
 
 /** Time to try, for the first time or again; made to ring by hand it tries at once. */
 export function onRetry(s: LeaseState, ctx: LeaseContext): void {
-  if (!isProposer(ctx)) return; // Made to ring by hand: it never wants the lease.
-  ctx.rule('LRT1');
-  begin(s, 'tries', ctx);
+  const proposers = listProposers(ctx);
+  if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers })) begin(s, 'tries', ctx);
 }
 
 export function onExtend(s: LeaseState, ctx: LeaseContext): void {
-  if (s.held === null) return; // Made to ring by hand: it has nothing to extend.
-  ctx.rule('LEX1');
-  begin(s, 'tries', ctx);
+  if (ctx.when('LEX1', s.held !== null)) begin(s, 'tries', ctx);
 }
 
 /** The own timer ends: of the lease, or of a proposal that no majority has accepted in time. */
 export function onLeaseEnd(s: LeaseState, ctx: LeaseContext, key: string): void {
   const isLease = s.held?.timer === key;
   const isProposal = s.phase === 'propose' && s.timer === key;
-  if (!isLease && !isProposal) return; // Made to ring by hand: it runs for nothing.
-  ctx.rule('LLE1');
+  // A timer that is fired manually may belong to neither.
+  if (!ctx.when('LLE1', isLease || isProposal, { holder: isLease, phase: s.phase })) return;
   if (isLease) letGo(s, 'ended', ctx);
   else rest(s, 'tooLate', ctx);
 }
@@ -210,12 +197,11 @@ function letGo(s: LeaseState, why: string, ctx: LeaseContext): void {
 /** LRE1: first it believes no longer that it holds the lease, then it says so. */
 export function release(s: LeaseState, ctx: LeaseContext): void {
   const { held } = s;
-  if (held === null) {
+  if (!ctx.when('LRE1', held !== null) || held === null) {
     ctx.rule('LRE2');
     ctx.refuse('nothingHeld');
     return;
   }
-  ctx.rule('LRE1');
   ctx.cancelTimer('lease', held.timer);
   // What it has proposed meanwhile may have been accepted as well.
   const ballots = s.phase === 'propose' ? [held.ballot, s.ballot] : [held.ballot];

@@ -5,7 +5,7 @@
 import type { Seating } from '../../../../engine/protocol';
 import { proposersOf } from '../ballots';
 import { attemptOf, pack } from './ballot';
-import { begin, extendAfterUs, isProposer, leastUs, waitToRetry } from './proposer';
+import { begin, extendAfterUs, leastUs, listProposers, waitToRetry } from './proposer';
 import type { LeaseContext, LeaseState } from './types';
 
 /** When a proposer first tries, us after its start: in the order of the list, the last for all that follow. */
@@ -17,8 +17,8 @@ function firstTryUs({ self, all, rank, params }: LeaseContext): number {
 
 export function onStart(s: LeaseState, ctx: LeaseContext): void {
   ctx.becomes('waiting', 'started');
-  if (!isProposer(ctx)) return; // It only answers.
-  ctx.rule('LST1');
+  const proposers = listProposers(ctx);
+  if (!ctx.when('LST1', proposers.includes(ctx.self), { proposers })) return; // It only answers.
   const waitUs = firstTryUs(ctx);
   if (waitUs > 0) ctx.setTimer('retry', waitUs);
   else begin(s, 'tries', ctx);
@@ -33,7 +33,7 @@ export function onRestart(s: LeaseState, ctx: LeaseContext): void {
     s.silent = true;
     ctx.setTimer('silence', restartWaitUs);
   }
-  if (isProposer(ctx)) waitToRetry(ctx);
+  if (listProposers(ctx).includes(ctx.self)) waitToRetry(ctx);
   ctx.rule('LST3');
   s.stable = { restarts: s.stable.restarts + 1 };
   ctx.persist();
@@ -41,11 +41,10 @@ export function onRestart(s: LeaseState, ctx: LeaseContext): void {
 
 /** LST6: as it is once the first round of the leader has gone through, at this very instant. */
 export function onSeat(s: LeaseState, { leader }: Seating, ctx: LeaseContext): void {
-  if (leader === null) {
+  if (!ctx.when('LST6', leader !== null) || leader === null) {
     onStart(s, ctx);
     return;
   }
-  ctx.rule('LST6');
   const { leaseUs } = ctx.params;
   const ballot = pack({ run: 1, restarts: 0, proposer: leader }, ctx.all);
   s.run = 1;

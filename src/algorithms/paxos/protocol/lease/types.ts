@@ -9,6 +9,7 @@ import type {
   Micros,
   NodeId,
 } from '../../../../engine/protocol';
+import type { LeaseRule } from '../../presentation/lease/rules';
 import type { LEASE } from './messages';
 
 /** What the proposer is at: nothing, collecting answers to Prepare, or acceptances of its proposal. */
@@ -104,5 +105,5 @@ export interface LeaseParams {
   readonly restartWaitUs: Micros | null;
 }
 
-export type LeaseContext = Context<LeaseMessages, LeaseTimer, LeaseParams>;
-export type LeaseMessageContext = MessageContext<LeaseMessages, LeaseTimer, LeaseParams>;
+export type LeaseContext = Context<LeaseMessages, LeaseTimer, LeaseParams, LeaseRule>;
+export type LeaseMessageContext = MessageContext<LeaseMessages, LeaseTimer, LeaseParams, LeaseRule>;

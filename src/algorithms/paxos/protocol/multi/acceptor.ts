@@ -2,16 +2,17 @@
  * The acceptor of Multi-Paxos: one promise for all slots, one acceptance for each. What it promises and
  * accepts is on disk before it answers. L. Lamport, "Paxos Made Simple" (2001), sections 2.2 and 3.
  */
+import type { MultiRule } from '../../presentation/multi/rules';
 import type { Ballot, MultiAccept, MultiMessageContext, MultiPrepare, MultiState } from '../types';
 import { believe, follow, isCurrent, standDown, waitForLeader } from './following';
 import { acceptedFrom, withSlot } from './slots';
 
 export function onPrepare(s: MultiState, m: MultiPrepare, ctx: MultiMessageContext): void {
-  if (m.b <= s.stable.maxBal) {
+  const { maxBal } = s.stable;
+  if (!ctx.when('MPP1', m.b > maxBal, { b: m.b, maxBal })) {
     refuse(s, m.b, 'MPP2', 'MPP3', ctx);
     return;
   }
-  ctx.rule('MPP1');
   s.stable.maxBal = m.b;
   if (ctx.from !== ctx.self) {
     if (m.b > s.ballot) standDown(s, 'deposed', ctx);
@@ -24,11 +25,11 @@ export function onPrepare(s: MultiState, m: MultiPrepare, ctx: MultiMessageConte
 }
 
 export function onAccept(s: MultiState, m: MultiAccept, ctx: MultiMessageContext): void {
-  if (m.b < s.stable.maxBal) {
+  const { maxBal } = s.stable;
+  if (!ctx.when('MAC1', m.b >= maxBal, { b: m.b, maxBal })) {
     refuse(s, m.b, 'MAC2', 'MAC3', ctx);
     return;
   }
-  ctx.rule('MAC1');
   s.stable.maxBal = m.b;
   s.stable.accepted = withSlot(s.stable.accepted, m.slot, { bal: m.b, command: m.command });
   if (isCurrent(s, m.b)) follow(s, m.b, ctx);
@@ -40,15 +41,13 @@ export function onAccept(s: MultiState, m: MultiAccept, ctx: MultiMessageContext
 export function refuse(
   s: MultiState,
   b: Ballot,
-  saysNo: string,
-  isSilent: string,
+  saysNo: MultiRule,
+  isSilent: MultiRule,
   ctx: MultiMessageContext,
 ): void {
   const { maxBal } = s.stable;
-  if (!ctx.params.nack || b >= maxBal) {
-    ctx.rule(isSilent);
-    return;
-  }
-  ctx.rule(saysNo);
+  const { nack } = ctx.params;
+  const sendsNack = ctx.given(saysNo, b < maxBal, { b, maxBal }) && ctx.when(saysNo, nack);
+  if (ctx.when(isSilent, !sendsNack, { b, maxBal, nack })) return;
   ctx.reply({ type: 'Nack', b, maxBal });
 }

@@ -37,13 +37,12 @@ export function propose(s: MultiState, command: string | null, ctx: MultiContext
 
 /** A request from outside. Only the leader has a slot for it. */
 export function onRequest(s: MultiState, op: Op, ctx: MultiContext): void {
-  if (s.role !== 'leader') {
+  if (!ctx.when('MCR1', s.role === 'leader', { role: s.role })) {
     ctx.rule('MCR2');
     ctx.note(s.leader === null ? 'refused: no leader known' : `refused: ask ${s.leader}`);
     ctx.refuse('notLeader');
     return;
   }
-  ctx.rule('MCR1');
   propose(s, JSON.stringify(op), ctx);
 }
 
@@ -52,17 +51,17 @@ export function onAccepted(s: MultiState, m: MultiAccepted, ctx: MultiMessageCon
     s.role === 'leader' && m.b === s.ballot
       ? s.proposals.find(({ slot }) => slot === m.slot)
       : undefined;
-  if (proposal === undefined) {
+  const pending = proposal !== undefined;
+  if (!ctx.when('MAD1', pending, { role: s.role, pending }) || !pending) {
     ctx.rule('MAD3');
     return;
   }
-  ctx.rule('MAD1');
   const from = withOne(proposal.from, ctx.from);
-  if (from.length < majority(ctx.all.length)) {
+  const needed = majority(ctx.all.length);
+  if (!ctx.when('MAD2', from.length >= needed, { acceptances: from.length, needed })) {
     s.proposals = s.proposals.map((one) => (one === proposal ? { ...one, from } : one));
     return;
   }
-  ctx.rule('MAD2');
   s.proposals = s.proposals.filter((one) => one !== proposal);
   const { slot, command } = proposal;
   learn(s, { slot, bal: s.ballot, command });
@@ -75,13 +74,12 @@ function withOne(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
 
 /** Every period: a sign of life, and once more what no majority has accepted since the last one. */
 export function onHeartbeatDue(s: MultiState, ctx: MultiContext): void {
-  if (s.role !== 'leader') return; // Made to ring by hand at a node that does not lead.
-  ctx.rule('MHB1');
-  const overdue = s.proposals.filter(({ slot }) => slot <= s.beatSlot).slice(0, AT_ONCE);
+  // The timer can be fired manually on a node that is not the leader.
+  if (!ctx.when('MHB1', s.role === 'leader', { role: s.role })) return;
+  const overdue = s.proposals.filter(({ slot }) => slot <= s.beatSlot);
   sendHeartbeat(s, ctx);
-  if (overdue.length === 0) return;
-  ctx.rule('MHB2');
-  for (const proposal of overdue) {
+  if (!ctx.when('MHB2', overdue.length > 0, { overdue: overdue.length })) return;
+  for (const proposal of overdue.slice(0, AT_ONCE)) {
     for (const node of ctx.all) {
       if (!proposal.from.includes(node)) ctx.send(node, acceptFor(s, proposal));
     }
@@ -97,16 +95,11 @@ export function sendHeartbeat(s: MultiState, ctx: MultiContext): void {
 
 /** A follower that lacks what was chosen before the last Heartbeat has missed it. */
 export function onHeartbeatReply(s: MultiState, m: HeartbeatReply, ctx: MultiMessageContext): void {
-  if (s.role !== 'leader' || m.b !== s.ballot) {
-    ctx.rule('MHR3');
-    return;
-  }
-  if (m.chosen >= s.beatLedger) {
-    ctx.rule('MHR1');
-    return;
-  }
+  const { role, ballot, beatLedger } = s;
+  if (ctx.when('MHR3', role !== 'leader' || m.b !== ballot, { role, b: m.b, ballot })) return;
+  if (ctx.when('MHR1', m.chosen >= beatLedger, { chosen: m.chosen, beatLedger })) return;
   ctx.rule('MHR2');
-  const upTo = Math.min(m.chosen + AT_ONCE, s.beatLedger);
+  const upTo = Math.min(m.chosen + AT_ONCE, beatLedger);
   slice(s.stable.ledger, m.chosen, upTo).forEach(({ bal, command }, i) => {
     ctx.reply({ type: 'Chosen', b: bal, slot: m.chosen + 1 + i, command });
   });

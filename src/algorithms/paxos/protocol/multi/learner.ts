@@ -32,20 +32,19 @@ export function learn(s: MultiState, chosen: NumberedSlot): void {
 }
 
 export function onChosen(s: MultiState, m: MultiChosen, ctx: MultiMessageContext): void {
-  if (isLearned(s, m.slot)) {
+  if (!ctx.when('MCH1', !isLearned(s, m.slot), { slot: m.slot, ledger: s.stable.ledger.length })) {
     ctx.rule('MCH2');
     return;
   }
-  ctx.rule('MCH1');
   learn(s, { slot: m.slot, bal: m.b, command: m.command });
 }
 
 export function onHeartbeat(s: MultiState, m: Heartbeat, ctx: MultiMessageContext): void {
-  if (!isCurrent(s, m.b)) {
+  const { maxBal } = s.stable;
+  if (!ctx.when('MHB3', isCurrent(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })) {
     refuse(s, m.b, 'MHB4', 'MHB5', ctx);
     return;
   }
-  ctx.rule('MHB3');
   follow(s, m.b, ctx);
   ctx.reply({ type: 'HeartbeatReply', b: m.b, chosen: s.stable.ledger.length });
 }

@@ -4,8 +4,10 @@
  * "Paxos Made Simple" (2001), section 3.
  */
 import { majority } from '../../../shared/quorum';
+import type { MultiRule } from '../../presentation/multi/rules';
 import { nextBallot } from '../ballots';
 import type {
+  Ballot,
   MultiContext,
   MultiMessageContext,
   MultiMessages,
@@ -19,11 +21,10 @@ import { highestOf } from './slots';
 
 /** Nobody was heard of who leads, or the own ballot has taken too long. */
 export function onRetry(s: MultiState, ctx: MultiContext): void {
-  if (s.role === 'leader') {
+  if (!ctx.when('MRT1', s.role !== 'leader', { role: s.role })) {
     ctx.rule('MRT2');
     return;
   }
-  ctx.rule('MRT1');
   const { lastTried, maxBal, ledger } = s.stable;
   const ballot = nextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
   s.stable.lastTried = ballot;
@@ -48,20 +49,30 @@ export function onRetry(s: MultiState, ctx: MultiContext): void {
   ctx.send(ctx.self, prepare);
 }
 
+/** Applies the rule if `b` is the ballot for which this node is running phase 1. */
+function whenPreparing(
+  rule: MultiRule,
+  { ballot, role }: MultiState,
+  b: Ballot,
+  ctx: MultiContext,
+): boolean {
+  return (
+    ctx.given(rule, b === ballot, { b, ballot }) && ctx.when(rule, role === 'preparing', { role })
+  );
+}
+
 export function onPromise(s: MultiState, m: MultiPromise, ctx: MultiMessageContext): void {
-  if (m.b !== s.ballot || s.role !== 'preparing') {
-    ctx.rule('MPM5');
-    return;
-  }
-  ctx.rule('MPM1');
+  const isCurrent = whenPreparing('MPM1', s, m.b, ctx);
+  if (ctx.when('MPM5', !isCurrent, { b: m.b, ballot: s.ballot, role: s.role })) return;
   if (!s.promises.includes(ctx.from)) s.promises = [...s.promises, ctx.from];
   s.reported = highestOf(s.reported, m.slots);
-  if (s.promises.length >= majority(ctx.all.length)) lead(s, ctx);
+  const promises = s.promises.length;
+  const needed = majority(ctx.all.length);
+  if (ctx.when('MPM2', promises >= needed, { promises, needed })) lead(s, ctx);
 }
 
 /** Leads from now on: every later command needs only phase 2. */
 function lead(s: MultiState, ctx: MultiContext): void {
-  ctx.rule('MPM2');
   const { reported, firstSlot } = s;
   s.role = 'leader';
   s.promises = [];
@@ -74,8 +85,7 @@ function lead(s: MultiState, ctx: MultiContext): void {
   believe(s, ctx.self, s.ballot, ctx);
   ctx.cancelTimer('retry');
   sendHeartbeat(s, ctx);
-  if (reported.length === 0) return;
-  ctx.rule('MPM3');
+  if (!ctx.when('MPM3', reported.length > 0, { reported: reported.length })) return;
   const last = reported.at(-1)?.slot ?? 0;
   const bySlot = new Map(reported.map((one) => [one.slot, one.command]));
   for (let slot = firstSlot; slot <= last; slot++) propose(s, bySlot.get(slot) ?? null, ctx);
@@ -84,24 +94,24 @@ function lead(s: MultiState, ctx: MultiContext): void {
 /** Some acceptor has promised a higher ballot. */
 export function onNack(s: MultiState, m: Nack, ctx: MultiMessageContext): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
-  if (m.b !== s.ballot || s.role === 'follower') {
-    ctx.rule('MNK3');
-    return;
-  }
-  if (s.role === 'leader') {
-    ctx.rule('MNK4');
+  const { role, ballot } = s;
+  if (
+    ctx.given('MNK4', role === 'leader', { role }) &&
+    ctx.when('MNK4', m.b === ballot, { b: m.b, ballot })
+  ) {
     standDown(s, 'refused', ctx);
     return;
   }
-  ctx.rule('MNK1');
+  const isCurrent = whenPreparing('MNK1', s, m.b, ctx);
+  if (ctx.when('MNK3', !isCurrent, { b: m.b, ballot, role })) return;
   if (!s.refusals.includes(ctx.from)) s.refusals = [...s.refusals, ctx.from];
-  if (ctx.all.length - s.refusals.length >= majority(ctx.all.length)) return;
-  ctx.rule('MNK2');
-  standDown(s, 'refused', ctx);
+  const acceptors = ctx.all.length - s.refusals.length;
+  const needed = majority(ctx.all.length);
+  if (ctx.when('MNK2', acceptors < needed, { acceptors, needed })) standDown(s, 'refused', ctx);
 }
 
 /** A node at its birth, or back after a crash. */
-export function startsBy(rule: string, why: string): (s: MultiState, ctx: MultiContext) => void {
+export function startsBy(rule: MultiRule, why: string): (s: MultiState, ctx: MultiContext) => void {
   return (_s, ctx) => {
     ctx.rule(rule);
     ctx.becomes('follower', why);

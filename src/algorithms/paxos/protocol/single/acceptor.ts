@@ -3,25 +3,26 @@
  * "Paxos Made Simple" (2001), section 2.2; TLA+ specification Paxos, Phase1b (strictly higher) and
  * Phase2b (at least).
  */
+import type { SingleRule } from '../../presentation/single/rules';
 import type { Accept, Ballot, Prepare, SingleMessageContext, SingleState } from '../types';
 
 export function onPrepare(s: SingleState, m: Prepare, ctx: SingleMessageContext): void {
-  if (m.b <= s.stable.maxBal) {
+  const { maxBal } = s.stable;
+  if (!ctx.when('PP1', m.b > maxBal, { b: m.b, maxBal })) {
     refuse(s, m.b, 'PP2', 'PP3', ctx);
     return;
   }
-  ctx.rule('PP1');
   s.stable.maxBal = m.b;
   ctx.persist();
   ctx.reply({ type: 'Promise', b: m.b, vBal: s.stable.maxVBal, vVal: s.stable.maxVal });
 }
 
 export function onAccept(s: SingleState, m: Accept, ctx: SingleMessageContext): void {
-  if (m.b < s.stable.maxBal) {
+  const { maxBal } = s.stable;
+  if (!ctx.when('AC1', m.b >= maxBal, { b: m.b, maxBal })) {
     refuse(s, m.b, 'AC2', 'AC3', ctx);
     return;
   }
-  ctx.rule('AC1');
   s.stable.maxBal = m.b;
   s.stable.maxVBal = m.b;
   s.stable.maxVal = m.v;
@@ -39,15 +40,13 @@ export function onAccept(s: SingleState, m: Accept, ctx: SingleMessageContext): 
 function refuse(
   s: SingleState,
   b: Ballot,
-  saysNo: string,
-  isSilent: string,
+  saysNo: SingleRule,
+  isSilent: SingleRule,
   ctx: SingleMessageContext,
 ): void {
   const { maxBal } = s.stable;
-  if (!ctx.params.nack || b === maxBal) {
-    ctx.rule(isSilent);
-    return;
-  }
-  ctx.rule(saysNo);
+  const { nack } = ctx.params;
+  const sendsNack = ctx.given(saysNo, b < maxBal, { b, maxBal }) && ctx.when(saysNo, nack);
+  if (ctx.when(isSilent, !sendsNack, { b, maxBal, nack })) return;
   ctx.reply({ type: 'Nack', b, maxBal });
 }

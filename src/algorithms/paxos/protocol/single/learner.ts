@@ -19,18 +19,17 @@ import type {
 const KEPT = 32;
 
 export function onAccepted(s: SingleState, m: Accepted, ctx: SingleMessageContext): void {
-  if (s.chosen !== null) {
+  if (!ctx.when('AD1', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('AD3');
     return;
   }
-  ctx.rule('AD1');
   s.acceptances = withOne(s.acceptances, m.b, ctx.from);
   const votes = s.acceptances.find(({ ballot }) => ballot === m.b)?.from.length ?? 0;
-  if (votes < majority(ctx.all.length)) return;
-  ctx.rule('AD2');
+  const needed = majority(ctx.all.length);
+  if (!ctx.when('AD2', votes >= needed, { votes, needed })) return;
   learn(s, m.b, m.v, 'majority', ctx);
-  if (ctx.params.learners === 'all') return;
-  ctx.rule('CH1');
+  const { learners } = ctx.params;
+  if (!ctx.when('CH1', learners !== 'all', { learners })) return;
   ctx.broadcast({ type: 'Chosen', b: m.b, v: m.v });
 }
 
@@ -48,11 +47,10 @@ function withOne(
 }
 
 export function onChosen(s: SingleState, m: Chosen, ctx: SingleMessageContext): void {
-  if (s.chosen !== null) {
+  if (!ctx.when('CH2', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('CH3');
     return;
   }
-  ctx.rule('CH2');
   learn(s, m.b, m.v, 'told', ctx);
 }
 

@@ -51,12 +51,8 @@ export function beginBallot(s: SingleState, why: string, ctx: SingleContext): vo
 /** Its turn has come, or its ballot has taken too long. */
 export function onTurn(why: 'turn' | 'timeout'): (s: SingleState, ctx: SingleContext) => void {
   return (s, ctx) => {
-    if (s.chosen !== null) {
-      ctx.rule('RT2');
-      return;
-    }
-    ctx.rule('RT1');
-    beginBallot(s, why, ctx);
+    if (ctx.when('RT1', s.chosen === null, { chosen: s.chosen })) beginBallot(s, why, ctx);
+    else ctx.rule('RT2');
   };
 }
 
@@ -73,35 +69,41 @@ export function reportedValue(promises: readonly Promised[]): NodeId | null {
 }
 
 export function onPromise(s: SingleState, m: PromiseMessage, ctx: SingleMessageContext): void {
-  if (m.b !== s.ballot || s.phase !== 'preparing') {
-    ctx.rule('PM4');
-    return;
-  }
-  ctx.rule('PM1');
+  const { ballot, phase } = s;
+  const isCurrent =
+    ctx.given('PM1', m.b === ballot, { b: m.b, ballot }) &&
+    ctx.when('PM1', phase === 'preparing', { phase });
+  if (ctx.when('PM4', !isCurrent, { b: m.b, ballot, phase })) return;
   const isNew = s.promises.every(({ from }) => from !== ctx.from);
   if (isNew) s.promises = [...s.promises, { from: ctx.from, vBal: m.vBal, vVal: m.vVal }];
-  if (s.promises.length < majority(ctx.all.length)) return;
 
-  const reported = reportedValue(s.promises);
-  ctx.rule(reported === null ? 'PM2' : 'PM3');
+  const count = { promises: s.promises.length, needed: majority(ctx.all.length) };
+  const hasMajority = count.promises >= count.needed;
+  const reported = hasMajority ? reportedValue(s.promises) : null;
+  const isFree =
+    ctx.given('PM2', hasMajority, count) && ctx.when('PM2', reported === null, { reported });
+  const isBound =
+    ctx.given('PM3', hasMajority, count) && ctx.when('PM3', reported !== null, { reported });
+  if (!isFree && !isBound) return;
   s.phase = 'accepting';
   s.value = reported ?? ctx.self;
   s.refusals = [];
-  ctx.becomes('accepting', reported === null ? 'free' : 'bound');
+  ctx.becomes('accepting', isFree ? 'free' : 'bound');
   toAll({ type: 'Accept', b: s.ballot, v: s.value }, ctx);
 }
 
 /** Some acceptor has promised a higher ballot: this one may be lost, and the next must be above that. */
 export function onNack(s: SingleState, m: Nack, ctx: SingleMessageContext): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
-  if (m.b !== s.ballot || s.phase === 'idle') {
-    ctx.rule('NK3');
-    return;
-  }
-  ctx.rule('NK1');
+  const { ballot, phase } = s;
+  const isCurrent =
+    ctx.given('NK1', m.b === ballot, { b: m.b, ballot }) &&
+    ctx.when('NK1', phase !== 'idle', { phase });
+  if (ctx.when('NK3', !isCurrent, { b: m.b, ballot, phase })) return;
   if (!s.refusals.includes(ctx.from)) s.refusals = [...s.refusals, ctx.from];
-  if (ctx.all.length - s.refusals.length >= majority(ctx.all.length)) return;
-  ctx.rule('NK2');
+  const acceptors = ctx.all.length - s.refusals.length;
+  const needed = majority(ctx.all.length);
+  if (!ctx.when('NK2', acceptors < needed, { acceptors, needed })) return;
   s.phase = 'idle';
   ctx.becomes('acceptor', 'refused');
 }

@@ -8,8 +8,13 @@ import type { SingleContext, SingleState } from '../types';
 import { learn } from './learner';
 import { beginBallot, waitToRetry } from './proposer';
 
-export function isProposer({ self, all, rank, params }: SingleContext): boolean {
-  return proposersOf(params, all, rank).includes(self);
+/** Applies the rule if this node is a proposer. */
+function whenProposer(rule: 'ST1' | 'ST3', ctx: SingleContext): boolean {
+  const { self, all, rank, params } = ctx;
+  const proposers = proposersOf(params, all, rank);
+  return ctx.when(rule, proposers.includes(self), {
+    proposers: proposers.length === all.length ? 'all nodes' : proposers,
+  });
 }
 
 /** How long after its start this proposer first proposes. */
@@ -21,11 +26,10 @@ function firstProposalUs({ self, all, rank, params }: SingleContext): Micros {
 
 export function onStart(s: SingleState, ctx: SingleContext): void {
   ctx.becomes('acceptor', 'start');
-  if (!isProposer(ctx)) {
+  if (!whenProposer('ST1', ctx)) {
     ctx.rule('ST2');
     return;
   }
-  ctx.rule('ST1');
   const waitUs = firstProposalUs(ctx);
   if (waitUs > 0) ctx.setTimer('propose', waitUs);
   else beginBallot(s, 'turn', ctx);
@@ -34,21 +38,16 @@ export function onStart(s: SingleState, ctx: SingleContext): void {
 /** It does not know what was chosen while it was away: who may propose finds out by proposing, later. */
 export function onRestart(_s: SingleState, ctx: SingleContext): void {
   ctx.becomes('acceptor', 'restart');
-  if (!isProposer(ctx)) {
-    ctx.rule('ST4');
-    return;
-  }
-  ctx.rule('ST3');
-  waitToRetry(ctx);
+  if (whenProposer('ST3', ctx)) waitToRetry(ctx);
+  else ctx.rule('ST4');
 }
 
 /** A leader that all have accepted in its own first ballot, and learned. */
 export function onSeat(s: SingleState, { leader }: Seating, ctx: SingleContext): void {
-  if (leader === null) {
+  if (!ctx.when('ST5', leader !== null) || leader === null) {
     onStart(s, ctx);
     return;
   }
-  ctx.rule('ST5');
   const ballot = nextBallot(0, leader, ctx.all);
   s.stable = {
     lastTried: leader === ctx.self ? ballot : 0,
