@@ -171,7 +171,9 @@ describe('the determinism guard', () => {
 
   const keys = 'export const x = Object.keys({});';
   const keyed = ['engine', 'algorithms/raft/index.ts'].map((where) => place(where, keys));
-  const unkeyed = ['algorithms/raft/face.ts', 'scenario'].map((where) => place(where, keys));
+  const unkeyed = ['algorithms/raft/presentation/visuals.ts', 'scenario'].map((where) =>
+    place(where, keys),
+  );
   it('keeps key order out of the engine and of handlers, not out of faces', () => {
     expect(allowedIn(keyed, SYNTAX)).toEqual([]);
     expect(unkeyed.map(rulesOf)).toEqual([[], []]);
