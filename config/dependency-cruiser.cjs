@@ -40,7 +40,7 @@ const TABLE = {
   sdk: { ours: [SHARED_TYPES, ...rooms('lib')], packages: [] },
   workloads: { ours: [SHARED_TYPES, ...rooms('sdk', 'lib')], packages: [] },
   properties: {
-    ours: [SHARED_TYPES, INSIDE, ALGORITHM_TYPES, WORKLOAD_TYPES, ...rooms('lib')],
+    ours: [SHARED_TYPES, INSIDE, REGISTRY, ALGORITHM_TYPES, WORKLOAD_TYPES, ...rooms('lib')],
     packages: [],
   },
   scenario: {

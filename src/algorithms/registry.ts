@@ -8,7 +8,7 @@ import type { Algorithm, Guards } from '../engine/protocol';
 export interface Loaded {
   readonly algorithm: Algorithm;
   /** The guards of its rules: only who asks why needs them. */
-  readonly why: () => Promise<{ readonly guards: Guards }>;
+  readonly why?: () => Promise<{ readonly guards: Guards }>;
 }
 
 /** One line of the registry. */
@@ -49,6 +49,6 @@ export async function loadAlgorithm(id: string): Promise<Algorithm | null> {
 export async function loadGuards(id: string): Promise<Guards> {
   const entry = registry.find((line) => line.id === id);
   if (entry === undefined) return {};
-  const { why } = await entry.load();
-  return (await why()).guards;
+  const { algorithm, why } = await entry.load();
+  return algorithm.guards ?? (await why?.())?.guards ?? {};
 }

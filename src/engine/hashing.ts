@@ -66,9 +66,23 @@ function hashMaybe(kind: FieldKind): HashField {
   };
 }
 
+/** Hashes any JSON value. Keys are sorted, so the order in which an object was written does not matter. */
+function hashJson(sink: Sink, value: unknown): void {
+  if (typeof value === 'number') return sink.number(value);
+  const word = plainWord(value ?? null);
+  if (word !== null) return sink.word(word);
+  if (Array.isArray(value)) return hashJsonList(sink, value);
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- the entries are sorted by key
+  const entries = Object.entries(value as object).sort(([a], [b]) => (a < b ? -1 : 1));
+  hashJsonList(sink, entries);
+}
+
+const hashJsonList = hashList('json');
+
 function hashAny(kind: FieldKind | Schema): HashField {
   if (kind === 'int') return hashInt;
   if (kind === 'bool') return hashBool;
+  if (kind === 'json') return hashJson;
   if (kind === 'text' || kind === 'id') return hashTextField;
   const { maybe, list } = kind as { maybe?: FieldKind; list?: FieldKind | Schema };
   if (maybe !== undefined) return hashMaybe(maybe);
@@ -120,7 +134,7 @@ export function hashFields(sink: Sink, schema: CompiledSchema, value: object): v
   }
   if (!isPassedOver && at >= schema.needed) return;
   for (; at < fields.length; at++) {
-    const field = record[fields[at] as string];
+    const field = fields[at] === '*' ? record : record[fields[at] as string];
     if (typeof field === 'number') sink.number(field);
     else (hash[at] as HashField)(sink, field);
   }

@@ -46,10 +46,14 @@ export type FieldKind =
   | 'bool'
   | 'text'
   | 'id'
+  | 'json'
   | { readonly list: FieldKind | Schema }
   | { readonly maybe: 'int' | 'bool' | 'text' | 'id' };
 
-/** The fields of a message type in their declared order: the order in which they are hashed. */
+/**
+ * The fields of a message type in their declared order: the order in which they are hashed.
+ * `{ '*': 'json' }` allows any fields.
+ */
 export type Schema = { readonly [field: string]: FieldKind };
 
 /** What a field of this kind holds. */
@@ -65,7 +69,9 @@ type ValueOf<K> =
             ? ValueOf<Inner>
             : K extends { readonly list: infer Item }
               ? readonly (Item extends FieldKind ? ValueOf<Item> : FieldsOf<Item>)[]
-              : never);
+              : K extends 'json'
+                ? Json
+                : never);
 
 interface Maybe {
   readonly maybe: FieldKind;
@@ -444,7 +450,27 @@ export interface Algorithm {
   /** What an election's `protocolMessages` counts. Left out: nothing. */
   readonly electionMessages?: ElectionMessages;
   readonly rules: readonly RuleText[];
+  /** The conditions of its rules, for the Why panel. */
+  readonly guards?: Guards;
   readonly face: Face;
+  /** The generic properties to check, in addition to those in the algorithm's `properties/` folder. */
+  readonly checks?: ElectionChecks;
+}
+
+export type ElectionPropertyId =
+  | 'oneLeaderPerTerm'
+  | 'highestIdWins'
+  | 'eventualLeader'
+  | 'agreement'
+  | 'stability';
+
+/** Selects generic properties from `properties/election`. `P`: the resolved parameters. */
+export interface ElectionChecks<P = object> {
+  readonly properties: readonly ElectionPropertyId[];
+  /** How long the algorithm may take to settle after the last fault. */
+  readonly timeLimitUs: (params: P) => Micros;
+  /** The longest message delay or disk write that it tolerates. A longer one counts as a fault. */
+  readonly maxDelayUs: (params: P) => Micros;
 }
 
 /** A named example of the algorithm with what to watch; `scenario` is a scenario document. */

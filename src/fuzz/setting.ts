@@ -83,12 +83,14 @@ function drawParams(
 }
 
 /** The times among some parameters, in ms. A list of numbers names instants: they may be 0. */
-function timesOf({ params }: Algorithm, given: Params): readonly number[] {
+function timesOf({ params, face, resolveParams }: Algorithm, given: Params): readonly number[] {
   const times = params
     .filter(({ unit, shape }) => unit === 'ms' && shape !== 'numbers')
     .flatMap(({ name }) => given[name] ?? [])
     .filter((value) => typeof value === 'number');
-  return times.length === 0 ? [100] : times;
+  if (times.length > 0) return times;
+  const { routineUs, detectionUs } = face.periods(resolveParams(given));
+  return [routineUs / 1000, detectionUs / 1000];
 }
 
 /** A distribution of delays of at most `maxMs`, of any kind. */

@@ -123,10 +123,11 @@ function playOn(
   const requestsUs = run.spec.commands
     .filter(({ command, atLoUs }) => command.do === 'request' && atLoUs > demandUs)
     .map(({ atLoUs }) => atLoUs);
+  const limitUs = Math.max(0, ...properties.map((one) => one.timeLimitUs?.(run.spec.params) ?? 0));
   let isDemanded = false;
   const isDone = (us: Micros): boolean => {
     if (us <= lastUs || !agreement.isThere) return false;
-    const fromUs = Math.max(agreement.sinceUs, lastUs);
+    const fromUs = Math.max(agreement.sinceUs, lastUs + limitUs);
     // What is asked of a leader must have had time to be done.
     const askedUs = requestsUs.find((at) => at > fromUs) ?? fromUs;
     return us > askedUs + stayUs;

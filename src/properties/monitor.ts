@@ -82,13 +82,13 @@ export class Monitor {
     const ledger = this.keeper.at(us, oldestUs);
     const findings: Finding[] = [];
     for (const { property, checker, breach: seen, excuse } of this.running) {
-      const breach = seen ?? begun(checker.judge?.(world, ledger) ?? null, world);
+      const breach = seen ?? begun(checker.judge?.(world, ledger, us) ?? null, world);
       if (breach === null && checker.occurred?.() === false) continue;
       const assumed =
         property.kind === 'MUST'
           ? excused(seen === null ? this.ruledOut(property, us) : excuse)
-          : (checker.assumed?.(ledger, world) ?? excused(''));
-      const remark = checker.remark?.(world, ledger) ?? '';
+          : (checker.assumed?.(ledger, world, us) ?? excused(''));
+      const remark = checker.remark?.(world, ledger, us) ?? '';
       findings.push({
         id: property.id,
         kind: property.kind,

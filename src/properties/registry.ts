@@ -2,6 +2,7 @@
  * The properties of each algorithm, found by its id and loaded with it. The engine's own are checked on
  * every run.
  */
+import { loadAlgorithm } from '../algorithms/registry';
 import { findInFolder } from '../lib/findInFolder';
 import type { Property } from './types';
 
@@ -20,6 +21,13 @@ interface Stated {
 async function stated(id: string): Promise<Stated> {
   const folders = import.meta.glob<Stated>('../{algorithms,workloads}/*/properties/index.ts');
   return (await findInFolder(folders, id)?.()) ?? { properties: [] };
+}
+
+/** Loads the generic election properties that an algorithm has selected. */
+async function loadGeneric(id: string): Promise<readonly Property[]> {
+  const algorithm = await loadAlgorithm(id);
+  if (algorithm?.checks === undefined) return [];
+  return (await import('./election/index')).createElectionProperties(algorithm);
 }
 
 const loaded = new Map<string, readonly Property[]>();
@@ -43,12 +51,14 @@ export async function loadProperties(id: string, workload?: string): Promise<rea
   const key = keyOf(id, workload);
   const known = loaded.get(key);
   if (known !== undefined) return known;
-  const [engine, own, on] = await Promise.all([
+  const [engine, own, generic, on] = await Promise.all([
     import('./engine'),
     stated(id),
+    loadGeneric(id),
     workload === undefined ? undefined : onTop(workload),
   ]);
-  const ours = on?.beneath(own.properties) ?? own.properties;
+  const selected = [...own.properties, ...generic];
+  const ours = on?.beneath(selected) ?? selected;
   const all = [...(on?.above ?? []), ...ours, ...engine.properties];
   loaded.set(key, all);
   return all;

@@ -81,14 +81,14 @@ export interface Ledger {
 /** One running check. `see` is called for every event at the frontier, in order. */
 export interface Checker {
   see(step: Step, facts: readonly Fact[]): Breach | null;
-  /** Called when the run's end is judged (COUNT, liveness); may be called more than once. */
-  judge?(world: WorldView, ledger: Ledger): Breach | null;
+  /** Called when the run's end is judged (COUNT, liveness); may be called more than once. `us` may be later than the last event. */
+  judge?(world: WorldView, ledger: Ledger, us?: Micros): Breach | null;
   /** Whether the assumption held so far. Absent: none is made. */
-  assumed?(ledger: Ledger, world: WorldView): Assumed;
+  assumed?(ledger: Ledger, world: WorldView, us?: Micros): Assumed;
   /** False while the property's set-up has not occurred (COUNT): then it is not listed. */
   occurred?(): boolean;
   /** Why it holds though little happened ("no majority was alive"); empty if nothing to say. */
-  remark?(world: WorldView, ledger: Ledger): string;
+  remark?(world: WorldView, ledger: Ledger, us?: Micros): string;
   /** A small value from which `rewind` restores the checker to now. */
   mark(): unknown;
   rewind(mark: unknown): void;
@@ -109,6 +109,8 @@ export interface Property {
    * emptied"); empty if it did not. Broken with such a reason it is a lesson, else a bug.
    */
   readonly unless?: (ledger: Ledger) => string;
+  /** How long after the last fault the property begins to apply. The fuzzer runs at least that long. */
+  readonly timeLimitUs?: (params: object) => Micros;
   /** Paper and section. */
   readonly source: string;
   start(run: RunFacts): Checker;

@@ -4,6 +4,7 @@
  */
 import { findInFolder } from '../lib/findInFolder';
 import type { Algorithm, Preset } from '../engine/protocol';
+import { createDefaultScenarios } from './defaultScenarios';
 
 type Texts = { readonly [key: string]: string };
 
@@ -15,9 +16,11 @@ interface Found {
 
 const files = import.meta.glob<Found>('../algorithms/*/scenarios.ts', { eager: true });
 
-/** The examples of an algorithm in the order of its folder; at least four, one for each of how it goes. */
-export function examplesOf({ id }: Pick<Algorithm, 'id'>): readonly Preset[] {
-  return findInFolder(files, id)?.presets ?? [];
+export const hasOwnScenarios = (id: string): boolean => findInFolder(files, id) !== undefined;
+
+/** The scenarios in an algorithm's `scenarios.ts`, or the default ones if it has no such file. */
+export function examplesOf(algorithm: Algorithm): readonly Preset[] {
+  return findInFolder(files, algorithm.id)?.presets ?? createDefaultScenarios(algorithm);
 }
 
 /** The words of an algorithm with those of its examples. */

@@ -11,7 +11,7 @@ import { Trace } from '../../engine/trace';
 import { assemble } from '../../scenario/assemble';
 import { validate } from '../../scenario/schema';
 import type { Deed } from '../../scenario/types';
-import { registry } from '../registry';
+import { loadGuards, registry } from '../registry';
 import { SERVICE_DEEDS } from '../shared/testing/serviceDeeds';
 import { examplesOf } from '../../scenario/examples';
 
@@ -43,8 +43,8 @@ function eachVariant(whole: Algorithm, guards: Guards): readonly One[] {
 
 const loaded = await Promise.all(
   registry.map(async (line) => {
-    const { algorithm, why } = await line.load();
-    return eachVariant(algorithm, (await why()).guards);
+    const { algorithm } = await line.load();
+    return eachVariant(algorithm, await loadGuards(line.id));
   }),
 );
 export const variants = loaded.flat();

@@ -96,6 +96,7 @@ export const compareTexts = {
     'A property is violated because the algorithm assumes that this fault does not occur.',
   'promises.S': 'There is no leader most of the time.',
   'promises.f': 'Leadership is unstable.',
+  'promises.unmeasured': 'Not measured.',
   'promises.claims': 'What {{name}} guarantees',
   'promises.assumes': 'Assumptions: {{what}}',
 } as const;

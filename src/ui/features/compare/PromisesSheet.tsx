@@ -31,8 +31,8 @@ export function PromisesSheet(): ReactNode {
   const sides = useStore(besideStore, ({ now }) => now?.sides) ?? [];
   const columns = sides.map(({ app }) => columnOf(app.session));
   const rows = faultRows.flatMap(({ id, deed }) => {
-    const letters = columns.map((column) => CELLS.get(keyOf(column, id)) ?? '');
-    return letters.includes(REFUSED) || letters.includes('') ? [] : [{ id, deed, letters }];
+    const letters = columns.map((column) => CELLS.get(keyOf(column, id)) ?? 'unmeasured');
+    return letters.includes(REFUSED) ? [] : [{ id, deed, letters }];
   });
   return (
     <div className="promises">

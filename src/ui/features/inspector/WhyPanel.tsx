@@ -150,7 +150,7 @@ function About(): ReactNode {
   const lists = [
     { title: t('why.assumes'), keys: face.about.assumes },
     { title: t('why.differs'), keys: face.about.differs },
-  ];
+  ].filter(({ keys }) => keys.length > 0);
   return (
     <>
       {lists.map(({ title, keys }) => (

@@ -1,0 +1,175 @@
+/**
+ * Generic liveness properties: what must be true once a cluster has been free of faults for a time limit.
+ *
+ * A violation while all assumptions hold is final. One with an unmet assumption is reported only when the run
+ * is judged, so that a partition early in a run cannot hide a bug later in it.
+ */
+import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
+import { cell, remembering } from '../history';
+import type { Breach, Checker, Ledger, Property, RunFacts } from '../types';
+import { QuietPeriod } from './quietPeriod';
+import type { LivenessModel } from './quietPeriod';
+
+/** Replaces the ID or the texts of a generic property. */
+export type Wording = Partial<Pick<Property, 'id' | 'claim' | 'assumes' | 'source'>>;
+
+export type Violation = Pick<Breach, 'why' | 'nodes'>;
+
+export interface LivenessOptions extends LivenessModel, Wording {
+  /** Names a further assumption that the run did not meet; empty if it met them all. */
+  readonly findUnmetAssumption?: (ledger: Ledger, world: WorldView) => string;
+  /** Replaces the text that explains a violation. */
+  readonly formatViolation?: (violation: Violation) => string;
+}
+
+/** Returns what is wrong with the cluster, if anything. `live` is never empty. */
+export type Condition = (live: readonly NodeView[], world: WorldView) => Violation | null;
+
+interface Requirement {
+  /** Must be satisfied at all times after the time limit. It is evaluated whenever an event records a fact. */
+  readonly condition?: Condition;
+  /** Returns a violation for a fact that must not occur after the time limit. */
+  readonly forbid?: (fact: Fact, live: readonly string[]) => Violation | null;
+}
+
+function createChecker(
+  run: RunFacts,
+  options: LivenessOptions,
+  { condition, forbid }: Requirement,
+): Checker {
+  const period = new QuietPeriod(run.candidates, options);
+  const current = cell<Violation | null>(null);
+  /** The latest violation that an event showed, with the assumption that was unmet at the time. */
+  const recorded = cell<{ readonly breach: Breach; readonly unmet: string } | null>(null);
+  const lastEvent = cell(-1);
+
+  const toBreach = (violation: Violation, event: number, us: Micros): Breach => ({
+    ...violation,
+    why: options.formatViolation?.(violation) ?? violation.why,
+    event,
+    us,
+  });
+  const check = (
+    violation: Violation | null,
+    { event, params }: Step,
+    keepsExpected: boolean,
+  ): Breach | null => {
+    if (violation === null || !period.isPastLimit(event.us, params)) return null;
+    const unmet = period.findUnmetAssumption(event.us, params);
+    if (unmet !== '' && !keepsExpected) return null;
+    recorded.now = { breach: toBreach(violation, event.number, event.us), unmet };
+    return unmet === '' ? recorded.now.breach : null;
+  };
+
+  return remembering([current, recorded, lastEvent, ...period.memory], {
+    see: (step, facts) => {
+      // The state before this event may have outlasted the time limit, even if the event repairs it.
+      const overdue = check(current.now, step, false);
+      if (overdue !== null) return overdue;
+      const isFirst = lastEvent.now < 0;
+      lastEvent.now = step.event.number;
+      period.observe(step, facts);
+      if (facts.length === 0 && !isFirst) return null;
+      if (condition !== undefined) {
+        const live = period.live.map(step.world.node);
+        current.now = live.length === 0 ? null : condition(live, step.world);
+      }
+      const forbidden = facts.map((fact) => forbid?.(fact, period.live) ?? null).find(Boolean);
+      return check(current.now, step, false) ?? check(forbidden ?? null, step, true);
+    },
+    judge: ({ params, us: lastUs }, _ledger, us = lastUs) => {
+      if (current.now === null || !period.isPastLimit(us, params))
+        return recorded.now?.breach ?? null;
+      return toBreach(current.now, lastEvent.now, us);
+    },
+    assumed: (ledger, world, us = world.us) => {
+      const unmet = recorded.now?.unmet ?? period.findUnmetAssumption(us, world.params);
+      const why = unmet === '' ? (options.findUnmetAssumption?.(ledger, world) ?? '') : unmet;
+      return { held: why === '', why };
+    },
+    remark: ({ params, us: lastUs }, _ledger, us = lastUs) =>
+      period.isPastLimit(us, params)
+        ? ''
+        : 'the time limit since the start or the last fault has not passed yet',
+  });
+}
+
+function formatAssumptions({ needsMajority = false, recovers = true }: LivenessModel): string {
+  const majority = needsMajority ? 'a majority of the nodes is up, ' : '';
+  const period = recovers ? 'For the length of the time limit' : 'Throughout the run';
+  return `${period}, ${majority}no node crashes or pauses, the network is not partitioned, no message is lost or late, and no clock drifts.`;
+}
+
+/** Builds a liveness property from a requirement. `options` may replace the wording in `defaults`. */
+export function createLivenessProperty(
+  defaults: Pick<Property, 'id' | 'claim'> & Requirement,
+  options: LivenessOptions,
+): Property {
+  return {
+    id: options.id ?? defaults.id,
+    kind: 'IF',
+    liveness: true,
+    claim: options.claim ?? defaults.claim,
+    assumes: options.assumes ?? formatAssumptions(options),
+    source: options.source ?? 'Generic election property',
+    timeLimitUs: options.timeLimitUs,
+    start: (run) => createChecker(run, options, defaults),
+  };
+}
+
+const formatBelief = ({ id, belief: { leader } }: NodeView): string => {
+  if (leader === null) return `${id} has no leader`;
+  return leader === id ? `${id} considers itself the leader` : `${id} follows ${leader}`;
+};
+
+export function createEventualLeader(options: LivenessOptions): Property {
+  const condition: Condition = (live, { seats }) =>
+    live.some(({ id }) => seats.some(({ node }) => node === id))
+      ? null
+      : { why: 'no leader was established within the time limit', nodes: live.map(({ id }) => id) };
+  const claim = 'Once faults stop, a leader is established within the time limit.';
+  return createLivenessProperty({ id: 'eventualLeader', claim, condition }, options);
+}
+
+export function createAgreement(options: LivenessOptions): Property {
+  const condition: Condition = (live) => {
+    const leader = live.find(({ id, belief }) => belief.leader === id);
+    const other = live.find(({ belief }) => belief.leader !== leader?.id);
+    if (other === undefined) return null;
+    if (leader === undefined) {
+      return {
+        why: `no live node considers itself the leader, and ${formatBelief(other)}`,
+        nodes: [other.id],
+      };
+    }
+    return {
+      why: `${formatBelief(leader)}, but ${formatBelief(other)}`,
+      nodes: [leader.id, other.id],
+    };
+  };
+  const claim = 'Once faults stop, all live nodes agree on one live leader within the time limit.';
+  return createLivenessProperty({ id: 'agreement', claim, condition }, options);
+}
+
+export function createHighestIdWins(options: LivenessOptions): Property {
+  const condition: Condition = (live) => {
+    const highest = live.reduce((best, node) => (node.priority > best.priority ? node : best));
+    const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === highest));
+    if (wrong === undefined) return null;
+    const why = `${highest.id} has the highest ID of all live nodes, but ${formatBelief(wrong)}`;
+    return { why, nodes: [...new Set([highest.id, wrong.id])] };
+  };
+  const claim =
+    'Once faults stop, the live node with the highest ID becomes the only leader within the time limit.';
+  return createLivenessProperty({ id: 'highestIdWins', claim, condition }, options);
+}
+
+export function createStability(options: LivenessOptions): Property {
+  const forbid: Requirement['forbid'] = (fact, live) =>
+    fact.fact === 'belief' && live.includes(fact.node)
+      ? { why: `${fact.node} changed its leader or term after the time limit`, nodes: [fact.node] }
+      : null;
+  const claim =
+    'Once faults stop and the time limit has passed, no node changes its leader or term.';
+  return createLivenessProperty({ id: 'stability', claim, forbid }, options);
+}

@@ -1,0 +1,43 @@
+/** The generic safety property for algorithms with terms. */
+import type { NodeId } from '../../engine/protocol';
+import { breach, history, remembering } from '../history';
+import type { Property } from '../types';
+import type { Wording } from './liveness';
+
+export interface OneLeaderPerTermOptions extends Wording, Pick<Property, 'unless'> {
+  /** The algorithm's word for a term, such as "ballot". */
+  readonly termName?: string;
+}
+
+export function createOneLeaderPerTerm({
+  termName = 'term',
+  ...overrides
+}: OneLeaderPerTermOptions = {}): Property {
+  return {
+    id: 'oneLeaderPerTerm',
+    kind: 'MUST',
+    claim: `At most one node becomes the leader in each ${termName}.`,
+    assumes: 'No disk loses its data.',
+    unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped' : ''),
+    source: 'Generic election property',
+    ...overrides,
+    start: () => {
+      const leaders = history<number, NodeId>();
+      return remembering([leaders], {
+        see: (step, facts) => {
+          for (const fact of facts) {
+            if (fact.fact !== 'belief' || fact.leader !== fact.node || fact.attempt === null)
+              continue;
+            const first = leaders.get(fact.attempt) ?? fact.node;
+            if (first !== fact.node) {
+              const why = `${first} and ${fact.node} both became the leader in ${termName} ${fact.attempt}`;
+              return breach(step, why, [first, fact.node]);
+            }
+            leaders.set(fact.attempt, first);
+          }
+          return null;
+        },
+      });
+    },
+  };
+}

@@ -1,0 +1,43 @@
+/** The library scenarios of an algorithm that has no `scenarios.ts`. */
+import type { Algorithm, Json, Preset } from '../engine/protocol';
+
+export function createDefaultScenarios({
+  id,
+  face,
+  params,
+  resolveParams,
+}: Algorithm): readonly Preset[] {
+  const defaults = Object.fromEntries(params.map((param) => [param.name, param.default]));
+  /** Long enough for an election. */
+  const phaseMs = Math.ceil((4 * face.periods(resolveParams(defaults)).detectionUs) / 1000);
+  // A text that is not a key of the algorithm's texts is displayed as it is.
+  const create = (
+    name: string,
+    title: string,
+    watch: string,
+    commands: readonly Json[],
+  ): Preset => ({
+    id: name,
+    title,
+    watch,
+    scenario: {
+      v: 2,
+      name: title,
+      algorithm: id,
+      nodes: 5,
+      commands,
+      untilMs: (commands.length + 3) * phaseMs,
+    },
+  });
+  return [
+    create('election', 'First election', 'Five nodes start without a leader.', []),
+    create('leader-crash', 'Leader crash', 'The leader crashes and restarts later.', [
+      { atMs: phaseMs, do: 'crash', node: 'leader' },
+      { atMs: 2 * phaseMs, do: 'restart', node: 'crashed' },
+    ]),
+    create('partition', 'Isolated leader', 'A partition isolates the leader and heals later.', [
+      { atMs: phaseMs, do: 'partition', groups: [['leader'], ['rest']] },
+      { atMs: 2 * phaseMs, do: 'heal' },
+    ]),
+  ];
+}

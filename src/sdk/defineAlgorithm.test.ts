@@ -1,0 +1,192 @@
+/** The defaults of `defineAlgorithm()`, their overrides, and the types that it infers. */
+import { describe, expect, expectTypeOf, it } from 'vitest';
+import { Kernel } from '../engine/kernel';
+import type { Algorithm, Json, NodeId, Step } from '../engine/protocol';
+import { stepSentence } from '../narration/stepSentence';
+import { plainly } from '../narration/testing/plainly';
+import { say } from '../narration/words';
+import { assemble } from '../scenario/assemble';
+import { summarise } from '../session/summary';
+import type { Session } from '../session/types';
+import { defineAlgorithm } from './defineAlgorithm';
+import { algorithm as heartbeat } from './testing/heartbeat';
+import { listViolations, runScenario } from './testing/runScenario';
+import { algorithm as voting } from './testing/voting';
+
+const listSteps = (session: Session): readonly Step[] =>
+  Array.from({ length: session.trace.length }, (_, event) => session.step(event));
+
+const listCaptions = (session: Session): readonly string[] =>
+  listSteps(session).map(({ event }) =>
+    say(stepSentence(session, event.number), plainly(session.algorithm.face.texts.en)),
+  );
+
+function hashUnobserved(algorithm: Algorithm, { scenario }: Session): string {
+  const kernel = new Kernel(assemble(scenario, algorithm));
+  while (kernel.step());
+  return kernel.hash();
+}
+
+describe('a definition with only the required options', () => {
+  const defineSender = (fields: { readonly [field: string]: Json }) =>
+    defineAlgorithm({
+      id: 'sender',
+      onStart: (_state, ctx) => ctx.broadcast({ type: 'Hello', ...fields }),
+      onMessage: { Hello: () => undefined },
+    });
+
+  it('is checked for liveness, even after its last event', () => {
+    expect(listViolations(runScenario(defineSender({})))).toEqual({
+      eventualLeader: 'stalled',
+      agreement: 'stalled',
+    });
+  });
+
+  it('hashes undeclared message fields by value, in any key order', () => {
+    const hash = (fields: { readonly [field: string]: Json }) =>
+      summarise(runScenario(defineSender(fields))).traceHash;
+    const original = hash({ a: 1, b: { c: ['x'], d: null } });
+    expect(hash({ b: { d: null, c: ['x'] }, a: 1 })).toBe(original);
+    expect(hash({ a: 2, b: { c: ['x'], d: null } })).not.toBe(original);
+    expect(hash({ a: 1, b: { c: ['y'], d: null } })).not.toBe(original);
+  });
+});
+
+describe('state', () => {
+  it('may be mutated in place without changing the past, the disk or a shared message', () => {
+    const algorithm = defineAlgorithm({
+      id: 'mutating',
+      initialState: () => ({ stable: { heard: [] as NodeId[] } }),
+      messages: { Hello: { path: { list: 'id' } } },
+      onStart(_state, ctx) {
+        ctx.persist();
+        ctx.broadcast({ type: 'Hello', path: [ctx.self] });
+      },
+      onMessage: {
+        Hello: (state, { path }) => void state.stable.heard.push(...(path as NodeId[]).splice(0)),
+      },
+    });
+    const session = runScenario(algorithm);
+    const sizes = listSteps(session)
+      .filter(({ node }) => node === 'n1')
+      .map(({ after }) => (after?.stable as { heard: NodeId[] } | undefined)?.heard.length);
+    expect(sizes).toEqual([0, 1, 2]);
+    expect(session.world.node('n1').durable).toEqual({ heard: [] });
+  });
+
+  it('gives the same run whether or not it is observed', () => {
+    const commands = [{ atMs: 900, do: 'crash', node: 'leader' }] as const;
+    const session = runScenario(voting, {
+      nodes: 5,
+      disk: { writeMs: [1, 5] },
+      commands,
+      untilMs: 2000,
+    });
+    expect(summarise(session).traceHash).toBe(hashUnobserved(voting, session));
+  });
+
+  it('must be JSON', () => {
+    const initialState = () => ({ votes: new Set() });
+    const algorithm = defineAlgorithm({
+      id: 'set',
+      initialState,
+      onStart: () => undefined,
+      onMessage: {},
+    });
+    expect(JSON.stringify(runScenario(algorithm).ended)).toContain('not Map or Set');
+  });
+
+  it('must have a term if oneLeaderPerTerm is checked', () => {
+    const checks = { properties: ['oneLeaderPerTerm'] } as const;
+    const algorithm = defineAlgorithm({
+      id: 'termless',
+      checks,
+      onStart: () => undefined,
+      onMessage: {},
+    });
+    expect(() => runScenario(algorithm)).toThrow('has no term');
+  });
+});
+
+describe('the presentation', () => {
+  const session = runScenario(voting, { untilMs: 1000 });
+  const leader = session.world.seats[0]?.node ?? '';
+
+  it('has generic captions, and those of the rule table', () => {
+    const captions = listCaptions(session).join('\n');
+    expect(captions).toContain(
+      `When its election timeout expires, ${leader} starts an election for term 1`,
+    );
+    expect(captions).toContain(`votes for ${leader}.`);
+    expect(captions).toContain(`follows ${leader} in term 1`);
+  });
+
+  it('explains the conditions of a rule', () => {
+    const guards = listSteps(session).flatMap((step) => voting.guards?.['V1']?.(step) ?? []);
+    expect(guards[0]).toMatchObject({ text: 'the node has not voted in this term', holds: true });
+  });
+
+  it('lists the variables, with the persistent ones first', () => {
+    const variables = voting.face.variables(session.world.node(leader).state);
+    expect(variables.map(({ name, durable }) => `${name} ${durable}`)).toEqual([
+      'term true',
+      'votedFor true',
+      'leader false',
+      'role false',
+      'votes false',
+    ]);
+  });
+
+  it('merges overrides into the default message styles', () => {
+    const getStyle = (type: string) => voting.face.messages[type]?.({ type });
+    expect(getStyle('Vote')).toMatchObject({ initial: 'V', shape: 'grant' });
+    expect(getStyle('RequestVote')).toMatchObject({ initial: 'R', shape: 'request' });
+    expect(getStyle('Heartbeat')).toMatchObject({ shape: 'routine' });
+  });
+});
+
+it('counts rounds, and only the heartbeats that announce a leader', () => {
+  const { elections } = summarise(runScenario(heartbeat, { network: { delayMs: 10 } }));
+  expect(elections).toMatchObject([{ winner: 'n3', protocolMessages: { Heartbeat: 6 } }]);
+  expect(summarise(runScenario(voting)).elections).toMatchObject([{ rounds: 1 }]);
+});
+
+it('infers the types of parameters, state, messages and timers', () => {
+  const algorithm = defineAlgorithm({
+    id: 'typed',
+    params: {
+      waitMs: [1, 2.5],
+      retries: 3,
+      eager: false,
+      order: { default: 'up', choices: ['up', 'down'] },
+    },
+    initialState: () => ({ count: 0 }),
+    messages: { Ping: { round: 'int' } },
+    onStart(state, ctx) {
+      expectTypeOf(state.count).toEqualTypeOf<number>();
+      expectTypeOf(ctx.params.waitUs).toEqualTypeOf<readonly [number, number]>();
+      // @ts-expect-error -- there is no such timer
+      ctx.setTimer('other', 1);
+      // @ts-expect-error -- a declared field is missing
+      ctx.broadcast({ type: 'Ping' });
+      // @ts-expect-error -- there is no such message type
+      ctx.broadcast({ type: 'Other' });
+    },
+    onMessage: {
+      Ping: (_state, message) => void expectTypeOf(message.round).toEqualTypeOf<number>(),
+    },
+    onTimer: { wait: (_state, ctx) => ctx.setTimer('wait', 1) },
+  });
+  expect(algorithm.params.map(({ unit, shape }) => `${unit} ${shape}`)).toEqual([
+    'ms range',
+    'count number',
+    'flag flag',
+    'choice choice',
+  ]);
+  expect(algorithm.resolveParams({ retries: 5 })).toEqual({
+    waitUs: [1000, 2500],
+    retries: 5,
+    eager: false,
+    order: 'up',
+  });
+});

@@ -1,0 +1,96 @@
+/** Builds a complete algorithm from its handlers. See docs/adding-an-algorithm.md. */
+import type { Algorithm, ElectionChecks, ElectionMessages, Face, Step } from '../engine/protocol';
+import { authority } from './authority';
+import { createParamResolver, createParamSpecs, inferPeriods } from './params';
+import { createPresentation } from './presentation';
+import { createProtocolLayer, mapValues } from './protocolLayer';
+import { guardsOf, pseudocodeOf } from './ruleTable';
+import type {
+  AlgorithmDefinition,
+  AnyDefinition,
+  ElectionState,
+  ParamDefinitions,
+  Schemas,
+} from './types';
+
+export type { NodeContext, NodeState } from './types';
+
+/** The default time limit of the liveness properties, in failure detection times. It allows for several split votes. */
+const TIME_LIMIT_FACTOR = 10;
+
+/** The defaults are the properties that every election algorithm should have. */
+function createChecks({ checks }: AnyDefinition, periods: Face['periods']): ElectionChecks {
+  return {
+    properties: ['eventualLeader', 'agreement', 'stability'],
+    timeLimitUs: (params) => TIME_LIMIT_FACTOR * periods(params).detectionUs,
+    // A round trip fits into the shortest period.
+    maxDelayUs: (params) => periods(params).routineUs / 2,
+    ...(checks as Partial<ElectionChecks> | undefined),
+  };
+}
+
+const changesLeader = (_: unknown, { effects }: Step): boolean =>
+  effects.some((effect) => effect.do === 'believes');
+
+const announcesLeader = (_: unknown, { effects, node }: Step): boolean =>
+  effects.some((effect) => effect.do === 'believes' && effect.leader === node);
+
+const isDuringElection = (message: unknown, step: Step): boolean =>
+  step.world.seats.length === 0 || changesLeader(message, step);
+
+/**
+ * Every message counts toward an election except heartbeats, of which only a new leader's first ones do. If no
+ * heartbeats are declared, any type might be periodic, so messages count only while the leader is in question.
+ */
+function inferElectionMessages({ onMessage, heartbeats }: AnyDefinition): ElectionMessages {
+  return mapValues(onMessage, (_, type) => {
+    if (heartbeats === undefined) return isDuringElection;
+    return heartbeats.includes(type) ? announcesLeader : 'always';
+  });
+}
+
+/** Defines an algorithm in which all nodes run the same handlers. Only `id`, `onStart` and `onMessage` are required. */
+export function defineAlgorithm<
+  Type extends string,
+  S extends Partial<ElectionState> & { readonly [name: string]: unknown } = Record<never, never>,
+  const M extends Schemas = Record<never, never>,
+  Timer extends string = never,
+  const P extends ParamDefinitions = Record<never, never>,
+>(options: AlgorithmDefinition<S, Type, M, Timer, P>): Algorithm {
+  const definition = options as unknown as AnyDefinition;
+  const {
+    id,
+    rules = {},
+    recovers,
+    forwardsDuplicates,
+    rejoinsBy,
+    quorum,
+    voters,
+    doubts,
+  } = definition;
+  const params = createParamSpecs(definition.params ?? {});
+  const presentation = createPresentation(definition, inferPeriods(params));
+  return {
+    id,
+    version: definition.version ?? 1,
+    idea: definition.description ?? 'The nodes exchange messages to elect a leader.',
+    mandate: definition.leadershipRule ?? 'component',
+    variantNames: [],
+    params,
+    resolveParams: createParamResolver(params),
+    kinds: { replica: { parts: { [id]: createProtocolLayer(definition) }, order: [id] } },
+    candidates: 'replica',
+    authority: definition.authority ?? authority,
+    electionMessages: definition.electionMessages ?? inferElectionMessages(definition),
+    rules: pseudocodeOf(rules),
+    guards: guardsOf(rules),
+    face: presentation,
+    checks: createChecks(definition, presentation.periods),
+    ...(recovers === false && { recovers }),
+    ...(forwardsDuplicates && { forwardsDuplicates }),
+    ...(rejoinsBy && { rejoinsBy }),
+    ...(quorum && { quorum }),
+    ...(voters && { voters }),
+    ...(doubts && { doubts }),
+  };
+}

@@ -1,0 +1,27 @@
+/** Runs an algorithm that is not in the registry, with its generic properties. */
+import type { Algorithm } from '../../engine/protocol';
+import { createElectionProperties } from '../../properties/election/index';
+import { properties as engineProperties } from '../../properties/engine';
+import type { Property } from '../../properties/types';
+import type { Scenario } from '../../scenario/types';
+import { runToEnd } from '../../session/runToEnd';
+import type { Session } from '../../session/types';
+
+export function listProperties(algorithm: Algorithm): readonly Property[] {
+  return [...createElectionProperties(algorithm), ...engineProperties];
+}
+
+export function runScenario(
+  algorithm: Algorithm,
+  scenario: Partial<Scenario> = {},
+  properties = listProperties(algorithm),
+): Session {
+  const defaults = { v: 2, algorithm: algorithm.id, nodes: 3, untilMs: 6000 } as const;
+  return runToEnd({ ...defaults, ...scenario }, algorithm, () => properties);
+}
+
+/** The verdict of each property that does not hold, by ID. */
+export function listViolations(session: Session): { readonly [id: string]: string } {
+  const violated = session.findings().filter(({ verdict }) => verdict !== 'holds');
+  return Object.fromEntries(violated.map(({ id, verdict }) => [id, verdict]));
+}

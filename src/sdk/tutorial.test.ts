@@ -1,0 +1,33 @@
+/** The example in docs/adding-an-algorithm.md is real, short and correct. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { itTellsTheTruth } from '../narration/testing/tellAll';
+import { libraryOf } from '../scenario/library';
+import { summarise } from '../session/summary';
+import { algorithm } from './testing/heartbeat';
+import { listViolations, runScenario } from './testing/runScenario';
+
+const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+
+it('is printed in the tutorial, and has fewer than 80 lines', () => {
+  const source = read('./testing/heartbeat.ts');
+  expect(read('../../docs/adding-an-algorithm.md')).toContain(`\`\`\`ts\n${source}\`\`\``);
+  expect(source.split('\n').length).toBeLessThan(80);
+});
+
+it.each([
+  ['election', ['n5']],
+  ['leader-crash', ['n5', 'n4', 'n5']],
+  ['partition', ['n5', 'n4']],
+])('elects the highest live ID in the default scenario %s', (name, leaders) => {
+  const loaded = libraryOf(algorithm)
+    .find(({ id }) => id === `heartbeat/${name}`)
+    ?.load();
+  if (loaded?.ok !== true) throw new Error(`Scenario ${name} is missing or invalid.`);
+  const session = runScenario(algorithm, loaded.value.scenario);
+  expect(summarise(session).reigns.map(({ leader }) => leader)).toEqual(leaders);
+  expect(session.world.seats.map(({ node }) => node)).toEqual(['n5']);
+  expect(listViolations(session)).toEqual({});
+});
+
+itTellsTheTruth('has true captions', 2, algorithm);

@@ -1,0 +1,186 @@
+/** The options of `defineAlgorithm()`, and the types that it infers from them. */
+import type {
+  Algorithm,
+  AnyMessage,
+  Context,
+  ElectionChecks,
+  Env,
+  Face,
+  FieldsOf,
+  Json,
+  MessageFace,
+  MessageOf,
+  NodeId,
+  Op,
+  ParamSpec,
+  Schema,
+  Seating,
+} from '../engine/protocol';
+import type { Rules } from './ruleTable';
+
+/** The variables that the simulator reads after every handler. */
+export interface ElectionState {
+  /** The node that this node considers the leader, which may be itself. Initially null. */
+  leader: NodeId | null;
+  /** The term, ballot or round number, if the algorithm has one. */
+  term?: number;
+  /** Default: `leader` while the node considers itself the leader, otherwise `follower`. */
+  role?: string;
+  /** The variables that `ctx.persist()` writes to disk. Only these survive a crash. */
+  stable?: object;
+}
+
+/** A node's state: the variables from `initialState`, plus `leader`. */
+export type NodeState<S = object> = Omit<S, 'leader'> & Pick<ElectionState, 'leader'>;
+
+export type Schemas = { readonly [type: string]: Schema };
+
+/** The fields of each message type. A type without a schema may have any JSON fields. */
+export type Messages<Type extends string, M> = {
+  [K in Type]: K extends keyof M ? FieldsOf<M[K]> : { readonly [field: string]: Json };
+};
+
+type ParamValue = number | boolean | string | readonly [min: number, max: number];
+
+/** A parameter's default value, alone or with more details. `help` is English text. */
+export type ParamDefinition =
+  | ParamValue
+  | ({ readonly default: ParamValue } & Partial<Omit<ParamSpec, 'name' | 'default'>>);
+
+export type ParamDefinitions = { readonly [name: string]: ParamDefinition };
+
+type ParamType<D> = D extends { readonly default: infer Value }
+  ? ParamType<Value>
+  : D extends number
+    ? number
+    : D extends boolean
+      ? boolean
+      : D extends string
+        ? string
+        : readonly [min: number, max: number];
+
+/** The parameters as handlers read them: `timeoutMs` becomes `timeoutUs`, in microseconds. */
+export type Params<P> = {
+  readonly [K in keyof P as K extends `${infer Name}Ms` ? `${Name}Us` : K]: ParamType<P[K]>;
+};
+
+/** What a handler can do. The leader, term and role are reported through the state instead. */
+export type NodeContext<
+  P = object,
+  Timer extends string = string,
+  M extends { readonly [type: string]: object } = Messages<string, object>,
+> = Omit<Context<M, Timer, Params<P>>, 'becomes' | 'believes' | 'attempt' | 'down' | 'up'>;
+
+type MessageStyle = Partial<MessageFace>;
+
+/** Overrides for the default presentation. Roles, messages, timers and texts are merged entry by entry. */
+export interface PresentationOptions<S = never> extends Partial<
+  Omit<Face, 'roles' | 'messages' | 'waits' | 'texts' | 'about' | 'badge' | 'variables'>
+> {
+  readonly roles?: { readonly [role: string]: Partial<Face['roles'][string]> };
+  readonly messages?: {
+    readonly [type: string]: MessageStyle | ((message: AnyMessage) => MessageStyle);
+  };
+  readonly timers?: { readonly [timer: string]: Partial<Face['waits'][string]> };
+  readonly badge?: (state: S) => ReturnType<Face['badge']>;
+  readonly variables?: (state: S) => ReturnType<Face['variables']>;
+  /** English text by key: `role.<role>`, `word.<message type>`, `wait.<timer>`, `toWin`. */
+  readonly texts?: { readonly [key: string]: string };
+}
+
+/** Options that are passed to the engine unchanged. */
+type EngineOptions = Partial<
+  Pick<
+    Algorithm,
+    | 'version'
+    | 'authority'
+    | 'electionMessages'
+    | 'recovers'
+    | 'forwardsDuplicates'
+    | 'rejoinsBy'
+    | 'quorum'
+    | 'voters'
+    | 'doubts'
+  >
+>;
+
+/** `S`: state. `Ctx`: the context of its handlers. */
+interface LifecycleHandlers<S, Ctx> {
+  readonly onStart: (state: S, ctx: Ctx) => void;
+  /** Runs after a crash, on the initial state with the persisted `stable`. Default: `onStart`. */
+  readonly onRestart?: (state: S, ctx: Ctx) => void;
+  /** Replaces `onStart` if the scenario has an `initial` leader. Without it, such scenarios are rejected. */
+  readonly onInitialState?: (state: S, initial: Seating, ctx: Ctx) => void;
+  /** Handles the `request` command. */
+  readonly onRequest?: (state: S, request: Op, ctx: Ctx) => void;
+  /** Handle the `act` command, by action name. */
+  readonly actions?: { readonly [name: string]: (state: S, args: Json, ctx: Ctx) => void };
+}
+
+/** All type parameters are inferred: from `initialState`, `onMessage`, `messages`, `onTimer` and `params`. */
+export interface AlgorithmDefinition<S, Type extends string, M, Timer extends string, P>
+  extends
+    EngineOptions,
+    LifecycleHandlers<NodeState<S>, NoInfer<NodeContext<P, Timer, Messages<Type, M>>>> {
+  /** The same ID as in the registry. */
+  readonly id: string;
+  /** How the algorithm works, in one sentence. */
+  readonly description?: string;
+  /** Sentences for the Why panel. */
+  readonly about?: {
+    readonly assumptions?: readonly string[];
+    readonly differences?: readonly string[];
+  };
+  /** When a leader counts as established. Default: `component`, once all nodes that it can reach follow it. */
+  readonly leadershipRule?: Algorithm['mandate'];
+  /** A name that ends in `Ms` is a duration. */
+  readonly params?: P;
+  /** The algorithm's own variables. They must be JSON values. */
+  readonly initialState?: (env: Env<Params<NoInfer<P>>>) => S;
+  /**
+   * By default, nested values are copied before every handler, so handlers may mutate them. An algorithm that
+   * only ever replaces nested values can pass a shallow copy of the state and of `stable`, which is faster.
+   */
+  readonly copyState?: (state: NodeState<NoInfer<S>>) => NodeState<NoInfer<S>>;
+  /** Field types by message type. They give `message` and `ctx.send()` exact types. */
+  readonly messages?: M;
+  /** Message types that are sent periodically in a healthy cluster, including the replies to them. */
+  readonly heartbeats?: readonly NoInfer<Type>[];
+  /** One handler per message type. */
+  readonly onMessage: {
+    readonly [K in Type]: (
+      state: NodeState<S>,
+      message: NoInfer<Messages<Type, M>[K]>,
+      ctx: NoInfer<
+        NodeContext<P, Timer, Messages<Type, M>> & {
+          readonly from: NodeId;
+          reply(message: MessageOf<Messages<Type, M>>): void;
+        }
+      >,
+    ) => void;
+  };
+  /** One handler per timer. Users and the fuzzer can fire any timer at any time, even one that is not set. */
+  readonly onTimer?: {
+    readonly [K in Timer]: (
+      state: NodeState<S>,
+      ctx: NoInfer<NodeContext<P, Timer, Messages<Type, M>>>,
+      key: string,
+    ) => void;
+  };
+  /** The timer that detects a failed leader, which the `timeout` command fires. Default: the first timer. */
+  readonly failureTimer?: NoInfer<Timer>;
+  /** Pseudocode and captions for the rules that handlers cite with `ctx.when()` and `ctx.rule()`. */
+  readonly rules?: Rules<NodeState<NoInfer<S>>, Params<NoInfer<P>>>;
+  readonly presentation?: PresentationOptions<NodeState<NoInfer<S>>>;
+  /** Default properties: `eventualLeader`, `agreement` and `stability`. */
+  readonly checks?: Partial<ElectionChecks<Params<NoInfer<P>>>>;
+}
+
+/** A definition whose inferred types have been erased. */
+export type AnyDefinition = AlgorithmDefinition<
+  ElectionState,
+  string,
+  Schemas,
+  string,
+  ParamDefinitions
+>;
