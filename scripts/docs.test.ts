@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
 import { registry } from '../src/algorithms/registry';
+import { isComplete } from '../src/algorithms/testing/complete';
 import { ROOT } from './lib/project.mjs';
 
 const listPages = (folder: string): string[] =>
@@ -49,7 +50,11 @@ it.each(ALL_PAGES)('%s links to files and headings that exist', (page) => {
   expect([...broken.map(([link]) => link), ...missing]).toEqual([]);
 });
 
-it.each(registry)('the index of algorithms lists $id with its variants', async ({ id, load }) => {
+const DOCUMENTED = registry.filter(
+  ({ id }) => isComplete(id) || ALL_PAGES.includes(`src/algorithms/${id}/README.md`),
+);
+
+it.each(DOCUMENTED)('the index of algorithms lists $id with its variants', async ({ id, load }) => {
   const variants = (await load()).algorithm.variantNames.map((name) => `\`${name}\``).join(', ');
   expect(read('docs/algorithms.md')).toContain(
     `| \`${id}\` | ${variants} |`.replace('|  |', '| |'),

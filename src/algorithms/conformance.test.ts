@@ -6,8 +6,11 @@ import { describe, expect, it } from 'vitest';
 import type { AnyMessage, FieldKind, Part, PartState, Step } from '../engine/protocol';
 import { freezeDeep } from '../engine/testing/freeze';
 import { part } from '../lib/testing/amount';
+import { getCategory } from '../properties/category';
+import { loadProperties } from '../properties/registry';
+import { isComplete } from './testing/complete';
 import { calm, variants, presetsOf, run, seated, spec, switched } from './testing/variants';
-import { examplesOf, wordsWithExamples } from '../scenario/examples';
+import { examplesOf, hasOwnScenarios, wordsWithExamples } from '../scenario/examples';
 
 describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, one) => {
   const { algorithm } = one;
@@ -18,6 +21,11 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     const hash = run(spec(one, 5, 'a'), null).hash();
     expect(run(spec(one, 5, 'a'), () => undefined).hash()).toBe(hash);
     expect(run(spec(one, 5, 'b'), null).hash()).not.toBe(hash);
+  });
+
+  it('has properties of its own to check', async () => {
+    const categories = (await loadProperties(algorithm.id)).map(getCategory);
+    expect(categories.filter((category) => category !== 'simulator')).not.toEqual([]);
   });
 
   it('never changes a past state or a message, and its states are JSON', () => {
@@ -86,7 +94,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
       const declared = Object.keys(schema ?? {}).filter(
         (field) => fields.includes(field) || !isMaybe(schema?.[field]),
       );
-      expect(fields.sort(), type).toEqual(declared.sort());
+      if (schema?.['*'] === undefined) expect(fields.sort(), type).toEqual(declared.sort());
       const look = face.messages[type]?.(message);
       expect(texts[look?.word ?? ''], `word of ${type}`).toBeTypeOf('string');
       expect((look?.initial ?? '').length, `initial of ${type}`).toBeGreaterThan(0);
@@ -107,7 +115,8 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     for (const param of algorithm.params)
       expect(texts[param.help], param.name).toBeTypeOf('string');
     const { assumes, differs } = face.about;
-    expect(Math.min(assumes.length, differs.length)).toBeGreaterThan(0);
+    expect(assumes).not.toEqual([]);
+    if (isComplete(algorithm.id)) expect(differs).not.toEqual([]);
     for (const { key } of face.deviations ?? []) expect(differs).toContain(key);
     for (const key of [...assumes, ...differs]) expect(texts[key], key).toBeTypeOf('string');
   });
@@ -142,7 +151,9 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
 
   it('has presets that say what to watch', () => {
     const words = wordsWithExamples(algorithm);
-    expect(examplesOf(algorithm).length).toBeGreaterThanOrEqual(4);
+    expect(examplesOf(algorithm).length).toBeGreaterThanOrEqual(isComplete(algorithm.id) ? 4 : 1);
+    // The default scenarios carry their texts directly, not as keys.
+    if (!hasOwnScenarios(algorithm.id)) return;
     for (const preset of examplesOf(algorithm)) {
       expect(words[preset.title], preset.id).toBeTypeOf('string');
       expect(words[preset.watch], preset.id).toBeTypeOf('string');

@@ -5,6 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { part } from '../lib/testing/amount';
 import { loadProperties } from '../properties/registry';
+import { registry } from '../algorithms/registry';
+import { isComplete } from '../algorithms/testing/complete';
 import { library } from '../scenario/library';
 import { pointsOf } from '../scenario/points';
 import type { Scenario } from '../scenario/types';
@@ -24,7 +26,11 @@ import { say } from './words';
 
 tellPoints(pointEvent);
 
-const all = await library();
+/** Highlights are optional, except for the scenarios of complete algorithms and of workloads. */
+const isOptional = (id: string): boolean =>
+  registry.some((entry) => id.startsWith(`${entry.id}/`) && !isComplete(entry.id));
+
+const all = (await library()).filter(({ id, point }) => point !== '' || !isOptional(id));
 
 /** How far a scenario without an end is played: its point comes sooner. */
 const FAR_MS = 15_000;

@@ -3,6 +3,7 @@
  */
 import { expect, it } from 'vitest';
 import type { Entry } from '../../algorithms/registry';
+import { isComplete } from '../../algorithms/testing/complete';
 import type { Algorithm } from '../../engine/protocol';
 import { variantsOf, speaksForParts } from './faces';
 import type { Spoil } from './trial';
@@ -67,6 +68,11 @@ function withoutParts(algorithm: Algorithm): Algorithm {
 export async function eachTellsTheTruth(lines: readonly Entry[]): Promise<void> {
   for (const { id, load } of lines) {
     const { algorithm } = await load();
+    if (variantsOf(id) === 0 && !isComplete(id)) {
+      // Without claims for its own captions, only the generic ones can be verified.
+      itTellsTheTruth(id, RUNS, { ...algorithm, face: { ...algorithm.face, sentences: {} } });
+      continue;
+    }
     const hasParts = algorithm.rules.some((rule) => rule.id.includes(':'));
     const runs = hasParts ? RUNS_WITH_PARTS : RUNS * variantsOf(id);
     const told = speaksForParts(id) ? algorithm : withoutParts(algorithm);

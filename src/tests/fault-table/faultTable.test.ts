@@ -5,6 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { isComplete } from '../../algorithms/testing/complete';
 import { agrees, expectedOf, reasonFor, reasons } from './expected';
 import { lettersOf, measure } from './measure';
 import type { Column, Measured } from './measure';
@@ -20,7 +21,12 @@ const isUpdate = process.env['UPDATE_FAULTS'] === '1';
 const PAGE = new URL('../../../docs/faults.md', import.meta.url);
 let written = readFileSync(PAGE, 'utf8');
 let shown = cellsOf(written);
-const all = await columns();
+const registered = await columns();
+/** An algorithm joins the table by stating its expected outcomes. */
+const all = registered.filter(
+  ({ id, algorithm }) =>
+    isComplete(algorithm.id) || faultRows.some((row) => expectedOf(id, row.id) !== null),
+);
 const names = all.map(({ id }) => id);
 
 /** What nothing excuses: a claim that is broken though all that it assumes held. */
@@ -97,6 +103,15 @@ describe('the table of faults', () => {
     },
     60_000,
   );
+
+  for (const column of registered.filter((one) => !all.includes(one))) {
+    it.each(part(faultRows))(
+      `${column.id}, which is not in the table, has no bug under $id`,
+      (row) => {
+        expect(bugs(measure(column, row))).toEqual([]);
+      },
+    );
+  }
 
   it.runIf(isDeep && !isUpdate)(
     'comes out as shown, every cell',

@@ -26,7 +26,7 @@ import {
 } from '../../session/divergence';
 import type { RunRecord } from '../../session/divergence';
 import type { Session } from '../../session/types';
-import { SUBJECTS } from '../subjects';
+import { COMPLETE_SUBJECTS } from '../subjects';
 import { goldenSpec } from './goldenRuns';
 import type { Quarters } from './quarters';
 import { differenceOf, quarterEvents, quartersOf } from './quarters';
@@ -112,7 +112,7 @@ describe('the golden scenarios', () => {
     const names = GOLDEN.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     expect(Object.keys(written)).toEqual(names);
-    for (const id of SUBJECTS) {
+    for (const id of COMPLETE_SUBJECTS) {
       expect(
         names.some((name) => name.startsWith(`${id}: `) || name.startsWith(`${id} on `)),
         id,

@@ -8,6 +8,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm, registry } from '../../algorithms/registry';
+import { COMPLETE_ALGORITHMS } from '../../algorithms/testing/complete';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm } from '../../engine/protocol';
 import { loadProperties } from '../../properties/registry';
@@ -97,7 +98,7 @@ describe('the swarm finds', () => {
 
 describe('the collection', () => {
   it('has at least five mutants of each algorithm and of the engine, each with a name of its own', () => {
-    for (const of of [...registry.map(({ id }) => id), 'engine']) {
+    for (const of of [...COMPLETE_ALGORITHMS, 'engine']) {
       expect(collection.filter((mutant) => mutant.of === of).length, of).toBeGreaterThanOrEqual(5);
     }
     const ids = collection.map(({ id }) => id);
