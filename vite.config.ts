@@ -1,21 +1,21 @@
 /**
- * How the page is built, served and unit-tested. The production build works from any folder, sends
- * nothing to anyone and carries its own Content Security Policy.
+ * Builds, previews and unit-tests the web app. `--mode file` builds the single-file version. The production build
+ * works from any URL path, contacts no other host and includes its own Content Security Policy.
  */
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import type { ViteUserConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/lib/browserTargets.mjs';
-import { headersFile, pagePolicy } from './scripts/lib/csp.mjs';
-import { embedPage } from './scripts/lib/embed.mjs';
+import { formatHeadersFile, buildPagePolicy } from './scripts/lib/csp.mjs';
+import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
-import { offlineWorker } from './scripts/lib/offline.mjs';
-import { oneFile } from './scripts/lib/oneFile.mjs';
-import { headersIn } from './scripts/lib/serve.mjs';
+import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
+import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
+import { parseHeadersFile } from './scripts/lib/staticServer.mjs';
 
-/** Puts the policy into the built page, before anything it governs, and writes `_headers` for hosts. */
-function contentSecurityPolicy(): Plugin {
+/** Inserts the policy into the page before any resource that it governs, and emits `_headers` for static hosts. */
+function createCspPlugin(): Plugin {
   return {
     name: 'conclave:content-security-policy',
     apply: 'build',
@@ -24,44 +24,44 @@ function contentSecurityPolicy(): Plugin {
       handler: (html) => {
         const charset = '<meta charset="utf-8" />';
         if (!html.includes(charset)) throw new Error(`index.html must contain ${charset}`);
-        const meta = `<meta http-equiv="Content-Security-Policy" content="${pagePolicy()}" />`;
+        const meta = `<meta http-equiv="Content-Security-Policy" content="${buildPagePolicy()}" />`;
         return html.replace(charset, `${charset}\n    ${meta}`);
       },
     },
     generateBundle() {
-      this.emitFile({ type: 'asset', fileName: '_headers', source: headersFile() });
+      this.emitFile({ type: 'asset', fileName: '_headers', source: formatHeadersFile() });
     },
   };
 }
 
-/** Previews the page with the headers that hosts send. */
-function previewHeaders(): Plugin {
+/** Makes `vite preview` send the same headers as a static host. */
+function createPreviewHeadersPlugin(): Plugin {
   return {
     name: 'conclave:preview-headers',
     configurePreviewServer({ middlewares }) {
-      const headersOf = headersIn(headersFile());
+      const getHeaders = parseHeadersFile(formatHeadersFile());
       middlewares.use(({ url = '/' }, response, next) => {
-        const [address = '/'] = url.split(/[?#]/);
-        response.setHeaders(new Map(Object.entries(headersOf(address))));
+        const [path = '/'] = url.split(/[?#]/);
+        response.setHeaders(new Map(Object.entries(getHeaders(path))));
         next();
       });
     },
   };
 }
 
-/** The letters that the first frame is written in. */
-const FIRST_FONTS = /(next|mono)-latin-wght-normal.*\.woff2$/;
+/** The fonts that the first frame uses. */
+const PRELOADED_FONTS = /(next|mono)-latin-wght-normal.*\.woff2$/;
 
-/** Has them fetched beside the page's script, instead of after the style sheet. */
-function preloadFonts(): Plugin {
+/** Fetches the fonts in parallel with the script, instead of after the style sheet. */
+function createFontPreloadPlugin(): Plugin {
   return {
     name: 'conclave:preload-fonts',
     apply: 'build',
     transformIndexHtml: {
       order: 'post',
       handler: (_, { bundle = {} }) => {
-        const fonts = Object.keys(bundle).filter((name) => FIRST_FONTS.test(name));
-        if (fonts.length !== 2) throw new Error('not the two fonts of the first frame to preload');
+        const fonts = Object.keys(bundle).filter((name) => PRELOADED_FONTS.test(name));
+        if (fonts.length !== 2) throw new Error('Expected exactly two fonts to preload.');
         return fonts.map((name) => ({
           tag: 'link',
           attrs: {
@@ -80,24 +80,24 @@ function preloadFonts(): Plugin {
 
 const createSiteConfig = (): ViteUserConfig => ({
   base: './',
-  // One page and nothing else: an unknown address is a 404, not the page again.
+  // An unknown URL returns 404 instead of falling back to index.html.
   appType: 'mpa',
   plugins: [
     react(),
     createLicensesPlugin(),
-    contentSecurityPolicy(),
-    preloadFonts(),
-    previewHeaders(),
-    embedPage(),
-    offlineWorker(),
+    createCspPlugin(),
+    createFontPreloadPlugin(),
+    createPreviewHeadersPlugin(),
+    createEmbedPlugin(),
+    createServiceWorkerPlugin(),
   ],
   build: {
     target: BROWSER_TARGETS,
     assetsInlineLimit: 0,
-    // Every browser we name preloads modules itself; the fallback would be bytes of the first load.
+    // Preloading is only an optimization, so it needs no polyfill.
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    // Weighed by `npm run size`, compressed, as a browser fetches it.
+    // `npm run size` enforces the actual limit, on the compressed size.
     chunkSizeWarningLimit: 800,
     // Keeps what the entry point imports statically in one chunk, however many lazy chunks share its modules.
     rolldownOptions: {
@@ -109,7 +109,7 @@ const createSiteConfig = (): ViteUserConfig => ({
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
     environment: 'node',
     css: { include: [/\.css\?raw$/] },
-    // Files share two threads and what these have loaded: a test puts back what it changes.
+    // Test files share two threads and their module cache, so a test must restore any global state that it changes.
     pool: 'threads',
     isolate: false,
     maxWorkers: 2,
@@ -129,7 +129,7 @@ const createSingleFileConfig = (): ViteUserConfig => ({
   plugins: [
     react(),
     createLicensesPlugin(),
-    oneFile('conclave.html', { output: { codeSplitting: false } }),
+    createSingleFilePlugin('conclave.html', { output: { codeSplitting: false } }),
   ],
   build: {
     target: BROWSER_TARGETS,

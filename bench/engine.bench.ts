@@ -1,14 +1,14 @@
-/** The kernel's speed as a share of the yardstick, and what an event costs as the cluster grows. */
+/** The kernel's throughput relative to the yardstick, and the cost per event as the cluster grows. */
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Kernel } from '../src/engine/kernel';
 import type { RunSpec } from '../src/engine/spec';
 import { specOf } from '../src/engine/testing/driver';
 import { Trace } from '../src/engine/trace';
-import { bestRate } from './measure';
+import { measureBestRate } from './measure';
 import type { Bench, BenchResult } from './types';
 
-/** The yardstick's own set-up: delays 10 to 15 ms, timeouts 100 to 200, heartbeat 50. */
-function spec(nodes: number): RunSpec {
+/** The same settings as the yardstick: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
+function createSpec(nodes: number): RunSpec {
   const base = specOf(raft, {
     nodes,
     timers: true,
@@ -18,10 +18,10 @@ function spec(nodes: number): RunSpec {
   return { ...base, link: { ...base.link, delay } };
 }
 
-function run(nodes: number, events: number, traced: boolean): number {
-  const runSpec = spec(nodes);
+function runEvents(nodes: number, events: number, isTraced: boolean): number {
+  const runSpec = createSpec(nodes);
   const kernel = new Kernel(runSpec);
-  if (traced) {
+  if (isTraced) {
     const trace = new Trace(runSpec.actors.map((actor) => actor.id));
     kernel.observe({ trace, facts: [], onStep: null });
   }
@@ -33,13 +33,18 @@ function run(nodes: number, events: number, traced: boolean): number {
 export const bench: Bench = {
   name: 'engine',
   run: () => {
-    const rate = (nodes: number, traced: boolean): number =>
-      bestRate(() => run(nodes, 400_000, traced));
+    const measureRate = (nodes: number, isTraced: boolean): number =>
+      measureBestRate(() => runEvents(nodes, 400_000, isTraced));
     const results: BenchResult[] = [
-      { id: 'engine/raft-5/hash', value: rate(5, false), unit: 'events/s', goal: { share: 0.15 } },
+      {
+        id: 'engine/raft-5/hash',
+        value: measureRate(5, false),
+        unit: 'events/s',
+        goal: { share: 0.15 },
+      },
       {
         id: 'engine/raft-5/hash+trace',
-        value: rate(5, true),
+        value: measureRate(5, true),
         unit: 'events/s',
         goal: { share: 0.1 },
       },
@@ -47,9 +52,9 @@ export const bench: Bench = {
     for (const n of [5, 10, 25, 50]) {
       results.push({
         id: `engine/raft-${n}/cost`,
-        value: 1e9 / rate(n, true),
+        value: 1e9 / measureRate(n, true),
         unit: 'ns/event',
-        growth: { series: 'cost of an event', n, atMostTimes: 3 },
+        growth: { series: 'cost per event', n, atMostTimes: 3 },
       });
     }
     return results;

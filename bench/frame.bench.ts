@@ -1,7 +1,6 @@
 /**
- * What simulating costs in one frame of the page: 25 nodes live, played sixty times a second as the page
- * plays them - at Auto, at 1:10 and in real time. Drawing is not in here (`e2e/bench`). The rest of a
- * frame belongs to the picture, so simulating may take a twentieth of it.
+ * The simulation cost of one animation frame, with 25 nodes at 60 frames per second, at Auto speed, 1:10 and real
+ * time. Rendering is measured in e2e/bench and needs most of a frame, so the simulation may use only 5%.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { cruise } from '../src/narration/cruise';
@@ -15,11 +14,11 @@ import type { Bench, BenchResult } from './types';
 const FRAME_MS = 1000 / 60;
 const GOAL_MS = 0.05 * FRAME_MS;
 const EVENTS_PER_FRAME = 4000;
-/** Ten seconds of playing, after one second that warms up. */
+/** Ten seconds of playback, after one second of warm-up. */
 const FRAMES = 600;
-const WARM = 60;
+const WARMUP_FRAMES = 60;
 
-/** A start, a crash and a return: at each pace some of it happens within the frames measured. */
+/** An initial election, a crash and a restart. At every speed, some of these fall within the measured frames. */
 const SCENARIO: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -31,8 +30,8 @@ const SCENARIO: Scenario = {
   ],
 };
 
-/** Moves the session on by one frame; null: as Auto does, else at so many virtual ms per second. */
-function player(session: Session, msPerSecond: number | null): () => void {
+/** Returns a function that advances by one frame, at `msPerSecond` simulated ms per second, or at Auto speed if null. */
+function createFrameStepper(session: Session, msPerSecond: number | null): () => void {
   let at: Cruise = { exactUs: 0, msPerSecond: 50 };
   return () => {
     if (msPerSecond === null) {
@@ -49,25 +48,25 @@ interface Cost {
   readonly p95Ms: number;
 }
 
-/** All simulating of a frame: kernel, trace, checkers, records, and for Auto where it looks. */
-function costOf(msPerSecond: number | null): Cost {
+/** Includes the kernel, the trace, the checkers, the records and the lookahead of Auto speed. */
+function measureFrameCost(msPerSecond: number | null): Cost {
   const session = createSession(SCENARIO, raft);
-  const frame = player(session, msPerSecond);
-  const took: number[] = [];
-  for (let n = -WARM; n < FRAMES; n += 1) {
-    const from = performance.now();
+  const frame = createFrameStepper(session, msPerSecond);
+  const durationsMs: number[] = [];
+  for (let n = -WARMUP_FRAMES; n < FRAMES; n += 1) {
+    const startMs = performance.now();
     frame();
-    if (n >= 0) took.push(performance.now() - from);
+    if (n >= 0) durationsMs.push(performance.now() - startMs);
   }
   if (session.playhead.event < 100) throw new Error(`only ${session.playhead.event} events played`);
-  took.sort((a, b) => a - b);
-  const meanMs = took.reduce((sum, ms) => sum + ms, 0) / FRAMES;
-  return { meanMs, p95Ms: took[Math.floor(0.95 * FRAMES)] ?? Infinity };
+  durationsMs.sort((a, b) => a - b);
+  const meanMs = durationsMs.reduce((sum, ms) => sum + ms, 0) / FRAMES;
+  return { meanMs, p95Ms: durationsMs[Math.floor(0.95 * FRAMES)] ?? Infinity };
 }
 
-/** The best of three, for the machine does other things too. */
-function best(msPerSecond: number | null): Cost {
-  const costs = [1, 2, 3].map(() => costOf(msPerSecond));
+/** Takes the best of three runs to reduce noise from other processes. */
+function measureBestCost(msPerSecond: number | null): Cost {
+  const costs = [1, 2, 3].map(() => measureFrameCost(msPerSecond));
   return {
     meanMs: Math.min(...costs.map((cost) => cost.meanMs)),
     p95Ms: Math.min(...costs.map((cost) => cost.p95Ms)),
@@ -78,13 +77,13 @@ export const bench: Bench = {
   name: 'frame',
   run: async () => {
     await loadProperties('raft');
-    const paces = [
+    const speeds = [
       ['auto', null],
       ['1:10', 100],
       ['1:1', 1000],
     ] as const;
-    return paces.flatMap(([name, pace]): BenchResult[] => {
-      const { meanMs, p95Ms } = best(pace);
+    return speeds.flatMap(([name, speed]): BenchResult[] => {
+      const { meanMs, p95Ms } = measureBestCost(speed);
       const goal = { atMost: GOAL_MS };
       return [
         { id: `frame/raft-25/${name}/mean`, value: meanMs, unit: 'ms', goal },

@@ -1,6 +1,6 @@
 /**
- * One simulated hour of five nodes, about a million events: what it holds of memory after 1, 10 and 60
- * minutes, how long it takes to compute, to seek in and to tell as beats. Needs `--expose-gc`.
+ * One simulated hour of five nodes, about a million events. Measures the memory after 1, 10 and 60 minutes, and the
+ * time to simulate, to seek and to find the key events. Needs `--expose-gc`.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Stream } from '../src/lib/random';
@@ -9,16 +9,16 @@ import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';
 import type { Session } from '../src/session/types';
-import { secondsOf } from './measure';
+import { measureSeconds } from './measure';
 import type { Bench, BenchResult } from './types';
 
 const MINUTE_US = 60_000_000;
 const MINUTES = 60;
-/** As the page computes: in slices. */
-const SLICE = 1000;
+/** Events per call. The page also simulates in batches. */
+const BATCH_EVENTS = 1000;
 const SEEKS = 400;
 
-/** Heartbeats every 30 ms make a million events; a crash and a restart every half minute, 119 reigns. */
+/** A 30 ms heartbeat gives a million events. A crash and a restart every 30 s give 119 leadership periods. */
 const SCENARIO: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -32,16 +32,16 @@ const SCENARIO: Scenario = {
   ]).flat(),
 };
 
-interface Held {
+interface MemoryUsage {
   readonly objects: number;
   readonly arrays: number;
 }
 
-/** MB of objects and of typed arrays; after a collection if one is asked for. */
-function held(collect: boolean): Held {
-  if (collect) {
+/** In MB, for heap objects and typed arrays. */
+function measureMemory(shouldCollect: boolean): MemoryUsage {
+  if (shouldCollect) {
     const { gc } = globalThis as { readonly gc?: () => void };
-    if (gc === undefined) throw new Error('start node with --expose-gc');
+    if (gc === undefined) throw new Error('Run Node with --expose-gc.');
     gc();
     gc();
   }
@@ -49,78 +49,80 @@ function held(collect: boolean): Held {
   return { objects: heapUsed / 1e6, arrays: arrayBuffers / 1e6 };
 }
 
-const sum = ({ objects, arrays }: Held): number => objects + arrays;
+const sum = ({ objects, arrays }: MemoryUsage): number => objects + arrays;
 
-function megabytes(name: string, value: number, atMost?: number): BenchResult {
+function createMemoryResult(name: string, value: number, atMost?: number): BenchResult {
   const id = `hour/raft-5/${name}`;
   return { id, value, unit: 'MB', ...(atMost !== undefined && { goal: { atMost } }) };
 }
 
-function milliseconds(name: string, seconds: number, atMost?: number): BenchResult {
+function createTimeResult(name: string, seconds: number, atMost?: number): BenchResult {
   const id = `hour/raft-5/${name}`;
   const goal = atMost !== undefined && { goal: { atMost } };
   return { id, value: 1000 * seconds, unit: 'ms', ...goal };
 }
 
-/** Computes up to a minute; returns the most memory that was seen on the way, rubbish included. */
+/** Simulates up to `minute`, and returns the peak memory in MB, including garbage. */
 function compute(session: Session, minute: number): number {
   let peak = 0;
-  let slices = 0;
-  while (!session.computeTo(minute * MINUTE_US, SLICE)) {
-    if (slices++ % 16 === 0) peak = Math.max(peak, sum(held(false)));
+  let batches = 0;
+  while (!session.computeTo(minute * MINUTE_US, BATCH_EVENTS)) {
+    if (batches++ % 16 === 0) peak = Math.max(peak, sum(measureMemory(false)));
   }
   return peak;
 }
 
-/** The p95 of seeks to anywhere in the hour, seconds. */
-function seekP95(session: Session): number {
-  const places = new Stream('places');
-  const took = Array.from({ length: SEEKS }, () => {
-    const us = places.between(0, MINUTES * MINUTE_US);
-    return secondsOf(() => session.seekUs(us));
+/** The 95th percentile of the time for a random seek, in seconds. */
+function measureSeekP95(session: Session): number {
+  const positions = new Stream('places');
+  const durations = Array.from({ length: SEEKS }, () => {
+    const us = positions.between(0, MINUTES * MINUTE_US);
+    return measureSeconds(() => session.seekUs(us));
   });
-  const sorted = took.slice(SEEKS / 4).sort((a, b) => a - b);
+  const sorted = durations.slice(SEEKS / 4).sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length * 0.95)] ?? Infinity;
 }
 
 function measure(): BenchResult[] {
-  const before = sum(held(true));
+  const before = sum(measureMemory(true));
   const session = createSession(SCENARIO, raft);
   const results: BenchResult[] = [];
   let seconds = 0;
   let peak = 0;
   for (const minute of [1, 10, MINUTES]) {
-    seconds += secondsOf(() => {
+    seconds += measureSeconds(() => {
       peak = Math.max(peak, compute(session, minute));
     });
-    const now = held(true);
-    results.push(megabytes(`objects after ${minute} min`, sum(now) - now.arrays - before));
-    results.push(megabytes(`trace after ${minute} min`, now.arrays));
+    const now = measureMemory(true);
+    results.push(createMemoryResult(`objects after ${minute} min`, sum(now) - now.arrays - before));
+    results.push(createMemoryResult(`trace after ${minute} min`, now.arrays));
   }
   const { length } = session.trace;
   if (length < 950_000) throw new Error(`the hour has only ${length} events`);
-  if (session.reigns.length < 100) throw new Error(`it has only ${session.reigns.length} reigns`);
-  results.push(megabytes('peak while computing', peak - before));
-  results.push(milliseconds('computed in', seconds));
+  if (session.reigns.length < 100)
+    throw new Error(`the hour has only ${session.reigns.length} leadership periods`);
+  results.push(createMemoryResult('peak while simulating', peak - before));
+  results.push(createTimeResult('time to simulate', seconds));
   results.push({
     id: 'hour/raft-5/checked',
     value: length / seconds,
     unit: 'events/s',
     goal: { share: 0.03 },
   });
-  results.push(milliseconds('seek p95', seekP95(session), 10));
-  const silent = sum(held(true));
-  let beats = 0;
-  const telling = secondsOf(() => {
-    beats = beatsOf(session).all.length;
+  results.push(createTimeResult('seek p95', measureSeekP95(session), 10));
+  const beforeKeyEvents = sum(measureMemory(true));
+  let keyEvents = 0;
+  const keyEventSeconds = measureSeconds(() => {
+    keyEvents = beatsOf(session).all.length;
   });
-  if (beats < 300) throw new Error(`it has only ${beats} beats`);
-  const all = sum(held(true));
-  results.push(milliseconds('beats', telling, 100));
-  results.push(megabytes('held by beats', all - silent));
-  results.push(megabytes('all, page apart', all, 200));
-  // Held to here.
-  if (session.frontier.us !== MINUTES * MINUTE_US) throw new Error('the hour is not whole');
+  if (keyEvents < 300) throw new Error(`the hour has only ${keyEvents} key events`);
+  const total = sum(measureMemory(true));
+  results.push(createTimeResult('time to find key events', keyEventSeconds, 100));
+  results.push(createMemoryResult('memory of key events', total - beforeKeyEvents));
+  results.push(createMemoryResult('total without the UI', total, 200));
+  // Using the session here also keeps it from being garbage collected before the last measurement.
+  if (session.frontier.us !== MINUTES * MINUTE_US)
+    throw new Error('the run ended before the full hour');
   return results;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What many seeds cost: ten thousand times "start, crash the leader, elect again" with five nodes of
- * Raft, against the yardstick doing the same ten thousand trials, and with two workers against one.
+ * The cost of many runs: 10,000 trials of five-node Raft that elect a leader, crash it and elect another. Compares
+ * the lab with the yardstick on the same trials, and two workers with one.
  */
 import { availableParallelism } from 'node:os';
 import { algorithm as raft } from '../src/algorithms/raft/index';
@@ -9,7 +9,7 @@ import { runBatch } from '../src/lab/batch';
 import type { BatchResult } from '../src/lab/batch';
 import { runLab } from '../src/lab/lab';
 import type { Scenario } from '../src/scenario/types';
-import { secondsOf } from './measure';
+import { measureSeconds } from './measure';
 import type { Bench, BenchResult } from './types';
 import { runYardstickTrial } from './yardstick';
 
@@ -17,16 +17,16 @@ const TRIALS = 10_000;
 const ROUNDS = 16;
 const CRASH_MS = 1000;
 const END_MS = 2000;
-/**
- * Enough for threads to be worth their start: in each of them the first ten thousand trials go by while
- * the code is still being compiled, which two threads on two cores do against each other.
- */
+/** Enough trials to amortize thread startup. Each thread spends about its first 10,000 trials in JIT warm-up. */
 const THREADED_TRIALS = 4 * TRIALS;
 const THREADED_ROUNDS = 5;
-/** Jobs in a stretch: all of a thread's compiling falls into the first, so no round can spare another a part of it. */
-const STRETCH_JOBS = 40;
+/**
+ * Jobs per timed segment. The first segment must contain the whole JIT warm-up, so that taking minimums cannot hide
+ * it.
+ */
+const SEGMENT_JOBS = 40;
 
-/** The yardstick's own set-up: delays 10 to 15 ms, timeouts 100 to 200, heartbeat 50. */
+/** The same settings as the yardstick: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
 const SCENARIO: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -39,74 +39,84 @@ const SCENARIO: Scenario = {
 
 const sum = (seconds: readonly number[]): number => seconds.reduce((all, one) => all + one, 0);
 
-const order = (runs: number) =>
+const createRequest = (runs: number) =>
   ({ scenario: SCENARIO, runs, firstSeed: 1, election: 'last' }) as const;
 
-/** The trials in parts as large as a job of the lab; each part's first seed. */
-const PART = 250;
-const PARTS = Array.from({ length: TRIALS / PART }, (_, part) => 1 + part * PART);
+/** Trials are timed in batches of the same size as a lab job. */
+const BATCH_SIZE = 250;
+const BATCH_FIRST_SEEDS = Array.from(
+  { length: TRIALS / BATCH_SIZE },
+  (_, batch) => 1 + batch * BATCH_SIZE,
+);
 
 /**
- * Seconds of all trials, for each way to do them: the sum, over the parts, of each part's quickest round. Small parts, and
- * the ways in turn, because whatever else the machine does hits some moments and spares others.
+ * Returns the total seconds for each implementation, as the sum of each batch's fastest round. Short, interleaved
+ * batches reduce noise from other processes.
  */
-function secondsOfAll(ways: readonly ((firstSeed: number) => number)[]): readonly number[] {
-  const timed = ways.map((work) => ({ work, best: PARTS.map(() => Infinity) }));
+function timeInterleaved(
+  implementations: readonly ((firstSeed: number) => number)[],
+): readonly number[] {
+  const timed = implementations.map((work) => ({
+    work,
+    best: BATCH_FIRST_SEEDS.map(() => Infinity),
+  }));
   for (let round = 0; round < ROUNDS; round += 1) {
-    for (const [part, firstSeed] of PARTS.entries()) {
+    for (const [batch, firstSeed] of BATCH_FIRST_SEEDS.entries()) {
       for (const { work, best } of timed) {
         let elected = 0;
-        const seconds = secondsOf(() => {
+        const seconds = measureSeconds(() => {
           elected = work(firstSeed);
         });
-        if (elected < 0.99 * PART) throw new Error(`only ${elected} of ${PART} trials elected`);
-        best[part] = Math.min(best[part] ?? Infinity, seconds);
+        if (elected < 0.99 * BATCH_SIZE)
+          throw new Error(`only ${elected} of ${BATCH_SIZE} trials elected a new leader`);
+        best[batch] = Math.min(best[batch] ?? Infinity, seconds);
       }
     }
   }
   return timed.map(({ best }) => sum(best));
 }
 
-/** One part by the yardstick; how many trials elected again. */
-function yardstickPart(firstSeed: number): number {
+/** Returns the number of trials that elected a new leader. */
+function runYardstickBatch(firstSeed: number): number {
   let elected = 0;
-  for (let seed = firstSeed; seed < firstSeed + PART; seed += 1) {
+  for (let seed = firstSeed; seed < firstSeed + BATCH_SIZE; seed += 1) {
     const trial = runYardstickTrial(seed, CRASH_MS * 1000, END_MS * 1000);
     if (trial.reelectedUs !== null) elected += 1;
   }
   return elected;
 }
 
-/** One part by the lab, rows and all. */
-function labPart(firstSeed: number): number {
-  const { rows }: BatchResult = runBatch({ ...order(PART), firstSeed }, raft);
+/** Returns the number of trials that elected a new leader. Includes the cost of building the result rows. */
+function runLabBatch(firstSeed: number): number {
+  const { rows }: BatchResult = runBatch({ ...createRequest(BATCH_SIZE), firstSeed }, raft);
   return rows.filter(({ startMs, endMs }) => startMs === CRASH_MS && endMs !== null).length;
 }
 
-/**
- * The whole lab on so many workers, threads even where it is one: their start, the trials, rows brought home and
- * counted. Seconds of each of its stretches.
- */
-async function threaded(workers: number): Promise<readonly number[]> {
+/** Runs the whole lab in worker threads, including startup and aggregation. Returns the seconds of each segment. */
+async function timeSegments(workers: number): Promise<readonly number[]> {
   const marks = [performance.now()];
-  const onDone = (done: number, of: number): void => {
-    if (done < of && done % STRETCH_JOBS === 0) marks.push(performance.now());
+  const onDone = (done: number, total: number): void => {
+    if (done < total && done % SEGMENT_JOBS === 0) marks.push(performance.now());
   };
-  const { report } = await runLab(order(THREADED_TRIALS), (kind, jobs) =>
+  const { report } = await runLab(createRequest(THREADED_TRIALS), (kind, jobs) =>
     runJobs(kind, jobs, workers, { start: startWorker, onDone }),
   );
   marks.push(performance.now());
-  if (report.perRun.length !== THREADED_TRIALS) throw new Error('the lab lost a row');
-  return marks.slice(1).map((mark, at) => (mark - (marks[at] ?? NaN)) / 1000);
+  if (report.perRun.length !== THREADED_TRIALS) throw new Error('the lab report is missing a run');
+  return marks.slice(1).map((mark, index) => (mark - (marks[index] ?? NaN)) / 1000);
 }
 
-/** For each number of workers, the seconds of each stretch in its quickest round: for the same reason as above. */
-async function stretchesOf(workers: readonly number[]): Promise<readonly (readonly number[])[]> {
+/** For each worker count, returns the seconds of each segment in its fastest round. */
+async function timeBestSegments(
+  workers: readonly number[],
+): Promise<readonly (readonly number[])[]> {
   const timed = workers.map((count) => ({ count, best: [] as readonly number[] }));
   for (let round = 0; round < THREADED_ROUNDS; round += 1) {
-    for (const way of timed) {
-      const stretches = await threaded(way.count);
-      way.best = stretches.map((seconds, at) => Math.min(seconds, way.best[at] ?? Infinity));
+    for (const entry of timed) {
+      const segments = await timeSegments(entry.count);
+      entry.best = segments.map((seconds, index) =>
+        Math.min(seconds, entry.best[index] ?? Infinity),
+      );
     }
   }
   return timed.map(({ best }) => best);
@@ -115,7 +125,7 @@ async function stretchesOf(workers: readonly number[]): Promise<readonly (readon
 export const bench: Bench = {
   name: 'lab',
   run: async () => {
-    const [yardstick = NaN, lab = NaN] = secondsOfAll([yardstickPart, labPart]);
+    const [yardstick = NaN, lab = NaN] = timeInterleaved([runYardstickBatch, runLabBatch]);
     const results: BenchResult[] = [
       { id: 'lab/yardstick/10000-trials', value: 1000 * yardstick, unit: 'ms' },
       { id: 'lab/raft-5/10000-trials', value: 1000 * lab, unit: 'ms' },
@@ -127,8 +137,8 @@ export const bench: Bench = {
       },
     ];
     if (availableParallelism() < 2) return results;
-    const [one = [], two = []] = await stretchesOf([1, 2]);
-    const started = sum(one.slice(1)) / sum(two.slice(1));
+    const [one = [], two = []] = await timeBestSegments([1, 2]);
+    const warmSpeedup = sum(one.slice(1)) / sum(two.slice(1));
     return [
       ...results,
       { id: 'lab/one-worker/40000-trials', value: 1000 * sum(one), unit: 'ms' },
@@ -139,7 +149,7 @@ export const bench: Bench = {
         unit: 'ratio',
         baseline: { value: 1.7, better: 'higher' },
       },
-      { id: 'lab/two-workers/once-started', value: started, unit: 'ratio' },
+      { id: 'lab/two-workers/once-started', value: warmSpeedup, unit: 'ratio' },
     ];
   },
 };

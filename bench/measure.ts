@@ -1,25 +1,22 @@
-/**
- * How a rate is measured: the best of several rounds, because whatever else the machine does only
- * ever takes time away. Not for single events, which are shorter than the clock's grain.
- */
+/** Timing helpers. They are too coarse for single events, which take less time than the clock's resolution. */
 
-/** Seconds a piece of work takes. */
-export function secondsOf(work: () => void): number {
-  const from = performance.now();
+export function measureSeconds(work: () => void): number {
+  const startMs = performance.now();
   work();
-  return (performance.now() - from) / 1000;
+  return (performance.now() - startMs) / 1000;
 }
 
 /**
- * Events per second: the best of `rounds` rounds, after one round that only warms up.
- * @param work does its work afresh and returns how many events it handled
+ * Returns events per second in the fastest round, after one warm-up round. Other processes can only slow a round
+ * down.
+ * @param work starts from scratch, and returns the number of events that it processed
  */
-export function bestRate(work: () => number, rounds = 5): number {
+export function measureBestRate(work: () => number, rounds = 5): number {
   work();
   let best = 0;
   for (let round = 0; round < rounds; round += 1) {
     let events = 0;
-    const seconds = secondsOf(() => {
+    const seconds = measureSeconds(() => {
       events = work();
     });
     best = Math.max(best, events / seconds);

@@ -1,37 +1,37 @@
-/** A benchmark that cannot fail is decoration: each kind of goal is missed here once. */
+/** Every kind of benchmark goal can be missed. */
 import { describe, expect, it } from 'vitest';
-import { report } from './report';
+import { createReport } from './report';
 import type { BenchResult } from './types';
 
 const yardstick: BenchResult = { id: 'yardstick', value: 10_000_000, unit: 'events/s' };
-const nothing = new Map<string, number>();
+const noPreviousResults = new Map<string, number>();
 
-describe('the report of the benchmarks', () => {
-  it('shows a rate as a share of the yardstick and holds it to its goal', () => {
+describe('the benchmark report', () => {
+  it('shows a rate relative to the yardstick and checks its goal', () => {
     const engine = (value: number): BenchResult => ({
       id: 'engine',
       value,
       unit: 'events/s',
       goal: { share: 0.15 },
     });
-    expect(report([yardstick, engine(1_500_000)], nothing).missed).toEqual([]);
-    const slow = report([yardstick, engine(1_400_000)], nothing);
+    expect(createReport([yardstick, engine(1_500_000)], noPreviousResults).missed).toEqual([]);
+    const slow = createReport([yardstick, engine(1_400_000)], noPreviousResults);
     expect(slow.missed).toEqual(['engine']);
-    expect(slow.text).toMatch(/engine +1\.40 M events\/s +0\.140 +share >= 0\.15 +MISSED/);
+    expect(slow.text).toMatch(/engine +1\.40 M events\/s +0\.140 +vs\. yardstick >= 0\.15 +MISSED/);
   });
 
-  it('misses a share where the yardstick was not measured', () => {
+  it('misses a relative goal if the yardstick was not measured', () => {
     const engine: BenchResult = { id: 'engine', value: 1, unit: 'events/s', goal: { share: 0.1 } };
-    expect(report([engine], nothing).missed).toEqual(['engine']);
+    expect(createReport([engine], noPreviousResults).missed).toEqual(['engine']);
   });
 
-  it('holds a time to its limits and compares it with the commit before', () => {
+  it('checks absolute limits and compares with the previous commit', () => {
     const seek: BenchResult = { id: 'seek', value: 6, unit: 'ms', goal: { atMost: 4 } };
-    const { text, missed } = report([seek], new Map([['seek', 3]]));
+    const { text, missed } = createReport([seek], new Map([['seek', 3]]));
     expect(missed).toEqual(['seek']);
     expect(text).toContain('x 2.00');
     const fps: BenchResult = { id: 'fps', value: 60, unit: 'fps', goal: { atLeast: 57 } };
-    expect(report([fps], nothing).missed).toEqual([]);
+    expect(createReport([fps], noPreviousResults).missed).toEqual([]);
   });
 
   it.each([
@@ -41,8 +41,10 @@ describe('the report of the benchmarks', () => {
     'flags only a regression of more than 20%% when %s is better',
     (better, fine, bad) => {
       const findMissed = (value: number) =>
-        report([{ id: 'ratio', value, unit: 'ratio', baseline: { value: 10, better } }], nothing)
-          .missed;
+        createReport(
+          [{ id: 'ratio', value, unit: 'ratio', baseline: { value: 10, better } }],
+          noPreviousResults,
+        ).missed;
       expect(fine.flatMap(findMissed)).toEqual([]);
       expect(findMissed(bad)).toEqual(['ratio']);
     },
@@ -55,7 +57,7 @@ describe('the report of the benchmarks', () => {
       unit: 'ns/event',
       growth: { series: 'cost', n, atMostTimes: 3 },
     });
-    expect(report([cost(50, 290), cost(5, 100)], nothing).missed).toEqual([]);
-    expect(report([cost(50, 310), cost(5, 100)], nothing).missed).toEqual(['cost']);
+    expect(createReport([cost(50, 290), cost(5, 100)], noPreviousResults).missed).toEqual([]);
+    expect(createReport([cost(50, 310), cost(5, 100)], noPreviousResults).missed).toEqual(['cost']);
   });
 });

@@ -1,26 +1,24 @@
-/**
- * Figures into tables: each against the yardstick, against the last commit's and against its goal, and
- * the growth with n. Pure: it neither measures nor reads files.
- */
+/** Formats benchmark results as tables, and compares them with their goals, the yardstick and the previous commit. */
 import type { BenchResult } from './types';
 
-/** A report and whether every goal was met. */
 export interface BenchReport {
   readonly text: string;
   readonly missed: readonly string[];
 }
 
-/** @param before figures of an earlier commit by id, empty where there are none */
-export function report(
+/** @param previous the results of an earlier commit by ID; may be empty */
+export function createReport(
   results: readonly BenchResult[],
-  before: ReadonlyMap<string, number>,
+  previous: ReadonlyMap<string, number>,
 ): BenchReport {
   const yardstick = results.find(({ id }) => id === 'yardstick')?.value ?? null;
-  const rows = results.map((result) => row(result, yardstick, before));
-  const growth = growthRows(results);
-  const tables = [table(['figure', 'value', 'of yardstick', 'before', 'goal', ''], rows)];
+  const rows = results.map((result) => formatRow(result, yardstick, previous));
+  const growth = formatGrowthRows(results);
+  const tables = [
+    formatTable(['metric', 'value', 'vs. yardstick', 'vs. previous', 'goal', ''], rows),
+  ];
   if (growth.length > 0) {
-    tables.push(table(['growth with n', 'n', 'value', 'times the first', 'goal', ''], growth));
+    tables.push(formatTable(['scaling', 'n', 'value', 'vs. smallest n', 'goal', ''], growth));
   }
   const missed = [...rows, ...growth].filter((cells) => cells[5] === MISSED);
   return { text: tables.join('\n\n'), missed: missed.map((cells) => cells[0] ?? '') };
@@ -29,20 +27,24 @@ export function report(
 const MISSED = 'MISSED';
 const MAX_REGRESSION = 0.2;
 
-function row(
+function formatRow(
   result: BenchResult,
   yardstick: number | null,
-  before: ReadonlyMap<string, number>,
+  previous: ReadonlyMap<string, number>,
 ): string[] {
   const { id, value, unit, goal, baseline } = result;
   const share = unit === 'events/s' && yardstick !== null ? value / yardstick : null;
-  const earlier = before.get(id);
-  const goals: [wanted: string, met: boolean][] = [];
+  const earlier = previous.get(id);
+  const goals: [label: string, met: boolean][] = [];
   if (goal?.atLeast !== undefined)
-    goals.push([`>= ${figure(goal.atLeast)}`, value >= goal.atLeast]);
-  if (goal?.atMost !== undefined) goals.push([`<= ${figure(goal.atMost)}`, value <= goal.atMost]);
+    goals.push([`>= ${formatNumber(goal.atLeast)}`, value >= goal.atLeast]);
+  if (goal?.atMost !== undefined)
+    goals.push([`<= ${formatNumber(goal.atMost)}`, value <= goal.atMost]);
   if (goal?.share !== undefined) {
-    goals.push([`share >= ${goal.share.toFixed(2)}`, share !== null && share >= goal.share]);
+    goals.push([
+      `vs. yardstick >= ${goal.share.toFixed(2)}`,
+      share !== null && share >= goal.share,
+    ]);
   }
   if (baseline !== undefined) {
     const regression = (value / baseline.value - 1) * (baseline.better === 'lower' ? 1 : -1);
@@ -53,15 +55,15 @@ function row(
   }
   return [
     id,
-    `${figure(value)} ${unit}`,
+    `${formatNumber(value)} ${unit}`,
     share === null ? '' : share.toFixed(3),
     earlier === undefined ? '' : `x ${(value / earlier).toFixed(2)}`,
-    goals.map(([wanted]) => wanted).join(', '),
-    verdict(goals.map(([, met]) => met)),
+    goals.map(([label]) => label).join(', '),
+    formatVerdict(goals.map(([, met]) => met)),
   ];
 }
 
-function growthRows(results: readonly BenchResult[]): string[][] {
+function formatGrowthRows(results: readonly BenchResult[]): string[][] {
   const series = [...new Set(results.flatMap(({ growth }) => growth?.series ?? []))];
   return series.flatMap((name) => {
     const members = results
@@ -73,27 +75,27 @@ function growthRows(results: readonly BenchResult[]): string[][] {
     return members.map(({ n, value, atMostTimes }) => [
       name,
       String(n),
-      figure(value),
+      formatNumber(value),
       (value / first).toFixed(2),
       atMostTimes === undefined ? '' : `<= ${atMostTimes}`,
-      verdict(atMostTimes === undefined ? [] : [value / first <= atMostTimes]),
+      formatVerdict(atMostTimes === undefined ? [] : [value / first <= atMostTimes]),
     ]);
   });
 }
 
-function verdict(met: readonly boolean[]): string {
+function formatVerdict(met: readonly boolean[]): string {
   if (met.length === 0) return '';
   return met.every(Boolean) ? 'ok' : MISSED;
 }
 
-/** Three significant digits, thousands as k and M. */
-function figure(value: number): string {
+/** Three significant digits, with k for thousands and M for millions. */
+function formatNumber(value: number): string {
   if (value >= 1e6) return `${(value / 1e6).toPrecision(3)} M`;
   if (value >= 1e4) return `${(value / 1e3).toPrecision(3)} k`;
   return Number(value.toPrecision(3)).toString();
 }
 
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+function formatTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const lines = [head, ...rows];
   const widths = head.map((_, column) => Math.max(...lines.map((line) => line[column]!.length)));
   return lines

@@ -1,16 +1,15 @@
 /**
- * What a benchmark hands to the runner (`scripts/bench.mjs`). Not a test: figures differ from machine
- * to machine, so a goal is stated against the yardstick, against n, or as a time a person would feel.
+ * The interface between a benchmark and the runner. Results vary between machines, so a goal is relative to the
+ * yardstick, relative to a smaller cluster, or a delay that users would notice.
  */
 
-/** One figure. */
 export interface BenchResult {
-  /** Stable name, compared between one day's figures and the next: `engine/raft-5/hash`. */
+  /** Identifies the metric across commits, for example `engine/raft-5/hash`. */
   readonly id: string;
   readonly value: number;
-  /** `events/s` is also shown as a share of the yardstick. */
+  /** A rate in `events/s` is also shown relative to the yardstick. */
   readonly unit: 'events/s' | 'ns/event' | 'ms' | 'fps' | 'MB' | 'ratio';
-  /** The runner fails below or above it. `share`: of the yardstick, for `events/s` only. */
+  /** The run fails if the result is outside these limits. `share` is the minimum fraction of the yardstick's rate. */
   readonly goal?: {
     readonly atLeast?: number;
     readonly atMost?: number;
@@ -18,18 +17,18 @@ export interface BenchResult {
   };
   /** A recorded value, for a metric without a goal. The run fails if the result is more than 20% worse. */
   readonly baseline?: { readonly value: number; readonly better: 'lower' | 'higher' };
-  /** Places the figure in a table of growth: same `series`, growing `n`. */
+  /** Adds the result to the scaling table, which compares the results of one `series` as `n` grows. */
   readonly growth?: {
     readonly series: string;
     readonly n: number;
-    /** The runner fails if value(n) / value(smallest n) is above it. */
+    /** The run fails if value(n) / value(smallest n) exceeds this. */
     readonly atMostTimes?: number;
   };
 }
 
-/** A file `bench/*.bench.ts` exports one of these as `bench`. */
+/** Each `*.bench.ts` file exports one of these as `bench`. */
 export interface Bench {
   readonly name: string;
-  /** May take seconds. Asserts that what it measured did its work. */
+  /** Throws if the measured code did not do the expected work. */
   run(): readonly BenchResult[] | Promise<readonly BenchResult[]>;
 }

@@ -1,5 +1,5 @@
-/** The yardstick's own speed: every other rate is shown as a share of it. */
-import { bestRate } from './measure';
+/** Measures the yardstick, the reference loop that all other rates are compared with. */
+import { measureBestRate } from './measure';
 import type { Bench } from './types';
 import { runYardstick } from './yardstick';
 
@@ -8,9 +8,10 @@ const EVENTS = 2_000_000;
 export const bench: Bench = {
   name: 'yardstick',
   run: () => {
-    const value = bestRate(() => {
+    const value = measureBestRate(() => {
       const run = runYardstick(EVENTS);
-      if (run.brokenSafety || run.elections === 0) throw new Error('the yardstick is broken');
+      if (run.hasSafetyViolation || run.elections === 0)
+        throw new Error('the yardstick elected no leader, or two in one term');
       return run.events;
     });
     return [{ id: 'yardstick', value, unit: 'events/s' }];

@@ -1,19 +1,19 @@
-/** The yardstick must really elect: a loop that skipped work would make every share look poor. */
+/** The yardstick must run real elections. If it skipped work, the engine would look slower than it is. */
 import { describe, expect, it } from 'vitest';
 import { runYardstick, runYardstickTrial } from './yardstick';
 
 /** 40 heartbeats 50 ms apart, then an election within two or three timeouts. */
-const SHORTEST_REIGN_US = 40 * 50_000;
-const LONGEST_ROUND_US = SHORTEST_REIGN_US + 1_000_000;
+const MIN_LEADERSHIP_US = 40 * 50_000;
+const MAX_CYCLE_US = MIN_LEADERSHIP_US + 1_000_000;
 
 describe('the yardstick', () => {
   const run = runYardstick(200_000, 7);
 
-  it('elects a leader after each reign, never two in one term', () => {
+  it('replaces each leader, and never elects two in one term', () => {
     expect(run.lastLeader).toBeGreaterThanOrEqual(0);
-    expect(run.brokenSafety).toBe(false);
-    expect(run.elections).toBeGreaterThanOrEqual(Math.floor(run.endUs / LONGEST_ROUND_US));
-    expect(run.elections).toBeLessThanOrEqual(Math.ceil(run.endUs / SHORTEST_REIGN_US));
+    expect(run.hasSafetyViolation).toBe(false);
+    expect(run.elections).toBeGreaterThanOrEqual(Math.floor(run.endUs / MAX_CYCLE_US));
+    expect(run.elections).toBeLessThanOrEqual(Math.ceil(run.endUs / MIN_LEADERSHIP_US));
   });
 
   it('spends few terms on split votes', () => {
@@ -21,14 +21,14 @@ describe('the yardstick', () => {
     expect(run.highestTerm).toBeLessThan(1.5 * run.elections);
   });
 
-  it('beats to every follower and hears back', () => {
-    // A round is one timer, four requests and four replies; elections are the small rest.
+  it('sends heartbeats to every follower and receives replies', () => {
+    // A heartbeat round is one timer, four requests and four replies. Elections add a few more events.
     expect(run.heartbeats / run.elections).toBeGreaterThan(39);
     expect(run.events / run.heartbeats).toBeGreaterThan(8.9);
     expect(run.events / run.heartbeats).toBeLessThan(9.5);
   });
 
-  it('gives the same run for the same seed and another for another', () => {
+  it('is deterministic, and depends on the seed', () => {
     expect(runYardstick(200_000, 7)).toEqual(run);
     expect(runYardstick(200_000, 8)).not.toEqual(run);
   });
@@ -39,20 +39,20 @@ describe("the yardstick's trials", () => {
     runYardstickTrial(n + 1, 1_000_000, 2_000_000),
   );
 
-  it('each elect, lose their leader and elect again', () => {
+  it('elect a leader, crash it and elect another', () => {
     const elected = trials.filter(({ reelectedUs }) => reelectedUs !== null);
     expect(elected.length).toBeGreaterThanOrEqual(495);
-    for (const { reelectedUs, elections, brokenSafety } of trials) {
-      expect(brokenSafety).toBe(false);
+    for (const { reelectedUs, elections, hasSafetyViolation } of trials) {
+      expect(hasSafetyViolation).toBe(false);
       if (reelectedUs === null) continue;
       expect(elections).toBeGreaterThanOrEqual(2);
-      // A timer that was just re-armed by a heartbeat, minus what it lay back, and a round of votes.
+      // The minimum election timeout, minus one heartbeat interval, plus the round trip of a vote.
       expect(reelectedUs).toBeGreaterThan(50_000 + 20_000);
     }
   });
 
-  it('have nobody but the living do anything after the crash', () => {
-    // A reign beats to four and hears from four before the crash, from three after it.
+  it('get no messages from the crashed node', () => {
+    // A leader gets four replies per heartbeat before the crash, and three after it.
     const events = trials.reduce((sum, trial) => sum + trial.events, 0) / trials.length;
     expect(events).toBeGreaterThan(270);
     expect(events).toBeLessThan(330);

@@ -1,6 +1,6 @@
 /**
  * Who may import whom. The table is the one of ARCHITECTURE.md; anything absent from it is forbidden.
- * `scripts/borders.test.ts` proves that each border bites.
+ * `scripts/importRules.test.ts` proves that each border bites.
  */
 
 /** The types every room shares: they may be imported by all, as types only. */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'playwright/test';
 import type { PlaywrightTestConfig } from 'playwright/test';
 import type { Guard } from '../e2e/support/test';
-import { findBrowser, HOW_TO_GET_ONE, LAUNCH_ARGS } from '../scripts/lib/browser.mjs';
+import { findBrowser, CHROMIUM_MISSING_MESSAGE, LAUNCH_ARGS } from '../scripts/lib/findBrowser.mjs';
 import { ROOT } from '../scripts/lib/project.mjs';
 
 type Config = PlaywrightTestConfig<Guard>;
@@ -14,7 +14,7 @@ type Config = PlaywrightTestConfig<Guard>;
 const mode = process.env['E2E_DEEP'] ?? 'quick';
 const port = Number(process.env['E2E_PORT'] ?? 4174);
 const executablePath = findBrowser();
-if (executablePath === null) throw new Error(HOW_TO_GET_ONE);
+if (executablePath === null) throw new Error(CHROMIUM_MISSING_MESSAGE);
 
 /** A test page lives for a second or two, too short for JIT optimization or a process of its own to pay off. */
 const SHORT_LIVED_PAGE_ARGS = ['--js-flags=--no-opt --no-maglev', '--process-per-site'];

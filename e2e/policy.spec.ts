@@ -2,7 +2,7 @@
  * The page ships with its policy and the policy is in force. What the other tests only rely on (any
  * refusal fails them, see support/test.ts) is provoked here on purpose.
  */
-import { pagePolicy } from '../scripts/lib/csp.mjs';
+import { buildPagePolicy } from '../scripts/lib/csp.mjs';
 import { expect, test } from './support/test';
 
 test.describe('the policy', () => {
@@ -10,10 +10,10 @@ test.describe('the policy', () => {
 
   test('is in the page itself and in the header', async ({ page, request }) => {
     const response = await request.get('./');
-    expect(response.headers()['content-security-policy']).toContain(pagePolicy());
+    expect(response.headers()['content-security-policy']).toContain(buildPagePolicy());
     await page.goto('./');
     const meta = page.locator('meta[http-equiv="Content-Security-Policy"]');
-    await expect(meta).toHaveAttribute('content', pagePolicy());
+    await expect(meta).toHaveAttribute('content', buildPagePolicy());
   });
 
   test('refuses inline scripts, code from strings, markup from strings and other hosts', async ({

@@ -1,13 +1,13 @@
 #!/usr/bin/env node
-/** `conclave`, once it is installed: serves the page; with a verb it is the headless command. */
-import './lib/node-version.mjs';
+/** The installed `conclave` executable. It serves the web app, or runs the CLI if a subcommand is given. */
+import './lib/checkNodeVersion.mjs';
 
 const [first = ''] = process.argv.slice(2);
 
 if (first === '' || /^(-p|--(port|class|host))/.test(first)) {
-  const { showPage } = await import('./lib/page.mjs');
-  await showPage(process.argv.slice(2), { call: 'conclave' });
+  const { startApp } = await import('./lib/startApp.mjs');
+  await startApp(process.argv.slice(2), { commandName: 'conclave' });
 } else {
-  // Named by its address, because it is there only once it has been built.
+  // Imported by URL so that the type checker does not require the build output.
   await import(new URL('../dist-cli/main.js', import.meta.url).href);
 }

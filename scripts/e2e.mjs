@@ -1,5 +1,5 @@
-/** `npm run e2e`: the browser tests alone, on the production build. Arguments go to Playwright. */
-import './lib/node-version.mjs';
+/** `npm run e2e`: runs the browser tests on the production build. Arguments are passed to Playwright. */
+import './lib/checkNodeVersion.mjs';
 
-const { playwrightScript } = await import('./lib/playwright.mjs');
-await playwrightScript(process.env['E2E_DEEP'] ?? 'quick');
+const { runPlaywrightScript } = await import('./lib/playwright.mjs');
+await runPlaywrightScript(process.env['E2E_DEEP'] ?? 'quick');

@@ -7,7 +7,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ROOT, tool } from './lib/project.mjs';
+import { ROOT, resolveTool } from './lib/project.mjs';
 
 /** All snippets by their path; all are judged at once, by the project's own rules. */
 const snippets = new Map<string, string>();
@@ -131,7 +131,7 @@ beforeAll(() => {
   const { stdout, stderr } = spawnSync(
     process.execPath,
     [
-      tool('oxlint/bin/oxlint'),
+      resolveTool('oxlint/bin/oxlint'),
       '-c',
       'config/oxlint.config.js',
       '--format',

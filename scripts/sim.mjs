@@ -1,16 +1,16 @@
 /**
- * `npm run -s sim -- <verb>`: the headless command. Builds itself when a source is newer, says so on
- * stderr, and passes on arguments, streams and exit code. Files are named from where somebody stands.
+ * `npm run -s sim -- <subcommand>`: runs the CLI, and rebuilds it first if it is out of date. File paths are relative
+ * to the directory in which the user ran the command.
  */
-import './lib/node-version.mjs';
+import './lib/checkNodeVersion.mjs';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-const { COMMAND_SOURCES, ROOT, isStale, node } = await import('./lib/project.mjs');
+const { CLI_SOURCES, ROOT, isStale, runNode } = await import('./lib/project.mjs');
 
 const OUTPUT = 'dist-cli/main.js';
 
-if (isStale(OUTPUT, COMMAND_SOURCES)) {
+if (isStale(OUTPUT, CLI_SOURCES)) {
   console.error('Building the CLI because dist-cli/ is missing or out of date...');
   // The bundle is kept and may be packed. Built under a test runner's NODE_ENV, it would crash in production.
   process.env['NODE_ENV'] = 'production';
@@ -23,8 +23,11 @@ if (isStale(OUTPUT, COMMAND_SOURCES)) {
   }
 }
 
-// npm goes to the folder of the project, and says where it was called.
-const { npm_lifecycle_event: script, INIT_CWD: called = ROOT } = process.env;
-const cwd = script === 'sim' ? (existsSync(called) ? called : ROOT) : process.cwd();
-const { code } = await node([join(ROOT, OUTPUT), ...process.argv.slice(2)], { show: true, cwd });
+// npm changes to the project root, and stores the original directory in INIT_CWD.
+const { npm_lifecycle_event: script, INIT_CWD: initialCwd = ROOT } = process.env;
+const cwd = script === 'sim' ? (existsSync(initialCwd) ? initialCwd : ROOT) : process.cwd();
+const { code } = await runNode([join(ROOT, OUTPUT), ...process.argv.slice(2)], {
+  inheritStdio: true,
+  cwd,
+});
 process.exitCode = code;

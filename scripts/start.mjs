@@ -1,18 +1,19 @@
-/** `npm start`: builds the page, serves it on this machine and opens it where there is a display. */
-import './lib/node-version.mjs';
+/** `npm start`: builds the web app, serves it on localhost, and opens it in a browser if there is a display. */
+import './lib/checkNodeVersion.mjs';
 
-const { COMMAND_SOURCES, isStale, node, stop, tool } = await import('./lib/project.mjs');
-const { showPage } = await import('./lib/page.mjs');
+const { CLI_SOURCES, isStale, runNode, exitWithError, resolveTool } =
+  await import('./lib/project.mjs');
+const { startApp } = await import('./lib/startApp.mjs');
 
 const LIBRARY = 'dist-cli/library.js';
 
 async function build() {
   console.log('Building Conclave...');
-  const built = await node([tool('vite/bin/vite.js'), 'build', '--logLevel', 'warn']);
-  if (built.code !== 0) stop(`${built.output.trim()}\nFailed to build the web app.`);
-  if (!process.argv.some((one) => one.startsWith('--class'))) return;
+  const built = await runNode([resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn']);
+  if (built.code !== 0) exitWithError(`${built.output.trim()}\nFailed to build the web app.`);
+  if (!process.argv.some((arg) => arg.startsWith('--class'))) return;
   const { bundle } = await import('./lib/bundle.mjs');
-  if (isStale(LIBRARY, COMMAND_SOURCES)) await bundle('src/cli/installed.ts', LIBRARY);
+  if (isStale(LIBRARY, CLI_SOURCES)) await bundle('src/cli/installed.ts', LIBRARY);
 }
 
-await showPage(process.argv.slice(2), { call: 'npm start --', build });
+await startApp(process.argv.slice(2), { commandName: 'npm start --', build });

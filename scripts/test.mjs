@@ -1,51 +1,51 @@
 /**
- * `npm test`: all checks but the long ones, a real browser included. Each stage runs even if one before it
- * failed; what failed shows its output. The last line counts every test and every stage.
+ * `npm test`: runs all checks except the long ones, including tests in a real browser. Every stage runs even if an
+ * earlier one failed, and failed stages print their output. The totals on the last line count tests and stages.
  */
-import './lib/node-version.mjs';
+import './lib/checkNodeVersion.mjs';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-const { ROOT, node, tool } = await import('./lib/project.mjs');
+const { ROOT, runNode, resolveTool } = await import('./lib/project.mjs');
 const { LONG_TESTS } = await import('./lib/longTests.mjs');
-const { ensureParallel } = await import('./lib/parallel.mjs');
+const { ensureParallel } = await import('./lib/gnuParallel.mjs');
 const { runBrowserTests } = await import('./lib/playwright.mjs');
-const { performAll, stage } = await import('./lib/stages.mjs');
+const { runStages, createNodeStage } = await import('./lib/testStages.mjs');
 
-/** @typedef {import('./lib/stages.mjs').Outcome} Outcome */
+/** @typedef {import('./lib/testStages.mjs').Outcome} Outcome */
 
 const UNIT_RESULTS = join(ROOT, 'test-results/unit.json');
 
-/** The checks of the text: independent of each other, so two run at a time. */
-const checks = [
+/** Static checks are independent of each other, so they run in two parallel lanes. */
+const staticChecks = [
   [
-    stage('format', tool('oxfmt/bin/oxfmt'), '--check'),
-    stage('lint', tool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
+    createNodeStage('format', resolveTool('oxfmt/bin/oxfmt'), '--check'),
+    createNodeStage('lint', resolveTool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
   ],
   [
-    stage(
-      'borders',
-      tool('dependency-cruiser/bin/dependency-cruise.mjs'),
+    createNodeStage(
+      'import rules',
+      resolveTool('dependency-cruiser/bin/dependency-cruise.mjs'),
       ...['--config', 'config/dependency-cruiser.cjs', 'src'],
     ),
-    stage('types', join(ROOT, 'scripts/types.mjs')),
+    createNodeStage('type check', join(ROOT, 'scripts/typecheck.mjs')),
   ],
 ];
 
-/** The rest, one after the other: each takes both cores. */
+/** These stages run in sequence, because each uses both cores. */
 const tests = [
-  { name: 'unit tests', run: unitTests },
-  stage('build', tool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
-  stage('size', join(ROOT, 'scripts/size.mjs')),
+  { name: 'unit tests', run: runUnitTests },
+  createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
+  createNodeStage('bundle size', join(ROOT, 'scripts/checkBundleSize.mjs')),
   { name: 'browser tests', run: () => runBrowserTests('quick') },
 ];
 
 /** @returns {Promise<Outcome>} */
-async function unitTests() {
+async function runUnitTests() {
   await ensureParallel();
   rmSync(UNIT_RESULTS, { force: true });
-  const result = await node([
-    ...[tool('vitest/vitest.mjs'), 'run', '--allowOnly=false', '--reporter=dot'],
+  const result = await runNode([
+    ...[resolveTool('vitest/vitest.mjs'), 'run', '--allowOnly=false', '--reporter=dot'],
     ...['--reporter=json', `--outputFile.json=${UNIT_RESULTS}`],
     ...LONG_TESTS.map((file) => `--exclude=${file}`),
   ]);
@@ -65,8 +65,8 @@ function readJson(file) {
   }
 }
 
-const text = await performAll(checks);
-const rest = await performAll([tests]);
-const failed = text.failed + rest.failed;
-console.log(`\n${text.passed + rest.passed} passed, ${failed} failed`);
+const staticCounts = await runStages(staticChecks);
+const testCounts = await runStages([tests]);
+const failed = staticCounts.failed + testCounts.failed;
+console.log(`\n${staticCounts.passed + testCounts.passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;

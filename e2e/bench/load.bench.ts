@@ -98,7 +98,7 @@ test('interactive, beside a bare React page', async ({ browser }, info) => {
 });
 
 test('bytes of the first load', async () => {
-  const { stdout } = await promisify(execFile)(process.execPath, ['scripts/size.mjs']).catch(
+  const { stdout } = await promisify(execFile)(process.execPath, ['scripts/checkBundleSize.mjs']).catch(
     (failed: { stdout: string }) => failed,
   );
   const kB = Number(/([\d.]+) kB\s+[\d.]+ kB\s+first load/.exec(stdout)?.[1]);

@@ -1,5 +1,5 @@
 /**
- * What `scripts/engines.mjs` asks of every JavaScript engine, in the same words whether it reaches it by
+ * What `scripts/compareEngines.mjs` asks of every JavaScript engine, in the same words whether it reaches it by
  * a call, a message to a worker, or a call into a page.
  */
 import { goldenQuarters, goldenRecord } from '../../src/tests/golden/goldenRuns';

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { serve } from '../../scripts/lib/serve.mjs';
+import { serve } from '../../scripts/lib/staticServer.mjs';
 
 const LOOPBACK = '127.0.0.1';
 

@@ -1,4 +1,4 @@
-/** Bundles one of our entries for Node into a single file, as the page's build would see it. */
+/** Bundles an entry point for Node into a single file, with its license notices next to it. */
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
@@ -29,7 +29,7 @@ export async function bundle(entry, output) {
   const file = join(ROOT, output);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(`${file}.LICENSE.txt`, getLicenseText(files));
-  // Written beside and renamed: two commands started at once never read half a file.
+  // Write and rename, so that a concurrent command never reads a partial file.
   writeFileSync(`${file}.${process.pid}`, files[0].code);
   renameSync(`${file}.${process.pid}`, file);
 }

@@ -1,10 +1,10 @@
-/** Packages of Debian: what the tests need and a machine may lack, installed where that is ours to do. */
+/** Installs Debian packages that the tests need. */
 import { existsSync, readFileSync } from 'node:fs';
-import { run } from './project.mjs';
+import { runCommand } from './project.mjs';
 
 export const isRoot = process.getuid?.() === 0;
 
-/** @returns {boolean} whether this is Debian itself: Ubuntu's packages of browsers are only pointers */
+/** @returns {boolean} false on derivatives such as Ubuntu, whose browser packages only install snaps */
 export function isDebian() {
   const file = '/etc/os-release';
   return existsSync(file) && /^ID=debian$/m.test(readFileSync(file, 'utf8'));
@@ -12,16 +12,16 @@ export function isDebian() {
 
 /**
  * @param {string} name of a Debian package
- * @param {string} why it is wanted, without a full stop
+ * @param {string} reason printed before the installation, without a period
  */
-export async function aptInstall(name, why) {
-  console.error(`${why}: installing the Debian package \`${name}\` with apt-get.`);
+export async function aptInstall(name, reason) {
+  console.error(`${reason}: installing the Debian package \`${name}\` with apt-get.`);
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
-  await run('apt-get', ['update', '-q'], { env });
-  return run('apt-get', ['install', '-y', '-q', '--no-install-recommends', name], { env });
+  await runCommand('apt-get', ['update', '-q'], { env });
+  return runCommand('apt-get', ['install', '-y', '-q', '--no-install-recommends', name], { env });
 }
 
 /** @param {string} text */
-export function lastLine(text) {
+export function getLastLine(text) {
   return text.trim().split('\n').at(-1) ?? '';
 }

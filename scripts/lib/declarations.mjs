@@ -1,48 +1,56 @@
 /**
- * The types that go with a bundled entry: declarations of it and of what it names, and of nothing else. Their
- * imports get an ending, so that they are found whichever way a project resolves modules.
+ * Generates the type declarations of the npm package, limited to the files that its entry point reaches. Relative
+ * imports get a `.js` extension so that they resolve under every `moduleResolution` setting.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { ROOT, node, tool } from './project.mjs';
+import { ROOT, runNode, resolveTool } from './project.mjs';
 
-/** What follows `from`, or stands in `import(...)`, where it is a file of ours. */
-const NAMED = /(from |import\()(['"])(\.[^'"]+)\2/g;
+const RELATIVE_IMPORT = /(from |import\()(['"])(\.[^'"]+)\2/g;
 
 /**
- * The text with `./a` written as `./a.js`, and the files it names, without ending.
- * @param {string} text of a declaration
- * @param {string} folder in which it stands
+ * Rewrites `./a` to `./a.js`, and lists the imported files without their extension.
+ * @param {string} text the contents of a declaration file
+ * @param {string} folder the folder of that file
  */
-export function withEndings(text, folder) {
+export function addImportExtensions(text, folder) {
   /** @type {string[]} */
-  const named = [];
-  const written = text.replaceAll(NAMED, (_, before, quote, path) => {
-    named.push(join(folder, path));
+  const imports = [];
+  const rewritten = text.replaceAll(RELATIVE_IMPORT, (_, before, quote, path) => {
+    imports.push(join(folder, path));
     return `${before}${quote}${path}.js${quote}`;
   });
-  return { written, named };
+  return { rewritten, imports };
 }
 
 /**
- * Writes the declarations of `entry` below `output`, in folders as in `src/`. Throws with the compiler's words.
- * @param {string} entry below `src/`, without ending
- * @param {string} output relative to the root; emptied before
+ * Writes the declarations to `output`, mirroring the folders of `src/`. Throws if the compiler reports an error.
+ * @param {string} entry relative to `src/`, without an extension
+ * @param {string} output relative to the root; emptied first
  */
-export async function declare(entry, output) {
-  const all = join(ROOT, 'node_modules/.cache/declarations');
-  rmSync(all, { recursive: true, force: true });
-  const { code, output: said } = await node([
-    ...[tool('typescript-native/bin/tsc'), '-p', 'config/tsconfig.package.json', '--outDir', all],
+export async function writeDeclarations(entry, output) {
+  const cacheFolder = join(ROOT, 'node_modules/.cache/declarations');
+  rmSync(cacheFolder, { recursive: true, force: true });
+  const { code, output: diagnostics } = await runNode([
+    ...[
+      resolveTool('typescript-native/bin/tsc'),
+      '-p',
+      'config/tsconfig.package.json',
+      '--outDir',
+      cacheFolder,
+    ],
   ]);
-  if (code !== 0) throw new Error(said.trim());
+  if (code !== 0) throw new Error(diagnostics.trim());
   rmSync(join(ROOT, output), { recursive: true, force: true });
-  const reached = new Set([join(all, entry)]);
+  const reached = new Set([join(cacheFolder, entry)]);
   for (const file of reached) {
-    const { written, named } = withEndings(readFileSync(`${file}.d.ts`, 'utf8'), dirname(file));
-    for (const other of named) reached.add(other);
-    const target = join(ROOT, output, `${relative(all, file)}.d.ts`);
+    const { rewritten, imports } = addImportExtensions(
+      readFileSync(`${file}.d.ts`, 'utf8'),
+      dirname(file),
+    );
+    for (const other of imports) reached.add(other);
+    const target = join(ROOT, output, `${relative(cacheFolder, file)}.d.ts`);
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, written);
+    writeFileSync(target, rewritten);
   }
 }

@@ -1,8 +1,8 @@
-/** Unit tests that go through hundreds of runs or pictures. `npm test` leaves them to the slice, which runs them every time. */
+/** Unit tests that simulate or render hundreds of runs. `npm test` skips them, and `npm run test:slice` runs them. */
 export const LONG_TESTS = [
-  'scripts/commands.test.ts',
+  'scripts/scriptErrors.test.ts',
   'scripts/docs.test.ts',
-  'scripts/engines.test.ts',
+  'scripts/compareEngines.test.ts',
   'src/algorithms/conformance.test.ts',
   'src/algorithms/rules.test.ts',
   'src/cli/lab.test.ts',

@@ -1,37 +1,40 @@
-/** Runs Playwright's own runner on the built page: the browser tests, the pictures, the page's benchmarks. */
+/** Runs Playwright on the built app, for browser tests, screenshots and page benchmarks. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensureBrowser } from './browser.mjs';
-import { ROOT, buildIfStale, freePort, node, tool } from './project.mjs';
+import { ensureBrowser } from './findBrowser.mjs';
+import { ROOT, buildIfStale, findFreePort, runNode, resolveTool } from './project.mjs';
 
 /**
- * Gets a browser, builds the page if it is stale, and runs the tests of one configuration.
+ * Installs a browser and rebuilds the app if necessary, then runs Playwright.
  * @param {string} mode a mode of config/playwright.config.ts
  * @param {string[]} args passed on to Playwright
  * @param {import('./project.mjs').RunOptions} [options]
  */
-export async function playwright(mode, args, options = {}) {
+export async function runPlaywright(mode, args, options = {}) {
   const browser = await ensureBrowser();
   await buildIfStale();
-  // A port of its own for each run, so that two runs at a time do not meet.
-  const port = String(process.env['E2E_PORT'] ?? (await freePort()));
-  return node([tool('playwright/cli.js'), 'test', '-c', 'config/playwright.config.ts', ...args], {
-    ...options,
-    env: { ...options.env, E2E_DEEP: mode, E2E_PORT: port, E2E_CHROMIUM: browser },
-  });
+  // A separate port for each run, so that concurrent runs do not collide.
+  const port = String(process.env['E2E_PORT'] ?? (await findFreePort()));
+  return runNode(
+    [resolveTool('playwright/cli.js'), 'test', '-c', 'config/playwright.config.ts', ...args],
+    {
+      ...options,
+      env: { ...options.env, E2E_DEEP: mode, E2E_PORT: port, E2E_CHROMIUM: browser },
+    },
+  );
 }
 
 /**
  * Runs one set of browser tests. A test that passes only on its retry is listed in `warnings`.
  * @param {string} set `quick`, `long`, `slow`, `matrix` or `left`: see playwright.config.ts
  * @param {string[]} args passed on to Playwright
- * @returns {Promise<import('./stages.mjs').Outcome>}
+ * @returns {Promise<import('./testStages.mjs').Outcome>}
  */
 export async function runBrowserTests(set, args = []) {
   const report = join(ROOT, `test-results/page-${set}.json`);
   rmSync(report, { force: true });
-  const result = await playwright(set, args);
-  const tests = testsIn(report);
+  const result = await runPlaywright(set, args);
+  const tests = readTestReport(report);
   if (tests === null) return { ...result, code: result.code || 1 };
   const select = (/** @type {string[]} */ ...statuses) =>
     tests.filter(({ status }) => statuses.includes(status));
@@ -50,12 +53,12 @@ export async function runBrowserTests(set, args = []) {
 }
 
 /**
- * The whole of a script that only runs one configuration and shows what it says.
+ * Runs Playwright with this process's arguments, and passes on its output and exit code.
  * @param {string} mode
  */
-export async function playwrightScript(mode) {
+export async function runPlaywrightScript(mode) {
   try {
-    const { code } = await playwright(mode, process.argv.slice(2), { show: true });
+    const { code } = await runPlaywright(mode, process.argv.slice(2), { inheritStdio: true });
     process.exitCode = code;
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
@@ -64,19 +67,19 @@ export async function playwrightScript(mode) {
 }
 
 /**
- * @typedef {{ file: string, line: number, path: string[], status: string, error: string }} PageTest `path`: its
- *   title and those it stands under; `status`: expected, unexpected, flaky or skipped; `error`: the first one
+ * @typedef {{ file: string, line: number, path: string[], status: string, error: string }} BrowserTest `path`: the
+ *   titles of the enclosing suites and the test; `status`: expected, unexpected, flaky or skipped; `error`: the first error
  */
 
 /**
- * The tests in a report of Playwright's own form; null where there is none.
+ * Lists the tests in a Playwright JSON report. Returns null if the report is missing or unreadable.
  * @param {string} file
- * @returns {PageTest[] | null}
+ * @returns {BrowserTest[] | null}
  */
-export function testsIn(file) {
+export function readTestReport(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8')).suites.flatMap((/** @type {any} */ suite) =>
-      testsOf(suite, []),
+      flattenSuite(suite, []),
     );
   } catch {
     return null;
@@ -85,18 +88,18 @@ export function testsIn(file) {
 
 /**
  * @param {any} suite
- * @param {string[]} above
- * @returns {PageTest[]}
+ * @param {string[]} parentTitles
+ * @returns {BrowserTest[]}
  */
-function testsOf(suite, above) {
+function flattenSuite(suite, parentTitles) {
   return [
     ...(suite.suites ?? []).flatMap((/** @type {any} */ inner) =>
-      testsOf(inner, [...above, inner.title]),
+      flattenSuite(inner, [...parentTitles, inner.title]),
     ),
     ...suite.specs.flatMap((/** @type {any} */ { file, line, title, tests }) =>
       tests.map((/** @type {any} */ { status, results }) => ({
-        ...{ file, line, status, path: [...above, title] },
-        error: results.find((/** @type {any} */ one) => one.error)?.error.message ?? '',
+        ...{ file, line, status, path: [...parentTitles, title] },
+        error: results.find((/** @type {any} */ result) => result.error)?.error.message ?? '',
       })),
     ),
   ];

@@ -1,32 +1,31 @@
-/** Where things are, what is stale, and how a child process is run. Knows no single command. */
+/** Helpers shared by the scripts: project paths, staleness checks and child processes. */
 import { spawn } from 'node:child_process';
 import { readdirSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The folder of package.json. */
+/** The repository root, or the root of the installed package. */
 export const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
-/** The address everything of ours listens on: this machine only. */
 export const LOOPBACK = '127.0.0.1';
 
-const SOURCES = [
+const APP_SOURCES = [
   'src',
   'public',
   'index.html',
   'vite.config.ts',
   'scripts/lib/browserTargets.mjs',
   'scripts/lib/csp.mjs',
-  'scripts/lib/embed.mjs',
+  'scripts/lib/embedBuild.mjs',
   'scripts/lib/licenses.mjs',
-  'scripts/lib/offline.mjs',
-  'scripts/lib/oneFile.mjs',
+  'scripts/lib/serviceWorkerBuild.mjs',
+  'scripts/lib/singleFileBuild.mjs',
   'package.json',
 ];
 
-/** What the headless command and the engine for Node are made of. */
-export const COMMAND_SOURCES = [
+/** The inputs of the CLI and library bundles. */
+export const CLI_SOURCES = [
   'src',
   'package.json',
   'scripts/lib/bundle.mjs',
@@ -34,137 +33,146 @@ export const COMMAND_SOURCES = [
 ];
 
 /**
- * Whether `output` (relative to the root) is missing or older than any source it is made of.
+ * Whether `output` is missing or older than any of its sources. Paths are relative to the root.
  * @param {string} output
  * @param {string[]} sources
  */
-export function isStale(output, sources = SOURCES) {
-  const made = modifiedMs(join(ROOT, output));
-  return made === 0 || sources.some((source) => newestMs(join(ROOT, source)) > made);
+export function isStale(output, sources = APP_SOURCES) {
+  const builtMs = getModifiedMs(join(ROOT, output));
+  return (
+    builtMs === 0 || sources.some((source) => findLatestChangeMs(join(ROOT, source)) > builtMs)
+  );
 }
 
 /**
  * @param {string} path
- * @returns {number} the newest modification below `path`, tests aside; 0 where there is nothing
+ * @returns {number} the latest modification time under `path`, ignoring tests; 0 if the path does not exist
  */
-function newestMs(path) {
+function findLatestChangeMs(path) {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (!stats) return 0;
   if (!stats.isDirectory()) return /\.test\.tsx?$/.test(path) ? 0 : stats.mtimeMs;
   return readdirSync(path).reduce(
-    (newest, name) => Math.max(newest, newestMs(join(path, name))),
+    (newest, name) => Math.max(newest, findLatestChangeMs(join(path, name))),
     stats.mtimeMs,
   );
 }
 
 /** @param {string} path */
-function modifiedMs(path) {
+function getModifiedMs(path) {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 }
 
 /**
- * Ends the process with one sentence.
- * @param {string} sentence
+ * @param {string} message
  * @returns {never}
  */
-export function stop(sentence) {
-  console.error(sentence);
+export function exitWithError(message) {
+  console.error(message);
   process.exit(1);
 }
 
 /**
- * The file of an installed package's command, to be run with this very Node: no shell, no npx.
+ * Returns the path of a package's executable script, so that it can run in this Node without a shell or npx.
  * @param {string} file below node_modules, such as `vite/bin/vite.js`
  */
-export function tool(file) {
+export function resolveTool(file) {
   return join(ROOT, 'node_modules', file);
 }
 
 /**
- * @typedef {{ code: number, output: string }} Finished
- * @typedef {{ env?: Record<string, string>, show?: boolean, cwd?: string, limitMs?: number }} RunOptions
- *   `show`: pass everything on as it comes; `cwd`: the root, if nothing else is said; `limitMs`: after that it
- *   is ended with all that it started, and its code is `OVERDUE`
+ * @typedef {{ code: number, output: string }} CommandResult
+ * @typedef {{ env?: Record<string, string>, inheritStdio?: boolean, cwd?: string, timeoutMs?: number }} RunOptions
+ *   `inheritStdio`: stream the output instead of capturing it; `cwd`: defaults to the root; `timeoutMs`: kills
+ *   the command and its children, and returns `TIMEOUT_EXIT_CODE`
  */
 
-/** The code of a command that was ended because it took too long, as that of `timeout`. */
-export const OVERDUE = 124;
+/** The same exit code that the `timeout` utility uses. */
+export const TIMEOUT_EXIT_CODE = 124;
 
-/** Colours only where a person looks on; some tools would colour a pipe in continuous integration. */
-const PLAIN = process.stdout.isTTY || process.env['FORCE_COLOR'] ? {} : { NO_COLOR: '1' };
+/** Some tools write colors to a pipe in CI, so turn colors off unless the output is a terminal. */
+const COLOR_ENV = process.stdout.isTTY || process.env['FORCE_COLOR'] ? {} : { NO_COLOR: '1' };
 
 /**
- * Runs a command and waits for it. Never throws: what cannot be started has code 127.
+ * Runs a command to completion. Never rejects: a command that cannot start gets exit code 127.
  * @param {string} command
  * @param {string[]} args
  * @param {RunOptions} options
- * @returns {Promise<Finished>}
+ * @returns {Promise<CommandResult>}
  */
-export function run(command, args, { env = {}, show = false, cwd = ROOT, limitMs = 0 } = {}) {
-  return new Promise((done) => {
+export function runCommand(
+  command,
+  args,
+  { env = {}, inheritStdio = false, cwd = ROOT, timeoutMs = 0 } = {},
+) {
+  return new Promise((resolve) => {
     const child = spawn(command, args, {
       cwd,
-      env: { ...process.env, ...PLAIN, ...env },
-      stdio: show ? 'inherit' : ['ignore', 'pipe', 'pipe'],
-      // Leads a group of its own, so that it can be ended with its children.
-      detached: limitMs > 0,
+      env: { ...process.env, ...COLOR_ENV, ...env },
+      stdio: inheritStdio ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+      // A separate process group lets a timeout kill the command together with its children.
+      detached: timeoutMs > 0,
     });
-    let overdue = false;
-    const end = () => {
-      overdue = true;
+    let hasTimedOut = false;
+    const kill = () => {
+      hasTimedOut = true;
       if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
     };
-    const timer = limitMs > 0 ? setTimeout(end, limitMs) : undefined;
-    // A group of its own does not hear of Ctrl+C.
-    const interrupted = () => {
-      end();
+    const timer = timeoutMs > 0 ? setTimeout(kill, timeoutMs) : undefined;
+    // A separate process group does not receive Ctrl+C.
+    const onInterrupt = () => {
+      kill();
       process.exit(130);
     };
-    if (limitMs > 0) process.once('SIGINT', interrupted);
+    if (timeoutMs > 0) process.once('SIGINT', onInterrupt);
     let output = '';
     /** @param {Buffer} chunk */
-    const take = (chunk) => (output += chunk.toString());
-    child.stdout?.on('data', take);
-    child.stderr?.on('data', take);
-    child.on('error', (error) => done({ code: 127, output: output + error.message }));
+    const appendOutput = (chunk) => (output += chunk.toString());
+    child.stdout?.on('data', appendOutput);
+    child.stderr?.on('data', appendOutput);
+    child.on('error', (error) => resolve({ code: 127, output: output + error.message }));
     child.on('close', (code, signal) => {
       clearTimeout(timer);
-      process.off('SIGINT', interrupted);
-      done({ code: overdue ? OVERDUE : (code ?? (signal ? 130 : 1)), output });
+      process.off('SIGINT', onInterrupt);
+      resolve({ code: hasTimedOut ? TIMEOUT_EXIT_CODE : (code ?? (signal ? 130 : 1)), output });
     });
   });
 }
 
 /**
- * Runs a JavaScript file with this Node.
  * @param {string[]} args the file and its arguments
  * @param {RunOptions} [options]
  */
-export function node(args, options) {
-  return run(process.execPath, args, options);
+export function runNode(args, options) {
+  return runCommand(process.execPath, args, options);
 }
 
 /**
- * Whether nothing listens on `port` of this machine; for port 0 a free one is named.
+ * Checks whether `port` is free on loopback. Port 0 picks any free port.
  * @param {number} port
  * @returns {Promise<number | null>} the port, or null if it is taken
  */
-export function freePort(port = 0) {
-  return new Promise((done) => {
+export function findFreePort(port = 0) {
+  return new Promise((resolve) => {
     const probe = createServer();
-    probe.once('error', () => done(null));
+    probe.once('error', () => resolve(null));
     probe.listen({ port, host: LOOPBACK, exclusive: true }, () => {
       const address = probe.address();
       const free = typeof address === 'object' && address ? address.port : port;
-      probe.close(() => done(free));
+      probe.close(() => resolve(free));
     });
   });
 }
 
-/** Builds the page if a source is newer than what was built. Throws with the build's own words. */
+/** Builds the web app if `dist/` is out of date. Throws with the build output on failure. */
 export async function buildIfStale() {
   if (!isStale('dist/index.html')) return;
-  console.error('Building the page, because a source is newer than dist/.');
-  const { code, output } = await node([tool('vite/bin/vite.js'), 'build', '--logLevel', 'warn']);
-  if (code !== 0) throw new Error(`The page could not be built.\n${output}`);
+  console.error('Building the web app because dist/ is missing or out of date...');
+  const { code, output } = await runNode([
+    resolveTool('vite/bin/vite.js'),
+    'build',
+    '--logLevel',
+    'warn',
+  ]);
+  if (code !== 0) throw new Error(`Failed to build the web app.\n${output}`);
 }

@@ -1,20 +1,20 @@
 /**
- * The one rule that Oxlint lacks, for the guards of `oxlint.config.js`: refuses what a selector of the
- * syntax tree matches, with the words that stand beside it.
+ * An Oxlint plugin with ESLint's `no-restricted-syntax` rule, which Oxlint lacks. It reports every node that matches
+ * a selector.
  * @typedef {Parameters<import('oxlint/plugins-dev').RuleTester['run']>[1]} Rule
  * @typedef {Parameters<ReturnType<Extract<Rule, { create: unknown }>['create']>[string] & {}>[0]} Node
- * @typedef {{ selector: string, message: string }} Refusal
+ * @typedef {{ selector: string, message: string }} Restriction
  */
 
 /** @type {Rule} */
 const noRestrictedSyntax = {
   meta: { schema: false },
   create: (context) => {
-    const refusals = /** @type {Refusal[]} */ (/** @type {unknown} */ (context.options));
+    const restrictions = /** @type {Restriction[]} */ (/** @type {unknown} */ (context.options));
     return Object.fromEntries(
-      refusals.map(({ selector, message }) => [
+      restrictions.map(({ selector, message }) => [
         selector,
-        (/** @type {Node} */ node) => context.report({ node, message }),
+        (/** @type {Node} */ node) => context.report({ node: node, message }),
       ]),
     );
   },

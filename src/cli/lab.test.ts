@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bundle } from '../../scripts/lib/bundle.mjs';
-import { findParallel } from '../../scripts/lib/parallel.mjs';
+import { findParallel } from '../../scripts/lib/gnuParallel.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import type { LabReport } from '../lab/measures';
 import type { Scenario } from '../scenario/types';

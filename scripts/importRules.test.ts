@@ -7,7 +7,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ROOT, tool } from './lib/project.mjs';
+import { ROOT, resolveTool } from './lib/project.mjs';
 
 /** [the importing file, what it says, the rule it breaks or null] */
 type Case = readonly [file: string, statement: string, rule: string | null];
@@ -195,7 +195,7 @@ function judge(cases: readonly Case[]): Map<string, string[]> {
   const { stdout, stderr } = spawnSync(
     process.execPath,
     [
-      tool('dependency-cruiser/bin/dependency-cruise.mjs'),
+      resolveTool('dependency-cruiser/bin/dependency-cruise.mjs'),
       ...['--config', 'config/dependency-cruiser.cjs', '--output-type', 'json', 'src'],
     ],
     { cwd: folder, encoding: 'utf8', maxBuffer: 1e8 },

@@ -1,4 +1,4 @@
-/** Imported first by every script: an old Node gets one sentence instead of a stack trace. */
+/** Every script imports this first, so that an unsupported Node version gets a clear message instead of a stack trace. */
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 
 if (major < 20 || (major === 20 && minor < 19)) {

@@ -1,45 +1,50 @@
-/** How a class gets to the page: which address it is served at, what it opens with, and what the room is shown. */
+/**
+ * Classroom mode (`--class`): chooses the network address, the scenario or lesson to open, and the instructions to
+ * print.
+ */
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { LOOPBACK, ROOT, stop } from './project.mjs';
+import { LOOPBACK, ROOT, exitWithError } from './project.mjs';
 
 /** @typedef {typeof import('../../src/cli/classroom')} Classroom */
 
 /**
- * Ends the process with its own words where there is no network, or nothing of that name to open.
- * @param {{ port: number, scene: string | undefined, host: string | undefined, call: string }} wanted
+ * Exits with an error message if there is no network, or if the scenario or lesson cannot be opened.
+ * @param {{ port: number, source: string | undefined, host: string | undefined, commandName: string }} options
  */
-export async function invite({ port, scene, host, call }) {
+export async function prepareClassroom({ port, source, host, commandName }) {
   const built = await import(pathToFileURL(join(ROOT, 'dist-cli/library.js')).href);
   /** @type {Classroom} */
   const { LESSON_FILE, addressesIn, openingOf, pictureOf, processIo } = built.classroom;
   const [first, ...others] = host === undefined ? addressesIn(networkInterfaces()) : [host];
   const address =
     first ??
-    stop(
+    exitWithError(
       'No local network was found. Connect to the same network as your students, or specify an address with --host.',
     );
   const opening =
-    scene === undefined ? null : await openingOf(scene, processIo(ROOT)).catch(refuse);
+    source === undefined ? null : await openingOf(source, processIo(ROOT)).catch(exitOnCliError);
   /** @param {string | undefined} lesson */
-  const served = (lesson) => ({
+  const toServerOptions = (lesson) => ({
     ...(opening && { opening: opening.address }),
     ...(lesson !== undefined && { documents: { [`/${LESSON_FILE}`]: lesson } }),
   });
   const url = `http://${address}:${port}/`;
   return {
-    forTeacher: served(opening?.lesson?.forTeacher),
-    // Nothing is left to be served where the class is on this very machine.
+    forTeacher: toServerOptions(opening?.lesson?.forTeacher),
+    // On loopback, the teacher's server is the only one.
     forClass:
-      address === LOOPBACK ? null : { host: address, port, ...served(opening?.lesson?.forClass) },
+      address === LOOPBACK
+        ? null
+        : { host: address, port, ...toServerOptions(opening?.lesson?.forClass) },
     lines: [
       `Students can join at ${url}`,
       ...(process.stdout.isTTY ? ['', ...pictureOf(url), ''] : []),
       ...(others.length > 0
         ? [
             "If students cannot connect, try one of this computer's other addresses:",
-            ...others.map((other) => `  ${call} --class --host ${other}`),
+            ...others.map((other) => `  ${commandName} --class --host ${other}`),
           ]
         : []),
     ],
@@ -47,11 +52,11 @@ export async function invite({ port, scene, host, call }) {
 }
 
 /**
- * What was named cannot be opened: its own words say why.
+ * Exits with the message of a CLI error, and rethrows any other error.
  * @param {unknown} error
  * @returns {never}
  */
-function refuse(error) {
-  if (error instanceof Error && 'lines' in error) stop(error.message);
+function exitOnCliError(error) {
+  if (error instanceof Error && 'lines' in error) exitWithError(error.message);
   throw error;
 }

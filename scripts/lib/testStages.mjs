@@ -1,14 +1,14 @@
-/** The stages of a check: each runs even if one before it failed, and says how it ended and how long it took. */
+/** Runs the stages of a test script, and prints the result and duration of each. A failure does not stop later stages. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, node } from './project.mjs';
+import { ROOT, runNode } from './project.mjs';
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Counts
  * @typedef {{ code: number, output: string, counts?: Counts, warnings?: string[] }} Outcome `warnings`: printed even
  *   if the stage passed
- * @typedef {{ name: string, run: () => Promise<Outcome>, tells?: boolean }} Stage `tells`: its output is
- *   shown where it passed too
+ * @typedef {{ name: string, run: () => Promise<Outcome>, showsOutput?: boolean }} Stage `showsOutput`: print
+ *   the output even if the stage passed
  */
 
 /**
@@ -16,16 +16,16 @@ import { ROOT, node } from './project.mjs';
  * @param {string[]} command a JavaScript file and its arguments
  * @returns {Stage}
  */
-export function stage(name, ...command) {
-  return { name, run: () => node(command) };
+export function createNodeStage(name, ...command) {
+  return { name, run: () => runNode(command) };
 }
 
 /**
- * @param {Stage} stage
- * @returns {Promise<Counts>} its tests, and itself as one of them
+ * @param {Stage} options
+ * @returns {Promise<Counts>} the stage's tests, plus one for the stage itself
  */
-async function perform({ name, run, tells = false }) {
-  const from = performance.now();
+async function runStage({ name, run, showsOutput = false }) {
+  const startMs = performance.now();
   /** @type {Outcome} */
   const {
     code,
@@ -36,15 +36,15 @@ async function perform({ name, run, tells = false }) {
     code: 1,
     output: String(error instanceof Error ? error.message : error),
   }));
-  const seconds = ((performance.now() - from) / 1000).toFixed(1);
-  if (code !== 0 || tells) console.log(`\n${output.trim()}\n`);
+  const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
+  if (code !== 0 || showsOutput) console.log(`\n${output.trim()}\n`);
   for (const warning of warnings) console.log(`\n${warning}\n`);
   const { passed = 0, failed = 0, skipped = 0 } = counts ?? {};
   const details = counts
     ? `  ${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`
     : '';
   console.log(
-    `${code === 0 ? 'ok    ' : 'FAILED'}  ${name.padEnd(15)} ${seconds.padStart(6)} s${details}`,
+    `${code === 0 ? 'ok    ' : 'FAILED'}  ${name.padEnd(18)} ${seconds.padStart(6)} s${details}`,
   );
   return code === 0
     ? { passed: passed + 1, failed, skipped }
@@ -52,20 +52,20 @@ async function perform({ name, run, tells = false }) {
 }
 
 /**
- * @param {readonly (readonly Stage[])[]} lanes side by side; the stages of a lane one after the other
- * @returns {Promise<Counts>} of all of them
+ * @param {readonly (readonly Stage[])[]} lanes run in parallel; the stages within a lane run in sequence
+ * @returns {Promise<Counts>} the totals of all stages
  */
-export async function performAll(lanes) {
+export async function runStages(lanes) {
   mkdirSync(join(ROOT, 'test-results'), { recursive: true });
   const total = { passed: 0, failed: 0, skipped: 0 };
-  const inTurn = async (/** @type {readonly Stage[]} */ lane) => {
+  const runLane = async (/** @type {readonly Stage[]} */ lane) => {
     for (const next of lane) {
-      const { passed, failed, skipped } = await perform(next);
+      const { passed, failed, skipped } = await runStage(next);
       total.passed += passed;
       total.failed += failed;
       total.skipped += skipped;
     }
   };
-  await Promise.all(lanes.map(inTurn));
+  await Promise.all(lanes.map(runLane));
   return total;
 }

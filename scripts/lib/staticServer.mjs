@@ -1,11 +1,11 @@
-/** Serves a folder of built files by Node alone, with the headers that the build wrote for hosts beside them. */
+/** A static file server without dependencies. It applies the `_headers` file of the folder that it serves. */
 import { once } from 'node:events';
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, relative, resolve, sep } from 'node:path';
 
 /** @type {Readonly<Record<string, string>>} */
-const TYPES = {
+const CONTENT_TYPES = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -17,35 +17,35 @@ const TYPES = {
 };
 
 /**
- * Reads a host's `_headers` file: addresses, `*` at the end for all below, each with its lines `  Name: value`.
+ * Parses a `_headers` file: URL paths, optionally ending in `*`, each followed by indented `Name: value` lines.
  * @param {string} text
- * @returns {(address: string) => Record<string, string>} the headers of what is served there
+ * @returns {(url: string) => Record<string, string>} looks up the headers for a URL path
  */
-export function headersIn(text) {
+export function parseHeadersFile(text) {
   const rules = text.split(/^(?=\S)/m).map((rule) => {
     const lines = [...rule.matchAll(/^ +([\w-]+): (.+)$/gm)];
     const headers = Object.fromEntries(lines.map(([, name = '', value = '']) => [name, value]));
     return { for: rule.split('\n', 1)[0]?.trim() ?? '', headers };
   });
-  return (address) => {
+  return (url) => {
     const found = rules.filter((rule) =>
-      rule.for.endsWith('*') ? address.startsWith(rule.for.slice(0, -1)) : address === rule.for,
+      rule.for.endsWith('*') ? url.startsWith(rule.for.slice(0, -1)) : url === rule.for,
     );
     return Object.assign({}, ...found.map(({ headers }) => headers));
   };
 }
 
 /**
- * The file that an address means; null where there is none inside the folder.
+ * Maps a request URL to a file. Returns null unless the file exists inside the folder.
  * @param {string} folder absolute
- * @param {string} address as it stands in the request
+ * @param {string} url the request URL
  */
-export function fileAt(folder, address) {
-  let path = address.replace(/[?#].*$/s, '');
+export function resolveFile(folder, url) {
+  let path = url.replace(/[?#].*$/s, '');
   try {
     path = decodeURIComponent(path);
   } catch {
-    // Half a character is the name of no file.
+    // Malformed percent-encoding.
     return null;
   }
   if (path.includes('\0')) return null;
@@ -55,23 +55,23 @@ export function fileAt(folder, address) {
 }
 
 /**
- * @typedef {object} Served
+ * @typedef {object} ServerOptions
  * @property {string} host
  * @property {number} port
- * @property {string} [opening] what stands behind the address of the page for whoever asks for `/`
- * @property {Readonly<Record<string, string>>} [documents] served beside the files, by address
+ * @property {string} [opening] the query or fragment that requests for `/` are redirected to
+ * @property {Readonly<Record<string, string>>} [documents] additional JSON responses, by URL path
  */
 
 /**
- * Serves `folder` until the server is closed. Rejects where it cannot listen.
+ * Serves `folder` until the server is closed. Rejects if it cannot listen.
  * @param {string} folder absolute, with `_headers`
- * @param {Served} how
+ * @param {ServerOptions} options
  * @returns {Promise<import('node:http').Server>}
  */
 export async function serve(folder, { host, port, opening = '', documents = {} }) {
-  const headersOf = headersIn(readFileSync(join(folder, '_headers'), 'utf8'));
+  const getHeaders = parseHeadersFile(readFileSync(join(folder, '_headers'), 'utf8'));
   const server = createServer((request, response) => {
-    let headers = headersOf('/');
+    let headers = getHeaders('/');
     const isRead = request.method === 'GET' || request.method === 'HEAD';
     if (isRead && opening !== '' && request.url === '/') {
       response.writeHead(302, { ...headers, Location: `/index.html${opening}` }).end();
@@ -79,27 +79,27 @@ export async function serve(folder, { host, port, opening = '', documents = {} }
     }
     const document = isRead ? documents[request.url ?? '/'] : undefined;
     if (document !== undefined) {
-      response.writeHead(200, { ...headers, 'Content-Type': TYPES['.json'] }).end(document);
+      response.writeHead(200, { ...headers, 'Content-Type': CONTENT_TYPES['.json'] }).end(document);
       return;
     }
-    const file = isRead ? fileAt(folder, request.url ?? '/') : null;
+    const file = isRead ? resolveFile(folder, request.url ?? '/') : null;
     if (file === null) {
-      const [code, words] = isRead ? [404, 'Not found'] : [405, 'Method not allowed'];
-      response.writeHead(code, { ...headers, 'Content-Type': 'text/plain' }).end(words);
+      const [code, message] = isRead ? [404, 'Not found'] : [405, 'Method not allowed'];
+      response.writeHead(code, { ...headers, 'Content-Type': 'text/plain' }).end(message);
       return;
     }
-    // By the file and not by how it was asked for, which may be written in many ways.
-    headers = headersOf(`/${relative(folder, file).replaceAll(sep, '/')}`);
+    // Match on the resolved file, because many URLs can refer to the same file.
+    headers = getHeaders(`/${relative(folder, file).replaceAll(sep, '/')}`);
     response.writeHead(200, {
       ...headers,
-      'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
-      // What stands in `assets` has its content in its name.
+      'Content-Type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
+      // Asset names contain a content hash.
       'Cache-Control': file.startsWith(join(folder, 'assets') + sep)
         ? 'max-age=31536000, immutable'
         : 'no-cache',
     });
     if (request.method === 'HEAD') response.end();
-    // A file that went away meanwhile breaks off the answer, which the browser tells.
+    // If the file disappears while it is being read, abort the response so that the browser sees an error.
     else
       createReadStream(file)
         .on('error', (error) => response.destroy(error))

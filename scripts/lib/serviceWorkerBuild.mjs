@@ -1,4 +1,4 @@
-/** `sw.js`: what keeps the page on a device, with the list of all that the page may ever ask for. */
+/** Builds `sw.js`, the service worker for offline use, together with the list of assets to precache. */
 import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,8 +6,7 @@ import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { ROOT } from './project.mjs';
 
-/** The code of the worker as one script. */
-async function workerCode() {
+async function buildServiceWorker() {
   const built = await build({
     root: ROOT,
     configFile: false,
@@ -24,11 +23,8 @@ async function workerCode() {
   return output[0].code;
 }
 
-/**
- * Writes the worker beside the page.
- * @returns {import('vite').Plugin}
- */
-export function offlineWorker() {
+/** @returns {import('vite').Plugin} */
+export function createServiceWorkerPlugin() {
   return {
     name: 'conclave:offline',
     apply: 'build',
@@ -39,15 +35,15 @@ export function offlineWorker() {
           ...Object.keys(bundle).filter((name) => name.startsWith('assets/')),
           ...readdirSync(join(ROOT, 'public')),
         ].toSorted();
-        const entry = Object.values(bundle).find((one) => one.type === 'chunk' && one.isEntry);
+        const entry = Object.values(bundle).find((file) => file.type === 'chunk' && file.isEntry);
         const page = bundle['index.html'];
         if (entry === undefined || page?.type !== 'asset')
-          throw new Error('there is no page to keep');
-        // The names of all others hold what is in them.
-        const all = `${files.join()} ${String(page.source)}`;
-        const name = createHash('sha256').update(all).digest('hex').slice(0, 12);
+          throw new Error('The build has no index.html or entry script to precache.');
+        // Asset names contain content hashes, so only the page's own content needs to be hashed.
+        const fingerprint = `${files.join()} ${String(page.source)}`;
+        const name = createHash('sha256').update(fingerprint).digest('hex').slice(0, 12);
         const version = JSON.stringify({ name, script: entry.fileName, files });
-        const source = `self.VERSION = ${version};\n${await workerCode()}`;
+        const source = `self.VERSION = ${version};\n${await buildServiceWorker()}`;
         this.emitFile({ type: 'asset', fileName: 'sw.js', source });
       },
     },

@@ -3,23 +3,25 @@
  * runs the long unit and browser tests, a fuzzing pass and a sample of the slow browser tests. Seeds and sample are
  * fixed, so a commit gets the same checks on every machine. MINUTES scales the fuzzing and the sample.
  */
-import './lib/node-version.mjs';
+import './lib/checkNodeVersion.mjs';
 import { createHash } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const { ROOT, node, tool } = await import('./lib/project.mjs');
+const { ROOT, runNode, resolveTool } = await import('./lib/project.mjs');
 const { LONG_TESTS } = await import('./lib/longTests.mjs');
-const { playwright, runBrowserTests, testsIn } = await import('./lib/playwright.mjs');
-const { performAll, stage } = await import('./lib/stages.mjs');
-const { WORKLOADS, fuzzStage } = await import('./lib/swarm.mjs');
+const { runPlaywright, runBrowserTests, readTestReport } = await import('./lib/playwright.mjs');
+const { runStages, createNodeStage } = await import('./lib/testStages.mjs');
+const { WORKLOADS, createFuzzStage } = await import('./lib/fuzzStage.mjs');
 
-/** What two cores get through for each minute asked for: seeds per algorithm, without and with a workload, and browser tests. */
+/** The work that two cores complete in a minute: seeds per algorithm (without and with a workload), and browser tests. */
 const PER_MINUTE = { seeds: 16, workloadSeeds: 1, browserTests: 2 };
 
 const minutes = Number(process.argv[2] ?? 3);
 if (!(minutes > 0)) {
-  console.error('The time must be a number of minutes above 0: `npm run test:slice -- 8`.');
+  console.error(
+    'The duration must be a positive number of minutes, for example `npm run test:slice -- 8`.',
+  );
   process.exit(1);
 }
 
@@ -28,9 +30,9 @@ const scale = (perMinute) => Math.ceil(perMinute * minutes);
 
 /** The unit tests that `npm test` skips, and those that it shortens: the latter import `amount.ts`. */
 const runLongUnitTests = () =>
-  node(
+  runNode(
     [
-      ...[tool('vitest/vitest.mjs'), 'related', '--run', '--reporter=dot'],
+      ...[resolveTool('vitest/vitest.mjs'), 'related', '--run', '--reporter=dot'],
       ...['src/lib/testing/amount.ts', ...LONG_TESTS],
     ],
     { env: { CONCLAVE_WHOLE: '1' } },
@@ -40,8 +42,8 @@ const runLongUnitTests = () =>
 async function runBrowserSample() {
   const report = join(ROOT, 'test-results/page-left.json');
   rmSync(report, { force: true });
-  const listing = await playwright('left', ['--list']);
-  const tests = testsIn(report);
+  const listing = await runPlaywright('left', ['--list']);
+  const tests = readTestReport(report);
   if (listing.code !== 0 || tests === null) return { ...listing, code: listing.code || 1 };
   const hash = (/** @type {string} */ title) => createHash('sha256').update(title).digest('hex');
   const sample = tests
@@ -53,17 +55,17 @@ async function runBrowserSample() {
   return runBrowserTests('left', ['--test-list', list]);
 }
 
-const { failed } = await performAll([
+const { failed } = await runStages([
   [
-    { ...stage('engines', join(ROOT, 'scripts/engines.mjs')), tells: true },
-    stage('package', join(ROOT, 'scripts/packed.mjs')),
+    { ...createNodeStage('engines', join(ROOT, 'scripts/compareEngines.mjs')), showsOutput: true },
+    createNodeStage('npm package', join(ROOT, 'scripts/testPackage.mjs')),
     { name: 'long unit tests', run: runLongUnitTests },
-    { name: 'long page tests', run: () => runBrowserTests('long') },
-    fuzzStage({ firstSeed: 1, runs: scale(PER_MINUTE.seeds) }),
+    { name: 'long browser tests', run: () => runBrowserTests('long') },
+    createFuzzStage({ firstSeed: 1, runs: scale(PER_MINUTE.seeds) }),
     ...WORKLOADS.map((workload) =>
-      fuzzStage({ firstSeed: 1, runs: scale(PER_MINUTE.workloadSeeds), workload }),
+      createFuzzStage({ firstSeed: 1, runs: scale(PER_MINUTE.workloadSeeds), workload }),
     ),
-    { name: 'slow page tests', run: runBrowserSample },
+    { name: 'slow browser tests', run: runBrowserSample },
   ],
 ]);
 process.exitCode = failed === 0 ? 0 : 1;

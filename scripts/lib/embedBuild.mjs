@@ -1,6 +1,6 @@
 /**
- * `embed.html`: a run in a page of another site. Such a frame may have no origin of its own (`sandbox="allow-scripts"`), and
- * then it can load no module, no font and nothing later on. So all stands in the page, as one classic script.
+ * Builds `embed.html`, which shows one run in an iframe. A sandboxed iframe (`sandbox="allow-scripts"`) has an opaque
+ * origin and cannot load modules or fonts, so everything is inlined and the code is one classic script.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import react from '@vitejs/plugin-react';
 import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
 import { appendLicenses, createLicensesPlugin, getLicenseText } from './licenses.mjs';
-import { codeInPage, hashOf } from './oneFile.mjs';
+import { escapeInlineScript, computeCspHash } from './singleFileBuild.mjs';
 import { ROOT } from './project.mjs';
 
 const NAME = 'embed.html';
@@ -16,15 +16,15 @@ const TEMPLATE = 'src/embed.html';
 const SOURCE = 'src/ui/app/embed/main.tsx';
 
 /**
- * It may load nothing at all, from nowhere.
+ * The embed page may load no external resource.
  * @param {string} script
  * @param {string} style
  */
-export function embedPolicy(script, style) {
+export function buildEmbedPolicy(script, style) {
   return [
     "default-src 'none'",
-    `script-src ${hashOf(script)}`,
-    `style-src ${hashOf(style)}`,
+    `script-src ${computeCspHash(script)}`,
+    `style-src ${computeCspHash(style)}`,
     'font-src data:',
     "base-uri 'none'",
     "form-action 'none'",
@@ -34,26 +34,26 @@ export function embedPolicy(script, style) {
 }
 
 /**
- * Puts script and style into the page, in place of what loads them while it is written.
+ * Inlines the script and the styles into the template, replacing the script tag that the development server uses.
  * @param {string} html
  * @param {{ script: string, style: string }} parts
  */
-export function embedOfParts(html, { script, style }) {
-  const code = codeInPage(script);
-  const policy = `<meta http-equiv="Content-Security-Policy" content="${embedPolicy(code, style)}" />`;
+export function fillEmbedTemplate(html, { script, style }) {
+  const code = escapeInlineScript(script);
+  const policy = `<meta http-equiv="Content-Security-Policy" content="${buildEmbedPolicy(code, style)}" />`;
   /** @type {readonly (readonly [string, string])[]} */
   const changes = [
     ['<meta charset="utf-8" />', `<meta charset="utf-8" />\n    ${policy}`],
     ['</head>', `<style>${style}</style>\n  </head>`],
     [`<script type="module" src="/${SOURCE}"></script>`, `<script>${code}</script>`],
   ];
-  return changes.reduce((text, [place, what]) => {
-    if (!text.includes(place)) throw new Error(`${NAME} has no ${place}`);
-    return text.replace(place, () => what);
+  return changes.reduce((text, [search, replacement]) => {
+    if (!text.includes(search)) throw new Error(`${NAME} has no ${search}`);
+    return text.replace(search, () => replacement);
   }, html);
 }
 
-async function makePage() {
+async function buildEmbedPage() {
   const built = await build({
     root: ROOT,
     configFile: false,
@@ -78,9 +78,11 @@ async function makePage() {
   const script = output.find((part) => part.type === 'chunk');
   const style = output.find((part) => part.fileName.endsWith('.css'));
   if (output.length !== 3 || script?.type !== 'chunk' || style?.type !== 'asset') {
-    throw new Error(`${NAME} would need a file beside it: ${output.map((one) => one.fileName)}`);
+    throw new Error(
+      `${NAME} is not self-contained. The build produced: ${output.map((file) => file.fileName)}`,
+    );
   }
-  const page = embedOfParts(readFileSync(join(ROOT, TEMPLATE), 'utf8'), {
+  const page = fillEmbedTemplate(readFileSync(join(ROOT, TEMPLATE), 'utf8'), {
     script: script.code,
     style: String(style.source),
   });
@@ -88,10 +90,10 @@ async function makePage() {
 }
 
 /**
- * Writes the frame beside the page.
+ * Emits `embed.html` in a build, and serves its template at that URL in development.
  * @returns {import('vite').Plugin}
  */
-export function embedPage() {
+export function createEmbedPlugin() {
   /** @type {Promise<string> | undefined} */
   let page;
   return {
@@ -104,8 +106,8 @@ export function embedPage() {
     },
     buildStart() {
       if (this.environment.mode !== 'build') return;
-      page = makePage();
-      // Whoever waits for it below is told.
+      page = buildEmbedPage();
+      // Avoids an unhandled rejection. `generateBundle` awaits the promise and reports the error.
       page.catch(() => {});
     },
     async generateBundle() {

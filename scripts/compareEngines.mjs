@@ -1,11 +1,9 @@
 /**
- * `npm run test:engines`: the golden runs in every JavaScript engine at hand - Node, a worker thread of
- * it, Chromium and Firefox, each as a page and in a web worker - and whether all give the hashes that
- * are written down. Ends with 13 where one does not; an engine that is not there is said to be skipped.
- * Arguments choose engines by name (node, chromium, firefox); the environment variable GOLDEN_HASHES
- * names another file of hashes.
+ * `npm run test:engines`: checks that the golden runs produce the recorded hashes in Node, Chromium and Firefox, each
+ * on the main thread and in a worker. Exits with code 13 on a mismatch. A missing Firefox is reported and skipped.
+ * Arguments select engines (node, chromium, firefox), and GOLDEN_HASHES selects another hash file.
  */
-import './lib/node-version.mjs';
+import './lib/checkNodeVersion.mjs';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, sep } from 'node:path';
@@ -13,19 +11,19 @@ import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 
 const { LOOPBACK, ROOT } = await import('./lib/project.mjs');
-const { LAUNCH_ARGS, ensureBrowser, ensureFirefox } = await import('./lib/browser.mjs');
+const { LAUNCH_ARGS, ensureBrowser, ensureFirefox } = await import('./lib/findBrowser.mjs');
 
 /**
  * @typedef {{ name: string, events: number, hashes: string[] }} Quarters
  * @typedef {{ hashes: string[], lines: string[] }} Recorded
  * @typedef {{ ask: 'quarters', expected: number[] } | { ask: 'record', name: string }} Question
- * @typedef {(question: Question) => Promise<unknown>} Answer
+ * @typedef {(question: Question) => Promise<unknown>} QueryEngine
  */
 
 const NODE_OUTPUT = 'node_modules/.cache/conclave-engines/node.js';
 const PAGE_OUTPUT = join(ROOT, 'node_modules/.cache/conclave-engines/page');
 const GOLDEN = process.env['GOLDEN_HASHES'] ?? join(ROOT, 'src/tests/golden/golden-hashes.json');
-const DIFFERENT = 13;
+const MISMATCH_EXIT_CODE = 13;
 
 /** @type {Record<string, { events: number, hashes: string[] }>} */
 const golden = JSON.parse(readFileSync(GOLDEN, 'utf8')).runs;
@@ -34,84 +32,86 @@ const expected = Object.values(golden).map(({ events }) => events);
 const { bundle } = await import('./lib/bundle.mjs');
 await bundle('e2e/engines/node.ts', NODE_OUTPUT);
 /** @type {typeof import('../e2e/engines/node')} */
-const here = await import(pathToFileURL(join(ROOT, NODE_OUTPUT)).href);
+const nodeEngine = await import(pathToFileURL(join(ROOT, NODE_OUTPUT)).href);
 
-/** How many engines gave other hashes than those written down. */
-let wrong = 0;
+let mismatchedEngines = 0;
 let skipped = 0;
 
 /**
- * Asks one engine for all hashes and says how many are right; of the first that is wrong, where its run
- * leaves the one that Node computes.
+ * Compares an engine's hashes with the recorded ones. For the first mismatch, prints where the run diverges from
+ * Node's.
  * @param {string} engine
- * @param {Answer} ask
+ * @param {QueryEngine} query
  */
-async function compare(engine, ask) {
-  const from = performance.now();
-  const found = /** @type {Quarters[]} */ (await ask({ ask: 'quarters', expected }));
-  const seconds = ((performance.now() - from) / 1000).toFixed(1);
+async function compareEngine(engine, query) {
+  const startMs = performance.now();
+  const found = /** @type {Quarters[]} */ (await query({ ask: 'quarters', expected }));
+  const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
   let equal = 0;
   /** @type {{ name: string, difference: string }[]} */
   const different = [];
   for (const [name, quarters] of Object.entries(golden)) {
-    const one = found.find((candidate) => candidate.name === name);
-    const difference = one ? here.differenceOf(quarters, one) : 'was not run';
-    equal += quarters.hashes.filter((hash, quarter) => one?.hashes[quarter] === hash).length;
+    const result = found.find((candidate) => candidate.name === name);
+    const difference = result ? nodeEngine.differenceOf(quarters, result) : 'was not run';
+    equal += quarters.hashes.filter((hash, quarter) => result?.hashes[quarter] === hash).length;
     if (difference !== null) different.push({ name, difference });
   }
-  const of = Object.values(golden).reduce((sum, { hashes }) => sum + hashes.length, 0);
+  const total = Object.values(golden).reduce((sum, { hashes }) => sum + hashes.length, 0);
   console.log(
-    `${engine.padEnd(22)} ${equal} of ${of} hashes equal (${found.length} scenarios, ${seconds} s)`,
+    `${engine.padEnd(22)} ${equal} of ${total} hashes match (${found.length} scenarios, ${seconds} s)`,
   );
   if (different.length === 0) return;
-  wrong += 1;
+  mismatchedEngines += 1;
   for (const { name, difference } of different) console.log(`  ${name} ${difference}`);
   const name = different[0]?.name ?? '';
-  console.log(`  ${await whereItParts(name, ask)}`);
+  console.log(`  ${await describeDivergence(name, query)}`);
 }
 
 /**
  * @param {string} name of a golden scenario
- * @param {Answer} ask
+ * @param {QueryEngine} query
  */
-async function whereItParts(name, ask) {
-  /** @param {Answer} side */
-  const recorded = async (side) =>
-    here.comparedRecord(/** @type {Recorded} */ (await side({ ask: 'record', name })));
-  const divergence = here.firstDivergence(await recorded(here.answer), await recorded(ask));
+async function describeDivergence(name, query) {
+  /** @param {QueryEngine} side */
+  const record = async (side) =>
+    nodeEngine.comparedRecord(/** @type {Recorded} */ (await side({ ask: 'record', name })));
+  const divergence = nodeEngine.firstDivergence(
+    await record(nodeEngine.answer),
+    await record(query),
+  );
   if (divergence === null)
-    return `${name}: Node computes the same here; the written hash is another.`;
-  return `${name}, Node (one) and this engine (other): ${here.divergenceText(divergence)}`;
+    return `${name}: this engine agrees with Node, but the recorded hash differs.`;
+  return `${name}, Node (one) compared with this engine (other): ${nodeEngine.divergenceText(divergence)}`;
 }
 
 /**
  * @param {string} engine
- * @param {string} why
+ * @param {string} reason
  */
-function skip(engine, why) {
+function skip(engine, reason) {
   skipped += 1;
-  console.log(`${engine.padEnd(22)} skipped: ${why}`);
+  console.log(`${engine.padEnd(22)} skipped: ${reason}`);
 }
 
-async function inNodeWorker() {
+async function compareNodeWorker() {
   const worker = new Worker(join(ROOT, NODE_OUTPUT), { workerData: 'conclave:engines' });
-  /** @type {Answer} */
-  const ask = (question) =>
-    new Promise((done, fail) => {
+  /** @type {QueryEngine} */
+  const query = (question) =>
+    new Promise((resolve, reject) => {
       worker.once('message', ({ answer, failed }) =>
-        failed === undefined ? done(answer) : fail(new Error(failed)),
+        failed === undefined ? resolve(answer) : reject(new Error(failed)),
       );
-      worker.once('error', fail);
+      worker.once('error', reject);
       worker.postMessage(question);
     });
   try {
-    await compare('Node worker thread', ask);
+    await compareEngine('Node worker thread', query);
   } finally {
     await worker.terminate();
   }
 }
 
-/** The page and its worker, built beside the product and served to this machine only. */
+/** Builds the test page and its worker, and serves them on loopback. */
 async function servePage() {
   const { build } = await import('vite');
   rmSync(PAGE_OUTPUT, { recursive: true, force: true });
@@ -144,21 +144,20 @@ async function servePage() {
       response.writeHead(404).end();
     }
   });
-  await new Promise((done) => server.listen(0, LOOPBACK, () => done(undefined)));
+  await new Promise((resolve) => server.listen(0, LOOPBACK, () => resolve(undefined)));
   const address = server.address();
   const port = typeof address === 'object' && address ? address.port : 0;
   return { url: `http://${LOOPBACK}:${port}/`, close: () => server.close() };
 }
 
 /**
- * Compares a page and its worker. `evaluate` runs a function in the page, as Playwright and Puppeteer
- * both do.
+ * Compares a browser's main thread and its worker. `evaluate` wraps `page.evaluate` of Playwright or Puppeteer.
  * @param {string} browser its name and version
- * @param {(ask: (given: [string, Question]) => unknown, given: [string, Question]) => Promise<unknown>} evaluate
+ * @param {(query: (given: [string, Question]) => unknown, given: [string, Question]) => Promise<unknown>} evaluate
  */
-async function inPage(browser, evaluate) {
+async function comparePageAndWorker(browser, evaluate) {
   for (const where of ['page', 'worker']) {
-    await compare(`${browser} ${where}`, (question) =>
+    await compareEngine(`${browser} ${where}`, (question) =>
       evaluate(
         ([place, asked]) => Reflect.get(globalThis, 'engines')[place](asked),
         [where, question],
@@ -168,7 +167,7 @@ async function inPage(browser, evaluate) {
 }
 
 /** @param {string} url */
-async function inChromium(url) {
+async function compareChromium(url) {
   const { chromium } = await import('playwright');
   const executablePath = await ensureBrowser();
   const browser = await chromium.launch({ executablePath, args: LAUNCH_ARGS });
@@ -176,16 +175,18 @@ async function inChromium(url) {
     const page = await browser.newPage();
     await page.goto(url);
     const version = browser.version().split('.')[0];
-    await inPage(`Chromium ${version}`, (ask, given) => page.evaluate(ask, given));
+    await comparePageAndWorker(`Chromium ${version}`, (query, given) =>
+      page.evaluate(query, given),
+    );
   } finally {
     await browser.close();
   }
 }
 
 /** @param {string} url */
-async function inFirefox(url) {
+async function compareFirefox(url) {
   const firefox = await ensureFirefox();
-  if (firefox.path === null) return skip('Firefox', firefox.why);
+  if (firefox.path === null) return skip('Firefox', firefox.reason);
   const { launch } = await import('puppeteer-core');
   const browser = await launch({
     browser: 'firefox',
@@ -197,41 +198,43 @@ async function inFirefox(url) {
     const page = await browser.newPage();
     await page.goto(url);
     const version = (await browser.version()).replace(/^firefox\//i, '').split('.')[0];
-    await inPage(`Firefox ${version}`, (ask, given) => page.evaluate(ask, given));
+    await comparePageAndWorker(`Firefox ${version}`, (query, given) => page.evaluate(query, given));
   } finally {
     await browser.close();
   }
 }
 
-async function inNode() {
-  await compare(`Node ${process.versions.node}`, here.answer);
-  await inNodeWorker();
+async function compareNode() {
+  await compareEngine(`Node ${process.versions.node}`, nodeEngine.answer);
+  await compareNodeWorker();
 }
 
-/** @param {string[]} chosen */
-async function compareAll(chosen) {
-  if (chosen.includes('node')) await inNode();
-  if (!chosen.includes('chromium') && !chosen.includes('firefox')) return;
+/** @param {string[]} engines */
+async function compareAll(engines) {
+  if (engines.includes('node')) await compareNode();
+  if (!engines.includes('chromium') && !engines.includes('firefox')) return;
   const page = await servePage();
   try {
-    if (chosen.includes('chromium')) await inChromium(page.url);
-    if (chosen.includes('firefox')) await inFirefox(page.url);
+    if (engines.includes('chromium')) await compareChromium(page.url);
+    if (engines.includes('firefox')) await compareFirefox(page.url);
   } finally {
     page.close();
   }
 }
 
 const ENGINES = ['node', 'chromium', 'firefox'];
-const named = process.argv.slice(2);
-const unknown = named.filter((name) => !ENGINES.includes(name));
+const requested = process.argv.slice(2);
+const unknown = requested.filter((name) => !ENGINES.includes(name));
 try {
   if (unknown.length > 0)
-    throw new Error(`There is no ${unknown[0]}; there are ${ENGINES.join(', ')}.`);
-  await compareAll(named.length === 0 ? ENGINES : named);
-  const said =
-    wrong === 0 ? 'Every engine computes the same runs.' : `Engines that differ: ${wrong}.`;
-  console.log(skipped === 0 ? said : `${said} ${skipped} skipped.`);
-  process.exitCode = wrong === 0 ? 0 : DIFFERENT;
+    throw new Error(`Unknown engine '${unknown[0]}'. Available engines: ${ENGINES.join(', ')}.`);
+  await compareAll(requested.length === 0 ? ENGINES : requested);
+  const summary =
+    mismatchedEngines === 0
+      ? 'All engines produce identical runs.'
+      : `Engines that differ: ${mismatchedEngines}.`;
+  console.log(skipped === 0 ? summary : `${summary} ${skipped} skipped.`);
+  process.exitCode = mismatchedEngines === 0 ? 0 : MISMATCH_EXIT_CODE;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;

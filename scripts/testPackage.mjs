@@ -1,8 +1,8 @@
 /**
- * `npm run test:packed`: what people take away works without the project. The package is packed, installed into an
- * empty folder and used in each of its three ways; the page as one file is opened as from a double click.
+ * `npm run test:packed`: checks that the released artifacts work without the repository. It installs the npm package
+ * in an empty folder and uses its library, CLI and web app, then opens the single-file build from disk.
  */
-import './lib/node-version.mjs';
+import './lib/checkNodeVersion.mjs';
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,17 +10,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-const { LOOPBACK, ROOT, freePort, node, run, tool } = await import('./lib/project.mjs');
-const { LAUNCH_ARGS, ensureBrowser } = await import('./lib/browser.mjs');
+const { LOOPBACK, ROOT, findFreePort, runNode, runCommand, resolveTool } =
+  await import('./lib/project.mjs');
+const { LAUNCH_ARGS, ensureBrowser } = await import('./lib/findBrowser.mjs');
 const { chromium } = await import('playwright');
 
-/** A crash of the leader, as a person who has just installed it might write it. */
 const SCENARIO = {
   ...{ v: 2, algorithm: 'raft', nodes: 5, seed: '7', untilMs: 4000 },
   commands: [{ atMs: 1500, do: 'crash', node: 'leader' }],
 };
 
-/** Uses the engine by its types: the second half must be refused by the compiler. */
+/** A program that uses the library's types. The compiler must reject its last call. */
 const PROGRAM = `import { run } from 'conclave';
 import type { Scenario, Summary } from 'conclave';
 
@@ -28,7 +28,7 @@ const scenario: Scenario = ${JSON.stringify(SCENARIO)};
 let events = 0;
 const summary: Summary = await run(scenario, { onEvent: () => { events += 1; } });
 console.log(JSON.stringify([summary.traceHash, summary.events === events]));
-// @ts-expect-error a run has no such option
+// @ts-expect-error run() has no such option
 run(scenario, { speed: 2 }).catch(() => undefined);
 `;
 
@@ -36,45 +36,48 @@ run(scenario, { speed: 2 }).catch(() => undefined);
  * @param {string} command
  * @param {string[]} args
  * @param {string} cwd
- * @returns {Promise<string>} what it says; rejects with that where it fails
+ * @returns {Promise<string>} the output; rejects if the command fails
  */
-async function must(command, args, cwd) {
-  const { code, output } = await run(command, args, { cwd });
-  if (code !== 0) throw new Error(`${command} ${args.join(' ')} ended with ${code}\n${output}`);
+async function runOrThrow(command, args, cwd) {
+  const { code, output } = await runCommand(command, args, { cwd });
+  if (code !== 0)
+    throw new Error(`${command} ${args.join(' ')} exited with code ${code}\n${output}`);
   return output;
 }
 
-/** @param {string} folder an empty one, in which the package is installed then */
-async function install(folder) {
-  await must('npm', ['pack', '--silent', '--pack-destination', folder], ROOT);
+/** @param {string} folder an empty folder to install the package in */
+async function installPackage(folder) {
+  await runOrThrow('npm', ['pack', '--silent', '--pack-destination', folder], ROOT);
   const packed = readdirSync(folder).filter((name) => name.endsWith('.tgz'));
   writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
-  // Offline: whatever it would need beside itself is missing then.
-  await must('npm', ['install', '--offline', ...packed.map((name) => `./${name}`)], folder);
+  // Offline, so that the installation fails if the package has a runtime dependency.
+  await runOrThrow('npm', ['install', '--offline', ...packed.map((name) => `./${name}`)], folder);
 }
 
 /** @param {string} folder */
-async function useEngine(folder) {
+async function checkLibraryAndCli(folder) {
   writeFileSync(join(folder, 'scenario.json'), JSON.stringify(SCENARIO));
   writeFileSync(join(folder, 'program.ts'), PROGRAM);
-  const tsc = [tool('typescript-native/bin/tsc'), '--strict', '--target', 'es2022'];
-  const compiled = await node([...tsc, '--module', 'nodenext', 'program.ts'], { cwd: folder });
+  const tsc = [resolveTool('typescript-native/bin/tsc'), '--strict', '--target', 'es2022'];
+  const compiled = await runNode([...tsc, '--module', 'nodenext', 'program.ts'], { cwd: folder });
   assert.equal(compiled.output, '');
-  const told = JSON.parse(await must(process.execPath, ['program.js'], folder));
+  const printed = JSON.parse(await runOrThrow(process.execPath, ['program.js'], folder));
   const command = join(folder, 'node_modules/.bin/conclave');
-  const summary = JSON.parse(await must(command, ['run', 'scenario.json'], folder));
-  assert.deepEqual(told, [summary.traceHash, true]);
-  const many = JSON.parse(await must(command, ['lab', 'scenario.json', '--runs', '60'], folder));
-  assert.equal(many.perRun.length, 60);
+  const summary = JSON.parse(await runOrThrow(command, ['run', 'scenario.json'], folder));
+  assert.deepEqual(printed, [summary.traceHash, true]);
+  const labReport = JSON.parse(
+    await runOrThrow(command, ['lab', 'scenario.json', '--runs', '60'], folder),
+  );
+  assert.equal(labReport.perRun.length, 60);
 }
 
 /**
  * @param {string} folder
- * @param {string[]} options beside the port
- * @param {(url: string) => Promise<void>} look
+ * @param {string[]} options in addition to --port
+ * @param {(url: string) => Promise<void>} check
  */
-async function servePage(folder, options, look) {
-  const port = await freePort();
+async function withServer(folder, options, check) {
+  const port = await findFreePort();
   const child = spawn(
     join(folder, 'node_modules/.bin/conclave'),
     ['--port', `${port}`, ...options],
@@ -86,33 +89,33 @@ async function servePage(folder, options, look) {
   );
   try {
     const url = `http://${LOOPBACK}:${port}/`;
-    const first = await new Promise((done, fail) => {
-      child.stdout.once('data', (chunk) => done(String(chunk)));
-      child.once('exit', (code) => fail(new Error(`conclave ended with ${code}`)));
+    const first = await new Promise((resolve, reject) => {
+      child.stdout.once('data', (chunk) => resolve(String(chunk)));
+      child.once('exit', (code) => reject(new Error(`conclave exited with code ${code}`)));
     });
     assert.match(first, new RegExp(`^Conclave is running at ${url} `));
-    await look(url);
+    await check(url);
   } finally {
     child.kill();
   }
 }
 
 /**
- * Opens a lesson; on another page crashes a leader, changes the algorithm, and has workers make a hundred runs.
+ * Opens a lesson. In a second tab, crashes the leader, changes the algorithm and runs 100 simulations in workers.
  * @param {import('playwright').Browser} browser
  * @param {string} url
  */
-async function usePage(browser, url) {
+async function checkWebApp(browser, url) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   /** @type {string[]} */
-  const troubles = [];
-  context.on('weberror', (problem) => troubles.push(String(problem.error())));
+  const errors = [];
+  context.on('weberror', (problem) => errors.push(String(problem.error())));
   context.on('console', (message) => {
-    if (message.type() === 'error') troubles.push(message.text());
+    if (message.type() === 'error') errors.push(message.text());
   });
   await openLesson(await context.newPage(), url);
   await changeRun(await context.newPage(), url);
-  assert.deepEqual(troubles, []);
+  assert.deepEqual(errors, []);
   await context.close();
 }
 
@@ -151,7 +154,7 @@ async function changeRun(page, url) {
 
 /**
  * @param {string} file
- * @param {string[]} packages those it must name besides the ones that every bundle contains
+ * @param {string[]} packages expected in addition to those that every bundle contains
  */
 function checkLicenses(file, packages) {
   const text = readFileSync(file, 'utf8');
@@ -170,28 +173,28 @@ function checkLicenses(file, packages) {
 const folder = mkdtempSync(join(tmpdir(), 'conclave-packed-'));
 const browser = await chromium.launch({ executablePath: await ensureBrowser(), args: LAUNCH_ARGS });
 try {
-  await install(folder);
+  await installPackage(folder);
   const installed = join(folder, 'node_modules/conclave');
   const pagePackages = ['react', '@fontsource-variable/atkinson-hyperlegible-mono'];
   checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), pagePackages);
   checkLicenses(join(installed, 'dist/embed.html'), pagePackages);
   checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), ['commander']);
   checkLicenses(join(installed, 'dist-cli/library.js.LICENSE.txt'), []);
-  await useEngine(folder);
-  await servePage(folder, [], (url) => usePage(browser, url));
-  // A class on this very machine: nobody else is let in.
-  await servePage(folder, ['--class', 'raft/split-vote', '--host', LOOPBACK], async (url) => {
+  await checkLibraryAndCli(folder);
+  await withServer(folder, [], (url) => checkWebApp(browser, url));
+  // Classroom mode, bound to loopback so that the test exposes nothing to the network.
+  await withServer(folder, ['--class', 'raft/split-vote', '--host', LOOPBACK], async (url) => {
     const { headers } = await fetch(url, { redirect: 'manual' });
     assert.match(headers.get('location') ?? '', /^\/index\.html#s=./);
   });
-  console.log('The package: command, engine and page work in an empty folder.');
+  console.log('The installed package works: CLI, library and web app.');
   mkdirSync(join(folder, 'file'));
   const file = ['build', '--mode', 'file', '--outDir', join(folder, 'file')];
-  await must(process.execPath, [tool('vite/bin/vite.js'), ...file], ROOT);
+  await runOrThrow(process.execPath, [resolveTool('vite/bin/vite.js'), ...file], ROOT);
   assert.deepEqual(readdirSync(join(folder, 'file')), ['conclave.html']);
   checkLicenses(join(folder, 'file/conclave.html'), pagePackages);
-  await usePage(browser, pathToFileURL(join(folder, 'file/conclave.html')).href);
-  console.log('The page as one file works from a disk.');
+  await checkWebApp(browser, pathToFileURL(join(folder, 'file/conclave.html')).href);
+  console.log('The single-file build works from disk.');
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true });

@@ -1,27 +1,28 @@
 /**
- * The page as one file that opens by a double click. A browser loads nothing beside a file it was given, so
- * scripts, styles, fonts and the code of the workers all stand in the page, under a policy that knows them by hash.
+ * Builds the app as a single HTML file. A page opened from disk cannot load modules, so scripts, styles, fonts and
+ * workers are inlined, and the Content Security Policy allows them by hash.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { BROWSER_TARGETS } from './browserTargets.mjs';
-import { TRUSTED_TYPES_POLICY, reactAriaStyleHashes } from './csp.mjs';
+import { TRUSTED_TYPES_POLICY, hashReactAriaStyles } from './csp.mjs';
 import { LICENSES_FILE, appendLicenses, getLicenseText } from './licenses.mjs';
 import { ROOT } from './project.mjs';
 
-const WORKER = '?worker&url';
+const WORKER_QUERY = '?worker&url';
 
 /** @param {string} text */
-export const hashOf = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+export const computeCspHash = (text) =>
+  `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
 /**
- * The code with nothing in it that a page takes for the end of its script. In strings and patterns, where alone
- * such words stand, it means the same.
+ * Escapes `<script` and `</script` so that the code can be inlined. These can only occur in strings and regular
+ * expressions, where the escape has the same meaning.
  * @param {string} code
  */
-export function codeInPage(code) {
+export function escapeInlineScript(code) {
   return code.replaceAll(/<(?=\/?script)/gi, '\\x3C');
 }
 
@@ -29,15 +30,15 @@ export function codeInPage(code) {
  * @param {string} script
  * @param {string} style
  */
-export function filePolicy(script, style) {
-  const constant = reactAriaStyleHashes().map((hash) => `'${hash}'`);
+export function buildSingleFilePolicy(script, style) {
+  const styleHashes = hashReactAriaStyles().map((hash) => `'${hash}'`);
   return [
     "default-src 'none'",
-    `script-src ${hashOf(script)}`,
-    `style-src ${[hashOf(style), ...constant].join(' ')}`,
+    `script-src ${computeCspHash(script)}`,
+    `style-src ${[computeCspHash(style), ...styleHashes].join(' ')}`,
     'img-src data: blob:',
     'font-src data:',
-    // The script holds their code.
+    // Workers are inlined as data URLs.
     'worker-src data:',
     "base-uri 'none'",
     "form-action 'none'",
@@ -47,13 +48,13 @@ export function filePolicy(script, style) {
 }
 
 /**
- * Puts what belongs to the page into it, in place of the elements that would load it.
- * @param {string} html as it was built
+ * Replaces the elements that load the script, the styles and the icon with inline versions.
+ * @param {string} html the page that Vite built
  * @param {{ script: string, style: string, icon: string }} parts `icon`: an SVG
  */
-export function pageOfParts(html, { script, style, icon }) {
-  const code = codeInPage(script);
-  const policy = `<meta http-equiv="Content-Security-Policy" content="${filePolicy(code, style)}" />`;
+export function inlineAssets(html, { script, style, icon }) {
+  const code = escapeInlineScript(script);
+  const policy = `<meta http-equiv="Content-Security-Policy" content="${buildSingleFilePolicy(code, style)}" />`;
   /** @type {readonly (readonly [RegExp, string])[]} */
   const changes = [
     [/<meta charset="utf-8" \/>/, `<meta charset="utf-8" />\n    ${policy}`],
@@ -61,18 +62,17 @@ export function pageOfParts(html, { script, style, icon }) {
     [/<link rel="stylesheet"[^>]*>/, `<style>${style}</style>`],
     [/<script type="module"[^>]*><\/script>/, `<script type="module">${code}</script>`],
   ];
-  return changes.reduce((text, [place, what]) => {
-    if (!place.test(text)) throw new Error(`the built page has no ${place.source}`);
-    return text.replace(place, () => what);
+  return changes.reduce((text, [search, replacement]) => {
+    if (!search.test(text)) throw new Error(`The built page has no ${search.source}`);
+    return text.replace(search, () => replacement);
   }, html);
 }
 
 /**
- * The code of a worker as one script.
  * @param {string} file
  * @param {import('vite').Rolldown.RolldownOptions} options
  */
-async function workerCode(file, options) {
+async function buildWorker(file, options) {
   const built = await build({
     root: ROOT,
     configFile: false,
@@ -86,17 +86,17 @@ async function workerCode(file, options) {
     },
   });
   const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (built);
-  if (output.length !== 1) throw new Error(`${file} is more than one script`);
+  if (output.length !== 1) throw new Error(`${file} was split into several chunks.`);
   return output[0].code;
 }
 
 /**
- * Has the build write one page and nothing beside it.
- * @param {string} name of the file
- * @param {import('vite').Rolldown.RolldownOptions} options how scripts are made, those of workers too
+ * Makes the build emit one HTML file and nothing else.
+ * @param {string} name the output file name
+ * @param {import('vite').Rolldown.RolldownOptions} options for the main script and the workers
  * @returns {import('vite').Plugin}
  */
-export function oneFile(name, options) {
+export function createSingleFilePlugin(name, options) {
   return {
     name: 'conclave:one-file',
     enforce: 'post',
@@ -112,9 +112,9 @@ export function oneFile(name, options) {
     load: {
       order: 'pre',
       async handler(id) {
-        if (!id.endsWith(WORKER)) return null;
-        const code = JSON.stringify(await workerCode(id.slice(0, -WORKER.length), options));
-        // Beside a page from a disk a browser starts no module from a blob, but from an address that holds it.
+        if (!id.endsWith(WORKER_QUERY)) return null;
+        const code = JSON.stringify(await buildWorker(id.slice(0, -WORKER_QUERY.length), options));
+        // A page opened from disk can start a module worker from a data URL, but not from a blob URL.
         return `export default 'data:text/javascript,' + encodeURIComponent(${code});`;
       },
     },
@@ -127,16 +127,17 @@ export function oneFile(name, options) {
         const texts = {};
         for (const [file, part] of Object.entries(bundle)) {
           const kind = file.slice(file.lastIndexOf('.') + 1);
-          if (texts[kind] !== undefined) throw new Error(`${file} is one ${kind} too many`);
+          if (texts[kind] !== undefined)
+            throw new Error(`The build produced a second .${kind} file: ${file}`);
           texts[kind] = part.type === 'chunk' ? part.code : String(part.source);
           delete bundle[file];
         }
         const { html = '', js: script = '', css: style = '', ...others } = texts;
-        const left = Object.keys(others);
-        if (left.length > 0)
-          throw new Error(`the page would need a file beside it: ${left.join()}`);
+        const unsupported = Object.keys(others);
+        if (unsupported.length > 0)
+          throw new Error(`These file types cannot be inlined: ${unsupported.join()}`);
         const icon = readFileSync(join(ROOT, 'public/favicon.svg'), 'utf8');
-        const source = appendLicenses(pageOfParts(html, { script, style, icon }), licenses);
+        const source = appendLicenses(inlineAssets(html, { script, style, icon }), licenses);
         this.emitFile({ type: 'asset', fileName: name, source });
       },
     },

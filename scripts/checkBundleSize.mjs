@@ -1,33 +1,31 @@
 /**
- * `npm run size`: what the first load costs. Counts, gzipped, every script byte that a browser asked
- * for until the first moving frame, which the page marks by `data-moving="true"` on its root element.
- * What it prefetches afterwards, while idle, does not count. Fails above the budget.
+ * `npm run size`: measures the gzipped size of all scripts that the browser requests before the first animation
+ * frame, and fails if it exceeds the budget. The page marks that frame with `data-moving="true"` on its root element.
+ * Scripts that are prefetched later do not count.
  */
-import './lib/node-version.mjs';
+import './lib/checkNodeVersion.mjs';
 import { gzipSync } from 'node:zlib';
 
-/** The budget in bytes (320 kB). */
-const BUDGET = 320_000;
+const BUDGET_BYTES = 320_000;
 
-/** How long the page may take to move at all, on a slow machine. */
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 const { LOOPBACK, ROOT, buildIfStale } = await import('./lib/project.mjs');
-const { LAUNCH_ARGS, ensureBrowser } = await import('./lib/browser.mjs');
+const { LAUNCH_ARGS, ensureBrowser } = await import('./lib/findBrowser.mjs');
 const { chromium } = await import('playwright');
 const { preview } = await import('vite');
 
 /** @typedef {{ name: string, startedMs: number, gzip: number, raw: number }} Script */
 
-/** Runs in the page before anything else: remembers when it began to move. */
-function rememberMoving() {
-  const look = () => {
+/** An init script that records when the animation starts. */
+function recordAnimationStart() {
+  const recordOnce = () => {
     const { dataset } = document.documentElement;
     if (dataset['moving'] !== 'true' || dataset['movingAt']) return;
     dataset['movingAt'] = String(performance.timeOrigin + performance.now());
   };
-  // The root element does not exist yet.
-  new MutationObserver(look).observe(document, {
+  // Observe the document, because the root element does not exist yet.
+  new MutationObserver(recordOnce).observe(document, {
     attributeFilter: ['data-moving'],
     subtree: true,
   });
@@ -35,9 +33,9 @@ function rememberMoving() {
 
 /**
  * @param {string} url
- * @returns {Promise<Script[]>} the scripts asked for until the page moved
+ * @returns {Promise<Script[]>} the scripts requested before the animation started
  */
-async function firstLoad(url) {
+async function measureFirstLoad(url) {
   const browser = await chromium.launch({
     executablePath: await ensureBrowser(),
     args: LAUNCH_ARGS,
@@ -46,26 +44,26 @@ async function firstLoad(url) {
     const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
     /** @type {Promise<Script>[]} */
     const scripts = [];
-    let isOver = false;
+    let hasStarted = false;
     context.on('response', (response) => {
-      // What comes later is not counted, and may be cut off when the browser closes.
-      if (isOver) return;
+      // Later responses do not count, and closing the browser may abort them.
+      if (hasStarted) return;
       const type = response.headers()['content-type'] ?? '';
-      if (/javascript|wasm/.test(type)) scripts.push(measure(response));
+      if (/javascript|wasm/.test(type)) scripts.push(measureScript(response));
     });
-    await context.addInitScript(rememberMoving);
+    await context.addInitScript(recordAnimationStart);
     const page = await context.newPage();
     await page.goto(url);
     const moving = page.locator('html[data-moving-at]');
-    await moving.waitFor({ state: 'attached', timeout: PATIENCE_MS }).catch(() => {
+    await moving.waitFor({ state: 'attached', timeout: TIMEOUT_MS }).catch(() => {
       throw new Error(
-        `The page did not mark a moving frame within ${PATIENCE_MS / 1000} s (data-moving="true").`,
+        `The page did not start animating within ${TIMEOUT_MS / 1000} s (data-moving="true").`,
       );
     });
-    isOver = true;
-    const movedMs = Number(await moving.getAttribute('data-moving-at'));
+    hasStarted = true;
+    const animationStartMs = Number(await moving.getAttribute('data-moving-at'));
     const all = await Promise.all(scripts);
-    return all.filter(({ startedMs }) => startedMs <= movedMs);
+    return all.filter(({ startedMs }) => startedMs <= animationStartMs);
   } finally {
     await browser.close();
   }
@@ -75,7 +73,7 @@ async function firstLoad(url) {
  * @param {import('playwright').Response} response
  * @returns {Promise<Script>}
  */
-async function measure(response) {
+async function measureScript(response) {
   const body = await response.body();
   return {
     name: new URL(response.url()).pathname,
@@ -86,16 +84,18 @@ async function measure(response) {
 }
 
 /** @param {number} bytes */
-const kB = (bytes) => `${(bytes / 1000).toFixed(1).padStart(8)} kB`;
+const formatKilobytes = (bytes) => `${(bytes / 1000).toFixed(1).padStart(8)} kB`;
 
 /** @param {Script[]} scripts */
-function report(scripts) {
+function printSizes(scripts) {
   for (const { name, gzip, raw } of scripts.toSorted((a, b) => b.gzip - a.gzip)) {
-    console.log(`${kB(gzip)} ${kB(raw)}  ${name}`);
+    console.log(`${formatKilobytes(gzip)} ${formatKilobytes(raw)}  ${name}`);
   }
   const gzip = scripts.reduce((sum, script) => sum + script.gzip, 0);
   const raw = scripts.reduce((sum, script) => sum + script.raw, 0);
-  console.log(`${kB(gzip)} ${kB(raw)}  first load (gzip, raw); the budget is ${kB(BUDGET).trim()}`);
+  console.log(
+    `${formatKilobytes(gzip)} ${formatKilobytes(raw)}  first load (gzip, raw); the budget is ${formatKilobytes(BUDGET_BYTES).trim()}`,
+  );
   return gzip;
 }
 
@@ -109,9 +109,11 @@ try {
   try {
     const address = server.httpServer.address();
     const port = typeof address === 'object' ? address?.port : undefined;
-    const scripts = await firstLoad(`http://${LOOPBACK}:${port}/`);
-    if (report(scripts) > BUDGET) {
-      console.log('Over the budget: load on first use what the first moving frame does not need.');
+    const scripts = await measureFirstLoad(`http://${LOOPBACK}:${port}/`);
+    if (printSizes(scripts) > BUDGET_BYTES) {
+      console.log(
+        'The first load exceeds the budget. Lazy-load code that the first frame does not need.',
+      );
       process.exitCode = 1;
     }
   } finally {
