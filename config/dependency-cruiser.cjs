@@ -1,79 +1,91 @@
 /**
- * Who may import whom. The table is the one of ARCHITECTURE.md; anything absent from it is forbidden.
- * `scripts/importRules.test.ts` proves that each border bites.
+ * The allowed imports between modules, as described in ARCHITECTURE.md. Anything not listed is forbidden.
+ * `scripts/importRules.test.ts` checks that the rules report violations.
  */
 
-/** The types every room shares: they may be imported by all, as types only. */
+/** Types that every module may import with `import type`. */
 const SHARED_TYPES = '^src/(engine/protocol|scenario/types)\\.ts$';
 const SESSION_TYPES = '^src/session/types\\.ts$';
 const REGISTRY = '^src/algorithms/registry\\.ts$';
-/** A run as an embedded part sees it: pure, for whoever judges or explains that part. */
-const INSIDE = '^src/engine/inside\\.ts$';
-/** Why a command did nothing, in words. */
-const MISSED = '^src/engine/missed\\.ts$';
+/** A pure view of a run from inside an embedded protocol, for its checkers and captions. */
+const EMBEDDED_VIEW = '^src/engine/inside\\.ts$';
+/** Explains why a command had no effect. */
+const NO_EFFECT_REASONS = '^src/engine/missed\\.ts$';
 const WORKLOAD_TYPES = '^src/workloads/[^/]+/protocol/types\\.ts$';
 const ALGORITHM_TYPES = '^src/algorithms/[^/]+/protocol/.*types\\.ts$';
-/** The folders of an algorithm or workload that check it, and so have rules of their own. */
+/** The folders that check an algorithm or workload. They have separate rules. */
 const CHECKS = '^src/(algorithms|workloads)/[^/]+/(properties|fuzz)/';
 
-/** Tests, and the helpers in `testing/` that only tests use. */
 const TESTS = '(\\.test\\.tsx?$|/testing/|/tests/)';
 
 /**
- * The packages that the page is made of. All is built before it ships, so package.json has every package among those
- * for development, and nothing else would tell these from tools.
+ * The packages that the web app may bundle. package.json cannot tell them from tools: it lists every package as a dev
+ * dependency, because only bundles are shipped.
  */
-const PAGE_PACKAGES = [
+const APP_PACKAGES = [
   ...['react', 'react-dom', 'react-aria-components', '@tanstack/react-virtual', 'lucide-react'],
   ...['i18next', 'react-i18next', 'minisearch', 'tinykeys', 'zustand', 'fflate', 'd3'],
   ...['mediabunny', 'gifenc'],
   '@fontsource-variable',
 ];
 
-const room = (name) => `^src/${name}/`;
-const rooms = (...names) => names.map(room);
+const modulePath = (name) => `^src/${name}/`;
+const modulePaths = (...names) => names.map(modulePath);
 
-/** The rooms in the order of the table: what each may import of ours, and which packages. */
-const TABLE = {
-  lib: { ours: [], packages: ['seedrandom', 'fflate'] },
-  engine: { ours: [SHARED_TYPES, ...rooms('lib')], packages: [] },
-  sdk: { ours: [SHARED_TYPES, ...rooms('lib')], packages: [] },
-  workloads: { ours: [SHARED_TYPES, ...rooms('sdk', 'lib')], packages: [] },
+/** For each module, the internal paths and the npm packages that it may import. */
+const ALLOWED_IMPORTS = {
+  lib: { internal: [], packages: ['seedrandom', 'fflate'] },
+  engine: { internal: [SHARED_TYPES, ...modulePaths('lib')], packages: [] },
+  sdk: { internal: [SHARED_TYPES, ...modulePaths('lib')], packages: [] },
+  workloads: { internal: [SHARED_TYPES, ...modulePaths('sdk', 'lib')], packages: [] },
   properties: {
-    ours: [SHARED_TYPES, INSIDE, REGISTRY, ALGORITHM_TYPES, WORKLOAD_TYPES, ...rooms('lib')],
-    packages: [],
-  },
-  scenario: {
-    ours: [SHARED_TYPES, REGISTRY, ...rooms('engine', 'workloads', 'lib')],
-    packages: ['zod', 'fflate', 'jsonc-parser'],
-  },
-  session: {
-    ours: [SHARED_TYPES, ...rooms('engine', 'scenario', 'properties', 'lib')],
-    packages: [],
-  },
-  lab: {
-    ours: [SHARED_TYPES, ...rooms('session', 'scenario', 'engine', 'properties', 'lib')],
-    packages: [],
-  },
-  fuzz: {
-    ours: [
+    internal: [
       SHARED_TYPES,
-      ...rooms('session', 'scenario', 'engine', 'workloads', 'properties', 'lib'),
+      EMBEDDED_VIEW,
+      REGISTRY,
+      ALGORITHM_TYPES,
+      WORKLOAD_TYPES,
+      ...modulePaths('lib'),
     ],
     packages: [],
   },
-  narration: { ours: [SHARED_TYPES, SESSION_TYPES, MISSED, ...rooms('lib')], packages: [] },
-  scene: { ours: [SHARED_TYPES, SESSION_TYPES, ...rooms('narration', 'lib')], packages: ['d3'] },
-  render: { ours: [SHARED_TYPES, ...rooms('scene', 'lib')], packages: ['react'] },
+  scenario: {
+    internal: [SHARED_TYPES, REGISTRY, ...modulePaths('engine', 'workloads', 'lib')],
+    packages: ['zod', 'fflate', 'jsonc-parser'],
+  },
+  session: {
+    internal: [SHARED_TYPES, ...modulePaths('engine', 'scenario', 'properties', 'lib')],
+    packages: [],
+  },
+  lab: {
+    internal: [SHARED_TYPES, ...modulePaths('session', 'scenario', 'engine', 'properties', 'lib')],
+    packages: [],
+  },
+  fuzz: {
+    internal: [
+      SHARED_TYPES,
+      ...modulePaths('session', 'scenario', 'engine', 'workloads', 'properties', 'lib'),
+    ],
+    packages: [],
+  },
+  narration: {
+    internal: [SHARED_TYPES, SESSION_TYPES, NO_EFFECT_REASONS, ...modulePaths('lib')],
+    packages: [],
+  },
+  scene: {
+    internal: [SHARED_TYPES, SESSION_TYPES, ...modulePaths('narration', 'lib')],
+    packages: ['d3'],
+  },
+  render: { internal: [SHARED_TYPES, ...modulePaths('scene', 'lib')], packages: ['react'] },
   i18n: {
-    ours: [SHARED_TYPES, ...rooms('session', 'narration')],
+    internal: [SHARED_TYPES, ...modulePaths('session', 'narration')],
     packages: ['i18next', 'react-i18next'],
   },
-  styles: { ours: [], packages: [] },
+  styles: { internal: [], packages: [] },
   export: {
-    ours: [
+    internal: [
       SHARED_TYPES,
-      ...rooms('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
+      ...modulePaths('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
     ],
     packages: [
       ...['react', 'i18next', '@fontsource-variable', 'stylis', 'css-select', 'css-what'],
@@ -81,72 +93,84 @@ const TABLE = {
     ],
   },
   lessons: {
-    ours: [SHARED_TYPES, REGISTRY, ...rooms('scenario', 'session', 'properties', 'lib')],
+    internal: [SHARED_TYPES, REGISTRY, ...modulePaths('scenario', 'session', 'properties', 'lib')],
     packages: ['d3', 'htmlparser2'],
   },
   ui: {
-    ours: [
+    internal: [
       SHARED_TYPES,
       REGISTRY,
-      ...rooms('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
-      ...rooms('scene', 'render', 'export', 'lessons', 'i18n', 'styles'),
+      ...modulePaths('lib', 'workloads', 'properties', 'scenario', 'session', 'lab', 'narration'),
+      ...modulePaths('scene', 'render', 'export', 'lessons', 'i18n', 'styles'),
     ],
     packages: null,
   },
   cli: {
-    ours: [
+    internal: [
       SHARED_TYPES,
       REGISTRY,
-      ...rooms('scenario', 'session', 'lab', 'narration', 'lessons', 'properties', 'workloads'),
-      ...rooms('export', 'fuzz'),
+      ...modulePaths(
+        'scenario',
+        'session',
+        'lab',
+        'narration',
+        'lessons',
+        'properties',
+        'workloads',
+      ),
+      ...modulePaths('export', 'fuzz'),
     ],
     packages: ['commander', 'uqr'],
   },
 };
 
-/** Tests of these rooms set up whole runs, so they may reach every room without a page. */
-const RUNNERS =
+/** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
+const HEADLESS_MODULES =
   'sdk|algorithms|workloads|properties|scenario|session|lab|fuzz|narration|scene|lessons|cli|tests';
-const RUNNABLE = [room('lib'), room('engine'), room(`(${RUNNERS})`)];
+const HEADLESS_PATHS = [
+  modulePath('lib'),
+  modulePath('engine'),
+  modulePath(`(${HEADLESS_MODULES})`),
+];
 
-const tableRules = Object.entries(TABLE).map(([name, { ours }]) => ({
-  name: `table-${name}`,
-  comment: `${name} imports only what the table of rooms allows it.`,
+const moduleRules = Object.entries(ALLOWED_IMPORTS).map(([name, { internal }]) => ({
+  name: `imports-${name}`,
+  comment: `${name} may only import the modules that ALLOWED_IMPORTS lists for it.`,
   severity: 'error',
-  from: { path: room(name), pathNot: [TESTS, CHECKS] },
-  to: { path: '^src/', pathNot: [room(name), ...ours] },
+  from: { path: modulePath(name), pathNot: [TESTS, CHECKS] },
+  to: { path: '^src/', pathNot: [modulePath(name), ...internal] },
 }));
 
-const packageRules = Object.entries({ ...TABLE, algorithms: { packages: [] } })
+const packageRules = Object.entries({ ...ALLOWED_IMPORTS, algorithms: { packages: [] } })
   .filter(([, { packages }]) => packages !== null)
   .map(([name, { packages }]) => ({
     name: `packages-${name}`,
-    comment: `${name} uses no package but: ${packages.join(', ') || 'none'}.`,
+    comment: `Packages that ${name} may import: ${packages.join(', ') || 'none'}.`,
     severity: 'error',
-    from: { path: room(name), pathNot: TESTS },
+    from: { path: modulePath(name), pathNot: TESTS },
     to: {
       dependencyTypes: ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-no-pkg', 'npm-unknown'],
-      pathNot: packages.map((one) => `node_modules/(@types/)?${one}/`),
+      pathNot: packages.map((packageName) => `node_modules/(@types/)?${packageName}/`),
     },
   }));
 
 const algorithmRules = [
   {
-    name: 'table-algorithms',
+    name: 'imports-algorithms',
     comment:
-      'An algorithm imports protocol types, algorithms/shared, lib, itself, and of another algorithm its index, its types or what it offers for embedding.',
+      'An algorithm may import the protocol types, algorithms/shared, sdk and lib. From another algorithm it may import only the index, the types and the embedding API.',
     severity: 'error',
     from: { path: '^src/algorithms/([^/]+)/', pathNot: [TESTS, CHECKS, '^src/algorithms/shared/'] },
     to: {
       path: '^src/',
       pathNot: [
         SHARED_TYPES,
-        INSIDE,
+        EMBEDDED_VIEW,
         '^src/algorithms/$1/',
         '^src/algorithms/shared/',
         '^src/algorithms/[^/]+/(index|embedded)\\.ts$',
         ALGORITHM_TYPES,
-        ...rooms('sdk', 'lib'),
+        ...modulePaths('sdk', 'lib'),
       ],
     },
   },
@@ -157,7 +181,14 @@ const algorithmRules = [
     from: { path: '^src/(algorithms|workloads)/[^/]+/properties/' },
     to: {
       path: '^src/',
-      pathNot: [SHARED_TYPES, INSIDE, ALGORITHM_TYPES, WORKLOAD_TYPES, '/properties/', room('lib')],
+      pathNot: [
+        SHARED_TYPES,
+        EMBEDDED_VIEW,
+        ALGORITHM_TYPES,
+        WORKLOAD_TYPES,
+        '/properties/',
+        modulePath('lib'),
+      ],
     },
   },
   {
@@ -168,7 +199,7 @@ const algorithmRules = [
     from: { path: '^src/(algorithms|workloads)/([^/]+)/fuzz/' },
     to: {
       path: '^src/',
-      pathNot: [SHARED_TYPES, '^src/$1/$2/', ...rooms('fuzz', 'properties', 'lib')],
+      pathNot: [SHARED_TYPES, '^src/$1/$2/', ...modulePaths('fuzz', 'properties', 'lib')],
     },
   },
   {
@@ -179,25 +210,30 @@ const algorithmRules = [
     to: { path: CHECKS },
   },
   {
-    name: 'table-algorithms-shared',
-    comment: 'algorithms/shared knows no algorithm.',
+    name: 'imports-algorithms-shared',
+    comment: 'algorithms/shared must not import a specific algorithm.',
     severity: 'error',
     from: { path: '^src/algorithms/shared/', pathNot: TESTS },
     to: {
       path: '^src/',
-      pathNot: [SHARED_TYPES, INSIDE, '^src/algorithms/shared/', ...rooms('sdk', 'lib')],
+      pathNot: [
+        SHARED_TYPES,
+        EMBEDDED_VIEW,
+        '^src/algorithms/shared/',
+        ...modulePaths('sdk', 'lib'),
+      ],
     },
   },
   {
-    name: 'table-registry',
-    comment: 'The registry knows each folder by its index only.',
+    name: 'imports-registry',
+    comment: 'The registry may import only the entry points of an algorithm.',
     severity: 'error',
     from: { path: REGISTRY },
     to: { path: '^src/', pathNot: [SHARED_TYPES, '^src/algorithms/[^/]+/(index|running)\\.ts$'] },
   },
   {
     name: 'registry-lazy',
-    comment: 'An algorithm is loaded when it is wanted: () => import(...).',
+    comment: 'The registry must load algorithms lazily: () => import(...).',
     severity: 'error',
     from: { path: REGISTRY },
     to: {
@@ -254,81 +290,81 @@ const uiRules = [
 
 module.exports = {
   forbidden: [
-    ...tableRules,
+    ...moduleRules,
     ...algorithmRules,
     ...packageRules,
     ...uiRules,
     {
       name: 'shared-types-are-types',
-      comment: 'protocol.ts and scenario/types.ts hold types only: `import type`.',
+      comment: 'protocol.ts and scenario/types.ts contain only types. Use `import type`.',
       severity: 'error',
       from: { path: '^src/' },
       to: { path: SHARED_TYPES, dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'session-types-are-types',
-      comment: 'narration and scene know the session by its types: `import type`.',
+      comment: 'narration and scene may import only types from session. Use `import type`.',
       severity: 'error',
       from: { path: '^src/(narration|scene)/', pathNot: TESTS },
       to: { path: SESSION_TYPES, dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'tests-lib-engine',
-      comment: 'lib and engine are tested on their own.',
+      comment: 'Tests of lib and engine must not import other modules.',
       severity: 'error',
       from: { path: `^src/(lib|engine)/.*${TESTS}` },
-      to: { path: '^src/', pathNot: rooms('lib', 'engine').concat(SHARED_TYPES) },
+      to: { path: '^src/', pathNot: modulePaths('lib', 'engine').concat(SHARED_TYPES) },
     },
     {
-      name: 'tests-runners',
-      comment: 'The tests of a room without a page need no page.',
+      name: 'tests-without-dom',
+      comment: 'Tests of a module that runs without a DOM must not import a module that needs one.',
       severity: 'error',
-      from: { path: `^src/(${RUNNERS})/.*${TESTS}` },
-      to: { path: '^src/', pathNot: RUNNABLE },
+      from: { path: `^src/(${HEADLESS_MODULES})/.*${TESTS}` },
+      to: { path: '^src/', pathNot: HEADLESS_PATHS },
     },
     {
       name: 'no-test-in-product',
-      comment: 'What ships imports no test and no test helper.',
+      comment: 'Production code must not import tests or test helpers.',
       severity: 'error',
       from: { path: '^src/', pathNot: TESTS },
       to: { path: TESTS },
     },
     {
-      name: 'root-is-alone',
-      comment: 'Only the page starts main.tsx.',
+      name: 'no-entry-point-import',
+      comment: 'main.tsx is an entry point and must not be imported.',
       severity: 'error',
       from: { path: '^src/' },
       to: { path: '^src/main\\.tsx$' },
     },
     {
-      name: 'node-only-in-command',
-      comment: 'Only the headless command, the benchmarks and tests may use Node.',
+      name: 'node-only-in-cli',
+      comment: 'Only the CLI and tests may import Node built-in modules.',
       severity: 'error',
-      from: { path: '^src/', pathNot: [TESTS, room('cli'), '^src/tidy'] },
+      from: { path: '^src/', pathNot: [TESTS, modulePath('cli'), '^src/tidy'] },
       to: { dependencyTypes: ['core'] },
     },
     {
       name: 'no-dev-package-in-product',
-      comment: 'The page is made of the packages listed here, and of no tool.',
+      comment: 'The web app may import only the packages in APP_PACKAGES.',
       severity: 'error',
-      from: { path: ['^src/main\\.tsx$', room('ui')], pathNot: [TESTS, '\\.d\\.ts$'] },
+      from: { path: ['^src/main\\.tsx$', modulePath('ui')], pathNot: [TESTS, '\\.d\\.ts$'] },
       to: {
         dependencyTypes: ['npm', 'npm-dev', 'npm-no-pkg', 'npm-unknown'],
         dependencyTypesNot: ['type-only'],
-        pathNot: PAGE_PACKAGES.map((one) => `node_modules/(@types/)?${one}/`),
+        pathNot: APP_PACKAGES.map((packageName) => `node_modules/(@types/)?${packageName}/`),
       },
     },
     {
       name: 'no-circular',
       comment:
-        'Two files that need each other are one thing. What loads on first use is not needed.',
+        'Files must not import each other in a cycle. Type imports and dynamic imports do not count.',
       severity: 'error',
       from: { path: '^src/' },
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only', 'dynamic-import'] } },
     },
     {
       name: 'no-unresolved',
-      comment: 'An import leads somewhere.',
+      comment: 'Every import must resolve.',
       severity: 'error',
       from: { path: '^src/' },
       to: { couldNotResolve: true, pathNot: '^(virtual:|\\./.*\\?)' },

@@ -1,22 +1,20 @@
 /**
- * The style that is executed. Beside the usual rules: the determinism guard of the rooms that decide
- * a run, no markup from strings, no default exports, no visible string outside the catalogue.
- * `scripts/lint.test.ts` proves that each rule bites.
+ * Lint rules. Besides the usual ones, they keep the simulation deterministic and forbid HTML from strings, default
+ * exports and hard-coded UI text. `scripts/lint.test.ts` checks that the custom rules report violations.
  */
 import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'oxlint';
 
-/** Rooms that decide a run: equal bits in every engine. */
-const DECIDING = 'lib,engine,sdk,algorithms,workloads,properties,scenario,session,lab,fuzz'.split(
-  ',',
-);
-/** Rooms that only draw or tell it: pure all the same, but free to use sines. */
-const PURE = [...DECIDING, 'narration', 'scene', 'lessons'];
+/** Modules that determine the outcome of a run. They must give bit-identical results in every JavaScript engine. */
+const DETERMINISTIC_MODULES =
+  'lib,engine,sdk,algorithms,workloads,properties,scenario,session,lab,fuzz'.split(',');
+/** Adds the modules that only draw or describe a run. They are pure too, but may use inexact math such as `Math.sin`. */
+const PURE_MODULES = [...DETERMINISTIC_MODULES, 'narration', 'scene', 'lessons'];
 const TESTS = ['**/*.test.{ts,tsx}', '**/testing/**', '**/tests/**'];
-const filesOf = (rooms) => rooms.map((room) => `src/${room}/**/*.{ts,tsx}`);
+const getModuleGlobs = (modules) => modules.map((name) => `src/${name}/**/*.{ts,tsx}`);
 
-/** The functions of Math that every engine computes to the same bit, and its exact constants. */
+/** The members of Math that give bit-identical results in every JavaScript engine. */
 const EXACT_MATH =
   '/^(floor|ceil|round|trunc|abs|min|max|imul|sign|sqrt|clz32|fround|PI|E|LN2|LN10|SQRT2)$/';
 
@@ -24,77 +22,79 @@ const NO_MARKUP = [
   {
     selector:
       'MemberExpression[property.name=/^(innerHTML|outerHTML|srcdoc)$/], MemberExpression[property.value=/^(innerHTML|outerHTML|srcdoc)$/]',
-    message: 'Markup from strings is a way in: build elements.',
+    message: 'HTML built from strings allows script injection. Create elements instead.',
   },
   {
     selector:
       "Property[key.name='dangerouslySetInnerHTML'], Property[key.value='dangerouslySetInnerHTML'], JSXAttribute[name.name='dangerouslySetInnerHTML']",
-    message: 'Markup from strings is a way in: build elements.',
+    message: 'HTML built from strings allows script injection. Create elements instead.',
   },
   {
     selector:
       'CallExpression[callee.property.name=/^(insertAdjacentHTML|html|createContextualFragment|setHTMLUnsafe|parseHTMLUnsafe|parseFromString)$/]',
-    message: 'Markup from strings is a way in: build elements.',
+    message: 'HTML built from strings allows script injection. Create elements instead.',
   },
   {
     selector: "CallExpression[callee.object.name='document'][callee.property.name=/^writeln?$/]",
-    message: 'Markup from strings is a way in: build elements.',
+    message: 'HTML built from strings allows script injection. Create elements instead.',
   },
   {
     selector:
       "CallExpression[callee.property.name=/^(setAttribute|setAttributeNS|attr)$/] > Literal[value='style']",
-    message: 'Our policy refuses style attributes: set `element.style.x`.',
+    message: 'The Content Security Policy blocks style attributes. Set `element.style.x` instead.',
   },
 ];
 
 const NO_DEFAULT_EXPORT = [
   {
     selector: "ExportDefaultDeclaration, ExportSpecifier[exported.name='default']",
-    message: 'Export by name, so that a thing is called the same everywhere.',
+    message: 'Use a named export, so that every importer uses the same name.',
   },
 ];
 
 const NAMED_D3 = [
   {
     selector: "ImportDeclaration[source.value='d3'] > ImportNamespaceSpecifier",
-    message: 'Import from d3 by name, so that only what is used is loaded.',
+    message: 'Use named imports from d3, so that unused code is not bundled.',
   },
 ];
 
-const NO_CHANCE = [
+const NO_MATH_RANDOM = [
   {
     selector: "MemberExpression[object.name='Math'][property.name='random']",
-    message: 'Draw from a seeded stream.',
+    message: 'Math.random is not reproducible. Use a seeded random stream.',
   },
 ];
 
-const EXACT = [
+const EXACT_MATH_ONLY = [
   {
     selector: `MemberExpression[object.name='Math'][computed=false][property.name!=${EXACT_MATH}], MemberExpression[object.name='Math'][computed=true]`,
-    message: 'Engines differ in the last bits of this: use integers, + - * /, floor, imul, sqrt.',
+    message:
+      'The result may differ between JavaScript engines. Use integers, + - * /, floor, imul or sqrt.',
   },
   {
     selector: "VariableDeclarator[init.name='Math'], Property[value.name='Math']",
-    message: 'Name the function where it is called (`Math.floor`), so that the guard sees it.',
+    message:
+      'Do not alias or destructure Math. Call `Math.floor` directly, so that the linter can check it.',
   },
   {
     selector: "BinaryExpression[operator='**'], AssignmentExpression[operator='**=']",
-    message: 'Engines differ in the last bits of a power: multiply.',
+    message: 'The result of ** may differ between JavaScript engines. Multiply instead.',
   },
 ];
 
-const ORDERED = [
+const STABLE_ORDER = [
   {
     selector: 'CallExpression[callee.property.name=/^(sort|toSorted)$/][arguments.length=0]',
-    message: 'Pass a comparator: the default order is that of strings.',
+    message: 'Pass a comparator. By default, values are sorted as strings.',
   },
   {
     selector: 'CallExpression[callee.property.name=/^(localeCompare|toLocale\\w+)$/]',
-    message: 'The locale differs from machine to machine.',
+    message: 'The result depends on the locale, which differs between machines.',
   },
   {
     selector: 'ForInStatement',
-    message: 'The order of keys must not decide anything: go through a list.',
+    message: 'Do not depend on the order of object keys. Iterate over an array instead.',
   },
 ];
 
@@ -102,26 +102,27 @@ const NO_KEY_ORDER = [
   {
     selector:
       "CallExpression[callee.object.name='Object'][callee.property.name=/^(keys|values|entries|getOwnPropertyNames)$/]",
-    message: 'The order of keys must not decide a run: go through a declared list.',
+    message:
+      'A run must not depend on the order of object keys. Iterate over a declared array instead.',
   },
 ];
 
-const CATALOGUE = [
+const NO_HARD_CODED_TEXT = [
   {
     selector: 'JSXText[value=/[A-Za-z]{2}/]',
-    message: 'A visible string comes from the catalogue: t(key).',
+    message: 'Put UI text in the translation catalog and use t(key).',
   },
   {
     selector:
       'JSXAttribute[name.name=/^(aria-label|aria-description|aria-roledescription|title|placeholder|alt|label)$/] > Literal[value=/[A-Za-z]{2}/]',
-    message: 'A visible string comes from the catalogue: t(key).',
+    message: 'Put UI text in the translation catalog and use t(key).',
   },
 ];
 
 const EVERYWHERE = [...NO_MARKUP, ...NO_DEFAULT_EXPORT, ...NAMED_D3];
 
-/** What a room that decides or draws a run cannot reach: clocks, timers, chance, the page, the locale. */
-const OUTSIDE = [
+/** Globals that pure modules must not use: clocks, timers, randomness, the DOM, I/O and the locale. */
+const IMPURE_GLOBALS = [
   ...'Date performance Intl crypto globalThis window self document navigator location history'.split(
     ' ',
   ),
@@ -131,16 +132,27 @@ const OUTSIDE = [
     ' ',
   ),
   ...'process Buffer require console WeakRef FinalizationRegistry eval Function'.split(' '),
-].map((name) => ({ name, message: 'A run is decided by its scenario alone: take it as a value.' }));
+].map((name) => ({
+  name,
+  message: 'A run must depend only on its scenario. Pass this value in as an argument.',
+}));
 
-const IMPORTS = {
+const RESTRICTED_IMPORTS = {
   paths: [
-    { name: 'zod', message: "Import 'zod/mini': the full one probes `new Function`." },
-    { name: 'seedrandom', message: 'Its index seeds itself from the clock: use lib/alea.js.' },
+    {
+      name: 'zod',
+      message:
+        "Import 'zod/mini'. The full package calls `new Function`, which the Content Security Policy blocks.",
+    },
+    {
+      name: 'seedrandom',
+      message:
+        'The main module seeds itself from the clock. Import seedrandom/lib/alea.js instead.',
+    },
   ],
 };
 
-/** What `categories.correctness` leaves out of ESLint's and typescript-eslint's recommendations. */
+/** Rules that ESLint and typescript-eslint recommend, but that `categories.correctness` does not include. */
 const RECOMMENDED = [
   'no-array-constructor no-case-declarations no-empty no-fallthrough no-prototype-builtins',
   'no-redeclare no-regex-spaces no-unexpected-multiline no-useless-assignment',
@@ -150,8 +162,8 @@ const RECOMMENDED = [
   'typescript/no-unsafe-function-type',
 ].flatMap((line) => line.split(' '));
 
-/** What it has beyond them: matters of taste, or wrong about types that are meant to be read. */
-const BEYOND = [
+/** Rules in `categories.correctness` that are matters of taste or give false positives here. */
+const DISABLED = [
   'typescript/no-base-to-string typescript/no-meaningless-void-operator',
   'typescript/no-misused-spread typescript/no-redundant-type-constituents',
   'typescript/require-array-sort-compare typescript/restrict-template-expressions',
@@ -159,7 +171,9 @@ const BEYOND = [
   'react/immutability react/incompatible-library react/purity react/refs react/set-state-in-effect',
 ].flatMap((line) => line.split(' '));
 
-const syntax = (...lists) => ({ 'conclave/no-restricted-syntax': ['error', ...lists.flat()] });
+const restrictSyntax = (...lists) => ({
+  'conclave/no-restricted-syntax': ['error', ...lists.flat()],
+});
 
 /** The repository root, with glob metacharacters escaped. */
 const ROOT_GLOB = fileURLToPath(new URL('..', import.meta.url))
@@ -183,7 +197,7 @@ export default defineConfig({
   env: { builtin: true },
   rules: {
     ...Object.fromEntries(RECOMMENDED.map((rule) => [rule, 'error'])),
-    ...Object.fromEntries(BEYOND.map((rule) => [rule, 'off'])),
+    ...Object.fromEntries(DISABLED.map((rule) => [rule, 'off'])),
     eqeqeq: 'error',
     'no-var': 'error',
     'prefer-const': 'error',
@@ -191,8 +205,8 @@ export default defineConfig({
     'no-implied-eval': 'error',
     'no-new-func': 'error',
     'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx'] }],
-    'no-restricted-imports': ['error', IMPORTS],
-    ...syntax(EVERYWHERE),
+    'no-restricted-imports': ['error', RESTRICTED_IMPORTS],
+    ...restrictSyntax(EVERYWHERE),
     'no-unused-vars': [
       'error',
       { argsIgnorePattern: '^_', varsIgnorePattern: '^_', destructuredArrayIgnorePattern: '^_' },
@@ -222,63 +236,63 @@ export default defineConfig({
         'react/exhaustive-deps': 'error',
         'react/set-state-in-render': 'error',
         'react/static-components': 'error',
-        ...syntax(EVERYWHERE, NO_CHANCE, CATALOGUE),
+        ...restrictSyntax(EVERYWHERE, NO_MATH_RANDOM, NO_HARD_CODED_TEXT),
       },
     },
     {
-      files: [...filesOf(['render', 'i18n', 'cli']), 'bench/**'],
-      rules: syntax(EVERYWHERE, NO_CHANCE),
+      files: [...getModuleGlobs(['render', 'i18n', 'cli']), 'bench/**'],
+      rules: restrictSyntax(EVERYWHERE, NO_MATH_RANDOM),
     },
     { files: ['src/cli/**'], rules: { 'no-console': 'off' } },
     {
-      files: filesOf(['narration', 'scene', 'lessons']),
+      files: getModuleGlobs(['narration', 'scene', 'lessons']),
       excludeFiles: TESTS,
       rules: {
-        'no-restricted-globals': ['error', ...OUTSIDE],
-        ...syntax(EVERYWHERE, NO_CHANCE, ORDERED),
+        'no-restricted-globals': ['error', ...IMPURE_GLOBALS],
+        ...restrictSyntax(EVERYWHERE, NO_MATH_RANDOM, STABLE_ORDER),
       },
     },
     {
-      files: filesOf(DECIDING),
+      files: getModuleGlobs(DETERMINISTIC_MODULES),
       excludeFiles: TESTS,
       rules: {
-        'no-restricted-globals': ['error', ...OUTSIDE],
-        ...syntax(EVERYWHERE, EXACT, ORDERED),
+        'no-restricted-globals': ['error', ...IMPURE_GLOBALS],
+        ...restrictSyntax(EVERYWHERE, EXACT_MATH_ONLY, STABLE_ORDER),
       },
     },
     {
-      // Faces and presets are data about an algorithm, read after the run is decided.
-      files: filesOf(['engine', 'sdk', 'algorithms']),
+      // These files describe or check an algorithm, so key order in them cannot change a run.
+      files: getModuleGlobs(['engine', 'sdk', 'algorithms']),
       excludeFiles: [
         ...TESTS,
         'src/algorithms/*/{presentation,properties,fuzz}/**',
         'src/algorithms/*/scenarios.ts',
       ],
-      rules: syntax(EVERYWHERE, EXACT, ORDERED, NO_KEY_ORDER),
+      rules: restrictSyntax(EVERYWHERE, EXACT_MATH_ONLY, STABLE_ORDER, NO_KEY_ORDER),
     },
     {
-      // A test may read files and compute as it likes, but a run that is asked twice answers the same.
-      files: PURE.flatMap((room) => TESTS.map((test) => `src/${room}/${test}`)),
+      // Tests may read files and use any math, but must not depend on time or randomness.
+      files: PURE_MODULES.flatMap((name) => TESTS.map((test) => `src/${name}/${test}`)),
       rules: {
         'no-restricted-globals': [
           'error',
-          ...OUTSIDE.filter(({ name }) =>
+          ...IMPURE_GLOBALS.filter(({ name }) =>
             /^(Date|performance|set\w+|requestAnimationFrame|queueMicrotask|fetch)$/.test(name),
           ),
         ],
-        ...syntax(EVERYWHERE, NO_CHANCE),
+        ...restrictSyntax(EVERYWHERE, NO_MATH_RANDOM),
       },
     },
     {
-      // Nothing checks the types of these, so a name that does not exist must be found here.
+      // These files are not type-checked, so the linter has to catch undefined names.
       files: ['**/*.{js,cjs}'],
       env: { node: true },
       rules: { 'no-undef': 'error' },
     },
     {
-      // What a tool reads must be a default export.
+      // Tools require a default export from these files.
       files: ['**/*.config.{ts,js}', 'src/lib/alea.d.ts', 'scripts/lib/restrictedSyntax.mjs'],
-      rules: { ...syntax(NO_MARKUP), 'typescript/consistent-type-imports': 'off' },
+      rules: { ...restrictSyntax(NO_MARKUP), 'typescript/consistent-type-imports': 'off' },
     },
   ].map(anchorAtRoot),
 });

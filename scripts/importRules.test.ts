@@ -1,6 +1,6 @@
 /**
- * Each border bites: a small tree of files, one import each, judged by the project's own rules. What
- * the table allows is here too, so that a rule that refuses everything fails as well.
+ * Runs the project's dependency-cruiser rules on a generated tree of files with one import each. Allowed imports are
+ * tested too, so a rule that rejects everything also fails.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -9,21 +9,25 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT, resolveTool } from './lib/project.mjs';
 
-/** [the importing file, what it says, the rule it breaks or null] */
+/** `rule` is the rule that the import violates, or null if the import is allowed. */
 type Case = readonly [file: string, statement: string, rule: string | null];
 
-/** `type` in front: imported as a type. */
-const from = (path: string, to: string): string => {
-  const [what, target] = to.startsWith('type ') ? ['type { A }', to.slice(5)] : ['{ a }', to];
+/** A target that starts with `type ` gives a type import, and one that starts with `=` is a package. */
+const createImport = (path: string, to: string): string => {
+  const [bindings, target] = to.startsWith('type ') ? ['type { A }', to.slice(5)] : ['{ a }', to];
   const up = '../'.repeat(path.split('/').length - 1);
-  return `import ${what} from '${target.startsWith('=') ? target.slice(1) : `${up}${target}`}';`;
+  return `import ${bindings} from '${target.startsWith('=') ? target.slice(1) : `${up}${target}`}';`;
 };
 
 const PROTOCOL = 'engine/protocol';
 const SCENARIO_TYPES = 'scenario/types';
 
-/** What each room may import, and what it may not: `=` names a package. */
-const TABLE: readonly (readonly [room: string, allowed: string, forbidden: string])[] = [
+/** For each module, examples of allowed and forbidden imports. */
+const MODULE_EXAMPLES: readonly (readonly [
+  moduleName: string,
+  allowed: string,
+  forbidden: string,
+])[] = [
   ['lib', '=fflate', 'engine/world =react'],
   ['engine', 'lib/a', 'scenario/a algorithms/registry =d3'],
   ['algorithms/raft', 'lib/a algorithms/shared/a algorithms/bully/index', 'engine/world =d3'],
@@ -68,36 +72,46 @@ const TABLE: readonly (readonly [room: string, allowed: string, forbidden: strin
   ],
 ];
 
-const tableCases: Case[] = TABLE.flatMap(([room, allowed, forbidden]) => {
-  const short = room.replace('algorithms/raft', 'algorithms').replace('/', '-');
-  const cases = (list: string, verdict: (target: string) => string | null) =>
+const moduleCases: Case[] = MODULE_EXAMPLES.flatMap(([moduleName, allowed, forbidden]) => {
+  const short = moduleName.replace('algorithms/raft', 'algorithms').replace('/', '-');
+  const cases = (list: string, getExpectedRule: (target: string) => string | null) =>
     list.split(' ').flatMap((target, index): Case[] => {
-      const file = `${room}/${verdict(target) === null ? 'good' : 'bad'}${index}.ts`;
+      const file = `${moduleName}/${getExpectedRule(target) === null ? 'good' : 'bad'}${index}.ts`;
       const path = target === 'node' ? '=node:fs' : target === '=zod' ? '=zod/mini' : target;
-      return [[file, from(file, path), verdict(target)]];
+      return [[file, createImport(file, path), getExpectedRule(target)]];
     });
   return [
     ...cases(allowed, () => null),
     ...cases(forbidden, (to) =>
-      to.startsWith('=') ? `packages-${short.split('-')[0]}` : `table-${short}`,
+      to.startsWith('=') ? `packages-${short.split('-')[0]}` : `imports-${short}`,
     ),
   ];
 });
 
-const typeCases: Case[] = TABLE.filter(([room]) => room !== 'lib').flatMap(([room]): Case[] => [
-  [`${room}/types1.ts`, from(`${room}/x.ts`, `type ${PROTOCOL}`), null],
-  [`${room}/types2.ts`, from(`${room}/x.ts`, `type ${SCENARIO_TYPES}`), null],
-  [`${room}/types3.ts`, from(`${room}/x.ts`, PROTOCOL), 'shared-types-are-types'],
-]);
+const typeCases: Case[] = MODULE_EXAMPLES.filter(([moduleName]) => moduleName !== 'lib').flatMap(
+  ([moduleName]): Case[] => [
+    [`${moduleName}/types1.ts`, createImport(`${moduleName}/x.ts`, `type ${PROTOCOL}`), null],
+    [`${moduleName}/types2.ts`, createImport(`${moduleName}/x.ts`, `type ${SCENARIO_TYPES}`), null],
+    [
+      `${moduleName}/types3.ts`,
+      createImport(`${moduleName}/x.ts`, PROTOCOL),
+      'shared-types-are-types',
+    ],
+  ],
+);
 
 const otherCases: Case[] = [
-  ['lib/types.ts', from('lib/x.ts', `type ${PROTOCOL}`), 'table-lib'],
-  ['narration/session1.ts', from('narration/x.ts', 'type session/types'), null],
-  ['narration/session2.ts', from('narration/x.ts', 'session/types'), 'session-types-are-types'],
+  ['lib/types.ts', createImport('lib/x.ts', `type ${PROTOCOL}`), 'imports-lib'],
+  ['narration/session1.ts', createImport('narration/x.ts', 'type session/types'), null],
+  [
+    'narration/session2.ts',
+    createImport('narration/x.ts', 'session/types'),
+    'session-types-are-types',
+  ],
   [
     'algorithms/raft/other.ts',
-    from('algorithms/raft/x.ts', 'algorithms/bully/rules'),
-    'table-algorithms',
+    createImport('algorithms/raft/x.ts', 'algorithms/bully/rules'),
+    'imports-algorithms',
   ],
   ['algorithms/raft/properties/good.ts', `import type { A } from '../protocol/types';`, null],
   [
@@ -109,20 +123,28 @@ const otherCases: Case[] = [
   ['algorithms/raft/fuzz/bad.ts', `import { a } from '../../bully/index';`, 'fuzz-definitions'],
   ['algorithms/raft/checks.ts', `import { a } from './properties/a';`, 'checks-load-separately'],
   ['algorithms/registry.ts', `export const l = () => import('./raft/index');`, null],
-  ['engine/clock.ts', `import { a } from 'node:fs';`, 'node-only-in-command'],
+  ['engine/clock.ts', `import { a } from 'node:fs';`, 'node-only-in-cli'],
   ['ui/dev.ts', `import { a } from 'vitest';`, 'no-dev-package-in-product'],
-  ['session/test.ts', from('session/x.ts', 'engine/testing/driver'), 'no-test-in-product'],
-  ['ui/root.ts', from('ui/x.ts', 'main'), 'root-is-alone'],
+  ['session/test.ts', createImport('session/x.ts', 'engine/testing/driver'), 'no-test-in-product'],
+  ['ui/root.ts', createImport('ui/x.ts', 'main'), 'no-entry-point-import'],
   ['ui/features/stage/parent.ts', `import { a } from './child/a';`, 'ui-no-subfolder-import'],
   ['ui/state/stores/hook.ts', `import { a } from 'react';`, 'ui-stores-without-react'],
   ['ui/app/sheet.css', '', null],
-  ['export/styled.ts', `import css from '../ui/app/sheet.css?raw';`, 'table-export'],
+  ['export/styled.ts', `import css from '../ui/app/sheet.css?raw';`, 'imports-export'],
   ['ui/nowhere.ts', `import { a } from './missing';`, 'no-unresolved'],
   ['lib/one.ts', `import { a } from './two';`, 'no-circular'],
   ['lib/two.ts', `import { b } from './one';`, null],
-  ['lib/a.test.ts', from('lib/x.ts', 'scenario/a'), 'tests-lib-engine'],
-  ['algorithms/raft/raft.test.ts', from('algorithms/raft/x.ts', 'engine/testing/driver'), null],
-  ['algorithms/raft/page.test.ts', from('algorithms/raft/x.ts', 'ui/a'), 'tests-runners'],
+  ['lib/a.test.ts', createImport('lib/x.ts', 'scenario/a'), 'tests-lib-engine'],
+  [
+    'algorithms/raft/raft.test.ts',
+    createImport('algorithms/raft/x.ts', 'engine/testing/driver'),
+    null,
+  ],
+  [
+    'algorithms/raft/page.test.ts',
+    createImport('algorithms/raft/x.ts', 'ui/a'),
+    'tests-without-dom',
+  ],
 ];
 
 const UI_FOLDERS = ['lib', 'components', 'state/player', 'features/stage', 'app'];
@@ -141,7 +163,7 @@ const uiLayerCases = UI_FOLDERS.flatMap((source) =>
     const file = `ui/${source}/import${index}.ts`;
     const isForbidden = UI_FORBIDDEN[source]?.includes(target) === true;
     const rule = isForbidden ? `ui-layer-${source.split('/')[0]}` : null;
-    return [file, from(file, `ui/${target}/a`), rule];
+    return [file, createImport(file, `ui/${target}/a`), rule];
   }),
 );
 
@@ -154,7 +176,7 @@ const uiCycleCases: Case[] = [
   ['ui/features/acyclic/b.ts', `import { a } from '../typed/a';`, null],
 ];
 
-/** Files that are only there to be imported. */
+/** Stub files for the cases to import. */
 const TARGETS = [
   ...UI_FOLDERS.map((name) => `ui/${name}/a`),
   ...['static1', 'static2', 'typed', 'lazy', 'stage/child'].map((name) => `ui/features/${name}/a`),
@@ -172,11 +194,11 @@ const TARGETS = [
   ),
 ];
 
-const folder = mkdtempSync(join(tmpdir(), 'borders-'));
+const folder = mkdtempSync(join(tmpdir(), 'import-rules-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** The rules each file breaks. */
-function judge(cases: readonly Case[]): Map<string, string[]> {
+/** Returns the violated rules by file. */
+function findViolations(cases: readonly Case[]): Map<string, string[]> {
   rmSync(join(folder, 'src'), { recursive: true, force: true });
   const files = [
     ...TARGETS.map(
@@ -212,8 +234,8 @@ function judge(cases: readonly Case[]): Map<string, string[]> {
   return found;
 }
 
-describe('the borders between the rooms', () => {
-  const cases = [...tableCases, ...typeCases, ...otherCases, ...uiLayerCases, ...uiCycleCases];
+describe('the import rules', () => {
+  const cases = [...moduleCases, ...typeCases, ...otherCases, ...uiLayerCases, ...uiCycleCases];
   let found: Map<string, string[]>;
 
   beforeAll(() => {
@@ -221,15 +243,18 @@ describe('the borders between the rooms', () => {
       cpSync(join(ROOT, file), join(folder, file));
     }
     symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
-    found = judge(cases);
+    found = findViolations(cases);
   }, 60_000);
 
-  it.each(TABLE.map(([room]) => room))('%s imports what the table allows, nothing else', (room) => {
-    const own = [...tableCases, ...typeCases].filter(([file]) => dirname(file) === room);
-    expect(own.map(([file, statement]) => [statement, found.get(file) ?? []])).toEqual(
-      own.map(([, statement, rule]) => [statement, rule === null ? [] : [rule]]),
-    );
-  });
+  it.each(MODULE_EXAMPLES.map(([moduleName]) => moduleName))(
+    '%s may import only its allowed modules and packages',
+    (moduleName) => {
+      const own = [...moduleCases, ...typeCases].filter(([file]) => dirname(file) === moduleName);
+      expect(own.map(([file, statement]) => [statement, found.get(file) ?? []])).toEqual(
+        own.map(([, statement, rule]) => [statement, rule === null ? [] : [rule]]),
+      );
+    },
+  );
 
   it.each(otherCases)('%s: %s', (file, _statement, rule) => {
     const rules = found.get(file) ?? [];
@@ -256,9 +281,9 @@ describe('the borders between the rooms', () => {
     expect(found.get('ui/features/acyclic/b.ts')).toBeUndefined();
   });
 
-  it('lets the registry load an algorithm lazily only', () => {
-    const eager = judge([
-      ['algorithms/registry.ts', from('algorithms/x.ts', 'algorithms/raft/index'), null],
+  it('rejects a static import of an algorithm in the registry', () => {
+    const eager = findViolations([
+      ['algorithms/registry.ts', createImport('algorithms/x.ts', 'algorithms/raft/index'), null],
     ]);
     expect(eager.get('algorithms/registry.ts')).toEqual(['registry-lazy']);
   }, 60_000);

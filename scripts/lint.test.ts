@@ -1,7 +1,4 @@
-/**
- * Each rule of ours bites: a snippet that breaks it, in a room where it holds, and the same snippet in
- * a room where it does not. Not a test of Oxlint's own rules.
- */
+/** Checks that each custom lint rule reports a violating snippet in the modules where it applies, and not elsewhere. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,28 +6,29 @@ import { dirname, join, posix } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT, resolveTool } from './lib/project.mjs';
 
-/** All snippets by their path; all are judged at once, by the project's own rules. */
+/** Snippets by path. They are all linted in one run, with the project's configuration. */
 const snippets = new Map<string, string>();
-/** The rules that each breaks. */
-const broken = new Map<string, Set<string>>();
+/** The violated rules by path. */
+const violations = new Map<string, Set<string>>();
 
-/** Puts a snippet into a room, or into a file of that name: `#` makes it one of its own. */
-function place(where: string, code: string): string {
-  const path = posix.join('src', /\.\w+$/.test(where) ? where : `${where}/#.ts`);
-  const own = path.replace('#', `snippet${snippets.size}`);
-  snippets.set(own, `${code}\n`);
-  return own;
+/** Adds a snippet to a module, or at a file path in which `#` is replaced by a unique name. Returns the path. */
+function addSnippet(location: string, code: string): string {
+  const path = posix.join('src', /\.\w+$/.test(location) ? location : `${location}/#.ts`);
+  const uniquePath = path.replace('#', `snippet${snippets.size}`);
+  snippets.set(uniquePath, `${code}\n`);
+  return uniquePath;
 }
 
-const rulesOf = (path: string): readonly string[] => [...(broken.get(path) ?? [])];
+const getViolatedRules = (path: string): readonly string[] => [...(violations.get(path) ?? [])];
 
 const SYNTAX = 'conclave(no-restricted-syntax)';
 const GLOBALS = 'eslint(no-restricted-globals)';
-const DECIDING = 'lib engine algorithms/raft workloads properties scenario session lab'.split(' ');
-const DRAWING = ['narration', 'scene', 'lessons'];
-const EVERY_ROOM = [
-  ...DECIDING,
-  ...DRAWING,
+const DETERMINISTIC_MODULES =
+  'lib engine algorithms/raft workloads properties scenario session lab'.split(' ');
+const DRAWING_MODULES = ['narration', 'scene', 'lessons'];
+const ALL_MODULES = [
+  ...DETERMINISTIC_MODULES,
+  ...DRAWING_MODULES,
   'render',
   'i18n',
   'ui/features/stage',
@@ -38,17 +36,16 @@ const EVERY_ROOM = [
   '../bench',
 ];
 
-/** [what, the snippet, the rule it breaks] */
-type Case = readonly [what: string, code: string, rule: string];
+type Case = readonly [description: string, code: string, rule: string];
 
 const INEXACT: readonly Case[] = [
   ...'sin cos tan exp log log2 log10 log1p expm1 pow hypot cbrt atan atan2 sinh random'
     .split(' ')
     .map((name): Case => [`Math.${name}`, `export const x = Math.${name}(1, 2);`, SYNTAX]),
-  ['a computed name', `const f = 'sin';\nexport const x = Math[f](1);`, SYNTAX],
-  ['names taken out of Math', 'export const { sin } = Math;', SYNTAX],
-  ['a power', 'export const x = 2 ** 3;', SYNTAX],
-  ['a power assigned', 'export let x = 2;\nx **= 3;', SYNTAX],
+  ['a computed member of Math', `const f = 'sin';\nexport const x = Math[f](1);`, SYNTAX],
+  ['destructuring Math', 'export const { sin } = Math;', SYNTAX],
+  ['the ** operator', 'export const x = 2 ** 3;', SYNTAX],
+  ['the **= operator', 'export let x = 2;\nx **= 3;', SYNTAX],
 ];
 
 const UNORDERED: readonly Case[] = [
@@ -59,7 +56,7 @@ const UNORDERED: readonly Case[] = [
   ['for in', 'export const x = [];\nfor (const key in { a: 1 }) x.push(key);', SYNTAX],
 ];
 
-const OUTSIDE: readonly Case[] = [
+const IMPURE_GLOBALS: readonly Case[] = [
   ...'Date performance Intl crypto globalThis window document navigator setTimeout setInterval'
     .concat(' requestAnimationFrame queueMicrotask localStorage sessionStorage indexedDB fetch')
     .concat(' process console Worker')
@@ -69,7 +66,7 @@ const OUTSIDE: readonly Case[] = [
 
 const EVERYWHERE: readonly Case[] = [
   ['innerHTML', `export const f = (e) => (e.innerHTML = '');`, SYNTAX],
-  ['innerHTML by name', `export const f = (e) => (e['innerHTML'] = '');`, SYNTAX],
+  ['innerHTML in brackets', `export const f = (e) => (e['innerHTML'] = '');`, SYNTAX],
   ['outerHTML', 'export const f = (e) => e.outerHTML;', SYNTAX],
   ['insertAdjacentHTML', `export const f = (e) => e.insertAdjacentHTML('beforeend', '');`, SYNTAX],
   ['.html()', `export const f = (e) => e.html('<b>');`, SYNTAX],
@@ -77,8 +74,8 @@ const EVERYWHERE: readonly Case[] = [
   ['a style attribute of d3', `export const f = (e) => e.attr('style', '');`, SYNTAX],
   ['dangerouslySetInnerHTML', 'export const x = { dangerouslySetInnerHTML: {} };', SYNTAX],
   ['a default export', 'export default 1;', SYNTAX],
-  ['a default export by name', 'const x = 1;\nexport { x as default };', SYNTAX],
-  ['all of d3', `import * as d3 from 'd3';\nexport const x = d3;`, SYNTAX],
+  ['an export renamed to default', 'const x = 1;\nexport { x as default };', SYNTAX],
+  ['a namespace import of d3', `import * as d3 from 'd3';\nexport const x = d3;`, SYNTAX],
   ['any', 'export const f = (e: any) => e;', 'typescript(no-explicit-any)'],
   [
     'a type imported as a value',
@@ -86,30 +83,29 @@ const EVERYWHERE: readonly Case[] = [
     'typescript(consistent-type-imports)',
   ],
   ['full zod', `import { z } from 'zod';\nexport const x = z;`, 'eslint(no-restricted-imports)'],
-  [
-    'an unkept promise of work',
-    '// TODO later\nexport const x = 1;',
-    'eslint(no-warning-comments)',
-  ],
+  ['a warning comment', '// TODO later\nexport const x = 1;', 'eslint(no-warning-comments)'],
   ['eval', `export const x = eval('1');`, 'eslint(no-eval)'],
   [
-    'a promise that nobody waits for',
+    'a floating promise',
     'const f = async () => 1;\nexport const g = () => {\n  f();\n};',
     'typescript(no-floating-promises)',
   ],
   [
-    'a case that is left out',
+    'a non-exhaustive switch',
     `export const f = (a: 'x' | 'y') => {\n  switch (a) {\n    case 'x':\n      return 1;\n  }\n};`,
     'typescript(switch-exhaustiveness-check)',
   ],
 ];
 
-/** [what, the rule, the snippet in each of these rooms] */
-const inRooms = (rooms: readonly string[], cases: readonly Case[]) =>
-  cases.map(([what, code, rule]) => [what, rule, rooms.map((room) => place(room, code))] as const);
+/** Adds each case to each module, and returns rows of [description, rule, paths]. */
+const addToModules = (modules: readonly string[], cases: readonly Case[]) =>
+  cases.map(
+    ([description, code, rule]) =>
+      [description, rule, modules.map((name) => addSnippet(name, code))] as const,
+  );
 
-const allowedIn = (paths: readonly string[], rule: string): readonly string[] =>
-  paths.filter((path) => !rulesOf(path).includes(rule));
+const findUnreported = (paths: readonly string[], rule: string): readonly string[] =>
+  paths.filter((path) => !getViolatedRules(path).includes(rule));
 
 const folder = mkdtempSync(join(tmpdir(), 'lint-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -146,88 +142,96 @@ beforeAll(() => {
     diagnostics: { filename: string; code?: string }[];
   };
   for (const { filename, code = 'unreadable' } of diagnostics) {
-    broken.set(filename, (broken.get(filename) ?? new Set()).add(code));
+    violations.set(filename, (violations.get(filename) ?? new Set()).add(code));
   }
 }, 60_000);
 
-describe('the determinism guard', () => {
-  it.each(inRooms(DECIDING, INEXACT))('refuses %s where a run is decided', (_what, rule, paths) => {
-    expect(allowedIn(paths, rule)).toEqual([]);
-  });
-
-  it.each(inRooms([...DECIDING, ...DRAWING], [...UNORDERED, ...OUTSIDE]))(
-    'refuses %s where a run is decided or drawn',
-    (_what, rule, paths) => {
-      expect(allowedIn(paths, rule)).toEqual([]);
+describe('the determinism rules', () => {
+  it.each(addToModules(DETERMINISTIC_MODULES, INEXACT))(
+    'reject %s in deterministic modules',
+    (_description, rule, paths) => {
+      expect(findUnreported(paths, rule)).toEqual([]);
     },
   );
 
-  const sine = place('scene', 'export const x = Math.sin(1);');
-  const chance = place('scene', 'export const x = Math.random();');
-  it('lets the drawing rooms use sines, but not chance', () => {
-    expect(rulesOf(sine)).toEqual([]);
-    expect(rulesOf(chance)).toContain(SYNTAX);
+  it.each(
+    addToModules([...DETERMINISTIC_MODULES, ...DRAWING_MODULES], [...UNORDERED, ...IMPURE_GLOBALS]),
+  )('reject %s in pure modules', (_description, rule, paths) => {
+    expect(findUnreported(paths, rule)).toEqual([]);
+  });
+
+  const sine = addSnippet('scene', 'export const x = Math.sin(1);');
+  const randomInScene = addSnippet('scene', 'export const x = Math.random();');
+  it('allow Math.sin but not Math.random in drawing modules', () => {
+    expect(getViolatedRules(sine)).toEqual([]);
+    expect(getViolatedRules(randomInScene)).toContain(SYNTAX);
   });
 
   const keys = 'export const x = Object.keys({});';
-  const keyed = ['engine', 'algorithms/raft/index.ts'].map((where) => place(where, keys));
-  const unkeyed = ['algorithms/raft/presentation/visuals.ts', 'scenario'].map((where) =>
-    place(where, keys),
+  const keyed = ['engine', 'algorithms/raft/index.ts'].map((location) =>
+    addSnippet(location, keys),
   );
-  it('keeps key order out of the engine and of handlers, not out of faces', () => {
-    expect(allowedIn(keyed, SYNTAX)).toEqual([]);
-    expect(unkeyed.map(rulesOf)).toEqual([[], []]);
+  const unkeyed = ['algorithms/raft/presentation/visuals.ts', 'scenario'].map((location) =>
+    addSnippet(location, keys),
+  );
+  it('reject Object.keys in the engine and handlers, but not in presentation code', () => {
+    expect(findUnreported(keyed, SYNTAX)).toEqual([]);
+    expect(unkeyed.map(getViolatedRules)).toEqual([[], []]);
   });
 
   const exact =
     'export const x = [3, 1].sort((a, b) => a - b).map((v) => Math.floor(Math.sqrt(v)));';
-  const exactPaths = DECIDING.map((room) => place(room, exact));
-  it('allows what every engine computes alike', () => {
-    expect(exactPaths.flatMap(rulesOf)).toEqual([]);
+  const exactPaths = DETERMINISTIC_MODULES.map((name) => addSnippet(name, exact));
+  it('allow math that is exact in every JavaScript engine', () => {
+    expect(exactPaths.flatMap(getViolatedRules)).toEqual([]);
   });
 
-  const inTest = (code: string): string => place('engine/#.test.ts', `export const x = ${code};`);
+  const inTest = (code: string): string =>
+    addSnippet('engine/#.test.ts', `export const x = ${code};`);
   const clocks = ['Date', 'setTimeout'].map(inTest);
   const [random, ofKeys] = [inTest('Math.random()'), inTest('Object.keys({})')];
-  it('keeps clocks and chance out of the tests of these rooms too', () => {
-    expect(allowedIn(clocks, GLOBALS)).toEqual([]);
-    expect(rulesOf(random)).toContain(SYNTAX);
-    expect(rulesOf(ofKeys)).toEqual([]);
+  it('reject clocks and Math.random in tests of pure modules', () => {
+    expect(findUnreported(clocks, GLOBALS)).toEqual([]);
+    expect(getViolatedRules(random)).toContain(SYNTAX);
+    expect(getViolatedRules(ofKeys)).toEqual([]);
   });
 });
 
-describe('everywhere', () => {
-  it.each(inRooms(EVERY_ROOM, EVERYWHERE))('refuses %s', (_what, rule, paths) => {
-    expect(allowedIn(paths, rule)).toEqual([]);
+describe('every module', () => {
+  it.each(addToModules(ALL_MODULES, EVERYWHERE))('must not use %s', (_description, rule, paths) => {
+    expect(findUnreported(paths, rule)).toEqual([]);
   });
 
   const element = `export const A = () => <p dangerouslySetInnerHTML={{ __html: '' }} />;`;
-  const markup = place('ui/#.tsx', element);
-  it('refuses markup in elements', () => {
-    expect(rulesOf(markup)).toContain(SYNTAX);
+  const markup = addSnippet('ui/#.tsx', element);
+  it('must not use dangerouslySetInnerHTML in JSX', () => {
+    expect(getViolatedRules(markup)).toContain(SYNTAX);
   });
 });
 
-describe('the page', () => {
+describe('the UI', () => {
   it.each([
-    ['text', place('ui/#.tsx', 'export const A = () => <p>Crash the leader</p>;')],
-    ['an accessible name', place('ui/#.tsx', 'export const A = () => <p aria-label="Stage" />;')],
-  ])('takes %s from the catalogue', (_what, path) => {
-    expect(rulesOf(path)).toContain(SYNTAX);
+    ['text', addSnippet('ui/#.tsx', 'export const A = () => <p>Crash the leader</p>;')],
+    [
+      'an accessible name',
+      addSnippet('ui/#.tsx', 'export const A = () => <p aria-label="Stage" />;'),
+    ],
+  ])('must not hard-code %s', (_description, path) => {
+    expect(getViolatedRules(path)).toContain(SYNTAX);
   });
 
   const effect = `import { useEffect } from 'react';
 export const useA = (a: number, f: (a: number) => void) => {
   useEffect(() => f(a), []);
 };`;
-  const hook = place('ui', effect);
-  it('names all that an effect depends on', () => {
-    expect(rulesOf(hook)).toContain('react-hooks(exhaustive-deps)');
+  const hook = addSnippet('ui', effect);
+  it('must list all dependencies of an effect', () => {
+    expect(getViolatedRules(hook)).toContain('react-hooks(exhaustive-deps)');
   });
 
   const frames = 'export const x = [Date, performance, requestAnimationFrame, setTimeout];';
-  const free = place('ui', frames);
-  it('may use clocks and frames', () => {
-    expect(rulesOf(free)).toEqual([]);
+  const free = addSnippet('ui', frames);
+  it('may use clocks and animation frames', () => {
+    expect(getViolatedRules(free)).toEqual([]);
   });
 });
