@@ -15,6 +15,8 @@ const { LOOPBACK, ROOT, findFreePort, runNode, runCommand, resolveTool } =
 const { LAUNCH_ARGS, ensureBrowser } = await import('./lib/findBrowser.mjs');
 const { chromium } = await import('playwright');
 
+const TEXT_FONT = '@fontsource-variable/atkinson-hyperlegible-next';
+
 const SCENARIO = {
   ...{ v: 2, algorithm: 'raft', nodes: 5, seed: '7', untilMs: 4000 },
   commands: [{ atMs: 1500, do: 'crash', node: 'leader' }],
@@ -158,14 +160,11 @@ async function changeRun(page, url) {
  */
 function checkLicenses(file, packages) {
   const text = readFileSync(file, 'utf8');
-  for (const name of ['zod', '@fontsource-variable/atkinson-hyperlegible-next', ...packages]) {
+  for (const name of ['zod', 'seedrandom', ...packages]) {
     assert.ok(text.includes(`\n## ${name} - `), `${file} has no license notice for ${name}`);
   }
-  for (const wording of [
-    'Permission is hereby granted',
-    'SIL OPEN FONT LICENSE',
-    'Johannes Baagøe',
-  ]) {
+  const fontLicense = packages.includes(TEXT_FONT) ? ['SIL OPEN FONT LICENSE'] : [];
+  for (const wording of ['Permission is hereby granted', 'Johannes Baagøe', ...fontLicense]) {
     assert.ok(text.includes(wording), `${file} lacks the license text "${wording}"`);
   }
 }
@@ -175,10 +174,10 @@ const browser = await chromium.launch({ executablePath: await ensureBrowser(), a
 try {
   await installPackage(folder);
   const installed = join(folder, 'node_modules/conclave');
-  const pagePackages = ['react', '@fontsource-variable/atkinson-hyperlegible-mono'];
+  const pagePackages = ['react', TEXT_FONT, '@fontsource-variable/atkinson-hyperlegible-mono'];
   checkLicenses(join(installed, 'dist/THIRD-PARTY-LICENSES.txt'), pagePackages);
   checkLicenses(join(installed, 'dist/embed.html'), pagePackages);
-  checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), ['commander']);
+  checkLicenses(join(installed, 'dist-cli/main.js.LICENSE.txt'), ['commander', TEXT_FONT]);
   checkLicenses(join(installed, 'dist-cli/library.js.LICENSE.txt'), []);
   await checkLibraryAndCli(folder);
   await withServer(folder, [], (url) => checkWebApp(browser, url));
