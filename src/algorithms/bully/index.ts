@@ -6,14 +6,15 @@
  */
 import type { Algorithm, Guards } from '../../engine/protocol';
 import { authority } from '../../sdk/authority';
+import { guardsOf, pseudocodeOf } from '../../sdk/ruleTable';
 import { face } from './presentation/visuals';
 import { originalFace } from './presentation/garcia-molina/visuals';
 import { original } from './protocol/garcia-molina/layer';
-import { rules as originalRules } from './presentation/garcia-molina/rules';
+import { table as originalTable } from './presentation/garcia-molina/rules';
 import { ELECTION_MESSAGES, ORIGINAL_ELECTION_MESSAGES } from './protocol/messages';
 import { originalParams, params, resolveOriginal, resolveParams } from './protocol/params';
 import { bully } from './protocol/layer';
-import { rules } from './presentation/rules';
+import { table } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'bully',
@@ -27,7 +28,7 @@ export const algorithm: Algorithm = {
       params: originalParams,
       resolveParams: resolveOriginal,
       electionMessages: ORIGINAL_ELECTION_MESSAGES,
-      rules: originalRules,
+      rules: pseudocodeOf(originalTable),
       face: originalFace,
     },
   },
@@ -37,9 +38,10 @@ export const algorithm: Algorithm = {
   resolveParams,
   authority,
   electionMessages: ELECTION_MESSAGES,
-  rules,
+  rules: pseudocodeOf(table),
   face,
 };
 
-/** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');
+/** Why each rule was or was not applied, as recorded by the handlers. */
+export const why = (): Promise<{ readonly guards: Guards }> =>
+  Promise.resolve({ guards: guardsOf({ ...table, ...originalTable }) });

@@ -5,6 +5,8 @@
  */
 import type { Algorithm, Variant, Guards, Part } from '../../engine/protocol';
 import { authority } from '../../sdk/authority';
+import { guardsOf, pseudocodeOf } from '../../sdk/ruleTable';
+import type { RuleTable } from '../../sdk/ruleTable';
 import {
   changRobertsFace,
   hirschbergSinclairFace,
@@ -30,14 +32,14 @@ import {
 
 function variant(
   part: Part,
-  rules: Algorithm['rules'],
+  table: RuleTable,
   face: Algorithm['face'],
   closesUp: Parameters<typeof paramsOf>[0],
 ): Variant {
   return {
     kinds: { replica: { parts: { ring: part }, order: ['ring'] } },
     params: paramsOf(closesUp),
-    rules,
+    rules: pseudocodeOf(table),
     face,
   };
 }
@@ -71,9 +73,18 @@ export const algorithm: Algorithm = {
   resolveParams,
   authority,
   electionMessages: ELECTION_MESSAGES,
-  rules: changRobertsRules,
+  rules: pseudocodeOf(changRobertsRules),
   face: changRobertsFace,
 };
 
-/** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');
+/** Why each rule was or was not applied, as recorded by the handlers. */
+export const why = (): Promise<{ readonly guards: Guards }> =>
+  Promise.resolve({
+    guards: guardsOf({
+      ...changRobertsRules,
+      ...passiveRules,
+      ...listRules,
+      ...hirschbergSinclairRules,
+      ...petersonRules,
+    }),
+  });

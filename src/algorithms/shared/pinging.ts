@@ -36,12 +36,15 @@ export function unwatch(s: Pinging, ctx: Ctx): void {
   ctx.cancelTimer('pingWait');
 }
 
+function followsAnother({ leader }: Pinging, ctx: Ctx): boolean {
+  return leader !== null && leader !== ctx.self;
+}
+
 /** PI1: a period is over, ask the leader for a sign of life. */
 export function onPingDue(s: Pinging, ctx: Ctx): void {
   const { leader } = s;
-  if (leader === null || leader === ctx.self) return; // Made to ring by hand: nobody to ask.
-  ctx.rule('PI1');
-  ctx.send(leader, { type: 'PING' });
+  if (!ctx.when('PI1', followsAnother(s, ctx), { leader })) return; // The timer was fired manually.
+  ctx.send(leader as NodeId, { type: 'PING' });
   // An unanswered PING keeps its own deadline, however soon the next one is due.
   if (!s.awaitingPong) ctx.setTimer('pingWait', ctx.params.pingWaitUs);
   s.awaitingPong = true;
@@ -54,11 +57,7 @@ export function onPing(
   _m: object,
   ctx: MessageContext<Messages, Timers, PingParams>,
 ): void {
-  const followsAnother = s.leader !== null && s.leader !== ctx.self;
-  if (followsAnother) {
-    ctx.rule('PI3');
-    return;
-  }
+  if (ctx.when('PI3', followsAnother(s, ctx), { leader: s.leader })) return;
   ctx.rule('PI2');
   ctx.reply({ type: 'PONG' });
 }
@@ -69,11 +68,11 @@ export function onPong(
   _m: object,
   ctx: MessageContext<Messages, Timers, PingParams>,
 ): void {
-  if (!s.awaitingPong || ctx.from !== s.leader) {
+  const { awaitingPong, leader } = s;
+  if (!ctx.when('PO1', awaitingPong && ctx.from === leader, { awaitingPong, leader })) {
     ctx.rule('PO2');
     return;
   }
-  ctx.rule('PO1');
   s.awaitingPong = false;
   ctx.cancelTimer('pingWait');
 }

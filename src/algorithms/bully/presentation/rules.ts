@@ -1,178 +1,374 @@
 /**
- * Bully as numbered pseudocode, in the order in which things happen; `i` is the node itself. Handlers
- * cite these ids; the conditions of each rule with their values are in `guards.ts`.
+ * The rule table of the textbook Bully algorithm: pseudocode, conditions and sentences. `i` is the node
+ * itself and `j` is the sender. The handlers decide which rule applies.
  */
-import type { NodeId, RuleText, Step } from '../../../engine/protocol';
+import type { Json, Micros, NodeId, Step, Values } from '../../../engine/protocol';
+import { shown } from '../../../sdk/guards';
+import type { Condition, Rules, Told } from '../../../sdk/ruleTable';
+import {
+  describe,
+  expectValue,
+  HAS_INITIAL_LEADER,
+  NO_INITIAL_LEADER,
+} from '../../shared/conditions';
+import { appliesRule } from '../../shared/deviations';
+import { createPingingRules } from '../../shared/pingingRules';
+import type { BullyParams, BullyState } from '../protocol/types';
+
+type BullyStep = Told<BullyState, BullyParams>;
 
 const TEXTBOOK = 'Coulouris et al., elections, bully algorithm';
-const PAPER = 'Garcia-Molina 1982';
 
-const START = 'On start or restart';
-const DETECT = 'Failure detection';
-const ELECT = 'Starting an election';
-const ASKED = 'On ELECTION from j';
-const ANSWERED = 'On OK';
-const SILENCE = 'When okWait expires';
-const NO_NEWS = 'When coordWait expires';
-const NEWS = 'On COORDINATOR from j';
+const START = { group: 'On start or restart', source: TEXTBOOK };
+const DETECT = { group: 'Failure detection', source: TEXTBOOK };
+const ELECT = { group: 'Starting an election', source: TEXTBOOK };
+const ON_ELECTION = { group: 'On ELECTION from j', source: TEXTBOOK };
+const ON_OK = { group: 'On OK', source: TEXTBOOK };
+const ON_COORDINATOR = { group: 'On COORDINATOR from j', source: TEXTBOOK };
 
-/** Everyone above the node that stepped, in list order. */
-export function higher(step: Step): readonly NodeId[] {
-  const { node, world } = step;
-  if (node === null) return [];
-  const own = world.node(node).priority;
-  return world.candidates.filter((other) => world.node(other).priority > own);
+// Conditions
+
+const toUpperCase = (status: Json | undefined): string => shown(status).toUpperCase();
+const expectStatus = (status: string): Condition => expectValue('status', status, toUpperCase);
+const withStatus = (text: string): Condition => describe(text, ({ status }) => toUpperCase(status));
+
+const withIncumbent = (text: string): Condition =>
+  describe(text, ({ leader, incumbent }) => `leader ${shown(leader)}; ${shown(incumbent)}`);
+
+const withAnnouncement =
+  (text: string): Condition =>
+  ({ status, announcedUs, nowUs }, step) => {
+    const age =
+      announcedUs === null ? 'never' : `${(Number(nowUs) - Number(announcedUs)) / 1000} ms ago`;
+    const okMs = (step.params as BullyParams).okWaitUs / 1000;
+    return { text, value: `${age}; okWait ${okMs} ms; ${toUpperCase(status)}` };
+  };
+
+// Values for sentences
+
+/** Longer lists are shortened to their first and last node. */
+const NAMES_MAX = 4;
+
+function formatNodes(nodes: readonly NodeId[]): string {
+  return nodes.length <= NAMES_MAX ? nodes.join(', ') : `${nodes[0]} … ${nodes.at(-1)}`;
 }
 
-export const rules: readonly RuleText[] = [
-  {
-    id: 'ST1',
-    source: TEXTBOOK,
-    group: START,
+const roundToMs = (us: Micros): number => (us < 1000 ? us / 1000 : Math.round(us / 100) / 10);
+
+/** The nodes to which the step sent a message of this type, without network duplicates. */
+function findRecipients({ effects }: Step, type: string): readonly NodeId[] {
+  const nodes = effects.flatMap((effect) =>
+    effect.do === 'send' && effect.message.type === type ? [effect.to] : [],
+  );
+  return [...new Set(nodes)];
+}
+
+/** The values that any sentence may use. */
+export function common({ step, before, params }: BullyStep): Values {
+  // The first timeout of a run may be shorter than the configured one.
+  const okWait = step.effects.find(
+    (effect) => effect.do === 'setTimer' && effect.name === 'okWait',
+  );
+  return {
+    leader: before.leader,
+    higher: formatNodes(findRecipients(step, 'ELECTION')),
+    told: formatNodes(findRecipients(step, 'COORDINATOR')),
+    okMs: (okWait?.do === 'setTimer' ? okWait.us : params.okWaitUs) / 1000,
+    coordMs: params.coordinatorWaitUs / 1000,
+    pingMs: params.pingWaitUs / 1000,
+  };
+}
+
+/** Appends `Alone` to the name of a sentence if the new leader has no node to notify. */
+function markIfAlone(name: string, step: Step): string {
+  return findRecipients(step, 'COORDINATOR').length === 0 ? `${name}Alone` : name;
+}
+
+/** What came of "start an election". EL1 to EL3 are described in the sentence of the rule that led to them. */
+function getOutcome(step: Step): string {
+  if (appliesRule(step, 'EL2')) return 'asks';
+  return appliesRule(step, 'EL1') ? 'busy' : markIfAlone('wins', step);
+}
+
+/** How long the expired wait lasted on the local clock, which may have been set back. */
+function getWaitedMs({ before, after }: BullyStep): number {
+  const nowUs = after.leader === null ? after.waitingSinceUs : (after.announcedUs ?? 0);
+  return roundToMs(Math.max(0, nowUs - before.waitingSinceUs));
+}
+
+function describeSuspicion({ step, before }: BullyStep): Values {
+  if (before.leader === null) return { case: 'busy' };
+  // The length of the wait is known only if the timer was not fired manually.
+  const cause = before.awaitingPong && !step.byHand ? 'silent' : 'suspects';
+  return { case: `${before.leader === step.node ? 'self' : cause}.${getOutcome(step)}` };
+}
+
+function describeIgnoredOk({ step, before }: BullyStep): Values {
+  const { world, node, from } = step;
+  if (before.status === 'waiting') return { case: 'again' };
+  if (node === null || from === null || before.leader !== node) return { case: 'follower' };
+  const { localUs } = world.node(node).clock;
+  const lateMs = roundToMs(localUs - (before.announcedUs ?? localUs));
+  const sender = world.node(from);
+  if (!sender.up) return { case: 'late', lateMs };
+  if (sender.belief.leader === from) return { case: 'lateBoth', lateMs };
+  return {
+    case: (sender.state as BullyState).status === 'electing' ? 'lateRival' : 'late',
+    lateMs,
+  };
+}
+
+function describeAnnouncement({ step, before, after }: BullyStep): Values {
+  if (before.leader === step.node) return { case: 'stepsDown' };
+  if (before.leader === after.leader) return { case: 'again' };
+  return { case: before.leader === null ? 'accepts' : 'switches', old: before.leader };
+}
+
+export const table: Rules<BullyState, BullyParams> = {
+  ST1: {
+    ...START,
+    else: { of: 'ST3', if: NO_INITIAL_LEADER },
+    if: 'i has the highest ID',
     lines: ['if i has the highest ID:', '  leader := i', '  send COORDINATOR to all other nodes'],
+    say: {
+      by: 'case',
+      start:
+        '{{node}} starts up. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
+      startAlone: '{{node}} starts up. It is the only node, so it declares itself coordinator.',
+      restart:
+        '{{node}} restarts. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
+      restartAlone: '{{node}} restarts. It is the only node, so it declares itself coordinator.',
+    },
+    tell: ({ step }) => ({
+      case: markIfAlone(step.event.kind === 'restart' ? 'restart' : 'start', step),
+    }),
   },
-  {
-    id: 'ST2',
-    source: TEXTBOOK,
-    group: START,
+  ST2: {
+    ...START,
+    else: { of: 'ST1', if: 'some node has a higher ID than i' },
     lines: ['else: leader := none; start an election'],
+    say: {
+      by: 'event',
+      restart:
+        '{{node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
+      other:
+        '{{node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
+    },
+    tell: ({ step }) => ({ event: step.event.kind }),
   },
-  {
-    id: 'ST3',
+  ST3: {
+    ...START,
     source: 'Scenario setup',
-    group: START,
+    if: HAS_INITIAL_LEADER,
     lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
+    say: {
+      by: 'leads',
+      true: '{{node}} is already the coordinator when the run starts.',
+      false: '{{node}} is already following {{leader}} when the run starts.',
+    },
+    tell: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
   },
-  {
-    id: 'PI1',
-    source: 'Failure detector (not part of the algorithm)',
-    group: DETECT,
+  ...createPingingRules({
     lines: [
       'every pingEvery ms, if i is a follower:',
       '  send PING to leader',
       '  start pingWait unless it is already running',
     ],
-  },
-  {
-    id: 'PI2',
-    source: 'Failure detector (not part of the algorithm)',
-    group: DETECT,
-    lines: ['on PING, unless i follows another node: reply PONG'],
-  },
-  {
-    id: 'PI3',
-    source: 'Failure detector (not part of the algorithm)',
-    group: DETECT,
-    lines: ['on PING, if i follows another node: do not reply'],
-  },
-  {
-    id: 'PO1',
-    source: 'Failure detector (not part of the algorithm)',
-    group: DETECT,
-    lines: ['on PONG from leader: cancel pingWait'],
-  },
-  {
-    id: 'PO2',
-    source: 'Failure detector (not part of the algorithm)',
-    group: DETECT,
-    lines: ['on any other PONG: ignore it'],
-  },
-  {
-    id: 'SU1',
-    source: TEXTBOOK,
-    group: DETECT,
+    say: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs}} ms, it will suspect a crash.',
+  }),
+  SU1: {
+    ...DETECT,
     lines: ['when pingWait expires: start an election'],
+    say: {
+      by: 'case',
+      'silent.asks':
+        '{{node}} gets no PONG from {{leader}} within {{pingMs}} ms and suspects a crash. It sends ELECTION to every higher node ({{higher}}).',
+      'silent.wins':
+        '{{node}} gets no PONG from {{leader}} within {{pingMs}} ms. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+      'suspects.asks':
+        '{{node}} suspects that {{leader}} has crashed. It sends ELECTION to every higher node ({{higher}}) and waits {{okMs}} ms for an OK.',
+      'suspects.wins':
+        '{{node}} suspects that {{leader}} has crashed. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+      'self.asks':
+        '{{node}} gives up its role as coordinator and sends ELECTION to every node with a higher ID ({{higher}}).',
+      'self.wins':
+        '{{node}} has the highest ID and remains the coordinator. It resends COORDINATOR to {{told}}.',
+      'self.winsAlone': '{{node}} is the only node and remains the coordinator.',
+      busy: '{{node}} is already holding an election.',
+    },
+    tell: describeSuspicion,
   },
-  {
-    id: 'SU2',
+  SU2: {
+    ...DETECT,
     source: `${TEXTBOOK}, best case (parameter: shortcut)`,
-    group: DETECT,
+    if: [
+      expectValue('shortcut', true),
+      describe('only the suspected leader has a higher ID', ({ higherNodes, leader }) =>
+        `higher IDs: ${shown(higherNodes)}; leader ${shown(leader)}`),
+    ],
     lines: ['  if only the suspected leader has a higher ID: win immediately'],
+    say: {
+      by: 'case',
+      wins: '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and sends COORDINATOR to {{told}}.',
+      winsAlone:
+        '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and declares itself coordinator.',
+    },
+    tell: ({ step }) => ({ case: markIfAlone('wins', step) }),
   },
-  {
-    id: 'EL1',
-    source: TEXTBOOK,
-    group: ELECT,
+  EL1: {
+    ...ELECT,
+    if: withStatus('status = ELECTING or WAITING'),
     lines: ['if status is ELECTING or WAITING: do nothing (election in progress)'],
   },
-  {
-    id: 'EL2',
-    source: `${TEXTBOOK}; ${PAPER}`,
-    group: ELECT,
+  EL2: {
+    ...ELECT,
+    source: `${TEXTBOOK}; Garcia-Molina 1982`,
+    else: { of: 'EL3', if: 'some node has a higher ID than i' },
     lines: [
       'else: status := ELECTING; leader := none',
       '  send ELECTION to every node with a higher ID',
       '  start okWait',
     ],
   },
-  {
-    id: 'EL3',
-    source: TEXTBOOK,
-    group: ELECT,
+  EL3: {
+    ...ELECT,
+    else: { of: 'EL1', if: expectStatus('NORMAL') },
+    if: 'i has the highest ID',
     lines: ['  if i has the highest ID: win immediately'],
   },
-  {
-    id: 'ER1',
-    source: TEXTBOOK,
-    group: ASKED,
+  ER1: {
+    ...ON_ELECTION,
+    else: {
+      of: 'ER3',
+      if: withAnnouncement(
+        'no leader was announced within the last okWait, or status is not NORMAL',
+      ),
+    },
     lines: ['reply OK', 'start an election'],
+    say: {
+      by: 'case',
+      asks: '{{node}} replies OK to {{from}} and takes over the election. It sends ELECTION to every node with a higher ID ({{higher}}).',
+      wins: '{{node}} replies OK to {{from}}. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+      busy: '{{node}} replies OK to {{from}}. It is already holding an election of its own.',
+    },
+    tell: ({ step }) => ({ case: getOutcome(step) }),
   },
-  {
-    id: 'ER2',
+  ER2: {
+    ...ON_ELECTION,
     source: 'Common optimization (parameter: incumbent)',
-    group: ASKED,
+    if: withIncumbent('i is the leader and incumbent = coordinator'),
     lines: ['alternatively, if i is the leader: reply COORDINATOR'],
+    say: '{{node}} is already the coordinator, so it replies to {{from}} with COORDINATOR.',
   },
-  {
-    id: 'ER3',
+  ER3: {
+    ...ON_ELECTION,
     source: 'Added by Conclave to keep late ELECTION messages from triggering new elections',
-    group: ASKED,
+    else: { of: 'ER2', if: withIncumbent('i is not the leader, or incumbent = election') },
+    if: withAnnouncement('status = NORMAL, and a leader was announced within the last okWait'),
     lines: ['or, if i announced or accepted a leader within the last okWait: only reply OK'],
+    say: {
+      by: 'leads',
+      true: '{{node}} replies OK to {{from}}. It does not start an election, because it has just announced itself as coordinator.',
+      false:
+        '{{node}} replies OK to {{from}}. It does not start an election, because {{leader}} has just been announced as coordinator.',
+    },
+    tell: ({ step, before }) => ({ leads: before.leader === step.node }),
   },
-  {
-    id: 'OK1',
-    source: TEXTBOOK,
-    group: ANSWERED,
+  OK1: {
+    ...ON_OK,
+    if: expectStatus('ELECTING'),
     lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; start coordWait'],
+    say: '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs}} ms for a COORDINATOR message.',
   },
-  {
-    id: 'OK2',
-    source: TEXTBOOK,
-    group: ANSWERED,
+  OK2: {
+    ...ON_OK,
+    else: { of: 'OK1', if: withStatus('status = NORMAL or WAITING') },
     lines: ['else: ignore the OK (it is redundant or late)'],
+    say: {
+      by: 'case',
+      again:
+        '{{node}} receives another OK, from {{from}}, and keeps waiting for a COORDINATOR message.',
+      late: 'The OK from {{from}} arrives {{lateMs}} ms after {{node}} declared itself coordinator, too late to have any effect.',
+      lateRival:
+        'The OK from {{from}} arrives {{lateMs}} ms after {{node}} declared itself coordinator. Unless {{from}} receives an OK, it will do the same.',
+      lateBoth:
+        'The OK from {{from}} arrives {{lateMs}} ms too late. Both {{node}} and {{from}} have declared themselves coordinator.',
+      follower: '{{node}} ignores the OK from {{from}}, because it already has a coordinator.',
+    },
+    tell: describeIgnoredOk,
   },
-  {
-    id: 'DL1',
-    source: `${TEXTBOOK}: the timeout T is an upper bound, so a reply may take exactly T`,
+  DL1: {
     group: 'When any timeout is reached',
+    source: `${TEXTBOOK}: the timeout T is an upper bound, so a reply may take exactly T`,
     lines: ['handle the messages that arrive at this instant, then time out'],
+    say: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
   },
-  {
-    id: 'WN1',
+  WN1: {
+    group: 'When okWait expires',
     source: TEXTBOOK,
-    group: SILENCE,
+    if: expectStatus('ELECTING'),
     lines: [
       'win: leader := i; status := NORMAL',
       '  send COORDINATOR to every node with a lower ID',
       '  (or to all nodes, if announceTo = all)',
     ],
+    say: {
+      by: 'case',
+      expired:
+        '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
+      expiredAlone:
+        '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator. There is no node with a lower ID to notify.',
+      forced:
+        '{{node}} is forced to stop waiting for an OK. It declares itself coordinator and sends COORDINATOR to {{told}}.',
+      forcedAlone:
+        '{{node}} is forced to stop waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
+    },
+    tell: (told) => ({
+      case: markIfAlone(told.step.byHand ? 'forced' : 'expired', told.step),
+      okMs: getWaitedMs(told),
+    }),
   },
-  {
-    id: 'CW1',
+  CW1: {
+    group: 'When coordWait expires',
     source: TEXTBOOK,
-    group: NO_NEWS,
+    if: expectStatus('WAITING'),
     lines: ['status := NORMAL; start a new election'],
+    say: {
+      by: 'case',
+      expired:
+        '{{node}} received an OK but no COORDINATOR message within {{coordMs}} ms. It resends ELECTION to every higher node ({{higher}}).',
+      forced:
+        '{{node}} is forced to stop waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
+    },
+    tell: (told) => ({ case: told.step.byHand ? 'forced' : 'expired', coordMs: getWaitedMs(told) }),
   },
-  {
-    id: 'CO1',
-    source: TEXTBOOK,
-    group: NEWS,
+  CO1: {
+    ...ON_COORDINATOR,
+    else: { of: 'CO2', if: 'ID of j >= ID of i' },
     lines: ['if j has a higher ID than i:', '  leader := j; status := NORMAL; cancel all timers'],
+    say: {
+      by: 'case',
+      accepts:
+        '{{node}} accepts {{from}} as coordinator, because {{from}} has a higher ID than {{node}}.',
+      again: '{{node}} receives COORDINATOR from {{from}}, which it already follows.',
+      switches:
+        '{{node}} switches from {{old}} to {{from}}, because {{from}} sent COORDINATOR and has a higher ID than {{node}}.',
+      stepsDown:
+        '{{node}} receives COORDINATOR from {{from}}, which has a higher ID, and steps down.',
+    },
+    tell: describeAnnouncement,
   },
-  {
-    id: 'CO2',
+  CO2: {
+    ...ON_COORDINATOR,
     source: `${TEXTBOOK}; this rule gives the algorithm its name`,
-    group: NEWS,
+    if: 'ID of j < ID of i',
     lines: ['if j has a lower ID than i: start an election'],
+    say: {
+      by: 'case',
+      asks: '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It sends ELECTION to {{higher}}.',
+      wins: '{{node}} rejects {{from}} as coordinator. It has the highest ID, so it sends COORDINATOR to {{told}}.',
+      busy: '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It is already holding an election.',
+    },
+    tell: ({ step }) => ({ case: getOutcome(step) }),
   },
-];
+};

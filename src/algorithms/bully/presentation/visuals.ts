@@ -12,7 +12,8 @@ import type {
 } from '../../../engine/protocol';
 import { appliesRule } from '../../shared/deviations';
 import { electedBy } from './electedBy';
-import { sentences } from './sentences';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import { common, table } from './rules';
 import { en } from './texts';
 import type { BullyParams, BullyState } from '../protocol/types';
 
@@ -88,7 +89,7 @@ export const face: Face = {
   },
   electedBy,
   badge: () => null,
-  sentences,
+  sentences: sentencesOf(table, common),
   variables,
   ornaments,
   about: {
@@ -99,5 +100,5 @@ export const face: Face = {
     { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'ER3'), isRoutine: true },
   ],
   layout: 'circle',
-  texts: { en },
+  texts: { en: { ...en, ...textsOf(table) } },
 };

@@ -4,7 +4,7 @@
  * so a timer comes before such a reply. At its deadline the timer is therefore set again for 0 ms, which puts
  * it behind the messages of that instant.
  */
-import type { Context, MessageMap, Micros, Step } from '../../../engine/protocol';
+import type { Context, MessageMap, Micros } from '../../../engine/protocol';
 import type { Waiting } from './types';
 
 type TimerContext<T extends string> = Pick<Context<MessageMap, T>, 'now' | 'setTimer' | 'rule'>;
@@ -39,11 +39,4 @@ export function deferTimeout<S extends Waiting, T extends string, C extends Time
     s.deadline = null;
     ctx.setTimer(timer, 0);
   };
-}
-
-/** True if the step does nothing but defer a timeout. */
-export function isDeferral({ event, node, before, world }: Step): boolean {
-  if (event.kind !== 'timer' || node === null || before === null) return false;
-  const state = before as Step['before'] & Waiting;
-  return isAtDeadline(state, event.timer?.name, world.node(node).clock.localUs);
 }

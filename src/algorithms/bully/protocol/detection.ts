@@ -17,10 +17,14 @@ export function onPingTimer(s: BullyState, ctx: BullyContext): void {
 /** The leader seems dead: a PING was not answered in time, or a person says so. */
 export function onSuspect(s: BullyState, ctx: BullyContext): void {
   ctx.rule('SU1');
-  const higher = above(ctx);
-  const onlyTheDeadOneIsAbove = higher.length === 1 && higher[0] === s.leader;
-  if (ctx.params.shortcut && onlyTheDeadOneIsAbove) {
-    ctx.rule('SU2');
+  const { leader } = s;
+  const { shortcut } = ctx.params;
+  const higherNodes = above(ctx);
+  const onlyTheDeadOneIsAbove = higherNodes.length === 1 && higherNodes[0] === leader;
+  if (
+    ctx.given('SU2', shortcut, { shortcut }) &&
+    ctx.when('SU2', onlyTheDeadOneIsAbove, { higherNodes, leader })
+  ) {
     openBid(s, ctx);
     becomeLeader(s, 'onlyDeadAbove', ctx);
     return;

@@ -18,13 +18,9 @@ function below(ctx: BullyContext): readonly NodeId[] {
 
 /** Begins an election unless one is running. `why` is the reason of the role shown on the page. */
 export function startElection(s: BullyState, why: string, ctx: BullyContext): void {
-  if (s.status !== 'normal') {
-    ctx.rule('EL1');
-    return;
-  }
-  const higher = above(ctx);
-  if (higher.length === 0) {
-    ctx.rule('EL3');
+  if (ctx.when('EL1', s.status !== 'normal', { status: s.status })) return;
+  const higherNodes = above(ctx);
+  if (ctx.when('EL3', higherNodes.length === 0, { higherNodes })) {
     openBid(s, ctx);
     becomeLeader(s, 'highest', ctx);
     return;
@@ -36,7 +32,7 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
   s.leader = null;
   ctx.becomes('electing', why);
   ctx.believes(null, null);
-  for (const node of higher) ctx.send(node, { type: 'ELECTION' });
+  for (const node of higherNodes) ctx.send(node, { type: 'ELECTION' });
   s.waitingSinceUs = ctx.now;
   startWait(s, 'okWait', ctx.params.okWaitUs, ctx);
 }
@@ -54,14 +50,14 @@ function hasJustBeenDecided(s: BullyState, ctx: BullyContext): boolean {
 
 /** A node below asks whether anyone above it is alive. */
 export function onElection(s: BullyState, _m: object, ctx: BullyMessageContext): void {
-  const leads = s.leader === ctx.self;
-  if (leads && ctx.params.incumbent === 'coordinator') {
-    ctx.rule('ER2');
+  const { leader, status, announcedUs } = s;
+  const { incumbent } = ctx.params;
+  if (ctx.when('ER2', leader === ctx.self && incumbent === 'coordinator', { leader, incumbent })) {
     ctx.reply({ type: 'COORDINATOR', leader: ctx.self });
     return;
   }
-  if (s.status === 'normal' && hasJustBeenDecided(s, ctx)) {
-    ctx.rule('ER3');
+  const isLate = status === 'normal' && hasJustBeenDecided(s, ctx);
+  if (ctx.when('ER3', isLate, { status, announcedUs, nowUs: ctx.now })) {
     ctx.reply({ type: 'OK' });
     return;
   }
@@ -72,11 +68,10 @@ export function onElection(s: BullyState, _m: object, ctx: BullyMessageContext):
 
 /** Somebody above is alive and takes over: wait to hear who leads. */
 export function onOk(s: BullyState, _m: object, ctx: BullyMessageContext): void {
-  if (s.status !== 'electing') {
+  if (!ctx.when('OK1', s.status === 'electing', { status: s.status })) {
     ctx.rule('OK2');
     return;
   }
-  ctx.rule('OK1');
   ctx.cancelTimer('okWait');
   s.status = 'waiting';
   ctx.becomes('waiting', 'answered');
@@ -86,22 +81,22 @@ export function onOk(s: BullyState, _m: object, ctx: BullyMessageContext): void 
 
 /** The answer window ran out in silence: everyone above must be dead. */
 export function onOkWait(s: BullyState, ctx: BullyContext): void {
-  if (s.status !== 'electing') return; // Made to ring by hand: there is no window to end.
-  ctx.rule('WN1');
+  // A timer that is fired manually can find the node in any status.
+  if (!ctx.when('WN1', s.status === 'electing', { status: s.status })) return;
   becomeLeader(s, 'silence', ctx);
 }
 
 /** Whoever answered has not announced a leader: it must have died since. */
 export function onCoordWait(s: BullyState, ctx: BullyContext): void {
-  if (s.status !== 'waiting') return; // Made to ring by hand: it waits for nobody.
-  ctx.rule('CW1');
+  if (!ctx.when('CW1', s.status === 'waiting', { status: s.status })) return;
   s.status = 'normal';
   startElection(s, 'noAnnouncement', ctx);
 }
 
 export function onCoordinator(s: BullyState, m: Coordinator, ctx: BullyMessageContext): void {
-  if (ctx.rank(m.leader) < ctx.rank(ctx.self)) {
-    ctx.rule('CO2');
+  const j = ctx.rank(m.leader);
+  const i = ctx.rank(ctx.self);
+  if (ctx.when('CO2', j < i, { j, i })) {
     startElection(s, 'lowerClaims', ctx);
     return;
   }

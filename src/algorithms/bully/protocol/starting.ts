@@ -5,8 +5,8 @@ import type { BullyContext, BullyState } from './types';
 
 /** Nothing is remembered, so start and restart are the same. */
 export function onStart(s: BullyState, ctx: BullyContext): void {
-  if (above(ctx).length === 0) {
-    ctx.rule('ST1');
+  const higherNodes = above(ctx);
+  if (ctx.when('ST1', higherNodes.length === 0, { higherNodes })) {
     openBid(s, ctx);
     becomeLeader(s, 'highest', ctx);
     return;
@@ -18,11 +18,11 @@ export function onStart(s: BullyState, ctx: BullyContext): void {
 /** The scenario names a leader: all follow it, nobody has to say anything. */
 export function onSeat(s: BullyState, seating: Seating, ctx: BullyContext): void {
   const { leader } = seating;
+  ctx.when('ST3', leader !== null);
   if (leader === null) {
     onStart(s, ctx);
     return;
   }
-  ctx.rule('ST3');
   if (leader !== ctx.self) {
     follow(s, leader, 'seated', ctx);
     return;

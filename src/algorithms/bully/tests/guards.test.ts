@@ -2,8 +2,10 @@
 import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import { Driver } from '../../../engine/testing/driver';
-import { guards } from '../presentation/guards';
-import { algorithm } from '../index';
+import { appliesRule } from '../../shared/deviations';
+import { algorithm, why } from '../index';
+
+const { guards } = await why();
 
 /** `+ condition | values` for what holds, `- ...` for what does not. */
 function said(step: Step | undefined, rule: string): readonly string[] | null {
@@ -18,15 +20,17 @@ driver.advance(3_000_000);
 driver.do({ do: 'restart', node: 'n3' });
 driver.advance(3_000_000);
 
-it('says of a node that found its leader dead who is above it', () => {
-  const step = driver.steps.find(
-    ({ event, node }) => event.timer?.name === 'pingWait' && node === 'n2',
+/** The first step in which the timer takes effect. At its deadline it is only deferred (DL1). */
+function findTimeout(node: string, timer: string): Step | undefined {
+  return driver.steps.find(
+    (step) => step.node === node && step.event.timer?.name === timer && !appliesRule(step, 'DL1'),
   );
+}
+
+it('says of a node that found its leader dead who is above it', () => {
+  const step = findTimeout('n2', 'pingWait');
   expect(said(step, 'SU1')).toEqual([]);
-  expect(said(step, 'SU2')).toEqual([
-    '- shortcut = true | false',
-    '+ only the suspected leader has a higher ID | higher IDs: n3; leader n3',
-  ]);
+  expect(said(step, 'SU2')).toEqual(['- shortcut = true | false']);
   expect(said(step, 'EL2')).toEqual([
     '+ status = NORMAL | ',
     '+ some node has a higher ID than i | n3',
@@ -35,9 +39,7 @@ it('says of a node that found its leader dead who is above it', () => {
 });
 
 it('says of silence that the answer was still waited for', () => {
-  const step = driver.steps.find(
-    ({ event, node }) => event.timer?.name === 'okWait' && node === 'n2',
-  );
+  const step = findTimeout('n2', 'okWait');
   expect(said(step, 'WN1')).toEqual(['+ status = ELECTING | ']);
   expect(said(step, 'CW1')).toBeNull();
 });
@@ -53,8 +55,5 @@ it('compares ranks when somebody announces itself', () => {
 
 it('asks whether nobody is above a node that comes back', () => {
   const step = driver.steps.find(({ event }) => event.kind === 'restart');
-  expect(said(step, 'ST1')).toEqual([
-    '+ the scenario has no initial leader | ',
-    '+ i has the highest ID | none',
-  ]);
+  expect(said(step, 'ST1')).toEqual(['+ i has the highest ID | none']);
 });

@@ -87,6 +87,7 @@ export function play(spec: RunSpec, checked: readonly Property[] = properties): 
   kernel.observe({
     trace,
     facts,
+    reasons: true,
     onStep: (step) => {
       steps.push(step);
       monitor.see(step, facts);

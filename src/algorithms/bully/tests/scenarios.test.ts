@@ -117,7 +117,7 @@ describe('presets', () => {
       return event.us === 560_000 && node === 'n3' && from === 'n4' && message?.type === 'OK';
     });
     expect(late && algorithm.face.sentences['OK2']?.(late)).toMatchObject({
-      key: 'say.answeredTooLate.rival',
+      key: 'say.OK2.lateRival',
       values: { node: 'n3', from: 'n4', lateMs: 20 },
     });
 

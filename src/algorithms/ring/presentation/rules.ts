@@ -1,163 +1,515 @@
 /**
- * The ring elections as numbered pseudocode, in the order in which things happen. Handlers cite these ids.
- * `i` is the node itself, `id` its id, `next` the node after it; "better" is larger or smaller, as `winner`
- * says.
+ * The rule table of each ring election: pseudocode, conditions and sentences. `i` is the node itself and `id`
+ * is its ID. "Outranks" means higher or lower, depending on `winner`. The handlers decide which rule applies.
  */
-import type { RuleText } from '../../../engine/protocol';
+import { shown } from '../../../sdk/guards';
+import type { Condition, Rule, Rules } from '../../../sdk/ruleTable';
+import {
+  describe,
+  expectValue,
+  HAS_INITIAL_LEADER,
+  NO_INITIAL_LEADER,
+} from '../../shared/conditions';
+import { appliesRule } from '../../shared/deviations';
+import { createPingingRules } from '../../shared/pingingRules';
+import type { RingParams, RingState } from '../protocol/types';
+import { describeAcknowledged, describeSuspicion, findSend, formatList } from './stepValues';
+
+type RingRules = Rules<RingState, RingParams>;
 
 const CHANG = 'Chang, Roberts 1979; Coulouris et al., ring-based election';
 const MERZ = 'S. Merz, TLA+ specification ChangRoberts';
 const LIST = 'Tanenbaum, van Steen, ring election; Le Lann 1977';
 const HIRSCHBERG = 'Hirschberg, Sinclair 1980; Lynch, chapter 3';
 const PETERSON = 'Peterson 1982; Dolev, Klawe, Rodeh 1982';
-const DETECTION = 'Failure detector (not part of the algorithm)';
 const OURS = 'Conclave’s choice (not specified in the sources)';
 
 const START = 'On start, restart or suspected failure';
-const PASS = 'Forwarding and acknowledgments';
-const DETECT = 'Failure detection';
-
-function rule(id: string, source: string, group: string, lines: readonly string[]): RuleText {
-  return { id, source, group, lines };
-}
-
-const starting: readonly RuleText[] = [
-  rule('ST1', CHANG, START, ['on start, if i is an initiator: start an election']),
-  rule('ST2', CHANG, START, ['otherwise: wait for a message']),
-  rule('ST3', OURS, START, ['on restart: start an election (no state is kept)']),
-  rule('ST4', 'Scenario setup', START, [
-    'if the scenario sets an initial leader: adopt it and send nothing',
-  ]),
-  rule('SU1', OURS, START, ['when pingWait expires: start an election']),
-  rule('SU2', OURS, START, ['  unless i is already a participant']),
-];
-
-const again: readonly RuleText[] = [
-  rule('SU3', OURS, START, ['when the restart timer expires with no leader: start a new election']),
-];
-
-const passing: readonly RuleText[] = [
-  rule('PA1', LIST, PASS, ['on any ring message, if acknowledgments are enabled: reply ACK']),
-  rule('PA2', LIST, PASS, ['on the expected ACK: cancel ackWait']),
-  rule('PA3', LIST, PASS, ['when ackWait expires: skip that node and resend to its successor']),
-  rule('PA4', LIST, PASS, ['on any other ACK: ignore it']),
-  rule('PA6', OURS, PASS, ['on a duplicate message: discard it']),
-  rule('PA5', LIST, PASS, ['  if every other node has been skipped: leader := i']),
-];
-
-const detection: readonly RuleText[] = [
-  rule('PI1', DETECTION, DETECT, ['every pingEvery ms, if i is a follower: send PING to leader']),
-  rule('PI2', DETECTION, DETECT, ['on PING, unless i follows another node: reply PONG']),
-  rule('PI3', DETECTION, DETECT, ['on PING, if i follows another node: do not reply']),
-  rule('PO1', DETECTION, DETECT, ['on PONG from leader: cancel pingWait']),
-  rule('PO2', DETECTION, DETECT, ['on any other PONG: ignore it']),
-];
-
-/** The rules of a variant, between how it begins and how a dead leader is noticed. */
-function withCommon(own: readonly RuleText[]): readonly RuleText[] {
-  return [...starting, ...own, ...detection];
-}
-
 const BEGIN = 'Starting an election';
 const ELECTION = 'On ELECTION';
 const WON = 'On ELECTED';
 
-const announced: readonly RuleText[] = [
-  rule('CR7', CHANG, WON, ['on ELECTED(x), x ≠ id: leader := x; forward the message']),
-  rule('CR8', CHANG, WON, ['on ELECTED(id): the election is complete']),
-];
-const returned = rule('CR5', CHANG, ELECTION, [
-  'if x = id: leader := i; send ELECTED(id) to successor',
-]);
-const better = (source: string): RuleText =>
-  rule('CR2', source, ELECTION, ['if x outranks id: become a relay; forward ELECTION(x)']);
+// Conditions
 
-export const changRobertsRules = withCommon([
-  ...again,
-  rule('CR1', CHANG, BEGIN, ['send ELECTION(id) to successor; become a participant']),
-  better(CHANG),
-  rule('CR3', CHANG, ELECTION, ['if id outranks x and i is not a participant: send ELECTION(id)']),
-  rule('CR4', CHANG, ELECTION, ['if id outranks x and i is a participant: discard x']),
-  returned,
-  ...announced,
-  ...passing,
-]);
+/** Compares the received ID, x, with the node's own ID or its temporary ID. */
+const withIds = (text: string, name = 'own'): Condition =>
+  describe(
+    text,
+    ({ id, [name]: other }) => `${shown(id)} ${id === other ? '=' : '≠'} ${shown(other)}`,
+  );
 
-export const passiveRules = withCommon([
-  ...again,
-  rule('CR1', MERZ, BEGIN, ['send ELECTION(id) to successor; become a candidate']),
-  better(MERZ),
-  rule('CR4', MERZ, ELECTION, ['if id outranks x and i is a candidate: discard x']),
-  returned,
-  rule('CR9', OURS, ELECTION, [
-    'if id outranks x and i is the leader: discard x; send ELECTED(id)',
-  ]),
-  rule('CR6', MERZ, ELECTION, ['if i is not a candidate: always forward ELECTION(x)']),
-  ...announced,
-  ...passing,
-]);
+const IS_OWN = withIds('x = id');
+const IS_NOT_OWN = withIds('x ≠ id');
 
-const NEWS = 'On COORDINATOR';
+/** Compares x with the node's own ID, using the operator for the current value of `winner`. */
+const compareIds =
+  (operators: { max: string; min: string }): Condition =>
+  ({ id, own }, { params }) => ({
+    text: `x ${operators[(params as RingParams).winner]} id`,
+    value: `${shown(id)} ${Number(id) < Number(own) ? '<' : '>'} ${shown(own)}`,
+  });
 
-export const listRules = withCommon([
-  ...again,
-  rule('LI1', LIST, BEGIN, ['send ELECTION(i, [i]) to successor']),
-  rule('LI2', LIST, ELECTION, ['if i is not on the list: append i; forward the message']),
-  rule('LI3', LIST, ELECTION, [
-    'if i is the initiator: leader := top-ranked node on the list',
-    '  send COORDINATOR(i, leader, list) to successor',
-  ]),
-  rule('LI4', OURS, ELECTION, [
-    'if i is on the list but is not the initiator: discard the message',
-  ]),
-  rule('LI5', LIST, NEWS, ['leader := announced leader; members := list; forward the message']),
-  rule('LI6', LIST, NEWS, ['if i is the initiator: the election is complete; discard the message']),
-  ...passing,
-]);
+const OUTRANKS = compareIds({ max: '>', min: '<' });
+const IS_OUTRANKED = compareIds({ max: '<=', min: '>=' });
 
-const PROBE = 'On PROBE(x, phase, hops)';
-const REPLY = 'On REPLY(x, phase)';
+const withInitiator = (text: string): Condition =>
+  describe(text, ({ initiator }) => `initiator ${shown(initiator)}`);
 
-export const hirschbergSinclairRules = withCommon([
-  rule('HS1', HIRSCHBERG, BEGIN, [
-    'phase := 0',
-    'send PROBE(id, phase, 2^phase) in both directions',
-  ]),
-  rule('HS2', HIRSCHBERG, PROBE, [
-    'if x outranks id and hops > 1: forward the PROBE with hops - 1',
-  ]),
-  rule('HS3', HIRSCHBERG, PROBE, ['if x outranks id and hops = 1: send REPLY back']),
-  rule('HS4', HIRSCHBERG, PROBE, [
-    'if id outranks x: discard x; start an election if not a participant',
-  ]),
-  rule('HS7', HIRSCHBERG, PROBE, ['if x = id: leader := i; send ELECTED(id)']),
-  rule('HS5', HIRSCHBERG, REPLY, ['if x ≠ id: forward the REPLY']),
-  rule('HS6', HIRSCHBERG, REPLY, [
-    'if x = id and both directions have replied:',
-    '  phase := phase + 1; send PROBE in both directions',
-  ]),
-  rule('HS8', HIRSCHBERG, REPLY, [
-    'if the message is from an earlier phase or election: ignore it',
-  ]),
-  rule('HS9', HIRSCHBERG, WON, ['on ELECTED(x), x ≠ id: leader := x; forward the message']),
-  rule('HS10', HIRSCHBERG, WON, ['on ELECTED(id): the election is complete']),
-]);
+const withUnacked =
+  (text: string): Condition =>
+  (_, { before }) => ({
+    text,
+    value: shown((before as RingState).unacked.map(({ to }) => to)),
+  });
 
-export const petersonRules = withCommon([
-  rule('PD1', PETERSON, BEGIN, ['tid := id; send ELECTION(tid, first) to successor']),
-  rule('PD2', PETERSON, ELECTION, [
-    'on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)',
-  ]),
-  rule('PD3', PETERSON, ELECTION, [
-    'on ELECTION(x, second), if ntid outranks both tid and x:',
-    '  tid := ntid; send ELECTION(tid, first)',
-  ]),
-  rule('PD4', PETERSON, ELECTION, ['  else: become a relay']),
-  rule('PD5', PETERSON, ELECTION, ['if i is a relay: forward the message']),
-  rule('PD6', PETERSON, ELECTION, ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)']),
-  rule('PD8', PETERSON, ELECTION, ['on ELECTION(x, second) with no preceding first: ignore it']),
-  rule('PD7', PETERSON, WON, [
-    'on ELECTED(x) announced by another node: leader := x; forward the message',
-  ]),
-  rule('PD9', PETERSON, WON, ['on ELECTED(x) announced by i: the election is complete']),
-]);
+const withPhase = (text: string): Condition =>
+  describe(
+    text,
+    ({ phase, currentPhase, status }) =>
+      `phase ${shown(phase)}, now ${shown(currentPhase)}; ${shown(status)}`,
+  );
+
+// Sentences that several variants use
+
+const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next}}.';
+const DISCARDS = '{{node}} discards {{type}}({{id}}), because its own ID, {{own}}, is {{better}}.';
+const RELAYS = '{{node}} is not a candidate, so it forwards ELECTION({{id}}) to {{next}}.';
+const WINS =
+  '{{node}} receives its own ID back in {{type}}({{own}}), so it becomes the coordinator. It sends ELECTED({{own}}) to {{next}}.';
+const LEARNS =
+  '{{node}} learns that {{holder}} is the coordinator and forwards ELECTED({{id}}) to {{next}}.';
+const COMPLETES = 'The {{type}} message returns to {{node}}, which completes the election.';
+const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expecting.';
+
+// Rules that several variants share
+
+/** `action` completes the sentence of each rule that starts an election. */
+function createStartRules(action: string): RingRules {
+  return {
+    ST1: {
+      group: START,
+      source: CHANG,
+      else: { of: 'ST4', if: NO_INITIAL_LEADER },
+      if: 'i is an initiator',
+      lines: ['on start, if i is an initiator: start an election'],
+      say: `{{node}} starts up as an initiator. It ${action}`,
+    },
+    ST2: {
+      group: START,
+      source: CHANG,
+      else: { of: 'ST1', if: 'i is not an initiator' },
+      lines: ['otherwise: wait for a message'],
+      say: '{{node}} starts up. It is not an initiator, so it waits for a message.',
+    },
+    ST3: {
+      group: START,
+      source: OURS,
+      lines: ['on restart: start an election (no state is kept)'],
+      say: `{{node}} restarts and initiates an election. It ${action}`,
+    },
+    ST4: {
+      group: START,
+      source: 'Scenario setup',
+      if: HAS_INITIAL_LEADER,
+      lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
+      say: {
+        by: 'leads',
+        true: '{{node}} is already the coordinator when the run starts.',
+        false: '{{node}} is already following {{leader}} when the run starts.',
+      },
+      tell: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
+    },
+    SU1: {
+      group: START,
+      source: OURS,
+      else: { of: 'SU2', if: 'i is not a participant' },
+      lines: ['when pingWait expires: start an election'],
+      say: {
+        by: 'cause',
+        silent: `{{node}} gets no PONG from {{leader}} in time and initiates an election. It ${action}`,
+        suspects: `{{node}} suspects that {{leader}} has crashed and initiates an election. It ${action}`,
+        forced: `{{node}} initiates an election. It ${action}`,
+      },
+      tell: describeSuspicion,
+    },
+    SU2: {
+      group: START,
+      source: OURS,
+      if: 'i is a participant',
+      lines: ['  unless i is already a participant'],
+      say: '{{node}} is already a participant in an election.',
+    },
+  };
+}
+
+const pinging = createPingingRules({
+  lines: ['every pingEvery ms, if i is a follower: send PING to leader'],
+  say: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
+});
+
+const FORWARDING = { group: 'Forwarding and acknowledgments', source: LIST };
+
+const forwarding: RingRules = {
+  PA1: {
+    ...FORWARDING,
+    if: 'acknowledgments are enabled',
+    lines: ['on any ring message, if acknowledgments are enabled: reply ACK'],
+  },
+  PA2: {
+    ...FORWARDING,
+    if: withUnacked('i is waiting for this ACK'),
+    lines: ['on the expected ACK: cancel ackWait'],
+    say: '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
+    tell: describeAcknowledged,
+  },
+  PA3: {
+    ...FORWARDING,
+    else: { of: 'PA5', if: 'the skipped node’s successor is not i' },
+    lines: ['when ackWait expires: skip that node and resend to its successor'],
+    say: '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
+    tell: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
+  },
+  PA4: {
+    ...FORWARDING,
+    else: { of: 'PA2', if: withUnacked('i is not waiting for this ACK') },
+    lines: ['on any other ACK: ignore it'],
+    say: '{{node}} ignores an ACK from {{from}} that it is no longer waiting for.',
+  },
+  PA6: {
+    ...FORWARDING,
+    source: OURS,
+    if: describe('the message is a duplicate', ({ origin }) =>
+      origin === null ? '' : `created by ${shown(origin)}`),
+    lines: ['on a duplicate message: discard it'],
+    say: '{{node}} discards a duplicate message from {{from}}.',
+  },
+  PA5: {
+    ...FORWARDING,
+    if: 'the skipped node’s successor is i',
+    lines: ['  if every other node has been skipped: leader := i'],
+    say: '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
+  },
+};
+
+/** The table of a variant that can skip crashed nodes and retry an election. */
+function addRecoveryRules(action: string, own: RingRules): RingRules {
+  return {
+    ...createStartRules(action),
+    SU3: {
+      group: START,
+      source: OURS,
+      if: 'i is a participant',
+      lines: ['when the restart timer expires with no leader: start a new election'],
+      say: `{{node}} times out waiting for a result and initiates a new election. It ${action}`,
+    },
+    ...own,
+    ...forwarding,
+    ...pinging,
+  };
+}
+
+// Chang-Roberts
+
+const { CR2, CR4, CR5, CR7, CR8 } = {
+  CR2: {
+    group: ELECTION,
+    source: CHANG,
+    else: { of: 'CR5', if: IS_NOT_OWN },
+    if: OUTRANKS,
+    lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
+    say: '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+  },
+  CR4: {
+    group: ELECTION,
+    source: CHANG,
+    else: { of: 'CR2', if: IS_OUTRANKED },
+    if: 'i is a participant',
+    lines: ['if id outranks x and i is a participant: discard x'],
+    say: DISCARDS,
+  },
+  CR5: {
+    group: ELECTION,
+    source: CHANG,
+    if: IS_OWN,
+    lines: ['if x = id: leader := i; send ELECTED(id) to successor'],
+    say: WINS,
+  },
+  CR7: {
+    group: WON,
+    source: CHANG,
+    else: { of: 'CR8', if: IS_NOT_OWN },
+    lines: ['on ELECTED(x), x ≠ id: leader := x; forward the message'],
+    say: LEARNS,
+  },
+  CR8: {
+    group: WON,
+    source: CHANG,
+    if: IS_OWN,
+    lines: ['on ELECTED(id): the election is complete'],
+    say: COMPLETES,
+  },
+} satisfies Record<string, Rule>;
+
+export const changRobertsRules = addRecoveryRules(SENDS_ID, {
+  CR1: {
+    group: BEGIN,
+    source: CHANG,
+    lines: ['send ELECTION(id) to successor; become a participant'],
+  },
+  CR2,
+  CR3: {
+    group: ELECTION,
+    source: CHANG,
+    else: { of: 'CR4', if: 'i is not a participant' },
+    lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
+    say: '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
+  },
+  CR4,
+  CR5,
+  CR7,
+  CR8,
+});
+
+export const passiveRules = addRecoveryRules(SENDS_ID, {
+  CR1: {
+    group: BEGIN,
+    source: MERZ,
+    lines: ['send ELECTION(id) to successor; become a candidate'],
+  },
+  CR2: { ...CR2, source: MERZ },
+  CR4: { ...CR4, source: MERZ, lines: ['if id outranks x and i is a candidate: discard x'] },
+  CR5,
+  CR9: {
+    group: ELECTION,
+    source: OURS,
+    // Only a candidate or the leader gets past CR6.
+    else: {
+      of: 'CR4',
+      if: (_, { before }) => ({
+        text: 'i is the leader',
+        value: `leader ${shown((before as RingState).leader)}`,
+      }),
+    },
+    lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
+    say: '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
+  },
+  CR6: {
+    group: ELECTION,
+    source: MERZ,
+    else: { of: 'CR5', if: IS_NOT_OWN },
+    if: 'i is neither a candidate nor the leader',
+    lines: ['if i is not a candidate: always forward ELECTION(x)'],
+    say: RELAYS,
+  },
+  CR7,
+  CR8,
+});
+
+// Circulating list
+
+export const listRules = addRecoveryRules(
+  'sends ELECTION to {{next}}, with only itself on the list.',
+  {
+    LI1: { group: BEGIN, source: LIST, lines: ['send ELECTION(i, [i]) to successor'] },
+    LI2: {
+      group: ELECTION,
+      source: LIST,
+      else: { of: 'LI4', if: 'i is not on the list' },
+      lines: ['if i is not on the list: append i; forward the message'],
+      say: {
+        by: 'isNextUp',
+        true: '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}.',
+        false:
+          '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
+      },
+      tell: (told) => ({ isNextUp: told.step.world.node(findSend(told)?.to ?? '').up }),
+    },
+    LI3: {
+      group: ELECTION,
+      source: LIST,
+      if: withInitiator('i is the initiator'),
+      lines: [
+        'if i is the initiator: leader := top-ranked node on the list',
+        '  send COORDINATOR(i, leader, list) to successor',
+      ],
+      say: 'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
+      tell: (told) => ({ list: formatList(told), leader: told.after.leader }),
+    },
+    LI4: {
+      group: ELECTION,
+      source: OURS,
+      if: [withInitiator('i is not the initiator'), 'i is on the list'],
+      lines: ['if i is on the list but is not the initiator: discard the message'],
+      say: '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
+    },
+    LI5: {
+      group: 'On COORDINATOR',
+      source: LIST,
+      else: { of: 'LI6', if: withInitiator('i is not the initiator') },
+      lines: ['leader := announced leader; members := list; forward the message'],
+      say: '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
+      tell: ({ after }) => ({ leader: after.leader }),
+    },
+    LI6: {
+      group: 'On COORDINATOR',
+      source: LIST,
+      if: withInitiator('i is the initiator'),
+      lines: ['if i is the initiator: the election is complete; discard the message'],
+      say: COMPLETES,
+    },
+  },
+);
+
+// Hirschberg-Sinclair
+
+const ON_PROBE = { group: 'On PROBE(x, phase, hops)', source: HIRSCHBERG };
+const ON_REPLY = { group: 'On REPLY(x, phase)', source: HIRSCHBERG };
+
+export const hirschbergSinclairRules: RingRules = {
+  ...createStartRules('sends PROBE({{own}}) to both of its neighbors.'),
+  HS1: {
+    group: BEGIN,
+    source: HIRSCHBERG,
+    lines: ['phase := 0', 'send PROBE(id, phase, 2^phase) in both directions'],
+  },
+  HS2: {
+    ...ON_PROBE,
+    else: { of: 'HS4', if: OUTRANKS },
+    if: 'hops > 1',
+    lines: ['if x outranks id and hops > 1: forward the PROBE with hops - 1'],
+    say: '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+  },
+  HS3: {
+    ...ON_PROBE,
+    else: { of: 'HS2', if: 'hops <= 1' },
+    lines: ['if x outranks id and hops = 1: send REPLY back'],
+    say: 'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
+  },
+  HS4: {
+    ...ON_PROBE,
+    if: [IS_NOT_OWN, IS_OUTRANKED],
+    lines: ['if id outranks x: discard x; start an election if not a participant'],
+    say: DISCARDS,
+  },
+  HS7: {
+    ...ON_PROBE,
+    if: [IS_OWN, 'i is a candidate'],
+    lines: ['if x = id: leader := i; send ELECTED(id)'],
+    say: WINS,
+  },
+  HS5: {
+    ...ON_REPLY,
+    if: IS_NOT_OWN,
+    lines: ['if x ≠ id: forward the REPLY'],
+    say: '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
+  },
+  HS6: {
+    ...ON_REPLY,
+    else: { of: 'HS5', if: IS_OWN },
+    if: withPhase('i is waiting for this REPLY'),
+    lines: [
+      'if x = id and both directions have replied:',
+      '  phase := phase + 1; send PROBE in both directions',
+    ],
+    say: {
+      by: 'advances',
+      true: '{{node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',
+      false: '{{node}} has received a REPLY from one direction and is waiting for the other.',
+    },
+    tell: (told) => ({
+      advances: told.after.phase > told.before.phase,
+      hops: Number(findSend(told)?.message['hopsLeft'] ?? 0),
+    }),
+  },
+  HS8: {
+    ...ON_REPLY,
+    else: { of: 'HS6', if: withPhase('i is no longer waiting for this REPLY') },
+    lines: ['if the message is from an earlier phase or election: ignore it'],
+    say: UNEXPECTED,
+  },
+  HS9: {
+    group: WON,
+    source: HIRSCHBERG,
+    else: { of: 'HS10', if: IS_NOT_OWN },
+    lines: ['on ELECTED(x), x ≠ id: leader := x; forward the message'],
+    say: LEARNS,
+  },
+  HS10: {
+    group: WON,
+    source: HIRSCHBERG,
+    if: IS_OWN,
+    lines: ['on ELECTED(id): the election is complete'],
+    say: COMPLETES,
+  },
+  ...pinging,
+};
+
+// Peterson
+
+const ON_ELECTION = { group: ELECTION, source: PETERSON };
+
+export const petersonRules: RingRules = {
+  ...createStartRules(SENDS_ID),
+  PD1: {
+    group: BEGIN,
+    source: PETERSON,
+    lines: ['tid := id; send ELECTION(tid, first) to successor'],
+  },
+  PD2: {
+    ...ON_ELECTION,
+    else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
+    lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
+    say: '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
+  },
+  PD3: {
+    ...ON_ELECTION,
+    else: { of: 'PD8', if: 'the first message of this phase has arrived' },
+    if: 'ntid outranks both tid and x',
+    lines: [
+      'on ELECTION(x, second), if ntid outranks both tid and x:',
+      '  tid := ntid; send ELECTION(tid, first)',
+    ],
+    say: 'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
+  },
+  PD4: {
+    ...ON_ELECTION,
+    else: { of: 'PD3', if: 'ntid does not outrank both tid and x' },
+    lines: ['  else: become a relay'],
+    say: 'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
+  },
+  PD5: {
+    ...ON_ELECTION,
+    if: expectValue('status', 'outbid'),
+    lines: ['if i is a relay: forward the message'],
+    say: RELAYS,
+  },
+  PD6: {
+    ...ON_ELECTION,
+    if: withIds('x = tid', 'tid'),
+    lines: ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)'],
+    say: '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
+  },
+  PD8: {
+    ...ON_ELECTION,
+    if: 'the first message of this phase has not arrived',
+    lines: ['on ELECTION(x, second) with no preceding first: ignore it'],
+    // Even an unexpected message makes a non-participant join the election.
+    say: { by: 'joins', true: `{{node}} initiates an election. It ${SENDS_ID}`, false: UNEXPECTED },
+    tell: ({ step }) => ({ joins: appliesRule(step, 'PD1') }),
+  },
+  PD7: {
+    group: WON,
+    source: PETERSON,
+    else: { of: 'PD9', if: 'another node announced the result' },
+    lines: ['on ELECTED(x) announced by another node: leader := x; forward the message'],
+    say: LEARNS,
+  },
+  PD9: {
+    group: WON,
+    source: PETERSON,
+    if: 'i announced the result',
+    lines: ['on ELECTED(x) announced by i: the election is complete'],
+    say: COMPLETES,
+  },
+  ...pinging,
+};

@@ -1,7 +1,4 @@
-/**
- * What the ring elections say, in English. Keys are used by `face.ts`, `sentences.ts`, `params.ts`,
- * `presets.ts`. Templates in double braces; every value comes from the step that is told.
- */
+/** The English labels and help texts of the ring elections. The step sentences are in `rules.ts`. */
 
 const words = {
   'role.idle': 'non-participant',
@@ -51,55 +48,6 @@ const why = {
   'why.seated': 'the scenario starts with a coordinator in place',
 };
 
-/** Why an election begins at a node, up to what it does. */
-const CAUSES = [
-  ['started', '{{node}} starts up as an initiator. It'],
-  ['returned', '{{node}} restarts and initiates an election. It'],
-  ['silent', '{{node}} gets no PONG from {{leader}} in time and initiates an election. It'],
-  ['suspects', '{{node}} suspects that {{leader}} has crashed and initiates an election. It'],
-  ['madeTo', '{{node}} initiates an election. It'],
-  ['noResult', '{{node}} times out waiting for a result and initiates a new election. It'],
-] as const;
-
-/** What a node does first, by what its protocol sends. */
-const FIRSTS = [
-  ['id', 'sends ELECTION({{own}}) to its successor, {{next}}.'],
-  ['list', 'sends ELECTION to {{next}}, with only itself on the list.'],
-  ['question', 'sends PROBE({{own}}) to both of its neighbors.'],
-] as const;
-
-/** `say.begins.silent.list` and all the others. */
-const beginning: { readonly [key: string]: string } = Object.fromEntries(
-  CAUSES.flatMap(([cause, head]) =>
-    FIRSTS.map(([what, rest]) => [`say.begins.${cause}.${what}`, `${head} ${rest}`]),
-  ),
-);
-
-const starting = {
-  'say.waits': '{{node}} starts up. It is not an initiator, so it waits for a message.',
-  'say.busy': '{{node}} is already a participant in an election.',
-  'say.seatedLeader': '{{node}} is already the coordinator when the run starts.',
-  'say.seatedFollower': '{{node}} is already following {{leader}} when the run starts.',
-};
-
-const passing = {
-  'say.acked':
-    '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
-  'say.ackedLate': '{{node}} ignores an ACK from {{from}} that it is no longer waiting for.',
-  'say.skips':
-    '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
-  'say.again': '{{node}} discards a duplicate message from {{from}}.',
-  'say.alone':
-    '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
-  'say.ping':
-    '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
-  'say.pong': '{{node}} replies to {{from}} with PONG to show that it is alive.',
-  'say.noPong':
-    '{{node}} ignores the PING from {{from}}, because it now follows {{leader}} and is not the coordinator.',
-  'say.alive': '{{node}} receives PONG from its coordinator, {{from}}, and remains a follower.',
-  'say.latePong': '{{node}} ignores a late PONG from {{from}}.',
-};
-
 /** Why some do not hear of the leader. */
 const stranded = {
   'stranded.gap':
@@ -110,49 +58,6 @@ const stranded = {
     '{{leader}} is the leader, but {{others}} does not know that. Its election has stalled and will not be retried.',
   'stranded.many':
     '{{leader}} is the leader, but {{others}} do not know that. Their election has stalled and will not be retried.',
-};
-
-const election = {
-  'say.better':
-    '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
-  'say.replaces':
-    '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
-  'say.swallows': '{{node}} discards {{type}}({{id}}), because its own ID, {{own}}, is {{better}}.',
-  'say.leadsOn':
-    '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
-  'say.ownReturned':
-    '{{node}} receives its own ID back in {{type}}({{own}}), so it becomes the coordinator. It sends ELECTED({{own}}) to {{next}}.',
-  'say.idReturned':
-    '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
-  'say.passesOn': '{{node}} is not a candidate, so it forwards ELECTION({{id}}) to {{next}}.',
-  'say.learns':
-    '{{node}} learns that {{holder}} is the coordinator and forwards ELECTED({{id}}) to {{next}}.',
-  'say.over': 'The {{type}} message returns to {{node}}, which completes the election.',
-  'say.joinsList':
-    '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}.',
-  'say.joinsList.down':
-    '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
-  'say.reads':
-    'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
-  'say.dropsList':
-    '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
-  'say.learnsList':
-    '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
-  'say.probeOn':
-    '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
-  'say.probeEnds':
-    'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
-  'say.replyOn': '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
-  'say.oneSide': '{{node}} has received a REPLY from one direction and is waiting for the other.',
-  'say.farther':
-    '{{node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',
-  'say.oldAnswer': '{{node}} ignores the {{type}} message, which it was not expecting.',
-  'say.first':
-    '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
-  'say.standsOn':
-    'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
-  'say.standsDown':
-    'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
 };
 
 const panel = {
@@ -260,10 +165,6 @@ export const en: { readonly [key: string]: string } = {
   toWin: 'The winner is known once a message has gone all the way around the ring.',
   ...words,
   ...why,
-  ...beginning,
-  ...starting,
-  ...passing,
-  ...election,
   ...stranded,
   ...panel,
   ...presets,

@@ -13,9 +13,18 @@ import type {
   PartState,
   WorldView,
 } from '../../../engine/protocol';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import type { RuleTable } from '../../../sdk/ruleTable';
 import { appliesRule } from '../../shared/deviations';
 import { neighbour } from '../protocol/order';
-import { sentences } from './sentences';
+import {
+  changRobertsRules,
+  hirschbergSinclairRules,
+  listRules,
+  passiveRules,
+  petersonRules,
+} from './rules';
+import { common as commonValues } from './stepValues';
 import { strandedOn } from './stranded';
 import { en } from './texts';
 import type { RingParams, RingState } from '../protocol/types';
@@ -136,6 +145,7 @@ const DEVIATIONS: readonly Deviation[] = [
 ];
 
 function faceOf(
+  table: RuleTable,
   messages: Face['messages'],
   own: (s: RingState) => ReturnType<Face['variables']>,
   differs: readonly string[],
@@ -169,7 +179,7 @@ function faceOf(
       return began ? null : `why.won.${winner}`;
     },
     badge: () => null,
-    sentences,
+    sentences: sentencesOf(table, commonValues),
     variables: (state) => [...shared(state as RingState), ...own(state as RingState)],
     ornaments,
     about: {
@@ -180,23 +190,28 @@ function faceOf(
     layout: 'ring',
     ring: { bothWays: () => bothWays, next: sendsTo },
     stranded: strandedOn(bothWays, true),
-    texts: { en },
+    texts: { en: { ...en, ...textsOf(table) } },
   };
 }
 
-export const changRobertsFace = faceOf(changRoberts, () => [], ['about.differs.restart']);
-export const passiveFace = faceOf(changRoberts, () => [], ['about.differs.passive']);
-export const listFace = faceOf(list, (s) => [one('members', [...s.members])], [
+export const changRobertsFace = faceOf(changRobertsRules, changRoberts, () => [], [
+  'about.differs.restart',
+]);
+export const passiveFace = faceOf(passiveRules, changRoberts, () => [], ['about.differs.passive']);
+export const listFace = faceOf(listRules, list, (s) => [one('members', [...s.members])], [
   'about.differs.list',
 ]);
 export const hirschbergSinclairFace = faceOf(
+  hirschbergSinclairRules,
   hirschbergSinclair,
   (s) => [one('phase', s.phase), one('answered', [...s.answered])],
   ['about.differs.hirschberg-sinclair'],
   true,
 );
 export const petersonFace: Face = {
-  ...faceOf(peterson, (s) => [one('tid', s.tid), one('ntid', s.ntid)], ['about.differs.peterson']),
+  ...faceOf(petersonRules, peterson, (s) => [one('tid', s.tid), one('ntid', s.ntid)], [
+    'about.differs.peterson',
+  ]),
   ornaments: standing,
   // Whoever waits takes the first id that comes for one of the phase in which it was left.
   stranded: strandedOn(false, false),

@@ -20,21 +20,21 @@ export function begin(s: RingState, why: string, ctx: RingContext): void {
 export function onElection(s: RingState, m: Election, ctx: RingMessageContext): void {
   if (!receive(s, m, ctx)) return;
   const { id } = m;
-  if (id === ownId(ctx)) {
-    ctx.rule('CR5');
+  const own = ownId(ctx);
+  if (ctx.when('CR5', id === own, { id, own })) {
     win(s, ctx);
     return;
   }
-  const passesAll = ctx.params.variant === 'passive' && !stands(s, ctx);
-  if (passesAll || beats(id, ownId(ctx), ctx)) {
-    ctx.rule(passesAll ? 'CR6' : 'CR2');
+  const { status } = s;
+  const passesAll =
+    ctx.params.variant === 'passive' && ctx.when('CR6', !stands(s, ctx), { status });
+  if (passesAll || ctx.when('CR2', beats(id, own, ctx), { id, own })) {
     giveWay(s, passesAll ? 'passive' : 'better', ctx);
     passOn(s, { type: 'ELECTION', id }, m, 'right', ctx);
     return;
   }
   s.swallowed = id;
-  if (takesPart(s)) ctx.rule('CR4');
-  else answerWorse(s, ctx);
+  if (!ctx.when('CR4', takesPart(s), { status })) answerWorse(s, ctx);
 }
 
 /** In the passive variant: a candidate, or the one that has won. */
@@ -65,10 +65,8 @@ function win(s: RingState, ctx: RingMessageContext): void {
 export function onElected(s: RingState, m: Elected, ctx: RingMessageContext): void {
   if (!receive(s, m, ctx)) return;
   const { id } = m;
-  if (id === ownId(ctx)) {
-    ctx.rule('CR8');
-    return;
-  }
+  const own = ownId(ctx);
+  if (ctx.when('CR8', id === own, { id, own })) return;
   ctx.rule('CR7');
   settleOn(s, id, 'announced', ctx);
   passOn(s, { type: 'ELECTED', id }, m, 'right', ctx);

@@ -42,51 +42,46 @@ function probe(s: RingState, ctx: RingContext): void {
 export function onProbe(s: RingState, m: Probe, ctx: RingMessageContext): void {
   const { id, phase, hopsLeft, right } = m;
   const own = ownId(ctx);
-  if (id === own) {
-    meetItself(s, ctx);
+  if (ctx.given('HS7', id === own, { id, own })) meetItself(s, ctx);
+  if (!ctx.given('HS4', id !== own, { id, own })) return;
+  if (ctx.when('HS4', !beats(id, own, ctx), { id, own })) {
+    s.swallowed = id;
+    if (!takesPart(s)) begin(s, 'asked', ctx);
     return;
   }
-  if (beats(id, own, ctx)) {
-    const isLast = hopsLeft <= 1;
-    ctx.rule(isLast ? 'HS3' : 'HS2');
-    // One of its two questions can come late, when its victory is known already.
-    if (s.leader !== holderOf(id, ctx)) giveWay(s, 'better', ctx);
-    const way = wayOf(m);
-    if (isLast) toNext({ type: 'REPLY', id, phase, right: !right }, opposite(way), ctx);
-    else toNext({ type: 'PROBE', id, phase, hopsLeft: hopsLeft - 1, right }, way, ctx);
-    return;
-  }
-  ctx.rule('HS4');
-  s.swallowed = id;
-  if (!takesPart(s)) begin(s, 'asked', ctx);
+  const goesOn = ctx.when('HS2', hopsLeft > 1, { hopsLeft, lastHop: 1 });
+  if (!goesOn) ctx.rule('HS3');
+  // One of its two questions can come late, when its victory is known already.
+  if (s.leader !== holderOf(id, ctx)) giveWay(s, 'better', ctx);
+  const way = wayOf(m);
+  if (goesOn) toNext({ type: 'PROBE', id, phase, hopsLeft: hopsLeft - 1, right }, way, ctx);
+  else toNext({ type: 'REPLY', id, phase, right: !right }, opposite(way), ctx);
 }
 
 /** The own question has come all the way round: nobody on the ring is better. */
 function meetItself(s: RingState, ctx: RingMessageContext): void {
-  if (s.status !== 'running') {
+  if (!ctx.when('HS7', s.status === 'running', { status: s.status })) {
     // The question that went the other way has come round already.
     ctx.rule('HS8');
     return;
   }
-  ctx.rule('HS7');
   settleOn(s, ownId(ctx), 'ownId', ctx);
   toNext({ type: 'ELECTED', id: ownId(ctx) }, 'right', ctx);
 }
 
 export function onReply(s: RingState, m: Reply, ctx: RingMessageContext): void {
   const { id, phase, right } = m;
-  if (id !== ownId(ctx)) {
-    ctx.rule('HS5');
+  const own = ownId(ctx);
+  if (ctx.when('HS5', id !== own, { id, own })) {
     toNext({ type: 'REPLY', id, phase, right }, wayOf(m), ctx);
     return;
   }
   const side = opposite(wayOf(m));
   const isAwaited = s.status === 'running' && phase === s.phase && !s.answered.includes(side);
-  if (!isAwaited) {
+  if (!ctx.when('HS6', isAwaited, { phase, currentPhase: s.phase, status: s.status })) {
     ctx.rule('HS8');
     return;
   }
-  ctx.rule('HS6');
   s.answered = [...s.answered, side];
   if (s.answered.length < 2) return;
   s.phase += 1;
@@ -94,10 +89,8 @@ export function onReply(s: RingState, m: Reply, ctx: RingMessageContext): void {
 }
 
 export function onElected(s: RingState, { id }: PlainElected, ctx: RingMessageContext): void {
-  if (id === ownId(ctx)) {
-    ctx.rule('HS10');
-    return;
-  }
+  const own = ownId(ctx);
+  if (ctx.when('HS10', id === own, { id, own })) return;
   ctx.rule('HS9');
   settleOn(s, id, 'announced', ctx);
   toNext({ type: 'ELECTED', id }, 'right', ctx);

@@ -25,13 +25,13 @@ export function onElection(s: RingState, m: ListElection, ctx: RingMessageContex
   const { initiator, list } = m;
   acknowledge(m, ctx);
   // Who began was passed over, dead or slow: nobody is left to read the list off.
-  if (initiator !== ctx.self && list.includes(ctx.self)) {
-    ctx.rule('LI4');
+  if (
+    ctx.given('LI4', initiator !== ctx.self, { initiator }) &&
+    ctx.when('LI4', list.includes(ctx.self), { members: list })
+  )
     return;
-  }
   if (!isNew(s, m, ctx)) return;
-  if (initiator === ctx.self) {
-    ctx.rule('LI3');
+  if (ctx.when('LI3', initiator === ctx.self, { initiator })) {
     const leader = best(list, ctx);
     s.members = list;
     settle(s, leader, leader === ctx.self ? 'best' : 'counted', ctx);
@@ -46,10 +46,7 @@ export function onElection(s: RingState, m: ListElection, ctx: RingMessageContex
 export function onCoordinator(s: RingState, m: ListCoordinator, ctx: RingMessageContext): void {
   if (!receive(s, m, ctx)) return;
   const { initiator, leader, list } = m;
-  if (initiator === ctx.self) {
-    ctx.rule('LI6');
-    return;
-  }
+  if (ctx.when('LI6', initiator === ctx.self, { initiator })) return;
   ctx.rule('LI5');
   s.members = list;
   settle(s, leader, leader === ctx.self ? 'best' : 'announced', ctx);

@@ -77,20 +77,16 @@ export function receive(s: RingState, m: Marked, ctx: RingMessageContext): boole
 
 /** Says that a message has come, if that is wanted. */
 export function acknowledge({ origin, number }: Marked, ctx: RingMessageContext): void {
-  if (origin === null || number === null) return;
-  ctx.rule('PA1');
-  ctx.reply({ type: 'ACK', origin, number });
+  const isMarked = origin !== null && number !== null;
+  ctx.when('PA1', isMarked);
+  if (isMarked) ctx.reply({ type: 'ACK', origin, number });
 }
 
 /** False if the same message has come before, and is dropped. */
 export function isNew(s: RingState, { origin, number }: Marked, ctx: RingMessageContext): boolean {
-  if (origin === null || number === null) return true;
-  const mark = markOf({ origin, number });
-  if (s.seen.includes(mark)) {
-    ctx.rule('PA6');
-    return false;
-  }
-  s.seen = [...s.seen, mark].slice(-SEEN_MAX);
+  const mark = origin === null || number === null ? null : markOf({ origin, number });
+  if (ctx.when('PA6', mark !== null && s.seen.includes(mark), { origin })) return false;
+  if (mark !== null) s.seen = [...s.seen, mark].slice(-SEEN_MAX);
   return true;
 }
 
@@ -98,11 +94,10 @@ export function isNew(s: RingState, { origin, number }: Marked, ctx: RingMessage
 export function onAck(s: RingState, m: Ack, ctx: RingMessageContext): void {
   const mark = markOf(m);
   const isAwaited = s.unacked.some((one) => markOf(one.token) === mark && one.to === ctx.from);
-  if (!isAwaited) {
+  if (!ctx.when('PA2', isAwaited)) {
     ctx.rule('PA4');
     return;
   }
-  ctx.rule('PA2');
   s.unacked = s.unacked.filter(({ token }) => markOf(token) !== mark);
   ctx.cancelTimer('ackWait', mark);
 }
@@ -115,13 +110,12 @@ export function onAckWait(s: RingState, ctx: RingContext, key: string): void {
   const { to: silent, way, token } = unanswered;
   const to = neighbour(ctx.all, silent, way);
   const others = s.unacked.filter((one) => one !== unanswered);
-  if (to === ctx.self) {
-    ctx.rule('PA5');
+  if (ctx.when('PA5', to === ctx.self, { successor: to })) {
     s.unacked = others;
     settleAlone(s, ctx);
     return;
   }
-  ctx.rule('PA3');
+  ctx.rule('PA3', { silent });
   s.unacked = [...others, { to, way, token }];
   ctx.send(to, token);
   ctx.setTimer('ackWait', ackWaitUs, key);

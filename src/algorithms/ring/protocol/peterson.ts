@@ -33,8 +33,7 @@ export function onElection(s: RingState, m: PetersonElection, ctx: RingMessageCo
   // Woken by the first message it gets, it takes part before it looks at it.
   if (!takesPart(s)) begin(s, 'asked', ctx);
   const { id, second } = m;
-  if (s.status === 'outbid') {
-    ctx.rule('PD5');
+  if (ctx.when('PD5', s.status === 'outbid', { status: s.status })) {
     toNext({ type: 'ELECTION', id, second }, 'right', ctx);
     return;
   }
@@ -42,8 +41,7 @@ export function onElection(s: RingState, m: PetersonElection, ctx: RingMessageCo
     compare(s, id, ctx);
     return;
   }
-  if (id === s.tid) {
-    ctx.rule('PD6');
+  if (ctx.when('PD6', id === s.tid, { id, tid: s.tid })) {
     settleOn(s, id, id === ownId(ctx) ? 'ownId' : 'idReturned', ctx);
     toNext({ type: 'ELECTED', id, by: ctx.self }, 'right', ctx);
     return;
@@ -56,13 +54,11 @@ export function onElection(s: RingState, m: PetersonElection, ctx: RingMessageCo
 /** Is the id before it better than its own and than the one before that? */
 function compare(s: RingState, nntid: number, ctx: RingMessageContext): void {
   const { tid, ntid } = s;
-  if (tid === null || ntid === null) {
-    ctx.rule('PD8');
-    return;
-  }
+  const isUnexpected = tid === null || ntid === null;
+  ctx.when('PD8', isUnexpected, { ntid });
+  if (isUnexpected) return;
   const isWorse = beats(tid, ntid, ctx) || beats(nntid, ntid, ctx);
-  if (!isWorse) {
-    ctx.rule('PD3');
+  if (ctx.when('PD3', !isWorse, { ntid, tid, x: nntid })) {
     standFor(s, ntid, ctx);
     return;
   }
@@ -75,10 +71,7 @@ function compare(s: RingState, nntid: number, ctx: RingMessageContext): void {
 
 export function onElected(s: RingState, m: PetersonElected, ctx: RingMessageContext): void {
   const { id, by } = m;
-  if (by === ctx.self) {
-    ctx.rule('PD9');
-    return;
-  }
+  if (ctx.when('PD9', by === ctx.self, { by })) return;
   ctx.rule('PD7');
   settleOn(s, id, id === ownId(ctx) ? 'ownId' : 'announced', ctx);
   toNext({ type: 'ELECTED', id, by }, 'right', ctx);

@@ -26,8 +26,7 @@ function beginsAtStart({ params, self }: RingContext): boolean {
 
 export function beginnings(begin: Begin): Beginnings {
   const onStart = (s: RingState, ctx: RingContext): void => {
-    if (beginsAtStart(ctx)) {
-      ctx.rule('ST1');
+    if (ctx.when('ST1', beginsAtStart(ctx), { initiators: ctx.params.initiators })) {
       begin(s, 'started', ctx);
       return;
     }
@@ -42,26 +41,21 @@ export function beginnings(begin: Begin): Beginnings {
       begin(s, 'returned', ctx);
     },
     onSeat: (s, { leader }, ctx) => {
+      ctx.when('ST4', leader !== null);
       if (leader === null) {
         onStart(s, ctx);
         return;
       }
-      ctx.rule('ST4');
       settle(s, leader, 'seated', ctx);
     },
     onSuspect: (s, ctx) => {
       s.awaitingPong = false;
-      if (takesPart(s)) {
-        ctx.rule('SU2');
-        return;
-      }
+      if (ctx.when('SU2', takesPart(s), { status: s.status })) return;
       ctx.rule('SU1');
       begin(s, 'suspects', ctx);
     },
     onNoResult: (s, ctx) => {
-      if (!takesPart(s)) return; // Made to ring by hand: it knows who leads, or takes no part.
-      ctx.rule('SU3');
-      begin(s, 'noResult', ctx);
+      if (ctx.when('SU3', takesPart(s), { status: s.status })) begin(s, 'noResult', ctx);
     },
   };
 }

@@ -1,103 +1,387 @@
 /**
- * The paper's own Bully as numbered pseudocode, procedure by procedure; `i` is the node itself, `j` who
- * calls or is called. Handlers cite these ids; the conditions with their values are in `guards.ts`.
+ * The rule table of Garcia-Molina's original algorithm: pseudocode, conditions and sentences. `i` is the node
+ * itself and `j` is the caller or callee. The handlers decide which rule applies. A step can pass through
+ * several stages of an election, and the sentence of its last rule describes all of them.
  */
-import type { RuleText } from '../../../../engine/protocol';
+import type { Values } from '../../../../engine/protocol';
+import { shown } from '../../../../sdk/guards';
+import type { Condition, Rules, Told } from '../../../../sdk/ruleTable';
+import {
+  describe,
+  expectValue,
+  HAS_INITIAL_LEADER,
+  NO_INITIAL_LEADER,
+} from '../../../shared/conditions';
+import { appliesRule } from '../../../shared/deviations';
+import type { OriginalParams, OriginalState } from '../../protocol/types';
+
+type OriginalStep = Told<OriginalState, OriginalParams>;
 
 const PAPER = 'Garcia-Molina 1982, Bully algorithm';
-const OURS = 'Conclave’s choice (not specified in the paper)';
 
-const RECOVERY = 'Recovery';
-const ELECTION = 'Election(): check the higher nodes';
-const HALTING = 'Election(): halt the lower nodes';
-const APPOINTING = 'Election(): announce the new coordinator';
-const TASK = 'Election(): distribute the task';
-const CALLED = 'Handling calls';
-const CHECK = 'Check: poll the other nodes';
-const TIMEOUT = 'Timeout: detect a failed coordinator';
+const inSection = (group: string) => ({ group, source: `${PAPER}, ${group.replace(/:.*/, '')}` });
 
-function rule(
-  id: string,
-  group: string,
-  lines: readonly string[],
-  source = `${PAPER}, ${group.replace(/:.*/, '')}`,
-): RuleText {
-  return { id, source, group, lines };
+const RECOVERY = inSection('Recovery');
+const ELECTION = inSection('Election(): check the higher nodes');
+const HALTING = inSection('Election(): halt the lower nodes');
+const APPOINTING = inSection('Election(): announce the new coordinator');
+const TASK = inSection('Election(): distribute the task');
+const CALLED = inSection('Handling calls');
+const CHECK = inSection('Check: poll the other nodes');
+const TIMEOUT = inSection('Timeout: detect a failed coordinator');
+
+// Conditions
+
+const expectStage = (stages: string): Condition =>
+  describe(`the call stage is ${stages}`, ({ stage }) => shown(stage ?? 'idle'));
+
+const withCall =
+  (text: string): Condition =>
+  ({ expected, callee, received }, { from }) => ({
+    text,
+    value: `expected call ${shown(expected)} from ${shown(callee)}; received call ${shown(received)} from ${from}`,
+  });
+
+const withVariable = (name: 'c' | 'h', text: string): Condition =>
+  describe(text, (values) => `${name} ${shown(values[name])}; ${shown(values['s'])}`);
+
+const IS_EXPECTED = withCall('i is waiting for this reply');
+const LAST_CALL = 'this was the last node to call';
+
+/** A stage ends after its last call, or immediately if it has no node to call. */
+const lastCallOr =
+  (noNode: string): Condition =>
+  ({ calling, nodes }) =>
+    calling === undefined
+      ? { text: noNode, value: shown(nodes) }
+      : { text: LAST_CALL, value: shown(calling) };
+
+// Sentences
+
+/** The values that any sentence may use. */
+export function common({ before, after }: OriginalStep): Values {
+  return {
+    c: before.c ?? after.c,
+    s: before.s,
+    down: before.calling[0] ?? '',
+    to: after.calling[0] ?? '',
+  };
 }
 
-export const rules: readonly RuleText[] = [
-  rule('RC1', RECOVERY, ['on start or restart: s := ELECTION; h := none; Election()']),
-  rule(
-    'RC2',
-    RECOVERY,
-    ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
-    'Scenario setup',
-  ),
-  rule('AS1', ELECTION, [
-    'if any node has a higher ID than i:',
-    '  call AreYouThere on each one, in ascending order',
-  ]),
-  rule('AS2', ELECTION, ['on reply: return (that node takes over)']),
-  rule('AS3', ELECTION, ['on timeout T: assume the node is down; call the next node']),
-  rule('HA1', HALTING, [
-    'if no higher node replies, or i has the highest ID:',
-    '  s := ELECTION; h := i; Up := {}',
-    '  call Halt on each lower node, in descending order',
-  ]),
-  rule('HA2', HALTING, ['on reply from j: add j to Up; call the next node']),
-  rule('HA3', HALTING, ['on timeout T: assume the node is down; call the next node']),
-  rule('NC1', APPOINTING, [
-    'when all lower nodes have been called:',
-    '  c := i; s := REORGANIZATION',
-    '  call NewCoordinator on each node in Up',
-  ]),
-  rule('NC2', APPOINTING, ['on reply: call the next node']),
-  rule('NC3', APPOINTING, ['if NewCoordinator or Ready times out: restart Election()']),
-  rule('RD1', TASK, [
-    'when all nodes in Up have replied:',
-    '  d := the task',
-    '  call Ready(d) on each node in Up',
-  ]),
-  rule('RD2', TASK, ['on reply: call the next node']),
-  rule('NO1', TASK, ['when all nodes in Up are ready: s := NORMAL']),
-  rule('AN1', CALLED, ['on AreYouThere from j: reply']),
-  rule('AN2', CALLED, ['on AreYouNormal from j: reply yes if s = NORMAL, else no']),
-  rule('HL1', CALLED, [
-    'on Halt from j: s := ELECTION; h := j',
-    '  abandon any election in progress; reply',
-  ]),
-  rule('NC4', CALLED, [
-    'on NewCoordinator from j, if h = j and s = ELECTION:',
-    '  c := j; s := REORGANIZATION; reply',
-  ]),
-  rule('NC5', CALLED, ['on any other NewCoordinator: reply without changing state']),
-  rule('RD3', CALLED, [
-    'on Ready(x) from j, if c = j and s = REORGANIZATION:',
-    '  d := x; s := NORMAL; reply',
-  ]),
-  rule('RD4', CALLED, ['on any other Ready(x): reply without changing state']),
-  rule('LA1', CALLED, ['on a late reply: ignore it'], OURS),
-  rule(
-    'DL2',
-    'When any timeout is reached',
-    ['handle the messages that arrive at this instant, then time out'],
-    `${PAPER}: the timeout T is an upper bound, so a reply may take exactly T`,
-  ),
-  rule('CK1', CHECK, [
-    'every period, if s = NORMAL and c = i:',
-    '  call AreYouNormal on every other node',
-  ]),
-  rule('CK2', CHECK, ['if the reply is yes: call the next node']),
-  rule('CK3', CHECK, ['if the reply is no: Election()']),
-  rule('CK4', CHECK, ['on timeout T: assume the node is down; call the next node']),
-  rule('TO1', TIMEOUT, [
-    'if c is silent for one period and s = NORMAL or REORGANIZATION:',
-    '  call AreYouThere on c',
-  ]),
-  rule('TO2', TIMEOUT, ['on reply: do nothing']),
-  rule('TO3', TIMEOUT, ['on timeout: Election()']),
-  rule('TO4', TIMEOUT, [
-    'if coordWait expires and s = ELECTION: Election()',
-    '(also if c = i, s = REORGANIZATION and a higher node was alive)',
-  ]),
+/** The first sentence for each cause of an election. */
+const CAUSES = {
+  first: '{{node}} starts up.',
+  again: '{{node}} restarts with no saved state.',
+  made: '{{node}} is forced to start an election.',
+  silentCoordinator: '{{node}} gets no reply from {{c}} and suspects a crash.',
+  doubts: '{{node}} suspects that {{c}} has crashed.',
+  notNormal: '{{node}} learns that {{from}} is not in the NORMAL state.',
+  lostOne: '{{node}} gets no reply from {{down}} and starts over.',
+  standstill: '{{node}} times out waiting for the election to finish.',
+};
+type Cause = keyof typeof CAUSES;
+
+const ONLY_NODE_CAUSES: readonly Cause[] = ['first', 'again', 'made'];
+/** The highest node is never halted, so it cannot time out in an unfinished election. */
+const HIGHEST_NODE_CAUSES: readonly Cause[] = [
+  ...ONLY_NODE_CAUSES,
+  'silentCoordinator',
+  'doubts',
+  'notNormal',
+  'lostOne',
 ];
+
+function combine(causes: readonly Cause[], action: string): { readonly [cause: string]: string } {
+  return Object.fromEntries(causes.map((cause) => [cause, `${CAUSES[cause]} ${action}`]));
+}
+
+/** Why the step started an election, or `silence` if it continues one in which no higher node replied. */
+function findCause({ step, before }: OriginalStep): Values {
+  const roleChange = step.effects.find((effect) => effect.do === 'becomes');
+  const why = roleChange?.why ?? '';
+  if (why === 'recovered') return { cause: step.event.kind === 'restart' ? 'again' : 'first' };
+  if (why !== 'suspects') return { cause: why };
+  if (before.c === null || before.c === step.node) return { cause: 'made' };
+  return { cause: before.stage === 'asking' && !step.byHand ? 'silentCoordinator' : 'doubts' };
+}
+
+export const table: Rules<OriginalState, OriginalParams> = {
+  RC1: {
+    ...RECOVERY,
+    else: { of: 'RC2', if: NO_INITIAL_LEADER },
+    lines: ['on start or restart: s := ELECTION; h := none; Election()'],
+  },
+  RC2: {
+    ...RECOVERY,
+    source: 'Scenario setup',
+    if: HAS_INITIAL_LEADER,
+    lines: ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
+    say: {
+      by: 'leads',
+      true: '{{node}} is already the coordinator when the run starts.',
+      false: '{{node}} is already following {{c}} when the run starts.',
+    },
+    tell: ({ step, after }) => ({ leads: after.c === step.node }),
+  },
+  AS1: {
+    ...ELECTION,
+    if: 'at least one node has a higher ID than i',
+    lines: [
+      'if any node has a higher ID than i:',
+      '  call AreYouThere on each one, in ascending order',
+    ],
+    say: {
+      by: 'cause',
+      ...combine(
+        [...HIGHEST_NODE_CAUSES, 'standstill'],
+        'It sends AreYouThere to each higher node, starting with {{to}}.',
+      ),
+    },
+    tell: findCause,
+  },
+  AS2: {
+    ...ELECTION,
+    if: [IS_EXPECTED, expectStage('higher')],
+    lines: ['on reply: return (that node takes over)'],
+    say: '{{from}} replies and has a higher ID, so {{node}} leaves the election to {{from}}.',
+  },
+  AS3: {
+    ...ELECTION,
+    if: expectStage('higher'),
+    lines: ['on timeout T: assume the node is down; call the next node'],
+    say: '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
+  },
+  HA1: {
+    ...HALTING,
+    else: { of: 'AS1', if: 'no node has a higher ID than i' },
+    if: LAST_CALL,
+    lines: [
+      'if no higher node replies, or i has the highest ID:',
+      '  s := ELECTION; h := i; Up := {}',
+      '  call Halt on each lower node, in descending order',
+    ],
+    say: {
+      by: 'cause',
+      ...combine(
+        HIGHEST_NODE_CAUSES,
+        'It has the highest ID, so it sends Halt to each lower node, starting with {{to}}.',
+      ),
+      silence:
+        '{{node}} gets no reply from any higher node, so it sends Halt to each lower node, starting with {{to}}.',
+    },
+    tell: findCause,
+  },
+  HA2: {
+    ...HALTING,
+    if: IS_EXPECTED,
+    lines: ['on reply from j: add j to Up; call the next node'],
+    say: '{{from}} confirms that it has halted, so {{node}} sends Halt to {{to}} next.',
+  },
+  HA3: {
+    ...HALTING,
+    if: expectStage('halting'),
+    lines: ['on timeout T: assume the node is down; call the next node'],
+    say: '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
+  },
+  NC1: {
+    ...APPOINTING,
+    if: lastCallOr('no node has a lower ID than i'),
+    lines: [
+      'when all lower nodes have been called:',
+      '  c := i; s := REORGANIZATION',
+      '  call NewCoordinator on each node in Up',
+    ],
+    say: {
+      by: 'replied',
+      true: '{{from}} is the last node to halt, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
+      false:
+        '{{down}} is the last node and does not reply, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
+    },
+    tell: ({ step }) => ({ replied: appliesRule(step, 'HA2') }),
+  },
+  NC2: {
+    ...APPOINTING,
+    if: IS_EXPECTED,
+    lines: ['on reply: call the next node'],
+    say: '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
+  },
+  NC3: {
+    ...APPOINTING,
+    if: expectStage('informing or readying'),
+    lines: ['if NewCoordinator or Ready times out: restart Election()'],
+  },
+  RD1: {
+    ...TASK,
+    if: lastCallOr('no node is in Up'),
+    lines: [
+      'when all nodes in Up have replied:',
+      '  d := the task',
+      '  call Ready(d) on each node in Up',
+    ],
+    say: '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
+  },
+  RD2: {
+    ...TASK,
+    if: IS_EXPECTED,
+    lines: ['on reply: call the next node'],
+    say: '{{from}} acknowledges the task, so {{node}} sends Ready to {{to}} next.',
+  },
+  NO1: {
+    ...TASK,
+    if: lastCallOr('no node is in Up'),
+    lines: ['when all nodes in Up are ready: s := NORMAL'],
+    say: {
+      by: 'cause',
+      ...combine(ONLY_NODE_CAUSES, 'It is the only node, so it becomes the coordinator.'),
+      silence:
+        '{{node}} gets no reply from any higher node and has the lowest ID. It becomes the coordinator with no followers.',
+      lowerSilent:
+        '{{node}} gets no reply from any lower node. It becomes the coordinator with no followers.',
+      allReady:
+        '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
+    },
+    tell: (told) => (appliesRule(told.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(told)),
+  },
+  AN1: {
+    ...CALLED,
+    lines: ['on AreYouThere from j: reply'],
+    say: '{{node}} replies to AreYouThere from {{from}} to show that it is alive.',
+  },
+  AN2: {
+    ...CALLED,
+    lines: ['on AreYouNormal from j: reply yes if s = NORMAL, else no'],
+    say: {
+      by: 's',
+      NORMAL:
+        '{{node}} reports to {{from}} that it is in the NORMAL state. Any other state would trigger an election.',
+      other:
+        '{{node}} reports to {{from}} that it is not in the NORMAL state. Its current state is {{s}}.',
+    },
+  },
+  HL1: {
+    ...CALLED,
+    lines: ['on Halt from j: s := ELECTION; h := j', '  abandon any election in progress; reply'],
+    say: {
+      by: 'role',
+      leader: '{{node}} receives Halt from {{from}} and steps down as coordinator.',
+      candidate: '{{node}} receives Halt from {{from}} and abandons its own election.',
+      follower: '{{node}} receives Halt from {{from}} and stops working.',
+    },
+    tell: ({ step, before: { c, stage } }) => {
+      if (c === step.node) return { role: 'leader' };
+      return { role: stage === null || stage === 'asking' ? 'follower' : 'candidate' };
+    },
+  },
+  NC4: {
+    ...CALLED,
+    if: withVariable('h', 'h = j and s = ELECTION'),
+    lines: [
+      'on NewCoordinator from j, if h = j and s = ELECTION:',
+      '  c := j; s := REORGANIZATION; reply',
+    ],
+    say: '{{node}} accepts {{from}}, the node that halted it, as its coordinator.',
+  },
+  NC5: {
+    ...CALLED,
+    else: { of: 'NC4', if: withVariable('h', 'h is not j, or s is not ELECTION') },
+    lines: ['on any other NewCoordinator: reply without changing state'],
+    say: {
+      by: 'wasHalted',
+      true: '{{node}} does not accept {{from}} as its coordinator, because it is not waiting for NewCoordinator from {{from}}.',
+      false:
+        '{{node}} does not accept {{from}} as its coordinator, because it has not been halted since it started up.',
+    },
+    tell: ({ before }) => ({ wasHalted: before.h !== null }),
+  },
+  RD3: {
+    ...CALLED,
+    if: withVariable('c', 'c = j and s = REORGANIZATION'),
+    lines: ['on Ready(x) from j, if c = j and s = REORGANIZATION:', '  d := x; s := NORMAL; reply'],
+    say: '{{node}} receives its task from {{from}} and enters the NORMAL state.',
+  },
+  RD4: {
+    ...CALLED,
+    else: { of: 'RD3', if: withVariable('c', 'c is not j, or s is not REORGANIZATION') },
+    lines: ['on any other Ready(x): reply without changing state'],
+    say: '{{node}} ignores the task from {{from}}, which is not its coordinator.',
+  },
+  LA1: {
+    ...CALLED,
+    source: 'Conclave’s choice (not specified in the paper)',
+    if: withCall('i is not waiting for this reply'),
+    lines: ['on a late reply: ignore it'],
+    say: '{{node}} ignores a late reply from {{from}}.',
+  },
+  DL2: {
+    group: 'When any timeout is reached',
+    source: `${PAPER}: the timeout T is an upper bound, so a reply may take exactly T`,
+    lines: ['handle the messages that arrive at this instant, then time out'],
+    say: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
+  },
+  CK1: {
+    ...CHECK,
+    if: [expectValue('s', 'NORMAL'), 'c = i', 'there are other nodes', expectStage('idle')],
+    lines: ['every period, if s = NORMAL and c = i:', '  call AreYouNormal on every other node'],
+    say: '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
+  },
+  CK2: {
+    ...CHECK,
+    if: [IS_EXPECTED, expectValue('normal', true)],
+    lines: ['if the reply is yes: call the next node'],
+    say: {
+      by: 'isDone',
+      true: '{{from}} reports NORMAL, and {{node}} has now checked every node. No election is needed.',
+      false: '{{from}} reports NORMAL, so {{node}} sends AreYouNormal to {{to}} next.',
+    },
+    tell: ({ after }) => ({ isDone: after.stage === null }),
+  },
+  CK3: {
+    ...CHECK,
+    else: { of: 'CK2', if: expectValue('normal', false) },
+    lines: ['if the reply is no: Election()'],
+  },
+  CK4: {
+    ...CHECK,
+    if: expectStage('checking'),
+    lines: ['on timeout T: assume the node is down; call the next node'],
+    say: {
+      by: 'isDone',
+      true: '{{node}} gets no reply from {{down}} and assumes it is down. It has now checked every node, and no election is needed.',
+      false:
+        '{{node}} gets no reply from {{down}} and assumes it is down. No election is needed, so it sends AreYouNormal to {{to}} next.',
+    },
+    tell: ({ after }) => ({ isDone: after.stage === null }),
+  },
+  TO1: {
+    ...TIMEOUT,
+    if: ['s = NORMAL or REORGANIZATION', 'c is another node', expectStage('idle')],
+    lines: [
+      'if c is silent for one period and s = NORMAL or REORGANIZATION:',
+      '  call AreYouThere on c',
+    ],
+    say: '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
+  },
+  TO2: {
+    ...TIMEOUT,
+    else: { of: 'AS2', if: expectStage('asking') },
+    lines: ['on reply: do nothing'],
+    say: '{{from}} confirms that it is alive, so {{node}} keeps it as coordinator.',
+  },
+  TO3: {
+    ...TIMEOUT,
+    if: expectStage('idle or asking or checking'),
+    lines: ['on timeout: Election()'],
+  },
+  TO4: {
+    ...TIMEOUT,
+    if: [
+      describe('s = ELECTION, or c = i and s = REORGANIZATION', ({ s, c }) =>
+        `${shown(s)}; c ${shown(c)}`),
+      expectStage('idle'),
+    ],
+    lines: [
+      'if coordWait expires and s = ELECTION: Election()',
+      '(also if c = i, s = REORGANIZATION and a higher node was alive)',
+    ],
+  },
+};

@@ -1,7 +1,4 @@
-/**
- * What the paper's own Bully says, in English. Keys are used by `face.ts`, `sentences.ts`, `params.ts`;
- * those of the examples are shared with the textbook's variant.
- */
+/** The English labels and help texts of Garcia-Molina's variant. The step sentences are in `rules.ts`. */
 import { electedTexts } from '../electedBy';
 
 const words = {
@@ -54,112 +51,6 @@ const why = {
   'why.seated': 'the scenario starts with a coordinator in place',
 };
 
-/** What brought an election about, by key. */
-const CAUSES: readonly (readonly [cause: string, because: string])[] = [
-  ['first', '{{node}} starts up.'],
-  ['again', '{{node}} restarts with no saved state.'],
-  ['silentCoordinator', '{{node}} gets no reply from {{c}} and suspects a crash.'],
-  ['doubts', '{{node}} suspects that {{c}} has crashed.'],
-  ['made', '{{node}} is forced to start an election.'],
-  ['notNormal', '{{node}} learns that {{from}} is not in the NORMAL state.'],
-  ['lostOne', '{{node}} gets no reply from {{down}} and starts over.'],
-  ['standstill', '{{node}} times out waiting for the election to finish.'],
-];
-
-/** One text for each cause: the cause, then what is done. `never`: what cannot bring that about. */
-function after(
-  action: string,
-  what: string,
-  never: readonly string[] = [],
-): { readonly [key: string]: string } {
-  return Object.fromEntries(
-    CAUSES.filter(([cause]) => !never.includes(cause)).map(([cause, because]) => [
-      `say.${action}.${cause}`,
-      `${because} ${what}`,
-    ]),
-  );
-}
-
-const election = {
-  ...after('asks', 'It sends AreYouThere to each higher node, starting with {{to}}.'),
-  // Nobody halts the highest, so that it never stands still.
-  ...after(
-    'halts',
-    'It has the highest ID, so it sends Halt to each lower node, starting with {{to}}.',
-    ['standstill'],
-  ),
-  'say.halts.silence':
-    '{{node}} gets no reply from any higher node, so it sends Halt to each lower node, starting with {{to}}.',
-  // The only node has nobody to miss, to hear of or to wait for.
-  ...after('alone', 'It is the only node, so it becomes the coordinator.', [
-    'silentCoordinator',
-    'doubts',
-    'notNormal',
-    'lostOne',
-    'standstill',
-  ]),
-  'say.alone.silence':
-    '{{node}} gets no reply from any higher node and has the lowest ID. It becomes the coordinator with no followers.',
-  'say.seatedLeader': '{{node}} is already the coordinator when the run starts.',
-  'say.seatedFollower': '{{node}} is already following {{c}} when the run starts.',
-  'say.higherThere':
-    '{{from}} replies and has a higher ID, so {{node}} leaves the election to {{from}}.',
-  'say.higherSilent':
-    '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
-  'say.stopped': '{{from}} confirms that it has halted, so {{node}} sends Halt to {{to}} next.',
-  'say.lowerSilent':
-    '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
-  'say.appoints':
-    '{{from}} is the last node to halt, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
-  'say.appointsAfterSilence':
-    '{{down}} is the last node and does not reply, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
-  'say.allBelowSilent':
-    '{{node}} gets no reply from any lower node. It becomes the coordinator with no followers.',
-  'say.agrees':
-    '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
-  'say.handsOut':
-    '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
-  'say.isReady': '{{from}} acknowledges the task, so {{node}} sends Ready to {{to}} next.',
-  'say.begins':
-    '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
-};
-
-const called = {
-  'say.here': '{{node}} replies to AreYouThere from {{from}} to show that it is alive.',
-  'say.normal':
-    '{{node}} reports to {{from}} that it is in the NORMAL state. Any other state would trigger an election.',
-  'say.notNormal':
-    '{{node}} reports to {{from}} that it is not in the NORMAL state. Its current state is {{s}}.',
-  'say.halted': '{{node}} receives Halt from {{from}} and stops working.',
-  'say.halted.leader': '{{node}} receives Halt from {{from}} and steps down as coordinator.',
-  'say.halted.candidate': '{{node}} receives Halt from {{from}} and abandons its own election.',
-  'say.accepts': '{{node}} accepts {{from}}, the node that halted it, as its coordinator.',
-  'say.refuses':
-    '{{node}} does not accept {{from}} as its coordinator, because it is not waiting for NewCoordinator from {{from}}.',
-  'say.refuses.nobody':
-    '{{node}} does not accept {{from}} as its coordinator, because it has not been halted since it started up.',
-  'say.works': '{{node}} receives its task from {{from}} and enters the NORMAL state.',
-  'say.noTask': '{{node}} ignores the task from {{from}}, which is not its coordinator.',
-  'say.late': '{{node}} ignores a late reply from {{from}}.',
-};
-
-const watching = {
-  'say.checks':
-    '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
-  'say.isNormal': '{{from}} reports NORMAL, so {{node}} sends AreYouNormal to {{to}} next.',
-  'say.allNormal':
-    '{{from}} reports NORMAL, and {{node}} has now checked every node. No election is needed.',
-  'say.checkSilent':
-    '{{node}} gets no reply from {{down}} and assumes it is down. No election is needed, so it sends AreYouNormal to {{to}} next.',
-  'say.checkEnds':
-    '{{node}} gets no reply from {{down}} and assumes it is down. It has now checked every node, and no election is needed.',
-  'say.deadline':
-    '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
-  'say.misses':
-    '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
-  'say.there': '{{from}} confirms that it is alive, so {{node}} keeps it as coordinator.',
-};
-
 const panel = {
   'param.okWaitMs':
     'How long a node waits for a reply before it assumes that the other node is down. To be safe, this must be at least one round trip (two message delays).',
@@ -203,9 +94,6 @@ export const en: { readonly [key: string]: string } = {
   ...words,
   ...why,
   ...electedTexts,
-  ...election,
-  ...called,
-  ...watching,
   ...panel,
   ...about,
 };

@@ -14,7 +14,8 @@ import type {
 import { electedBy } from '../electedBy';
 import type { OriginalParams, OriginalState } from '../../protocol/types';
 import { appliesRule } from '../../../shared/deviations';
-import { sentences } from './sentences';
+import { sentencesOf, textsOf } from '../../../../sdk/ruleTable';
+import { common, table } from './rules';
 import { en } from './texts';
 
 function look(
@@ -119,7 +120,7 @@ export const originalFace: Face = {
   },
   electedBy,
   badge: () => null,
-  sentences,
+  sentences: sentencesOf(table, common),
   variables,
   ornaments,
   about: {
@@ -130,5 +131,5 @@ export const originalFace: Face = {
     { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'TO4'), isRoutine: true },
   ],
   layout: 'circle',
-  texts: { en },
+  texts: { en: { ...en, ...textsOf(table) } },
 };

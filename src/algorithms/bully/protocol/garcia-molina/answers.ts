@@ -38,11 +38,10 @@ export function onHalt(s: OriginalState, m: Call, ctx: OriginalMessageContext): 
 
 export function onNewCoordinator(s: OriginalState, m: Call, ctx: OriginalMessageContext): void {
   ctx.reply({ type: 'NewCoordinatorReply', call: m.call });
-  if (s.h !== ctx.from || s.s !== 'ELECTION') {
+  if (!ctx.when('NC4', s.h === ctx.from && s.s === 'ELECTION', { h: s.h, s: s.s })) {
     ctx.rule('NC5');
     return;
   }
-  ctx.rule('NC4');
   stopAll(s, ctx);
   s.c = ctx.from;
   s.s = 'REORGANIZATION';
@@ -53,11 +52,10 @@ export function onNewCoordinator(s: OriginalState, m: Call, ctx: OriginalMessage
 
 export function onReady(s: OriginalState, m: ReadyCall, ctx: OriginalMessageContext): void {
   ctx.reply({ type: 'ReadyReply', call: m.call });
-  if (s.c !== ctx.from || s.s !== 'REORGANIZATION') {
+  if (!ctx.when('RD3', s.c === ctx.from && s.s === 'REORGANIZATION', { c: s.c, s: s.s })) {
     ctx.rule('RD4');
     return;
   }
-  ctx.rule('RD3');
   stopAll(s, ctx);
   s.d = m.d;
   s.s = 'NORMAL';

@@ -36,6 +36,12 @@ export function callNext(s: OriginalState, ctx: OriginalContext): boolean {
   return true;
 }
 
+/** Calls the next node. If none is left, the stage is over: `nextRule` applies and the result is true. */
+export function finishCall(nextRule: string, s: OriginalState, ctx: OriginalContext): boolean {
+  const { calling } = s;
+  return ctx.when(nextRule, !callNext(s, ctx), { calling });
+}
+
 /** Calls nobody any more, whatever it was for. */
 export function stopCalls(s: OriginalState, ctx: OriginalContext): void {
   s.stage = null;
@@ -58,13 +64,19 @@ function callFirst(s: OriginalState, ctx: OriginalContext): void {
   else startWait(s, 'callWait', ctx.params.okWaitUs, ctx);
 }
 
-/** True if this answers the call that is open now; says so by rule where it does not. */
-export function isAnswer(s: OriginalState, m: Call, ctx: OriginalMessageContext): boolean {
-  if (s.stage !== null && m.call === s.call && ctx.from === s.calling[0]) {
-    ctx.cancelTimer('callWait');
-    ctx.cancelTimer('pingWait');
-    return true;
-  }
-  ctx.rule('LA1');
-  return false;
+/** True if `m` replies to the open call, which is the first condition of `rule`. Otherwise LA1 applies. */
+export function isAnswer(
+  rule: string,
+  s: OriginalState,
+  m: Call,
+  ctx: OriginalMessageContext,
+): boolean {
+  const callee = s.calling[0] ?? null;
+  const isExpected = s.stage !== null && m.call === s.call && ctx.from === callee;
+  const values = { expected: s.call, callee, received: m.call };
+  ctx.given(rule, isExpected, values);
+  if (ctx.when('LA1', !isExpected, values)) return false;
+  ctx.cancelTimer('callWait');
+  ctx.cancelTimer('pingWait');
+  return true;
 }

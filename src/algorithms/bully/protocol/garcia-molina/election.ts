@@ -11,7 +11,7 @@ import type {
   OriginalState,
   OriginalTimer,
 } from '../types';
-import { beginCalls, callNext, isAnswer, stopCalls } from './calls';
+import { beginCalls, finishCall, isAnswer, stopCalls } from './calls';
 import { roleAtRest, watch } from './resting';
 
 const TIMERS: readonly OriginalTimer[] = ['callWait', 'pingWait', 'silence', 'coordWait', 'check'];
@@ -33,25 +33,24 @@ export function elect(s: OriginalState, why: string, ctx: OriginalContext): void
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
   const above = ctx.peers.filter((peer) => ctx.rank(peer) > ctx.rank(ctx.self));
-  if (above.length === 0) {
+  if (!ctx.when('AS1', above.length > 0, { nodes: above.length })) {
+    ctx.rule('HA1');
     halt(s, why, ctx);
     return;
   }
-  ctx.rule('AS1');
   ctx.becomes('asking', why);
   beginCalls(s, 'higher', byRank(above, ctx), ctx);
 }
 
 /** Step 2: nobody above is alive. Halts itself, then those below, the highest first. */
 function halt(s: OriginalState, why: string, ctx: OriginalContext): void {
-  ctx.rule('HA1');
   s.s = 'ELECTION';
   s.h = ctx.self;
   s.c = null;
   s.up = [];
   ctx.becomes('halting', why);
   const below = ctx.peers.filter((peer) => ctx.rank(peer) < ctx.rank(ctx.self));
-  if (below.length === 0) {
+  if (ctx.when('NC1', below.length === 0, { nodes: below.length })) {
     appoint(s, ctx);
     return;
   }
@@ -61,26 +60,23 @@ function halt(s: OriginalState, why: string, ctx: OriginalContext): void {
 
 /** Step 3: all that are alive below have stopped. From here on this node is the coordinator. */
 function appoint(s: OriginalState, ctx: OriginalContext): void {
-  ctx.rule('NC1');
   s.c = ctx.self;
   s.s = 'REORGANIZATION';
   ctx.becomes('appointing', 'haltedAll');
   ctx.believes(ctx.self, ctx.rank(ctx.self));
-  if (s.up.length === 0) handOut(s, ctx);
+  if (ctx.when('RD1', s.up.length === 0, { nodes: s.up.length })) handOut(s, ctx);
   else beginCalls(s, 'informing', s.up, ctx);
 }
 
 /** Step 4: the task. Any would do; here it is the list of those that the coordinator counts on. */
 function handOut(s: OriginalState, ctx: OriginalContext): void {
-  ctx.rule('RD1');
   s.d = [ctx.self, ...s.up];
-  if (s.up.length === 0) begin(s, ctx);
+  if (ctx.when('NO1', s.up.length === 0, { nodes: s.up.length })) begin(s, ctx);
   else beginCalls(s, 'readying', s.up, ctx);
 }
 
 /** Step 5: the work begins. */
 function begin(s: OriginalState, ctx: OriginalContext): void {
-  ctx.rule('NO1');
   s.s = 'NORMAL';
   stopCalls(s, ctx);
   ctx.becomes('leader', 'allReady');
@@ -89,17 +85,16 @@ function begin(s: OriginalState, ctx: OriginalContext): void {
 
 /** A node above is alive: it will take over. If it does not, the next time-out comes back to it. */
 export function onHigherThere(s: OriginalState, ctx: OriginalMessageContext): void {
-  ctx.rule('AS2');
   stopCalls(s, ctx);
   ctx.becomes(roleAtRest(s, ctx), 'answered');
   watch(s, ctx);
 }
 
 export function onHaltReply(s: OriginalState, m: Call, ctx: OriginalMessageContext): void {
-  if (!isAnswer(s, m, ctx)) return;
+  if (!isAnswer('HA2', s, m, ctx)) return;
   ctx.rule('HA2');
   s.up = [...s.up, ctx.from];
-  if (!callNext(s, ctx)) appoint(s, ctx);
+  if (finishCall('NC1', s, ctx)) appoint(s, ctx);
 }
 
 export function onNewCoordinatorReply(
@@ -107,27 +102,25 @@ export function onNewCoordinatorReply(
   m: Call,
   ctx: OriginalMessageContext,
 ): void {
-  if (!isAnswer(s, m, ctx)) return;
+  if (!isAnswer('NC2', s, m, ctx)) return;
   ctx.rule('NC2');
-  if (!callNext(s, ctx)) handOut(s, ctx);
+  if (finishCall('RD1', s, ctx)) handOut(s, ctx);
 }
 
 export function onReadyReply(s: OriginalState, m: Call, ctx: OriginalMessageContext): void {
-  if (!isAnswer(s, m, ctx)) return;
+  if (!isAnswer('RD2', s, m, ctx)) return;
   ctx.rule('RD2');
-  if (!callNext(s, ctx)) begin(s, ctx);
+  if (finishCall('NO1', s, ctx)) begin(s, ctx);
 }
 
 /** A call of an election got no answer: the node is down. */
 export function onElectionSilence(s: OriginalState, ctx: OriginalContext): void {
-  if (s.stage === 'higher') {
-    ctx.rule('AS3');
-    if (!callNext(s, ctx)) halt(s, 'silence', ctx);
-  } else if (s.stage === 'halting') {
-    ctx.rule('HA3');
-    if (!callNext(s, ctx)) appoint(s, ctx);
-  } else {
-    ctx.rule('NC3');
+  const { stage } = s;
+  if (ctx.when('AS3', stage === 'higher', { stage })) {
+    if (finishCall('HA1', s, ctx)) halt(s, 'silence', ctx);
+  } else if (ctx.when('HA3', stage === 'halting', { stage })) {
+    if (finishCall('NC1', s, ctx)) appoint(s, ctx);
+  } else if (ctx.when('NC3', stage === 'informing' || stage === 'readying', { stage })) {
     elect(s, 'lostOne', ctx);
   }
 }

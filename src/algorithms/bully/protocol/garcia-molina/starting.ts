@@ -15,11 +15,11 @@ export function onStart(s: OriginalState, ctx: OriginalContext): void {
 /** The scenario names a coordinator: all are NORMAL under it, and nobody has to say anything. */
 export function onSeat(s: OriginalState, seating: Seating, ctx: OriginalContext): void {
   const { leader } = seating;
+  ctx.when('RC2', leader !== null);
   if (leader === null) {
     onStart(s, ctx);
     return;
   }
-  ctx.rule('RC2');
   beginNumbers(s, ctx);
   s.s = 'NORMAL';
   s.c = leader;

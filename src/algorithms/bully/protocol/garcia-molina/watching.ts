@@ -2,6 +2,7 @@
  * How trouble is noticed: the coordinator looks at the others once a period (the paper's Check), the
  * others look after a coordinator that is silent, and nobody stands still in ELECTION for ever (Timeout).
  */
+import type { NodeId } from '../../../../engine/protocol';
 import type {
   Call,
   NormalAnswer,
@@ -16,10 +17,12 @@ import { watch } from './resting';
 /** Check: is everybody that can be reached NORMAL? */
 export function onCheck(s: OriginalState, ctx: OriginalContext): void {
   // Made to ring by hand: only a coordinator at work looks.
-  if (s.s !== 'NORMAL' || s.c !== ctx.self || ctx.peers.length === 0) return;
+  if (!ctx.given('CK1', s.s === 'NORMAL', { s: s.s })) return;
+  if (!ctx.given('CK1', s.c === ctx.self, { c: s.c })) return;
+  if (!ctx.given('CK1', ctx.peers.length > 0, { nodes: ctx.peers.length })) return;
   ctx.setTimer('check', ctx.params.pingEveryUs);
-  if (s.stage !== null) return; // Still at the last look: so many do not answer.
-  ctx.rule('CK1');
+  // The previous check may still be running if many nodes are down.
+  if (!ctx.when('CK1', s.stage === null, { stage: s.stage })) return;
   beginCalls(s, 'checking', ctx.peers, ctx);
 }
 
@@ -28,9 +31,8 @@ export function onAreYouNormalReply(
   m: NormalAnswer,
   ctx: OriginalMessageContext,
 ): void {
-  if (!isAnswer(s, m, ctx)) return;
-  if (m.normal) {
-    ctx.rule('CK2');
+  if (!isAnswer('CK2', s, m, ctx)) return;
+  if (ctx.when('CK2', m.normal, { normal: m.normal })) {
     checkNext(s, ctx);
     return;
   }
@@ -44,28 +46,24 @@ function checkNext(s: OriginalState, ctx: OriginalContext): void {
 
 /** A call got no answer in time. */
 export function onCallWait(s: OriginalState, ctx: OriginalContext): void {
-  // Made to ring by hand: no such call is open.
-  if (s.stage === null || s.stage === 'asking') return;
-  if (s.stage !== 'checking') {
-    onElectionSilence(s, ctx);
-    return;
-  }
   // Who is down is no reason for an election: it will make itself known when it recovers.
-  ctx.rule('CK4');
-  checkNext(s, ctx);
+  if (ctx.when('CK4', s.stage === 'checking', { stage: s.stage })) checkNext(s, ctx);
+  else onElectionSilence(s, ctx);
 }
 
 /** Timeout in NORMAL or REORGANIZATION: nothing was heard of the coordinator for a period. */
 export function onSilence(s: OriginalState, ctx: OriginalContext): void {
   // Made to ring by hand: it is busy, or has nobody else to look after.
-  if (s.stage !== null || s.s === 'ELECTION' || s.c === null || s.c === ctx.self) return;
-  ctx.rule('TO1');
-  beginCalls(s, 'asking', [s.c], ctx);
+  const { c, stage } = s;
+  const hasCoordinator = c !== null && c !== ctx.self;
+  if (!ctx.given('TO1', s.s !== 'ELECTION', { s: s.s })) return;
+  if (!ctx.given('TO1', hasCoordinator, { c })) return;
+  if (ctx.when('TO1', stage === null, { stage })) beginCalls(s, 'asking', [c as NodeId], ctx);
 }
 
 export function onAreYouThereReply(s: OriginalState, m: Call, ctx: OriginalMessageContext): void {
-  if (!isAnswer(s, m, ctx)) return;
-  if (s.stage === 'higher') {
+  if (!isAnswer('AS2', s, m, ctx)) return;
+  if (ctx.when('AS2', s.stage === 'higher', { stage: s.stage })) {
     onHigherThere(s, ctx);
     return;
   }
@@ -76,15 +74,14 @@ export function onAreYouThereReply(s: OriginalState, m: Call, ctx: OriginalMessa
 
 /** The coordinator did not say that it is there, or a person says that it is not. */
 export function onSuspect(s: OriginalState, ctx: OriginalContext): void {
-  if (s.stage !== null && s.stage !== 'asking' && s.stage !== 'checking') return; // It is at it.
-  ctx.rule('TO3');
-  elect(s, 'suspects', ctx);
+  const { stage } = s;
+  const isElecting = stage !== null && stage !== 'asking' && stage !== 'checking';
+  if (ctx.when('TO3', !isElecting, { stage })) elect(s, 'suspects', ctx);
 }
 
 /** Timeout in ELECTION: whoever halted this node has not come back to it. */
 export function onStandstill(s: OriginalState, ctx: OriginalContext): void {
   const standsStill = s.s === 'ELECTION' || (s.s === 'REORGANIZATION' && s.c === ctx.self);
-  if (!standsStill || s.stage !== null) return; // Made to ring by hand.
-  ctx.rule('TO4');
-  elect(s, 'standstill', ctx);
+  if (!ctx.given('TO4', standsStill, { s: s.s, c: s.c })) return;
+  if (ctx.when('TO4', s.stage === null, { stage: s.stage })) elect(s, 'standstill', ctx);
 }
