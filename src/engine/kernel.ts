@@ -77,17 +77,18 @@ export class Kernel {
 
   // ---------------------------------------------------------------------------------- steps
 
-  /** Handles exactly one event; false if there is none (see `ended`). */
-  step(): boolean {
+  /** Handles exactly one event; false if there is none (see `ended`), or none up to `limitUs`. */
+  step(limitUs: Micros = Infinity): boolean {
     if (this.guard() !== null) return false;
     const item = this.nextItem();
     const command = this.commandBefore(item);
     if (command !== null) {
+      if (command.us > limitUs) return false;
       this.moveTo(command.us);
       this.fired++;
       this.commands.fire(command.spec, command.index);
     } else {
-      if (item === null || this.isPast(item.time)) return false;
+      if (item === null || item.time > limitUs || this.isPast(item.time)) return false;
       this.take();
       this.moveTo(item.time);
       this.stepper.handleItem(item);

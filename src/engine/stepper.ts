@@ -65,7 +65,7 @@ export class Stepper {
     const { reasons } = world;
     world.effects = null;
     world.reasons = null;
-    world.observer?.onStep?.({
+    const step: Step = {
       event: trace === null ? this.bareEvent(number) : trace.event(number),
       node: actor?.id ?? null,
       part: actor?.parts[0]?.name ?? '',
@@ -73,13 +73,14 @@ export class Stepper {
       after: after?.[0] ?? null,
       within: { before, after },
       effects,
-      ...(reasons !== null && { reasons }),
       message: flying?.message ?? null,
       from: flying === null ? null : this.senderOf(flying),
       byHand: this.byHand,
       params: world.params,
       world: world.view,
-    });
+    };
+    // A spread inside the literal above would make every step slow to build.
+    world.observer?.onStep?.(reasons === null ? step : { ...step, reasons });
   }
 
   /** The event of a replay without a trace: only its number and time are known here. */
@@ -121,7 +122,9 @@ export class Stepper {
 
   /** The states of all parts as they are, if anyone watches. */
   private states(actor: Actor): States {
-    return this.world.effects === null ? null : actor.parts.map(({ state }) => state);
+    if (this.world.effects === null) return null;
+    const { parts } = actor;
+    return parts.length === 1 ? [(parts[0] as PartRuntime).state] : parts.map(({ state }) => state);
   }
 
   /** After a handler: closes its step. */

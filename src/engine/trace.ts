@@ -96,7 +96,8 @@ export class Trace {
   private sendFate = new Uint8Array(1024);
   private readonly types: string[] = [];
   private readonly timers: TimerName[] = [];
-  private readonly timerIds = new Map<string, number>();
+  /** Indices into `timers`, by timer key. Few timers share a key. */
+  private readonly timerIds = new Map<string, number[]>();
 
   constructor(private readonly ids: readonly NodeId[]) {}
 
@@ -124,13 +125,13 @@ export class Trace {
 
   /** Number under which a timer stands in `refs`. */
   timerId(part: string, name: string, key: string): number {
-    const text = `${part} ${name} ${key}`;
-    let id = this.timerIds.get(text);
-    if (id === undefined) {
-      id = this.timers.length;
-      this.timers.push({ part, name, key });
-      this.timerIds.set(text, id);
+    const ids = this.timerIds.get(key) ?? [];
+    for (const id of ids) {
+      const timer = this.timers[id] as TimerName;
+      if (timer.name === name && timer.part === part) return id;
     }
+    const id = this.timers.push({ part, name, key }) - 1;
+    this.timerIds.set(key, [...ids, id]);
     return id;
   }
 

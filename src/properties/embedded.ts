@@ -6,7 +6,7 @@ import { hostsOf, inside, worldInside } from '../engine/inside';
 import type { Embedding } from '../engine/inside';
 import type { RaftState } from '../algorithms/raft/protocol/types';
 import type { Fact, WorldView } from '../engine/protocol';
-import type { Checker, Property, RunFacts } from './types';
+import type { Checker, Property, RunFacts, StepFilter } from './types';
 
 /** Facts of nodes that lead or follow are those of the host; the part has its states. */
 const HOSTS_OWN: readonly Fact['fact'][] = ['role', 'belief', 'attempt', 'seated', 'unseated'];
@@ -57,8 +57,16 @@ export function embedded(
   properties: readonly Property[],
   embedding: Embedding,
 ): readonly Property[] {
+  // Properties that shared a filter still share one.
+  const filters = new Map<StepFilter, StepFilter>();
+  const embedFilter = (filter: StepFilter): StepFilter => {
+    const outer = filters.get(filter) ?? ((step, facts) => filter(inside(step, embedding), facts));
+    filters.set(filter, outer);
+    return outer;
+  };
   return properties.map((property) => ({
     ...property,
+    ...(property.subscribesTo && { subscribesTo: embedFilter(property.subscribesTo) }),
     id: `${embedding.part}:${property.id}`,
     start: (run) => checker(property, run, embedding),
   }));

@@ -28,36 +28,63 @@ export interface History<K, V> extends Undoing {
   delete(key: K): void;
 }
 
-export function history<K, V>(): History<K, V> {
-  const now = new Map<K, V>();
+class UndoMap<K, V> implements History<K, V> {
+  private readonly now = new Map<K, V>();
   /** What changed between two marks, to be undone: keys and the values they had at the earlier one. */
-  const keys: K[] = [];
-  const values: (V | undefined)[] = [];
+  private readonly keys: K[] = [];
+  private readonly values: (V | undefined)[] = [];
   /** Those of the entries above that were made since the last mark. */
-  const fresh = new Set<K>();
-  let marked = 0;
-  const put = (key: K, value: V | undefined): void => {
-    if (value === undefined) now.delete(key);
-    else now.set(key, value);
-  };
-  const change = (key: K, value: V | undefined): void => {
-    const was = now.get(key);
+  private readonly fresh = new Set<K>();
+  private marked = 0;
+
+  get(key: K): V | undefined {
+    // Most maps stay empty until a fault occurs, and are read at every event.
+    return this.now.size === 0 ? undefined : this.now.get(key);
+  }
+
+  set(key: K, value: V | undefined): void {
+    const was = this.get(key);
     if (was === value) return;
-    if (!fresh.has(key)) {
-      fresh.add(key);
-      keys.push(key);
-      values.push(was);
+    if (!this.fresh.has(key)) {
+      this.fresh.add(key);
+      this.keys.push(key);
+      this.values.push(was);
     }
-    put(key, value);
-  };
-  const settle = (): void => {
-    fresh.clear();
-    marked = keys.length;
-  };
+    this.put(key, value);
+  }
+
+  delete(key: K): void {
+    this.set(key, undefined);
+  }
+
+  mark(): number {
+    if (this.fresh.size > 0) {
+      this.compact();
+      this.settle();
+    }
+    return this.keys.length;
+  }
+
+  rewind(mark: number): void {
+    while (this.keys.length > mark) this.put(this.keys.pop() as K, this.values.pop());
+    this.settle();
+  }
+
+  private put(key: K, value: V | undefined): void {
+    if (value === undefined) this.now.delete(key);
+    else this.now.set(key, value);
+  }
+
+  private settle(): void {
+    this.fresh.clear();
+    this.marked = this.keys.length;
+  }
+
   /** Drops what is again as it was at the last mark. */
-  const compact = (): void => {
-    let kept = marked;
-    for (let i = marked; i < keys.length; i++) {
+  private compact(): void {
+    const { now, keys, values } = this;
+    let kept = this.marked;
+    for (let i = kept; i < keys.length; i++) {
       const key = keys[i] as K;
       if (now.get(key) === values[i]) continue;
       keys[kept] = key;
@@ -66,21 +93,11 @@ export function history<K, V>(): History<K, V> {
     }
     keys.length = kept;
     values.length = kept;
-  };
-  return {
-    get: (key) => now.get(key),
-    set: change,
-    delete: (key) => change(key, undefined),
-    mark: () => {
-      compact();
-      settle();
-      return keys.length;
-    },
-    rewind: (mark) => {
-      while (keys.length > mark) put(keys.pop() as K, values.pop());
-      settle();
-    },
-  };
+  }
+}
+
+export function history<K, V>(): History<K, V> {
+  return new UndoMap();
 }
 
 /** One value that can be taken back to its marks; cheaper than a map of one key. */

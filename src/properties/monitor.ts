@@ -5,15 +5,32 @@
 import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
 import { LedgerKeeper } from './ledger';
 import type { SendBook } from './ledger';
-import type { Assumed, Breach, Checker, Finding, Property, PropertyKind, RunFacts } from './types';
+import type {
+  Assumed,
+  Breach,
+  Checker,
+  Finding,
+  Property,
+  PropertyKind,
+  RunFacts,
+  StepFilter,
+} from './types';
 import { verdictOf } from './verdict';
 
 interface Running {
   readonly property: Property;
   readonly checker: Checker;
+  /** The checker's `see`. Checkers differ in shape, which makes looking it up at every event slow. */
+  readonly see: Checker['see'];
   breach: Breach | null;
   /** What its source rules out and had happened when it broke; empty: nothing. */
   excuse: string;
+}
+
+/** The checkers that share a filter. */
+interface Subscription {
+  readonly filter: StepFilter | undefined;
+  readonly subscribers: readonly Running[];
 }
 
 /** A state of all checkers to which `rewind` goes back. */
@@ -37,6 +54,7 @@ const NOTHING: readonly Fact[] = [];
 
 export class Monitor {
   private readonly running: readonly Running[];
+  private readonly subscriptions: readonly Subscription[];
   private readonly keeper: LedgerKeeper;
   private facts = 0;
 
@@ -47,9 +65,15 @@ export class Monitor {
     private readonly sends: SendBook,
   ) {
     this.keeper = new LedgerKeeper(clockPpm);
-    this.running = properties
-      .filter(isJudgedPerRun)
-      .map((property) => ({ property, checker: property.start(run), breach: null, excuse: '' }));
+    this.running = properties.filter(isJudgedPerRun).map((property) => {
+      const checker = property.start(run);
+      return { property, checker, see: checker.see, breach: null, excuse: '' };
+    });
+    const filters = new Set(this.running.map(({ property }) => property.subscribesTo));
+    this.subscriptions = [...filters].map((filter) => ({
+      filter,
+      subscribers: this.running.filter(({ property }) => property.subscribesTo === filter),
+    }));
   }
 
   /** Takes in one step; `facts` are all facts of the run so far. */
@@ -57,12 +81,20 @@ export class Monitor {
     const fresh = facts.length === this.facts ? NOTHING : facts.slice(this.facts);
     this.facts = facts.length;
     this.keeper.see(step, fresh, this.sends);
-    for (const one of this.running) {
+    for (const { filter, subscribers } of this.subscriptions) {
+      if (filter === undefined || filter(step, fresh)) this.check(subscribers, step, fresh);
+    }
+  }
+
+  private check(subscribers: readonly Running[], step: Step, fresh: readonly Fact[]): void {
+    for (const one of subscribers) {
       // A checker that has found its breach has nothing more to say of this run.
       if (one.breach !== null) continue;
-      one.breach = begun(one.checker.see(step, fresh), step.world);
+      const found = one.see(step, fresh);
+      if (found === null) continue;
+      one.breach = begun(found, step.world);
       // Only what had happened by then can excuse it.
-      if (one.breach !== null) one.excuse = this.ruledOut(one.property, step.event.us);
+      one.excuse = this.ruledOut(one.property, step.event.us);
     }
   }
 
@@ -133,8 +165,9 @@ export class Monitor {
 
 /** With the capital that begins a sentence; the name of a node stays as it is. */
 function begun(breach: Breach | null, { ids }: WorldView): Breach | null {
-  const [first = ''] = /^[^ ,:’]+/.exec(breach?.why ?? '') ?? [];
-  if (breach === null || ids.includes(first)) return breach;
+  if (breach === null) return null;
+  const [first = ''] = /^[^ ,:’]+/.exec(breach.why) ?? [];
+  if (ids.includes(first)) return breach;
   return { ...breach, why: breach.why.charAt(0).toUpperCase() + breach.why.slice(1) };
 }
 

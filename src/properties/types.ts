@@ -78,9 +78,12 @@ export interface Ledger {
   readonly writeUsMax: Micros;
 }
 
-/** One running check. `see` is called for every event at the frontier, in order. */
+/** Selects steps, given the facts that each one added. Pure. */
+export type StepFilter = (step: Step, facts: readonly Fact[]) => boolean;
+
+/** One running check. `see` is called in order for every event at the frontier that its property subscribes to. */
 export interface Checker {
-  see(step: Step, facts: readonly Fact[]): Breach | null;
+  readonly see: (this: void, step: Step, facts: readonly Fact[]) => Breach | null;
   /** Called when the run's end is judged (COUNT, liveness); may be called more than once. `us` may be later than the last event. */
   judge?(world: WorldView, ledger: Ledger, us?: Micros): Breach | null;
   /** Whether the assumption held so far. Absent: none is made. */
@@ -113,6 +116,11 @@ export interface Property {
   readonly timeLimitUs?: (params: object) => Micros;
   /** Paper and section. */
   readonly source: string;
+  /**
+   * The steps that the checker needs; by default all. Skipping the others must not change any finding.
+   * Properties that share a filter function share one call to it per step.
+   */
+  readonly subscribesTo?: StepFilter;
   start(run: RunFacts): Checker;
 }
 

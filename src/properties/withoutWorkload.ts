@@ -29,7 +29,8 @@ export function withoutWorkload(
     if (!effects.some(isOwn)) return step;
     return { ...step, effects: effects.filter((effect) => !isOwn(effect)) };
   };
-  return properties.map((property) => ({
+  // A filter would get the steps before the workload is removed from them, so these checkers get every step.
+  return properties.map(({ subscribesTo: _subscribesTo, ...property }) => ({
     ...property,
     start: (run) => {
       const checker = property.start(run);

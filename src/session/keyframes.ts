@@ -21,6 +21,8 @@ export class Keyframes {
   /** Events between two keyframes. */
   spacing = SPACING_FIRST;
   private frames: Keyframe[] = [];
+  /** Messages in flight, summed over all keyframes. */
+  private retained = 0;
 
   get size(): number {
     return this.frames.length;
@@ -34,9 +36,9 @@ export class Keyframes {
 
   add(frame: Keyframe): void {
     this.frames.push(frame);
-    const retained = this.frames.reduce((sum, { snapshot }) => sum + snapshot.world.inFlight, 0);
-    if (this.frames.length < KEYFRAMES_MAX && retained < RETAINED_MESSAGES_MAX) return;
-    this.frames = this.frames.filter((_, index) => index % 2 === 0);
+    this.retained += frame.snapshot.world.inFlight;
+    if (this.frames.length < KEYFRAMES_MAX && this.retained < RETAINED_MESSAGES_MAX) return;
+    this.keep((_, index) => index % 2 === 0);
     this.spacing *= 2;
   }
 
@@ -56,6 +58,11 @@ export class Keyframes {
 
   /** Forgets the keyframes after `events`. */
   truncate(events: number): void {
-    this.frames = this.frames.filter((frame) => frame.events <= events);
+    this.keep((frame) => frame.events <= events);
+  }
+
+  private keep(isKept: (frame: Keyframe, index: number) => boolean): void {
+    this.frames = this.frames.filter(isKept);
+    this.retained = this.frames.reduce((sum, { snapshot }) => sum + snapshot.world.inFlight, 0);
   }
 }

@@ -25,6 +25,7 @@ export function delaysOf({ link, links }: RunSpec): { min: Micros; mean: Micros;
 
 /** What the checkers may know of a run. */
 export function runFactsOf(spec: RunSpec): RunFacts {
+  const { link, links } = spec;
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
   return {
     algorithm: spec.algorithm.id,
@@ -33,7 +34,7 @@ export function runFactsOf(spec: RunSpec): RunFacts {
     delayUs: delaysOf(spec),
     writeUsMax: spec.disk.hiUs,
     rank: (id) => ranks.get(id) ?? 0,
-    keepsOrder: (from, to) => (spec.links.get(`${from}>${to}`) ?? spec.link).fifo,
+    keepsOrder: (from, to) => (links.size === 0 ? link : (links.get(`${from}>${to}`) ?? link)).fifo,
   };
 }
 
@@ -96,12 +97,12 @@ export class Recorder {
     return this.monitor.findings(kernel.view, reachedUs, kernel.oldestFlightUs());
   }
 
-  /** Handles one event; false if there is none. An error in a handler ends the run, by name. */
-  step(): boolean {
+  /** Handles one event; false if there is none up to `limitUs`. An error in a handler ends the run, by name. */
+  step(limitUs: Micros = Infinity): boolean {
     if (this.failed !== null) return false;
     const { events } = this.kernel;
     try {
-      if (!this.kernel.step()) return false;
+      if (!this.kernel.step(limitUs)) return false;
     } catch (error) {
       const detail = error instanceof Error ? error.message : String(error);
       const failed = { us: this.kernel.us, detail };
@@ -119,12 +120,10 @@ export class Recorder {
 
   /** Computes all events up to and including `us`, at most `eventsMax`; true if it got there. */
   reach(us: Micros, eventsMax: number): boolean {
-    for (let left = eventsMax; ; left--) {
-      const next = this.failed === null ? this.kernel.nextUs() : null;
-      if (next === null || next > us) break;
-      if (left <= 0) return false;
-      if (!this.step()) break;
-    }
+    let left = eventsMax;
+    while (left > 0 && this.step(us)) left--;
+    const next = this.failed === null ? this.kernel.nextUs() : null;
+    if (next !== null && next <= us) return false;
     this.reachedUs = Math.max(this.reachedUs, this.clamp(us));
     return true;
   }

@@ -5,6 +5,7 @@
 import type { NodeId, Step, Micros } from '../../engine/protocol';
 import { history } from '../history';
 import type { Rewindable } from '../history';
+import { SendMap } from './sendMap';
 
 /** A send that has not ended. */
 export interface Open {
@@ -26,24 +27,21 @@ interface BookMark {
 
 export class Book {
   /** By index, ascending: sends are added in order, and a mark keeps the order. */
-  private open = new Map<number, Open>();
-  /** How many sends there have been. */
-  private sends = 0;
+  private open = new SendMap<Open>();
   /** No send before it is open: the first of a map that loses its first ones is slow to find. */
   private oldestOpen = 0;
 
   readonly memory: Rewindable = {
-    mark: (): BookMark => ({ sends: this.sends, open: [...this.open] }),
+    mark: (): BookMark => ({ sends: this.length, open: this.open.entries() }),
     rewind: (mark) => {
       const { sends, open } = mark as BookMark;
-      this.sends = sends;
-      this.open = new Map(open);
+      this.open = new SendMap(sends, open);
       this.oldestOpen = open[0]?.[0] ?? sends;
     },
   };
 
   get length(): number {
-    return this.sends;
+    return this.open.length;
   }
 
   /** Undefined for a send that has ended, and for one that was never made. */
@@ -53,25 +51,25 @@ export class Book {
 
   /** True if the send has been made and has ended. */
   hasEnded(sent: number): boolean {
-    return sent >= 0 && sent < this.sends && this.open.get(sent) === undefined;
+    return sent >= 0 && sent < this.length && this.open.get(sent) === undefined;
   }
 
   /** The oldest send that has not ended; `length` if all have. */
   oldest(): number {
-    while (this.oldestOpen < this.sends && !this.open.has(this.oldestOpen)) this.oldestOpen += 1;
+    while (this.hasEnded(this.oldestOpen)) this.oldestOpen += 1;
     return this.oldestOpen;
   }
 
   /** The next send after this one that has not ended; `length` if all have. */
   after(sent: number): number {
     let next = sent + 1;
-    while (next < this.sends && !this.open.has(next)) next += 1;
+    while (this.hasEnded(next)) next += 1;
     return next;
   }
 
   /** The sends that have not ended, oldest first. */
   all(): Iterable<Open> {
-    return this.open.values();
+    return this.open.entries().map(([, open]) => open);
   }
 
   /** From now on nothing is claimed of when this send arrives. */
@@ -83,7 +81,7 @@ export class Book {
   /** Enters what the step sent, and how it left the message it was about. */
   enter(step: Step): void {
     const { kind, message } = step.event;
-    if (message !== null && message >= 0 && message < this.sends) {
+    if (message !== null && message >= 0 && message < this.length) {
       const open = this.open.get(message);
       if (kind === 'arrive' && open !== undefined) {
         this.open.set(message, { ...open, waiting: true });
@@ -97,7 +95,7 @@ export class Book {
       // A copy made by hand is sent by a command, not by the node whose message it is.
       const from = step.node ?? '';
       const open = { from, to, type: sent.type, sentUs: us, waiting: false, excused: from === '' };
-      this.open.set(this.sends++, open);
+      this.open.push(open);
     }
   }
 }

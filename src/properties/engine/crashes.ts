@@ -7,9 +7,19 @@ import { breach, history, remembering } from '../history';
 import type { History, Rewindable } from '../history';
 import type { Breach, Property } from '../types';
 
+interface Timer {
+  readonly name: string;
+  readonly key: string;
+}
+
+/** The timers that one incarnation of a node has armed. */
+interface ArmedTimers {
+  readonly incarnation: number;
+  readonly timers: readonly Timer[];
+}
+
 interface Memory {
-  /** Armed timers: node, name and key. Cleared by a crash through the incarnation in the key. */
-  readonly armed: History<string, true>;
+  readonly armed: History<NodeId, ArmedTimers>;
   /** Nodes that a command has just named: it may have made an unarmed timer of theirs ring. */
   readonly named: History<NodeId, number>;
   /** What each node has on disk. */
@@ -28,8 +38,22 @@ function isStep(step: Step): step is Stepped {
   return step.node !== null && step.before !== null && step.after !== null;
 }
 
-function slot(step: Stepped, name: string, key: string): string {
-  return `${step.node}/${step.world.node(step.node).incarnation}/${name}/${key}`;
+/** Records whether a timer of the stepping node is armed, and returns whether it was. */
+function setArmed(
+  { armed }: Memory,
+  { node, world }: Stepped,
+  { name, key }: Timer,
+  isArmed: boolean,
+): boolean {
+  const { incarnation } = world.node(node);
+  const known = armed.get(node);
+  const timers = known?.incarnation === incarnation ? known.timers : [];
+  const index = timers.findIndex((timer) => timer.name === name && timer.key === key);
+  const wasArmed = index >= 0;
+  if (wasArmed === isArmed) return wasArmed;
+  const changed = isArmed ? [...timers, { name, key }] : timers.filter((_, at) => at !== index);
+  armed.set(node, { incarnation, timers: changed });
+  return wasArmed;
 }
 
 function volatileOf({ stable: _stable, ...rest }: PartState): string {
@@ -50,11 +74,9 @@ function sameFields(a: object, b: object): boolean {
 function ringsRightly(memory: Memory, step: Stepped): Breach | null {
   const { event, node } = step;
   if (event.kind !== 'timer' || event.timer === null) return null;
-  const { name, key } = event.timer;
-  const at = slot(step, name, key);
-  const wasArmed = memory.armed.get(at) === true;
+  const { name } = event.timer;
+  const wasArmed = setArmed(memory, step, event.timer, false);
   const wasNamed = memory.named.get(node) !== undefined;
-  memory.armed.delete(at);
   // Forced while the node was busy and held back since, it rings long after it was named.
   if (wasArmed || wasNamed || step.byHand) return null;
   return breach(
@@ -66,8 +88,8 @@ function ringsRightly(memory: Memory, step: Stepped): Breach | null {
 
 function noteTimers(memory: Memory, step: Stepped): void {
   for (const effect of step.effects) {
-    if (effect.do === 'setTimer') memory.armed.set(slot(step, effect.name, effect.key), true);
-    if (effect.do === 'cancelTimer') memory.armed.delete(slot(step, effect.name, effect.key));
+    if (effect.do === 'setTimer') setArmed(memory, step, effect, true);
+    if (effect.do === 'cancelTimer') setArmed(memory, step, effect, false);
   }
 }
 
@@ -135,7 +157,7 @@ function disk(memory: Memory, step: Stepped): Breach | null {
       ]);
     }
   }
-  memory.durable.set(node, now);
+  if (known !== now) memory.durable.set(node, now);
   return null;
 }
 

@@ -76,10 +76,13 @@ function noteHands(book: Book, facts: readonly Fact[]): void {
 /** A message that should have ended by now; why that is known, else empty. */
 function vanished(book: Book, maxUs: Micros, world: WorldView): string {
   // What is held back is late, and nothing says how late.
-  if (world.holding.includes('messages')) return '';
+  if (world.holding.length > 0 && world.holding.includes('messages')) return '';
   let sent = book.oldest();
-  while (book.get(sent)?.excused === true) sent = book.after(sent);
-  const open = book.get(sent);
+  let open = book.get(sent);
+  while (open?.excused === true) {
+    sent = book.after(sent);
+    open = book.get(sent);
+  }
   if (open === undefined || open.waiting) return '';
   const ageUs = world.us - open.sentUs;
   if (ageUs <= maxUs) return '';
@@ -133,7 +136,7 @@ export const conservation: Property = {
         book.enter(step);
         rules.see(step, facts);
         noteHands(book, facts);
-        if (facts.some(({ fact }) => fact === 'holding')) releasedUs.now = step.event.us;
+        for (const { fact } of facts) if (fact === 'holding') releasedUs.now = step.event.us;
         const found = why || late(step.world);
         return found === '' ? null : breach(step, found, []);
       },

@@ -54,7 +54,7 @@ export const keptOrder: Property = {
   source: 'the engine: FIFO links',
   start: (run) => {
     /** Latest send delivered on each link. */
-    const latest = history<string, number>();
+    const latest = history<number, number>();
     const rules = linkBook(run);
     const outOfOrder = (step: Step): Breach | null => {
       const { kind, message } = step.event;
@@ -62,13 +62,14 @@ export const keptOrder: Property = {
       if (kind !== 'deliver' || message === null || from === null || node === null) return null;
       // Whoever hurries, delays or chooses a message decides its order too.
       if (message < 0 || step.byHand || !rules.keepsOrder(from, node, message)) return null;
-      const link = `${from}>${node}`;
+      const { world } = step;
+      const link = world.node(from).index * world.ids.length + world.node(node).index;
       const before = latest.get(link) ?? -1;
       if (message > before) {
         latest.set(link, message);
         return null;
       }
-      const why = `message ${message} was delivered after message ${before} on the link ${link}`;
+      const why = `message ${message} was delivered after message ${before} on the link ${from}>${node}`;
       return breach(step, why, [from, node]);
     };
     return remembering([latest, ...rules.memory], {

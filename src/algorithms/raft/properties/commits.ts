@@ -8,6 +8,7 @@ import { isAfterCommit } from '../../../properties/succession';
 import type { Commit, Leadership } from '../../../properties/succession';
 import type { Breach, Property } from '../../../properties/types';
 import { DURABLE, forgotten } from './durability';
+import { isEventful } from './subscription';
 import {
   entryAt,
   hasEntry,
@@ -55,6 +56,7 @@ export const leaderCompleteness: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: Leader Completeness',
+  subscribesTo: isEventful,
   start: () => {
     const commits = journal<Committed>();
     const leaders = journal<Led>();
@@ -147,6 +149,7 @@ export const stateMachineSafety: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: State Machine Safety',
+  subscribesTo: isEventful,
   start: () => {
     const applied = history<number, { readonly entry: Entry; readonly node: NodeId }>();
     return remembering([applied], {
@@ -185,6 +188,7 @@ export const orderedIndices: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 2: volatile state',
+  subscribesTo: isEventful,
   start: () =>
     stateless((step) => {
       const seen = stepped(step);
@@ -207,6 +211,7 @@ export const commitsOwnTerm: Property = {
   claim: 'A leader never commits an entry from an earlier term by counting replicas.',
   assumes: '',
   source: 'Raft §5.4.2, Figure 8',
+  subscribesTo: isEventful,
   start: () =>
     stateless((step) => {
       const seen = committing(step);
@@ -226,6 +231,7 @@ export const durableCommits: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft §5.3; thesis §10.2.1',
+  subscribesTo: isEventful,
   start: (run) =>
     stateless((step) => {
       const seen = committing(step);

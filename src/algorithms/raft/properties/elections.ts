@@ -5,6 +5,7 @@ import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
 import type { Breach, Property } from '../../../properties/types';
 import { DURABLE, forgotten } from './durability';
+import { isEventful } from './subscription';
 import { handled, isMajority, newLeader, onDisk, sends, shareOf, stepped } from './view';
 import type { Stepped } from './view';
 
@@ -15,6 +16,7 @@ export const electionSafety: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: Election Safety',
+  subscribesTo: isEventful,
   start: () => {
     const leaderOf = history<number, NodeId>();
     return remembering([leaderOf], {
@@ -39,6 +41,7 @@ export const stableVotes: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft §5.1, §5.2, Figure 2: persistent state',
+  subscribesTo: isEventful,
   start: () => {
     /** By server: the highest term that it had on disk or answered in. */
     const reached = history<NodeId, number>();
@@ -106,6 +109,7 @@ export const earnedLeadership: Property = {
     'Election restriction: every leader is elected by a majority of voters whose logs are no more up-to-date than its own.',
   assumes: '',
   source: 'Raft §5.2, §5.4.1',
+  subscribesTo: isEventful,
   start: (run) => {
     const granted = history<string, boolean>();
 

@@ -8,6 +8,7 @@ import { breach, cell, history, remembering } from '../../../properties/history'
 import type { History } from '../../../properties/history';
 import type { Assumed, Breach, Ledger, Property } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
+import { isEventful } from './subscription';
 import { majorityOf, newLeader, stepped } from './view';
 
 /** A leader is there after so many of the longest election timeouts. */
@@ -256,6 +257,7 @@ export const liveness: Property = {
   assumes:
     'A majority of nodes is up and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Raft §5.6: broadcastTime << electionTimeout << MTBF',
+  subscribesTo: isEventful,
   start: (run) => {
     /** All parameters that were in force: a run may change them. */
     const versions = cell<readonly RaftParams[]>([run.params as RaftParams]);

@@ -5,6 +5,7 @@ import type { Log } from '../protocol/types';
 import { breach, history, remembering, stateless } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
 import { DURABLE, forgotten } from './durability';
+import { isEventful } from './subscription';
 import { entryAt, isDropped, sharedLength, stepped } from './view';
 
 export const leaderAppendOnly: Property = {
@@ -13,6 +14,7 @@ export const leaderAppendOnly: Property = {
   claim: 'Leader Append-Only: a leader never overwrites or deletes entries in its own log.',
   assumes: '',
   source: 'Raft, Figure 3: Leader Append-Only',
+  subscribesTo: isEventful,
   start: () =>
     stateless((step) => {
       const seen = stepped(step);
@@ -50,6 +52,7 @@ export const logMatching: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft, Figure 3: Log Matching',
+  subscribesTo: isEventful,
   start: () => {
     const known = history<string, Known>();
     const nothing: Log = { length: 0, chunks: [] };

@@ -7,6 +7,7 @@ import type { Configuration, Log, Members, RaftParams } from '../protocol/types'
 import { breach, history, remembering, stateless } from '../../../properties/history';
 import type { Breach, Property } from '../../../properties/types';
 import { DURABLE, forgotten } from './durability';
+import { isEventful } from './subscription';
 import { entryAt, isDropped, sharedLength, stepped } from './view';
 
 const HEAD = '{"members":';
@@ -35,6 +36,7 @@ export const knownMembers: Property = {
   claim: 'Each node uses the latest configuration in its own log.',
   assumes: '',
   source: 'Raft §6; Raft thesis §4.1',
+  subscribesTo: isEventful,
   start: () => {
     /** Where the last configuration stands in each log that has one. */
     const last = history<NodeId, number>();
@@ -102,6 +104,7 @@ export const carefulChanges: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft thesis §4.1 and §4.3; hashicorp/raft',
+  subscribesTo: isEventful,
   start: () =>
     stateless((step: Step): Breach | null => {
       const seen = stepped(step);

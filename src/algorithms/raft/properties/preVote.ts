@@ -5,6 +5,7 @@ import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
 import { breach, cell, history, remembering } from '../../../properties/history';
 import type { Assumed, Breach, Property } from '../../../properties/types';
+import { isEventful } from './subscription';
 import { handled, isMajority, listMembers, newLeader, sends, shareOf, stepped } from './view';
 import type { Stepped } from './view';
 
@@ -14,6 +15,7 @@ export const harmlessPreVotes: Property = {
   claim: 'With PreVote, a node starts a new term only if a majority would vote for it.',
   assumes: '',
   source: 'Raft thesis §9.6',
+  subscribesTo: isEventful,
   start: (run) => {
     /** By term asked for, voter and candidate: said yes. */
     const would = history<string, true>();

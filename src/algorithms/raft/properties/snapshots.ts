@@ -3,6 +3,7 @@ import type { Machine, Members } from '../protocol/types';
 import { breach, history, remembering } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
 import { DURABLE, forgotten } from './durability';
+import { isEventful } from './subscription';
 import { entryAt, stepped } from './view';
 
 const asText = (value: { readonly [key: string]: unknown }): string =>
@@ -18,6 +19,7 @@ export const trueSnapshots: Property = {
   assumes: DURABLE,
   unless: forgotten,
   source: 'Raft thesis §5.1',
+  subscribesTo: isEventful,
   start: () => {
     /** The request at each index, as the first server that applied it had it. */
     const applied = history<number, string>();

@@ -1,0 +1,35 @@
+/** Lets Raft's checkers skip idle heartbeats, which are nearly all events of a long run. */
+import type { AnyMessage, Fact, Step } from '../../../engine/protocol';
+import { stepped } from './view';
+import type { Stepped } from './view';
+
+function isReplication({ type }: AnyMessage): boolean {
+  return type === 'AppendEntries' || type === 'AppendEntriesReply';
+}
+
+/** Compares every field whose change a subscribed checker has to see. Nested values are immutable. */
+function hasStateChanged({ before, after }: Stepped): boolean {
+  return (
+    before.role !== after.role ||
+    before.commitIndex !== after.commitIndex ||
+    before.lastApplied !== after.lastApplied ||
+    before.members !== after.members ||
+    before.stable.currentTerm !== after.stable.currentTerm ||
+    before.stable.votedFor !== after.stable.votedFor ||
+    before.stable.log !== after.stable.log ||
+    before.stable.snapshot !== after.stable.snapshot
+  );
+}
+
+/** False only for a step that at most exchanges AppendEntries and its reply, with no fault, write or state change. */
+export function isEventful(step: Step, facts: readonly Fact[]): boolean {
+  const { kind } = step.event;
+  if (facts.length > 0 || step.byHand || kind === 'drop') return true;
+  const seen = stepped(step);
+  if (seen === null) return false;
+  if (kind !== 'deliver' && kind !== 'timer') return true;
+  if (hasStateChanged(seen) || (step.message !== null && !isReplication(step.message))) return true;
+  return step.effects.some(
+    (effect) => effect.do === 'persist' || (effect.do === 'send' && !isReplication(effect.message)),
+  );
+}
