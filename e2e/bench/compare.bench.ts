@@ -31,12 +31,12 @@ test('two clusters side by side hold sixty frames a second', async ({ page }) =>
     const times = taskMs / alone.taskMs;
     const most = TIMES_MOST[clusters];
     const name = `compare/${clusters} clusters`;
-    tell(`${name}, one alone is 1`, times, '', `<= ${most}`, times <= most);
+    tell(`${name}, relative to one cluster`, times, '', `<= ${most}`, times <= most);
     const ofFrame = taskMs / FRAME_MS;
     const goal = clusters === 2 ? '<= 1' : '';
-    tell(`${name}, of a frame`, ofFrame, '', goal, clusters === 2 ? ofFrame <= 1 : null);
+    tell(`${name}, fraction of a frame`, ofFrame, '', goal, clusters === 2 ? ofFrame <= 1 : null);
     tell(`${name}/script median`, scriptMs.median, 'ms', '', null);
-    tell(`${name}/frames a second`, fps, 'fps', '', null);
+    tell(`${name}/frame rate`, fps, 'fps', '', null);
     expect.soft(times).toBeLessThanOrEqual(most);
     if (clusters === 2) expect.soft(ofFrame).toBeLessThanOrEqual(1);
   }

@@ -40,8 +40,8 @@ test('a simulated hour', async ({ page }) => {
   const end = await heapMb(page);
 
   tell('hour/heap before', before.all, 'MB', '', null);
-  tell('hour/computed in', seconds, 's', '', null);
-  tell('hour/longest task computing', computing, 'ms', '<= 200', computing <= 200);
+  tell('hour/time to simulate', seconds, 's', '', null);
+  tell('hour/longest task simulating', computing, 'ms', '<= 200', computing <= 200);
   tell('hour/objects', after.objects, 'MB', '', null);
   tell('hour/heap', after.all, 'MB', '<= 200', after.all <= 200);
   tell('hour/slowest of 10 seeks', Math.max(...took), 'ms', '', null);

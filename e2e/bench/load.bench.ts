@@ -88,9 +88,9 @@ test('interactive, beside a bare React page', async ({ browser }, info) => {
     }
     const [least, own] = [median(times.bare), median(times.ours)];
     const ratio = own / least;
-    tell('load/bare React page answers', least, 'ms', '', null);
-    tell('load/ours answers', own, 'ms', '', null);
-    tell('load/times the bare page', ratio, '', `<= ${TIMES_MOST}`, ratio <= TIMES_MOST);
+    tell('load/interactive, bare React', least, 'ms', '', null);
+    tell('load/interactive, Conclave', own, 'ms', '', null);
+    tell('load/ratio to bare React', ratio, '', `<= ${TIMES_MOST}`, ratio <= TIMES_MOST);
     expect(ratio).toBeLessThanOrEqual(TIMES_MOST);
   } finally {
     await Promise.all([bare.close(), ours.close()]);
@@ -98,9 +98,9 @@ test('interactive, beside a bare React page', async ({ browser }, info) => {
 });
 
 test('bytes of the first load', async () => {
-  const { stdout } = await promisify(execFile)(process.execPath, ['scripts/checkBundleSize.mjs']).catch(
-    (failed: { stdout: string }) => failed,
-  );
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    'scripts/checkBundleSize.mjs',
+  ]).catch((failed: { stdout: string }) => failed);
   const kB = Number(/([\d.]+) kB\s+[\d.]+ kB\s+first load/.exec(stdout)?.[1]);
   tell('load/scripts, gzip', kB, 'kB', `<= ${KB_MOST}`, kB <= KB_MOST);
   expect(kB).toBeLessThanOrEqual(KB_MOST);
@@ -162,7 +162,7 @@ test('nothing moves once the page stands', async ({ page }) => {
   await conclave.open();
   await conclave.expectPlaying(true);
   await settle(page);
-  const isStill = [tellShifts('shift/load', await shifts())];
+  const isStill = [tellShifts('layout shift/load', await shifts())];
   await conclave.pause();
   await settle(page);
   await shifts();
@@ -177,13 +177,13 @@ test('nothing moves once the page stands', async ({ page }) => {
   await conclave.button('Why').click();
   await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
   await settle(page);
-  isStill.push(tellShifts('shift/panel opens', await shifts()));
+  isStill.push(tellShifts('layout shift/panel opens', await shifts()));
   const after = await where();
   const moved = after.filter((place, index) => place !== before[index]).length;
   await new Timeline(conclave).open();
   await settle(page);
-  isStill.push(tellShifts('shift/timeline open', await shifts()));
-  tell('shift/nodes moved by the panel', moved, '', '<= 0', moved === 0);
+  isStill.push(tellShifts('layout shift/timeline open', await shifts()));
+  tell('layout shift/nodes moved by the panel', moved, '', '<= 0', moved === 0);
   expect(isStill).toEqual([true, true, true]);
   expect(moved).toBe(0);
 });

@@ -41,7 +41,7 @@ test('a thousand runs leave the page quick', async ({ page }) => {
     longest.push((await turns.jsonValue()).longestMs);
   }
   const ms = longest.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? NaN;
-  const name = 'many/1000 runs, longest block';
+  const name = 'many/1000 runs, longest task';
   tell(`${name}, median`, ms, 'ms', `<= ${BLOCKED_MS_MOST}`, ms <= BLOCKED_MS_MOST);
   tell(`${name}, worst of ${ROUNDS}`, Math.max(...longest), 'ms', '', null);
   expect(ms).toBeLessThanOrEqual(BLOCKED_MS_MOST);

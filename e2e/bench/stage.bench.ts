@@ -22,7 +22,7 @@ function judge(
   const most = goals.taskMs === undefined ? '' : `<= ${goals.taskMs}`;
   tell(`${name}/main-thread task`, taskMs, 'ms', most, isWhole);
   tell(
-    `${name}/frames a second`,
+    `${name}/frame rate`,
     fps,
     'fps',
     goals.fps === null ? '' : `>= ${goals.fps}`,
@@ -30,7 +30,7 @@ function judge(
   );
   expect(isFast, `${name}: script of a frame`).toBe(true);
   expect(isWhole ?? true, `${name}: all of a frame`).toBe(true);
-  expect(isSmooth, `${name}: frames a second`).toBe(true);
+  expect(isSmooth, `${name}: frame rate`).toBe(true);
 }
 
 test('five nodes live', async ({ page }) => {
@@ -88,7 +88,7 @@ test('two seconds of play commit nothing of React’s on the stage', async ({ pa
     // React hangs the props of the last commit on each of its elements.
     const props = (): unknown => {
       const key = Object.keys(svg).find((name) => name.startsWith('__reactProps$'));
-      if (key === undefined) throw new Error('the stage is not React’s');
+      if (key === undefined) throw new Error('React did not render the stage');
       return Reflect.get(svg, key);
     };
     let last = props();

@@ -35,7 +35,7 @@ function judge(name: string, { fps, scriptMs, taskMs }: Frames): boolean {
   tell(`${name}/script median`, scriptMs.median, 'ms', '', null);
   tell(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
   tell(`${name}/main-thread task`, taskMs, 'ms', '', null);
-  tell(`${name}/frames a second`, fps, 'fps', '>= 55', fps >= 55);
+  tell(`${name}/frame rate`, fps, 'fps', '>= 55', fps >= 55);
   return fps >= 55;
 }
 
