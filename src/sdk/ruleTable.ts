@@ -54,6 +54,11 @@ export interface Rule<S = object, P = object> {
    */
   readonly if?: Condition | readonly Condition[];
   /**
+   * Replaces `if` for a rule that several handlers reach through different conditions. Each condition is looked up
+   * by the name of the first value recorded with it. A boolean there only names the condition and is not shown.
+   */
+  readonly ifNamed?: { readonly [name: string]: Condition };
+  /**
    * Makes this rule the else branch of rule `of`. It inherits that rule's conditions, with the last one negated
    * and worded as `if`, so the handler tests each condition only once.
    */
@@ -155,6 +160,14 @@ export function guardsOf(table: RuleTable, write: Write = shown): Guards {
       ? { text: condition, value: found(condition, values, write), holds }
       : { ...condition(values, step), holds };
 
+  const toNamedGuard = (named: NonNullable<Rule['ifNamed']>, reason: Reason, step: Step): Guard => {
+    const [name = '', value] = Object.entries(reason.values)[0] ?? [];
+    const condition = named[name] ?? '';
+    return typeof condition === 'string' && typeof value === 'boolean'
+      ? { text: condition, value: '', holds: reason.holds }
+      : toGuard(condition, reason, step);
+  };
+
   const inherit = (branch: NonNullable<Rule['else']>, step: Step): readonly Guard[] => {
     const guards = explain(branch.of, step) ?? [];
     const last = decided(step, branch.of)?.at(-1);
@@ -170,7 +183,11 @@ export function guardsOf(table: RuleTable, write: Write = shown): Guards {
     const conditions = listed(rule?.if);
     const own = reasons
       .filter(({ as }) => as !== 'rule')
-      .map((reason, place) => toGuard(conditions[place] ?? '', reason, step));
+      .map((reason, place) =>
+        rule?.ifNamed
+          ? toNamedGuard(rule.ifNamed, reason, step)
+          : toGuard(conditions[place] ?? '', reason, step),
+      );
     return [...inherited, ...own];
   };
 

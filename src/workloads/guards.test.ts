@@ -1,17 +1,13 @@
 /**
  * Why a rule of a workload was applied or not: over runs with faults, slow disks and every way to fence and
- * to read, all conditions of a rule hold exactly where it was applied; and a few steps in exact words.
+ * to read, all conditions of a rule hold exactly where it was applied.
  */
 import { describe, expect, it } from 'vitest';
-import { Kernel } from '../engine/kernel';
 import type { Guards, Step } from '../engine/protocol';
-import { Trace } from '../engine/trace';
-import { assemble } from '../scenario/assemble';
-import { loadDocument } from '../scenario/load';
 import { loadExplained } from '../scenario/why';
-import { presets } from './payments/scenarios';
+import { applies } from '../sdk/guards';
 import { loadWorkload, workloadKinds } from './registry';
-import { applies } from './shared/guards';
+import { playDocument } from './testing/trace';
 
 const COMMANDS = [
   { atMs: 1000, do: 'crash', node: 'leader' },
@@ -35,16 +31,6 @@ const GIVEN: { readonly [kind: string]: readonly Some[] } = {
     { reads: 'readIndex', workMs: 20 },
   ],
 };
-
-async function played(document: object, see: (step: Step) => void): Promise<void> {
-  const loaded = await loadDocument(document, 'link');
-  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-  const spec = assemble(loaded.value.scenario, loaded.value.algorithm);
-  const kernel = new Kernel(spec);
-  const trace = new Trace(spec.actors.map(({ id }) => id));
-  kernel.observe({ trace, facts: [], reasons: true, onStep: see });
-  while (kernel.step());
-}
 
 /** Guards of all rules against what the step applied; notes which rules held. */
 function agree(guards: Guards, step: Step, held: Set<string>): void {
@@ -76,10 +62,10 @@ describe('the guards of a workload', () => {
           ...{ network: { loss: 0.02, duplicate: 0.05 }, disk: { writeMs: [0, place] } },
           workload: { kind, ...given },
         };
-        await played(document, (step) => agree(guards, step, held));
+        await playDocument(document, (step) => agree(guards, step, held));
         if (place > 0) continue;
         const alone = { ...document, nodes: 1, disk: { writeMs: 3 }, commands: [] };
-        await played(alone, (step) => agree(guards, step, held));
+        await playDocument(alone, (step) => agree(guards, step, held));
       }
     }
     expect(rules.map(({ id }) => id).filter((id) => !held.has(id))).toEqual([]);
@@ -98,16 +84,5 @@ describe('the guards of a workload', () => {
     const ids = rules.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     expect(Object.keys(face.sentences).filter((id) => !ids.includes(id))).toEqual([]);
-  });
-
-  it('say of the late charge what the fence at the bank compared', async () => {
-    const { guards } = await loadExplained('raft', 'payments');
-    const said: string[] = [];
-    const preset = presets.find(({ id }) => id === 'fenced-bank');
-    await played(preset?.scenario as object, (step) => {
-      if (!step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PB1')) return;
-      for (const { text, value } of guards['PB1']?.(step) ?? []) said.push(`${text}: ${value}`);
-    });
-    expect(said).toEqual(['the key is new or absent: no key', 'token < maxToken: 1, 2']);
   });
 });

@@ -10,7 +10,7 @@ import { figures } from './metrics';
 import { otherNodes, params, resolveParams } from './protocol/params';
 import { presets } from './scenarios';
 import { bankPart, databasePart } from './protocol/resources';
-import { rules } from './presentation/rules';
+import { guards, rules } from './presentation/rules';
 import { serverPart } from './protocol/server';
 
 export const workload: Workload = {
@@ -32,5 +32,5 @@ export const workload: Workload = {
   presets,
 };
 
-/** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');
+/** Why each rule was applied or not, as recorded by the handlers. */
+export const why = (): Promise<{ readonly guards: Guards }> => Promise.resolve({ guards });

@@ -8,7 +8,7 @@ import { face } from './presentation/visuals';
 import { figures, listOngoing } from './metrics';
 import { otherNodes, params, resolveParams } from './protocol/params';
 import { presets } from './scenarios';
-import { rules } from './presentation/rules';
+import { guards, rules } from './presentation/rules';
 import { serverPart } from './protocol/server';
 import { userPart } from './protocol/user';
 
@@ -29,5 +29,5 @@ export const workload: Workload = {
   presets,
 };
 
-/** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');
+/** Why each rule was applied or not, as recorded by the handlers. */
+export const why = (): Promise<{ readonly guards: Guards }> => Promise.resolve({ guards });

@@ -46,24 +46,6 @@ export const en: { readonly [key: string]: string } = {
   'orchestrator.under.stopped':
     '{{leader}} is the leader. Some API servers are still stopped because of an earlier leader’s order.',
 
-  'orchestrator.say.asks': '{{node}} sends Check to its API servers.',
-  'orchestrator.say.asksAll':
-    'As the supervisor, {{node}} sends Check to its API servers and to all other workers.',
-  'orchestrator.say.answers': '{{node}} answers the health check from {{from}} with CheckReply.',
-  'orchestrator.say.starts.one':
-    '{{silent}} did not answer the health check, so {{node}} restarts it.',
-  'orchestrator.say.starts.some':
-    '{{silent}} did not answer the health check, so {{node}} restarts them.',
-
-  'orchestrator.say.orders.serve': '{{node}} sends an Order to keep all API servers in service.',
-  'orchestrator.say.orders.stop': '{{node}} is faulty and sends an Order to stop all API servers.',
-  'orchestrator.say.obeys.serve':
-    '{{node}} carries out the Order from {{from}} and keeps its API servers in service.',
-  'orchestrator.say.obeys.stop':
-    '{{node}} carries out the Order from {{from}} and stops its API servers.',
-  'orchestrator.say.switched.serve': '{{node}} receives Switch and resumes serving users.',
-  'orchestrator.say.switched.stop': '{{node}} receives Switch and stops serving users.',
-
   'orchestrator.preset.bad-leader.title': 'Faulty leader',
   'orchestrator.preset.bad-leader.watch':
     'The leader, n1, has a bug and orders all API servers to stop. It has not crashed, so the workers comply. Service resumes only after n1 is taken down and a new leader is elected.',

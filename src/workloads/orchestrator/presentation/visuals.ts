@@ -9,7 +9,7 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import type { Over, WorkloadFace } from '../../types';
-import { sentences } from './sentences';
+import { ruleTexts, sentences } from './rules';
 import { en } from './texts';
 import type { ApiState, OrchestratorParams, WorkerState } from '../protocol/types';
 import { careOf } from '../protocol/worker';
@@ -109,5 +109,5 @@ export const face: WorkloadFace = {
       ? []
       : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
   underLeader,
-  texts: { en },
+  texts: { en: { ...en, ...ruleTexts } },
 };

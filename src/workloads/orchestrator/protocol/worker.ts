@@ -53,13 +53,15 @@ function onLeads(s: WorkerState, { mine }: Leads): void {
 function onRound(s: WorkerState, ctx: WorkerContext): void {
   const { workers, pingEveryUs, pingWaitUs } = ctx.params.workload;
   const apis = careOf(ctx.self, ctx.all, ctx.of('api'), workers);
-  const asked = isBoss(s, ctx) ? [...apis, ...ctx.peers] : apis;
+  const supervises = isBoss(s, ctx);
+  const asked = supervises ? [...apis, ...ctx.peers] : apis;
   s.round += 1;
   s.asked = asked;
   ctx.setTimer('checkRound', pingEveryUs);
-  if (isBoss(s, ctx)) order(s, ctx);
+  if (ctx.given('OR5', supervises, { supervises })) order(s, ctx);
+  if (ctx.given('OR1', !supervises, { supervises })) ctx.when('OR1', apis.length > 0, { apis });
+  if (ctx.given('OR2', supervises, { supervises })) ctx.when('OR2', asked.length > 0, { asked });
   if (asked.length === 0) return;
-  ctx.rule(isBoss(s, ctx) ? 'OR2' : 'OR1');
   ctx.setTimer('checkWait', pingWaitUs);
   for (const node of asked) ctx.send(node, { type: 'Check', round: s.round });
 }
@@ -67,8 +69,7 @@ function onRound(s: WorkerState, ctx: WorkerContext): void {
 /** The leader says what all are to do. One with a fault says the opposite, and nobody asks why. */
 function order(s: WorkerState, ctx: WorkerContext): void {
   const { wrong } = ctx.params.workload;
-  if (wrong === null) return;
-  ctx.rule('OR5');
+  if (!ctx.when('OR5', wrong !== null, { wrong })) return;
   const serve = ctx.all.indexOf(ctx.self) + 1 !== wrong;
   ctx.broadcast({ type: 'Order', serve });
   obey(s, { serve }, ctx);
@@ -77,8 +78,7 @@ function order(s: WorkerState, ctx: WorkerContext): void {
 function obey(_s: WorkerState, { serve }: Order, ctx: WorkerContext): void {
   const { workers } = ctx.params.workload;
   const apis = careOf(ctx.self, ctx.all, ctx.of('api'), workers);
-  if (apis.length === 0) return;
-  ctx.rule('OR6');
+  if (!ctx.when('OR6', apis.length > 0, { apis })) return;
   for (const node of apis) ctx.send(node, { type: 'Switch', serve });
 }
 
@@ -96,8 +96,7 @@ function onCheckReply(s: WorkerState, { round }: CheckReply, ctx: WorkerMessageC
 /** Who has not answered by now is taken for dead. One that lives is none the worse for it. */
 function onWait(s: WorkerState, ctx: WorkerContext): void {
   const silent = s.asked.filter((node) => isBoss(s, ctx) || !ctx.peers.includes(node));
-  if (silent.length === 0) return;
-  ctx.rule('OR4');
+  if (!ctx.when('OR4', silent.length > 0, { silent })) return;
   s.mending = silent;
   for (const node of silent) ctx.spawn(node, ctx.params.workload.spawnUs);
 }
@@ -129,8 +128,7 @@ function onApiCheck(s: ApiState, { round }: Check, ctx: ApiContext): void {
 }
 
 function onSwitch(s: ApiState, { serve }: Order, ctx: ApiContext): void {
-  if (s.serves === serve) return;
-  ctx.rule('OA2');
+  if (!ctx.when('OA2', s.serves !== serve, { serves: s.serves })) return;
   s.serves = serve;
   ctx.becomes(
     serve ? 'inService' : 'switchedOff',

@@ -73,41 +73,5 @@ export const en: { readonly [key: string]: string } = {
   'payments.onWaking.again': 'it will charge an invoice that has already been paid',
   'payments.onWaking': 'it will charge the invoice it was processing',
 
-  'payments.say.takes':
-    '{{node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
-  'payments.say.knowsPaid':
-    'Invoice {{invoice}} is already paid, so {{node}} just sends Paid to the customer.',
-  'payments.say.works': 'Invoice {{invoice}} is unpaid, so {{node}} starts processing it.',
-  'payments.say.charges':
-    '{{node}} sends Charge for invoice {{invoice}} without checking that it is still the leader.',
-  'payments.say.charged':
-    'The bank has charged invoice {{invoice}}, so {{node}} sends Mark to the database.',
-  'payments.say.turnedAway':
-    '{{from}} rejected {{node}}’s request for invoice {{invoice}} because its fencing token is stale.',
-  'payments.say.done':
-    'Invoice {{invoice}} is charged and marked as paid, so {{node}} sends Paid to the customer.',
-  'payments.say.givesUp':
-    '{{node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
-  'payments.say.bankRefuses.token':
-    '{{node}} rejects the Charge from {{from}} because it has already seen a token higher than {{token}}.',
-  'payments.say.bankRefuses':
-    '{{node}} rejects the Charge from {{from}} because its fencing token is stale.',
-  'payments.say.bankKnows.token':
-    '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
-  'payments.say.bankKnows':
-    '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
-  'payments.say.bankCharges.token':
-    '{{node}} charges invoice {{invoice}} at the request of {{from}} (token {{token}}).',
-  'payments.say.bankCharges': '{{node}} charges invoice {{invoice}} at the request of {{from}}.',
-  'payments.say.databaseRefuses.token':
-    '{{node}} rejects the Mark from {{from}} because it has already seen a token higher than {{token}}.',
-  'payments.say.databaseRefuses':
-    '{{node}} rejects the Mark from {{from}} because its fencing token is stale.',
-  'payments.say.databaseMarks.token': '{{node}} marks invoice {{invoice}} as paid.',
-  'payments.say.databaseMarks': '{{node}} marks invoice {{invoice}} as paid.',
-  'payments.say.orders': '{{node}} sends an Order for invoice {{invoice}} to every server.',
-  'payments.say.ordersAgain':
-    '{{node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
-  'payments.say.isTold': '{{node}} receives confirmation that invoice {{invoice}} is paid.',
   ...presetTexts,
 };

@@ -16,7 +16,7 @@ import { NONE, countAt, total } from '../../shared/counts';
 import type { Over, WorkloadFace } from '../../types';
 import { getInvoiceNumber } from '../protocol/customer';
 import { beyondFirst } from '../metrics';
-import { sentences } from './sentences';
+import { ruleTexts, sentences } from './rules';
 import { en } from './texts';
 import type {
   BankState,
@@ -204,5 +204,5 @@ export const face: WorkloadFace = {
   },
   ornaments,
   onWaking,
-  texts: { en },
+  texts: { en: { ...en, ...ruleTexts } },
 };

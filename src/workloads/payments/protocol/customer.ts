@@ -30,9 +30,7 @@ function begin(s: CustomerState, ctx: CustomerContext): void {
 /** The next invoice, or the open one once more. */
 function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
   ctx.setTimer('order', ctx.params.workload.everyUs);
-  const isNew = s.open === null;
-  if (isNew) {
-    ctx.rule('PC1');
+  if (ctx.when('PC1', s.open === null, { open: s.open })) {
     s.open = getInvoiceNumber(s.stable.made, ctx.all.indexOf(ctx.self), ctx.all.length);
     s.stable.made += 1;
     // Its number must never come again, or somebody else's money would move for it.
@@ -43,8 +41,7 @@ function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
 }
 
 function onPaid(s: CustomerState, { invoice }: Paid, ctx: CustomerContext): void {
-  if (s.open !== invoice) return;
-  ctx.rule('PC3');
+  if (!ctx.when('PC3', s.open === invoice, { compared: [invoice, s.open] })) return;
   s.open = null;
   s.paid += 1;
 }

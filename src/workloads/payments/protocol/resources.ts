@@ -20,7 +20,7 @@ import type {
 } from './types';
 
 /** True if a later leader has been here: the token is lower than the highest one seen. Equal ones pass. */
-export function isOld(token: number | null, maxToken: number | null): boolean {
+function isOld(token: number | null, maxToken: number | null): boolean {
   return token !== null && maxToken !== null && token < maxToken;
 }
 
@@ -33,15 +33,16 @@ function onCharge(s: BankState, { invoice, token, key }: Charge, ctx: BankContex
   const { fence } = ctx.params.workload;
   const { maxToken, charges } = s.stable;
   // What is saved under a key is the answer, whoever asks for it again and however late.
-  const isKnown = key !== null && countAt(charges, key - 1) > 0;
-  if (!isKnown && fence === 'bank' && isOld(token, maxToken)) {
-    ctx.rule('PB1');
+  const count = key === null ? null : countAt(charges, key - 1);
+  const isKnown = ctx.when('PB2', count !== null && count > 0, { count });
+  const isStale = fence === 'bank' && isOld(token, maxToken);
+  if (!isKnown && ctx.when('PB1', isStale, { fence, token, maxToken })) {
     s.refused = token;
     s.refusals += 1;
     ctx.reply({ type: 'ChargeReply', invoice, done: false });
     return;
   }
-  ctx.rule(isKnown ? 'PB2' : 'PB3');
+  if (!isKnown) ctx.rule('PB3');
   s.stable = {
     maxToken: higher(maxToken, token),
     charges: isKnown ? charges : counted(charges, invoice - 1),
@@ -71,8 +72,9 @@ function onLookup(s: DatabaseState, { invoice }: Lookup, ctx: BankContext): void
 
 function onMark(s: DatabaseState, { invoice, token }: Mark, ctx: BankContext): void {
   const { maxToken, paid } = s.stable;
-  if (ctx.params.workload.fence === 'database' && isOld(token, maxToken)) {
-    ctx.rule('PD2');
+  const { fence } = ctx.params.workload;
+  const isStale = fence === 'database' && isOld(token, maxToken);
+  if (ctx.when('PD2', isStale, { fence, token, maxToken })) {
     s.refused = token;
     ctx.reply({ type: 'MarkReply', invoice, done: false });
     return;

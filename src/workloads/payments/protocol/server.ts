@@ -4,6 +4,7 @@
  * the job, and not again before it charges: that gap is what the workload is about (Kleppmann 2016).
  */
 import type { Leads, Part } from '../../../engine/protocol';
+import { givenAll } from '../../../sdk/conditions';
 import type { Over } from '../../types';
 import { TO_BANK, TO_CUSTOMERS, TO_DATABASE, TO_SERVERS } from './schemas';
 import type {
@@ -21,9 +22,18 @@ import type {
   ToServers,
 } from './types';
 
-/** The job for an invoice, if it stands at this stage. */
-function jobAt(s: ServerState, invoice: number, stage: Stage): Job | undefined {
-  return s.jobs.find((job) => job.invoice === invoice && job.stage === stage);
+/** The job for an invoice, if it is at this stage. That is the first condition of each of `rules`. */
+function findJob(
+  s: ServerState,
+  invoice: number,
+  stage: Stage,
+  rules: readonly string[],
+  ctx: ServerContext,
+): Job | undefined {
+  const job = s.jobs.find((one) => one.invoice === invoice);
+  return givenAll(ctx, rules, job?.stage === stage, { stage: job?.stage ?? null })
+    ? job
+    : undefined;
 }
 
 /** Goes on to a stage that waits for somebody's answer. */
@@ -43,9 +53,10 @@ function onLeads(s: ServerState, { mine, token }: Leads): void {
 }
 
 function onOrder(s: ServerState, { invoice }: Order, ctx: ServerMessageContext): void {
-  if (ctx.params.workload.elect && !s.mine) return;
-  if (s.jobs.some((job) => job.invoice === invoice)) return;
-  ctx.rule('PY1');
+  const { elect } = ctx.params.workload;
+  if (!ctx.given('PY1', !elect || s.mine, { elect, mine: s.mine, token: s.token })) return;
+  const running = s.jobs.find((job) => job.invoice === invoice);
+  if (!ctx.when('PY1', running === undefined, running && { stage: running.stage })) return;
   const job: Job = { invoice, customer: ctx.from, stage: 'lookup', token: s.token };
   s.jobs = [...s.jobs, job];
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(invoice));
@@ -53,10 +64,9 @@ function onOrder(s: ServerState, { invoice }: Order, ctx: ServerMessageContext):
 }
 
 function onLookupReply(s: ServerState, m: LookupReply, ctx: ServerMessageContext): void {
-  const job = jobAt(s, m.invoice, 'lookup');
+  const job = findJob(s, m.invoice, 'lookup', ['PY2'], ctx);
   if (job === undefined) return;
-  if (m.paid) {
-    ctx.rule('PY2');
+  if (ctx.when('PY2', m.paid)) {
     drop(s, m.invoice, ctx);
     ctx.send(job.customer, { type: 'Paid', invoice: m.invoice });
     return;
@@ -69,7 +79,7 @@ function onLookupReply(s: ServerState, m: LookupReply, ctx: ServerMessageContext
 
 /** The work is done: the charge leaves, whoever may lead by now. */
 function onWork(s: ServerState, ctx: ServerContext, key: string): void {
-  const job = jobAt(s, Number(key), 'work');
+  const job = findJob(s, Number(key), 'work', ['PY4'], ctx);
   if (job === undefined) return;
   ctx.rule('PY4');
   goOn(s, job, 'charge', ctx);
@@ -81,28 +91,21 @@ function onWork(s: ServerState, ctx: ServerContext, key: string): void {
 }
 
 function onChargeReply(s: ServerState, m: ChargeReply, ctx: ServerMessageContext): void {
-  const job = jobAt(s, m.invoice, 'charge');
+  const job = findJob(s, m.invoice, 'charge', ['PY5', 'PY6'], ctx);
   if (job === undefined) return;
-  if (!m.done) {
-    ctx.rule('PY6');
-    drop(s, m.invoice, ctx);
-    return;
-  }
-  ctx.rule('PY5');
+  if (ctx.when('PY6', !m.done)) drop(s, m.invoice, ctx);
+  if (!ctx.when('PY5', m.done)) return;
   goOn(s, job, 'mark', ctx);
   const { invoice, token } = job;
   for (const database of ctx.of('database')) ctx.send(database, { type: 'Mark', invoice, token });
 }
 
 function onMarkReply(s: ServerState, m: MarkReply, ctx: ServerMessageContext): void {
-  const job = jobAt(s, m.invoice, 'mark');
+  const job = findJob(s, m.invoice, 'mark', ['PY6', 'PY7'], ctx);
   if (job === undefined) return;
   drop(s, m.invoice, ctx);
-  if (!m.done) {
-    ctx.rule('PY6');
-    return;
-  }
-  ctx.rule('PY7');
+  ctx.when('PY6', !m.done);
+  if (!ctx.when('PY7', m.done)) return;
   ctx.send(job.customer, { type: 'Paid', invoice: m.invoice });
 }
 

@@ -1,75 +1,225 @@
 /**
- * The rules of the register as numbered pseudocode, as the handlers cite them. On a candidate they bear the
- * part's name (`app:RL1`). Text only; what decided a step is in `guards.ts`.
+ * The rules of the register workload: pseudocode, conditions and sentences. The handlers decide them. Rules that
+ * run on a candidate are prefixed with the name of its layer (`app:RL1`).
  */
-import type { RuleText } from '../../../engine/protocol';
+import type { Values } from '../../../engine/protocol';
+import { shown } from '../../../sdk/guards';
+import type { Condition, RuleTable, Told } from '../../../sdk/ruleTable';
+import { describeRules } from '../../shared/rules';
+import type { Over } from '../../types';
+import type { RegisterParams } from '../protocol/types';
+import { HOPS_MAX } from '../protocol/user';
 
 const QUORUM = 'Attiya, Bar-Noy and Dolev 1995: majority quorums for reads and writes';
 const READS = 'Ongaro 2014, 6.4: reads that bypass the log, using ReadIndex or a lease';
 const OURS = 'our choice: one operation at a time';
-
-function rule(id: string, group: string, source: string, ...lines: readonly string[]): RuleText {
-  return { id, source, group, lines };
-}
-
 const LEADS = 'Leader: every 2 × everyMs';
 const FOLLOWED = 'Leader: on FollowReply';
 const READ = 'Server: on Read';
 const COPY = 'Server: on Follow, Copy';
 const USER = 'User';
 
-export const rules: readonly RuleText[] = [
-  rule('app:RL1', LEADS, QUORUM, 'if not ready or reads = lease: send Follow to all servers'),
-  rule(
-    'app:RL2',
-    FOLLOWED,
-    QUORUM,
-    'if a quorum follows me and I have not written a value yet:',
-    '  write back the latest value among the replies',
-  ),
-  rule(
-    'app:RL3',
-    'Leader: on Write',
-    QUORUM,
-    'if ready: store the value; persist; send Copy to all servers',
-  ),
-  rule(
-    'app:RL4',
-    'Leader: on CopyReply',
-    QUORUM,
-    'if a quorum has stored the value: send WriteReply',
-  ),
-  rule(
-    'app:RL5',
-    READ,
-    READS,
-    'if leadership must be confirmed: send Follow to all; wait for a quorum',
-  ),
-  rule(
-    'app:RL6',
-    READ,
-    READS,
-    'if no confirmation is needed, or a quorum has replied:',
-    '  send ReadReply{latest value stored by a quorum}',
-  ),
-  rule('app:RL7', READ, READS, 'if reads = local: send ReadReply{local value}'),
-  rule(
-    'app:RL8',
-    'Server: on Write, Read',
-    'our choice: requests are processed one at a time',
-    'if I can serve the request and workMs > 0: enqueue it (each takes workMs)',
-  ),
-  rule(
-    'app:RC1',
-    COPY,
-    QUORUM,
-    'on Follow: if token ≥ promised and no other lease is active: accept',
-  ),
-  rule('app:RC2', COPY, QUORUM, 'else, or on Copy with token < promised: reject'),
-  rule('app:RC3', COPY, QUORUM, 'on any other Copy: keep the newer value; persist; reply'),
-  rule('RU1', USER, OURS, 'every everyMs, if idle, choose at random: send Write{new value}'),
-  rule('RU2', USER, OURS, 'or: send Read'),
-  rule('RU3', USER, OURS, 'on a reply to the pending operation: complete the operation'),
-  rule('RU4', USER, OURS, 'on Redirect: retry at the indicated leader, up to three times'),
-  rule('RU5', USER, OURS, 'after 2 × everyMs: time out (the outcome is unknown)'),
-];
+const IS_LEADER = 'I believe I am the leader';
+const IS_READY = 'I have recovered the latest value';
+const NOT_LOCAL = 'reads are not local';
+const IS_AWAITED = 'an operation is waiting for this reply';
+
+const hasQuorum: Condition = ({ acks, needed }) => ({
+  text: 'a quorum has responded',
+  value: `${shown(acks)} of ${shown(needed)}`,
+});
+
+const isForPending: Condition = ({ op, pending }) => ({
+  text: 'the reply is for the pending operation',
+  value: `${shown(op)}, ${shown(pending)}`,
+});
+
+/** Shows why the leader can answer a read without contacting a quorum. */
+const describeConfirmation =
+  (text: string): Condition =>
+  ({ isSure, now, leaseEnd }, { params }) => {
+    const { quorum, reads } = (params as Over<RegisterParams>).workload;
+    if (!isSure) return { text, value: '' };
+    if (!quorum) return { text, value: 'this algorithm uses no quorums' };
+    return {
+      text,
+      value: reads === 'leader' ? 'reads = leader' : `lease: ${shown(now)} < ${shown(leaseEnd)}`,
+    };
+  };
+
+const describeToken =
+  (text: string, onCopy = text): Condition =>
+  ({ token, promised }, { message }) => ({
+    text: message?.type === 'Copy' ? onCopy : text,
+    value: `token ${shown(token)}, ${shown(promised)}`,
+  });
+
+/** The value that the step sends, or else the one it received. A slow disk defers sending to a later step. */
+function readValue({ step, message }: Told<unknown, unknown>): Values {
+  const sent = step.effects.find((effect) => effect.do === 'send');
+  const { value = null } = (sent?.message ?? message) as Values;
+  return { value, hasValue: value !== null };
+}
+
+const table: RuleTable = {
+  'app:RL1': {
+    group: LEADS,
+    source: QUORUM,
+    if: [IS_LEADER, 'I am not ready, or reads = lease'],
+    lines: ['if not ready or reads = lease: send Follow to all servers'],
+    say: '{{node}} sends Follow to ask the other servers to confirm its leadership.',
+  },
+  'app:RL2': {
+    group: FOLLOWED,
+    source: QUORUM,
+    ifNamed: {
+      mine: IS_LEADER,
+      isNew: 'this is the sender’s first acceptance in this round',
+      acks: hasQuorum,
+      isFirst: 'I have not written a value yet',
+    },
+    lines: [
+      'if a quorum follows me and I have not written a value yet:',
+      '  write back the latest value among the replies',
+    ],
+    say: '{{node}} has enough followers. It replicates the latest value before it starts serving requests.',
+  },
+  'app:RL3': {
+    group: 'Leader: on Write',
+    source: QUORUM,
+    ifNamed: { mine: IS_LEADER, ready: IS_READY },
+    do: 'if ready: store the value; persist; send Copy to all servers',
+    say: {
+      by: 'hasValue',
+      true: '{{node}} accepts the value {{value}} from {{from}} and sends Copy to the other servers.',
+    },
+  },
+  'app:RL4': {
+    group: 'Leader: on CopyReply',
+    source: QUORUM,
+    ifNamed: {
+      mine: IS_LEADER,
+      accepted: 'the sender accepted my Copy',
+      isAwaited: IS_AWAITED,
+      acks: hasQuorum,
+    },
+    do: 'if a quorum has stored the value: send WriteReply',
+  },
+  'app:RL5': {
+    group: READ,
+    source: READS,
+    ifNamed: {
+      reads: NOT_LOCAL,
+      mine: IS_LEADER,
+      ready: IS_READY,
+      isSure: describeConfirmation('I must confirm my leadership'),
+    },
+    do: 'if leadership must be confirmed: send Follow to all; wait for a quorum',
+    say: 'Before answering {{from}}, {{node}} sends Follow to confirm that it is still the leader.',
+  },
+  'app:RL6': {
+    group: READ,
+    source: READS,
+    ifNamed: {
+      reads: NOT_LOCAL,
+      mine: IS_LEADER,
+      ready: IS_READY,
+      isSure: describeConfirmation('no confirmation is needed'),
+      follows: 'the sender still follows me',
+      isAwaited: IS_AWAITED,
+      acks: hasQuorum,
+    },
+    lines: [
+      'if no confirmation is needed, or a quorum has replied:',
+      '  send ReadReply{latest value stored by a quorum}',
+    ],
+    say: { by: 'hasValue', true: '{{node}} answers the read with the value {{value}}.' },
+  },
+  'app:RL7': {
+    group: READ,
+    source: READS,
+    if: 'reads = local',
+    do: 'send ReadReply{local value}',
+    say: '{{node}} returns {{value}} from its local copy without contacting any other server.',
+  },
+  'app:RL8': {
+    group: 'Server: on Write, Read',
+    source: 'our choice: requests are processed one at a time',
+    if: ({ workUs }) => ({
+      text: 'I can serve the request, and workMs > 0',
+      value: `${Number(workUs) / 1000} ms`,
+    }),
+    lines: ['if I can serve the request and workMs > 0: enqueue it (each takes workMs)'],
+    say: {
+      by: 'before',
+      0: '{{node}} starts processing the request from {{from}}.',
+      1: '{{node}} is busy, so it queues the request from {{from}}.',
+      other: '{{node}} queues the request from {{from}} behind {{before}} others.',
+    },
+  },
+  'app:RC1': {
+    group: COPY,
+    source: QUORUM,
+    if: describeToken('I know of no newer leader or conflicting lease'),
+    lines: ['on Follow: if token ≥ promised and no other lease is active: accept'],
+    say: '{{node}} accepts {{from}} as the leader and replies with its stored value.',
+  },
+  'app:RC2': {
+    group: COPY,
+    source: QUORUM,
+    if: describeToken(
+      'I know of a newer leader or a conflicting lease',
+      'the sender’s token is stale',
+    ),
+    lines: ['else, or on Copy with token < promised: reject'],
+    say: '{{node}} rejects {{from}} because it has seen a newer leader or is still bound by a lease.',
+  },
+  'app:RC3': {
+    group: COPY,
+    source: QUORUM,
+    if: describeToken('the sender’s token is current'),
+    lines: ['on any other Copy: keep the newer value; persist; reply'],
+    say: '{{node}} stores the value from {{from}}, unless it already has a newer one.',
+  },
+  RU1: {
+    group: USER,
+    source: OURS,
+    if: ['no operation is pending', 'the random choice is a write'],
+    lines: ['every everyMs, if idle, choose at random: send Write{new value}'],
+    say: { by: 'hasValue', true: '{{node}} sends a Write with the value {{value}}.' },
+  },
+  RU2: {
+    group: USER,
+    source: OURS,
+    else: { of: 'RU1', if: 'the random choice is a read' },
+    do: 'or: send Read',
+    say: '{{node}} sends a Read request.',
+  },
+  RU3: {
+    group: USER,
+    source: OURS,
+    if: isForPending,
+    lines: ['on a reply to the pending operation: complete the operation'],
+    say: {
+      by: 'hasValue',
+      true: '{{node}} reads the value {{value}} from {{from}}.',
+      false: '{{node}} receives WriteReply from {{from}}, so its write is complete.',
+    },
+  },
+  RU4: {
+    group: USER,
+    source: OURS,
+    if: [isForPending, 'the Redirect names a leader', `fewer than ${HOPS_MAX} redirects so far`],
+    lines: ['on Redirect: retry at the indicated leader, up to three times'],
+    say: '{{from}} redirects {{node}} to the server it believes is the leader.',
+  },
+  RU5: {
+    group: USER,
+    source: OURS,
+    if: 'an operation is pending',
+    lines: ['after 2 × everyMs: time out (the outcome is unknown)'],
+    say: '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
+  },
+};
+
+export const { rules, guards, sentences, ruleTexts } = describeRules('register', table, readValue);

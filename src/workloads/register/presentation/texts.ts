@@ -59,33 +59,6 @@ export const en: { readonly [key: string]: string } = {
   'register.under.line':
     '{{leader}} is the leader. Requests are queuing because it processes only one at a time.',
 
-  'register.say.asks': '{{node}} sends Follow to ask the other servers to confirm its leadership.',
-  'register.say.begins':
-    '{{node}} has enough followers. It replicates the latest value before it starts serving requests.',
-  'register.say.writes':
-    '{{node}} accepts the value {{value}} from {{from}} and sends Copy to the other servers.',
-  'register.say.confirms':
-    'Before answering {{from}}, {{node}} sends Follow to confirm that it is still the leader.',
-  'register.say.answers': '{{node}} answers the read with the value {{value}}.',
-  'register.say.answersLocally':
-    '{{node}} returns {{value}} from its local copy without contacting any other server.',
-  'register.say.works': '{{node}} starts processing the request from {{from}}.',
-  'register.say.queues.one': '{{node}} is busy, so it queues the request from {{from}}.',
-  'register.say.queues.some': '{{node}} queues the request from {{from}} behind {{before}} others.',
-  'register.say.follows':
-    '{{node}} accepts {{from}} as the leader and replies with its stored value.',
-  'register.say.refuses':
-    '{{node}} rejects {{from}} because it has seen a newer leader or is still bound by a lease.',
-  'register.say.copies':
-    '{{node}} stores the value from {{from}}, unless it already has a newer one.',
-  'register.say.wantsToWrite': '{{node}} sends a Write with the value {{value}}.',
-  'register.say.wantsToRead': '{{node}} sends a Read request.',
-  'register.say.readDone': '{{node}} reads the value {{value}} from {{from}}.',
-  'register.say.writeDone': '{{node}} receives WriteReply from {{from}}, so its write is complete.',
-  'register.say.isSentOn': '{{from}} redirects {{node}} to the server it believes is the leader.',
-  'register.say.givesUp':
-    '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
-
   'register.preset.calm.title': 'Linearizable register',
   'register.preset.calm.watch':
     'Users read and write through the leader, which contacts a majority before each response. No read is stale.',

@@ -2,7 +2,7 @@
 import type { AnyMessage, Face, Json, MessageFace, Ornament } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
 import type { Over, WorkloadFace } from '../../types';
-import { sentences } from './sentences';
+import { ruleTexts, sentences } from './rules';
 import { en } from './texts';
 import type { RegisterParams, ServerState, UserState } from '../protocol/types';
 
@@ -95,5 +95,5 @@ export const face: WorkloadFace = {
     const { queue } = app as ServerState;
     return queue.length > 1 ? { key: 'register.under.line', values: { leader } } : null;
   },
-  texts: { en },
+  texts: { en: { ...en, ...ruleTexts } },
 };

@@ -13,7 +13,7 @@ import type {
 } from './types';
 
 /** True if it may follow this token now: no later leader was here, and no promise binds it. */
-export function mayFollow(
+function mayFollow(
   s: ServerState,
   token: number,
   now: Micros,
@@ -35,8 +35,10 @@ export function follow(s: ServerState, token: number, ctx: ServerContext): boole
 }
 
 export function onFollow(s: ServerState, m: Follow, ctx: ServerMessageContext): void {
+  const { promised } = s.stable;
   const done = follow(s, m.token, ctx);
-  ctx.rule(done ? 'RC1' : 'RC2');
+  ctx.when('RC1', done, { token: m.token, promised });
+  ctx.when('RC2', !done, { token: m.token, promised });
   const { token, seq, value } = s.stable;
   if (done) ctx.persist();
   const { round, token: asked } = m;
@@ -60,12 +62,12 @@ export function keep(s: ServerState, copy: Copy, quorum: boolean): void {
 
 export function onCopy(s: ServerState, m: Copy, ctx: ServerMessageContext): void {
   const { quorum } = ctx.params.workload;
-  if (quorum && m.token < s.stable.promised) {
-    ctx.rule('RC2');
+  const { promised } = s.stable;
+  const isStale = quorum && m.token < promised;
+  if (ctx.when('RC2', isStale, { token: m.token, promised })) {
     ctx.reply({ type: 'CopyReply', token: m.token, seq: m.seq, done: false });
-    return;
   }
-  ctx.rule('RC3');
+  if (!ctx.when('RC3', !isStale, { token: m.token, promised })) return;
   s.stable.promised = Math.max(s.stable.promised, m.token);
   keep(s, m, quorum);
   ctx.persist();

@@ -4,6 +4,7 @@
  * unless reads are local. Start reading at `onLeads`.
  */
 import type { Leads, NodeId, Part } from '../../../engine/protocol';
+import { givenAll } from '../../../sdk/conditions';
 import type { Over } from '../../types';
 import { follow, keep, onCopy, onFollow } from './copies';
 import { TO_SERVERS, TO_USERS } from './schemas';
@@ -41,7 +42,6 @@ function onLeads(s: ServerState, { leader, mine, token }: Leads, ctx: ServerCont
 
 /** A round: who follows me? Asked until enough do, and again and again where reads rest on a lease. */
 function ask(s: ServerState, ctx: ServerContext): void {
-  ctx.rule('RL1');
   ctx.setTimer('follow', ctx.params.workload.waitUs);
   s.round += 1;
   s.askedUs = ctx.now;
@@ -57,10 +57,11 @@ function own(s: ServerState, ctx: ServerContext): readonly NodeId[] {
 
 /** If enough follow: the lease begins when the question left, and a new leader may begin. True if it wrote. */
 function asked(s: ServerState, ctx: ServerContext): boolean {
-  if (s.acks.length < needed(ctx)) return false;
+  const acks = s.acks.length;
+  if (!ctx.given('RL2', acks >= needed(ctx), { acks, needed: needed(ctx) })) return false;
   s.leaseEnd = s.askedUs + ctx.params.workload.leaseUs;
-  if (s.ready || s.pending.some(({ what }) => what === 'write')) return false;
-  ctx.rule('RL2');
+  const isFirst = !s.ready && !s.pending.some(({ what }) => what === 'write');
+  if (!ctx.when('RL2', isFirst, { isFirst })) return false;
   // What it found may not be known to a majority: it becomes the first value of its own.
   const isSameOrder = !ctx.params.workload.quorum || s.stable.token === s.token;
   s.seq = isSameOrder ? s.stable.seq : 0;
@@ -70,57 +71,63 @@ function asked(s: ServerState, ctx: ServerContext): boolean {
 }
 
 function onFollowDue(s: ServerState, ctx: ServerContext): void {
-  if (!s.mine) return;
+  if (!ctx.given('RL1', s.mine)) return;
   if (!s.ready) s.pending = [];
-  if (!s.ready || ctx.params.workload.reads === 'lease') ask(s, ctx);
+  const { reads } = ctx.params.workload;
+  if (ctx.when('RL1', !s.ready || reads === 'lease', { reads })) ask(s, ctx);
 }
 
 function onFollowReply(s: ServerState, m: FollowReply, ctx: ServerMessageContext): void {
   const { quorum } = ctx.params.workload;
-  if (!s.mine || !m.done || m.asked !== s.token) return;
-  if (m.round === s.round && !s.acks.includes(ctx.from)) {
+  const { mine } = s;
+  const follows = m.done && m.asked === s.token;
+  const isNew = follows && m.round === s.round && !s.acks.includes(ctx.from);
+  if (ctx.given('RL2', mine, { mine }) && ctx.given('RL2', isNew, { isNew })) {
     // While it learns what there was, the latest of the answers counts.
     if (!s.ready && s.pending.length === 0) keep(s, m, quorum);
     s.acks = [...s.acks, ctx.from];
     asked(s, ctx);
   }
-  confirm(s, (one) => one.what === 'read' && one.round === m.round, ctx);
+  if (!ctx.given('RL6', mine, { mine }) || !ctx.given('RL6', follows, { follows })) return;
+  confirm(s, 'RL6', (one) => one.what === 'read' && one.round === m.round, ctx);
 }
 
-/** One more server stands behind what is pending; what has enough is answered. */
+/** Counts the sender's reply toward the pending operation that it answers. */
 function confirm(
   s: ServerState,
+  rule: 'RL4' | 'RL6',
   isMeant: (one: Pending) => boolean,
   ctx: ServerMessageContext,
 ): void {
-  s.pending = s.pending.map((one) =>
-    isMeant(one) && !one.acks.includes(ctx.from) ? { ...one, acks: [...one.acks, ctx.from] } : one,
-  );
-  settle(s, ctx);
+  const meant = s.pending.find(isMeant);
+  const isAwaited = meant !== undefined;
+  if (!ctx.given(rule, isAwaited, { isAwaited }) || !isAwaited) return;
+  const acks = meant.acks.includes(ctx.from) ? meant.acks : [...meant.acks, ctx.from];
+  const confirmed = { ...meant, acks };
+  s.pending = s.pending.map((one) => (one === meant ? confirmed : one));
+  settle(s, confirmed, ctx);
 }
 
-function settle(s: ServerState, ctx: ServerContext): void {
-  const done = s.pending.filter(({ acks }) => acks.length >= needed(ctx));
-  if (done.length === 0) return;
-  s.pending = s.pending.filter((one) => !done.includes(one));
-  for (const one of done) {
-    if (one.what === 'read') {
-      answer(s, one.user, one.op, ctx);
-      continue;
-    }
-    ctx.rule('RL4');
-    s.ready = true;
-    // Of two writes under way the later one may be through first; the earlier is then past.
-    if (one.seq > s.shownSeq) {
-      s.shown = one.value;
-      s.shownSeq = one.seq;
-    }
-    if (one.user !== null) ctx.send(one.user, { type: 'WriteReply', op: one.op });
+/** Completes a pending operation if a quorum has acknowledged it. */
+function settle(s: ServerState, one: Pending, ctx: ServerContext): void {
+  const rule = one.what === 'read' ? 'RL6' : 'RL4';
+  const acks = one.acks.length;
+  if (!ctx.when(rule, acks >= needed(ctx), { acks, needed: needed(ctx) })) return;
+  s.pending = s.pending.filter((other) => other !== one);
+  if (one.what === 'read') {
+    answer(s, one.user, one.op, ctx);
+    return;
   }
+  s.ready = true;
+  // Of two writes under way the later one may be through first; the earlier is then past.
+  if (one.seq > s.shownSeq) {
+    s.shown = one.value;
+    s.shownSeq = one.seq;
+  }
+  if (one.user !== null) ctx.send(one.user, { type: 'WriteReply', op: one.op });
 }
 
 function answer(s: ServerState, user: NodeId, op: number, ctx: ServerContext): void {
-  ctx.rule('RL6');
   ctx.send(user, { type: 'ReadReply', op, value: s.shown });
 }
 
@@ -135,10 +142,11 @@ function write(
   s.seq += 1;
   const { token, seq } = s;
   keep(s, { token, seq, value }, ctx.params.workload.quorum);
-  s.pending = [...s.pending, { what: 'write', user, op, seq, value, acks: own(s, ctx) }];
+  const pending: Pending = { what: 'write', user, op, seq, value, acks: own(s, ctx) };
+  s.pending = [...s.pending, pending];
   ctx.persist();
   ctx.broadcast({ type: 'Copy', token, seq, value });
-  settle(s, ctx);
+  settle(s, pending, ctx);
 }
 
 function onWrite(s: ServerState, { op, value }: Write, ctx: ServerMessageContext): void {
@@ -150,20 +158,21 @@ function onRead(s: ServerState, { op }: Read, ctx: ServerMessageContext): void {
 }
 
 /** Whether it answers this kind of request itself. */
-export function serves(s: ServerState, { value }: Request, { reads }: RegisterParams): boolean {
+function serves(s: ServerState, { value }: Request, { reads }: RegisterParams): boolean {
   return (value === null && reads === 'local') || (s.mine && s.ready);
 }
 
 /** A request that takes time waits until those before it are done; to send one on takes none. */
 function take(s: ServerState, request: Request, ctx: ServerContext): void {
   const { workload } = ctx.params;
-  if (workload.workUs === 0 || !serves(s, request, workload)) {
+  const { workUs } = workload;
+  const isQueued = workUs > 0 && serves(s, request, workload);
+  if (!ctx.when('RL8', isQueued, { workUs, before: s.queue.length })) {
     serve(s, request, ctx);
     return;
   }
-  ctx.rule('RL8');
   s.queue = [...s.queue, request];
-  if (s.queue.length === 1) ctx.setTimer('work', workload.workUs);
+  if (s.queue.length === 1) ctx.setTimer('work', workUs);
 }
 
 /** The first request is worked out, and the next one's turn begins. */
@@ -174,39 +183,60 @@ function onWorked(s: ServerState, ctx: ServerContext): void {
   if (request !== undefined) serve(s, request, ctx);
 }
 
+/** Redirects the user unless this server is a leader that has recovered the latest value. */
+function checkReady(
+  s: ServerState,
+  { user, op }: Request,
+  rules: readonly string[],
+  ctx: ServerContext,
+): boolean {
+  const { mine, ready } = s;
+  if (givenAll(ctx, rules, mine, { mine }) && givenAll(ctx, rules, ready, { ready })) return true;
+  ctx.send(user, { type: 'Redirect', op, leader: mine ? null : s.leader });
+  return false;
+}
+
 function serve(s: ServerState, request: Request, ctx: ServerContext): void {
-  const { reads, quorum } = ctx.params.workload;
   const { user, op, value } = request;
-  if (!serves(s, request, ctx.params.workload)) {
-    ctx.send(user, { type: 'Redirect', op, leader: s.mine ? null : s.leader });
-    return;
-  }
-  if (value !== null) {
+  if (value === null) read(s, request, ctx);
+  else if (checkReady(s, request, ['RL3'], ctx)) {
     ctx.rule('RL3');
     write(s, user, op, value, ctx);
-    return;
   }
-  if (reads === 'local') {
-    ctx.rule('RL7');
+}
+
+const LEADER_READS = ['RL5', 'RL6'];
+
+function read(s: ServerState, request: Request, ctx: ServerContext): void {
+  const { reads, quorum } = ctx.params.workload;
+  const { user, op } = request;
+  if (ctx.when('RL7', reads === 'local', { reads })) {
     ctx.send(user, { type: 'ReadReply', op, value: s.stable.value });
-    return;
   }
-  const isLeased = s.leaseEnd !== null && ctx.now < s.leaseEnd;
-  if (!quorum || reads === 'leader' || (reads === 'lease' && isLeased)) {
+  if (!givenAll(ctx, LEADER_READS, reads !== 'local', { reads })) return;
+  if (!checkReady(s, request, LEADER_READS, ctx)) return;
+  const { now } = ctx;
+  const { leaseEnd } = s;
+  const isLeased = leaseEnd !== null && now < leaseEnd;
+  const isSure = !quorum || reads === 'leader' || (reads === 'lease' && isLeased);
+  if (!ctx.when('RL5', !isSure, { isSure, now, leaseEnd })) {
+    ctx.when('RL6', isSure, { isSure, now, leaseEnd });
     answer(s, user, op, ctx);
     return;
   }
-  ctx.rule('RL5');
   s.round += 1;
   const { round, token } = s;
-  s.pending = [...s.pending, { what: 'read', user, op, round, acks: own(s, ctx) }];
+  const pending: Pending = { what: 'read', user, op, round, acks: own(s, ctx) };
+  s.pending = [...s.pending, pending];
   ctx.broadcast({ type: 'Follow', token, round });
-  settle(s, ctx);
+  settle(s, pending, ctx);
 }
 
 function onCopyReply(s: ServerState, m: CopyReply, ctx: ServerMessageContext): void {
-  if (!s.mine || !m.done || m.token !== s.token) return;
-  confirm(s, (one) => one.what === 'write' && one.seq === m.seq, ctx);
+  const { mine } = s;
+  const accepted = m.done && m.token === s.token;
+  if (!ctx.given('RL4', mine, { mine }) || !ctx.given('RL4', accepted, { accepted })) return;
+  confirm(s, 'RL4', (one) => one.what === 'write' && one.seq === m.seq, ctx);
 }
 
 /** After a crash it may have promised something: it is bound for as long as it could be. */

@@ -45,9 +45,10 @@ function ask(s: UserState, ctx: UserContext): void {
 function onOpDue(s: UserState, ctx: UserContext): void {
   const { everyUs, waitUs, readsInThousand, reads } = ctx.params.workload;
   ctx.setTimer('opDue', everyUs);
-  if (s.open !== null) return;
+  if (!ctx.given('RU1', s.open === null, { pending: s.open?.kind ?? null })) return;
   const isRead = ctx.random.between(1, 1000) <= readsInThousand;
-  ctx.rule(isRead ? 'RU2' : 'RU1');
+  const kind = isRead ? 'read' : 'write';
+  if (!ctx.when('RU1', !isRead, { kind })) ctx.rule('RU2');
   let value = 0;
   if (!isRead) {
     // No value is ever written twice: an answer tells by which write it came about.
@@ -57,7 +58,7 @@ function onOpDue(s: UserState, ctx: UserContext): void {
   // A local read is asked of a server of one's own, wherever the leader may be.
   if (isRead && reads === 'local') s.guess = ctx.all.indexOf(ctx.self);
   s.stable.op += 1;
-  s.open = { op: s.stable.op, kind: isRead ? 'read' : 'write', value, from: ctx.now, hops: 0 };
+  s.open = { op: s.stable.op, kind, value, from: ctx.now, hops: 0 };
   ctx.setTimer('opWait', waitUs);
   ctx.persist();
   ask(s, ctx);
@@ -81,29 +82,32 @@ function close(s: UserState, value: number | null, ctx: UserContext): void {
 }
 
 function onWriteReply(s: UserState, m: WriteReply, ctx: UserContext): void {
-  if (s.open?.op !== m.op || s.open.kind !== 'write') return;
-  ctx.rule('RU3');
-  close(s, s.open.value, ctx);
+  const { open } = s;
+  const isAwaited = open?.op === m.op && open.kind === 'write';
+  ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null });
+  if (isAwaited) close(s, open.value, ctx);
 }
 
 function onReadReply(s: UserState, m: ReadReply, ctx: UserContext): void {
-  if (s.open?.op !== m.op || s.open.kind !== 'read') return;
-  ctx.rule('RU3');
-  close(s, m.value, ctx);
+  const { open } = s;
+  const isAwaited = open?.op === m.op && open.kind === 'read';
+  if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null })) close(s, m.value, ctx);
 }
 
 function onRedirect(s: UserState, m: Redirect, ctx: UserContext): void {
   const { open } = s;
-  if (open?.op !== m.op || m.leader === null || open.hops >= HOPS_MAX) return;
-  ctx.rule('RU4');
+  const isAwaited = open?.op === m.op;
+  if (!ctx.given('RU4', isAwaited, { op: m.op, pending: open?.op ?? null }) || !isAwaited) return;
+  if (!ctx.given('RU4', m.leader !== null, { leader: m.leader }) || m.leader === null) return;
+  if (!ctx.when('RU4', open.hops < HOPS_MAX, { hops: open.hops })) return;
   s.guess = Math.max(0, servers(ctx).indexOf(m.leader));
   s.open = { ...open, hops: open.hops + 1 };
   ask(s, ctx);
 }
 
 function onOpWait(s: UserState, ctx: UserContext): void {
+  ctx.when('RU5', s.open !== null, { pending: s.open?.kind ?? null });
   if (s.open === null) return;
-  ctx.rule('RU5');
   s.failed += 1;
   s.vainUs += ctx.now - s.open.from;
   s.guess += 1;

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { playDocument } from '../../testing/trace';
+import { guards, sentences } from '../presentation/rules';
+import { presets } from '../scenarios';
+
+it('shows the tokens that the bank compared when it rejects a late charge', async () => {
+  const shown: string[] = [];
+  const preset = presets.find(({ id }) => id === 'fenced-bank');
+  await playDocument(preset?.scenario, (step) => {
+    if (!step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PB1')) return;
+    for (const { text, value } of guards['PB1']?.(step) ?? []) shown.push(`${text}: ${value}`);
+  });
+  expect(shown).toEqual(['the key is new or absent: no key', 'token < maxToken: 1, 2']);
+});
+
+it('does not mistake Ring’s rule PD2 for the database’s', async () => {
+  const document = {
+    v: 2,
+    algorithm: 'ring',
+    nodes: 3,
+    seed: '1',
+    params: { variant: 'peterson' },
+    workload: { kind: 'payments' },
+    untilMs: 1000,
+  };
+  const described: unknown[] = [];
+  await playDocument(document, (step) => {
+    const isApplied = step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PD2');
+    if (isApplied) described.push(guards['PD2']?.(step), sentences['PD2']?.(step));
+  });
+  expect(new Set(described)).toEqual(new Set([null]));
+});

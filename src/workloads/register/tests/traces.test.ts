@@ -1,0 +1,13 @@
+/** Golden trace. `npx vitest run -u` updates it. */
+import { expect, it } from 'vitest';
+import { traceOnRaft } from '../../testing/trace';
+
+it('golden trace: a read waits for a majority', async () => {
+  const trace = await traceOnRaft({
+    disk: { writeMs: 3 },
+    workload: { kind: 'register', reads: 'readIndex', clients: 2, everyMs: 200 },
+    commands: [{ atMs: 450, do: 'cut', from: 'n1', to: ['n2', 'n3'] }],
+    untilMs: 900,
+  });
+  await expect(trace).toMatchFileSnapshot('traces/read-index.txt');
+});
