@@ -9,7 +9,8 @@ import { face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { otherNodes, params, resolveParams } from './protocol/params';
 import { clientPart, replicaPart } from './protocol/layers';
-import { rules } from './presentation/rules';
+import { guardsOf } from '../../sdk/ruleTable';
+import { rules, table } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'chubby',
@@ -32,5 +33,6 @@ export const algorithm: Algorithm = {
   face,
 };
 
-/** The guards of its rules, loaded when somebody asks why. */
-export const why = (): Promise<{ readonly guards: Guards }> => import('./presentation/guards');
+/** Why each rule was applied or not, as recorded by the handlers. */
+export const why = (): Promise<{ readonly guards: Guards }> =>
+  Promise.resolve({ guards: guardsOf(table) });

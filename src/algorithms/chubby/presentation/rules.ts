@@ -1,8 +1,14 @@
 /**
- * The rules as numbered pseudocode, as the handlers cite them. Text only. VR to WR: the vote and the writes,
- * which the paper leaves to its consensus; TK to CL: the paper's own.
+ * Chubby's rules: pseudocode, conditions and sentences. The handlers decide them. VR to WR cover voting and
+ * replication, which the paper leaves to its consensus protocol; TK to CL are the paper's own.
  */
-import type { RuleText } from '../../../engine/protocol';
+import type { Values } from '../../../engine/protocol';
+import { shown } from '../../../sdk/guards';
+import { pseudocodeOf } from '../../../sdk/ruleTable';
+import type { Condition, RuleTable, Told } from '../../../sdk/ruleTable';
+import { majority } from '../../shared/quorum';
+import { computeBackoff } from '../protocol/client';
+import type { ChubbyParams, ClientState, ReplicaState, Sequenced } from '../protocol/types';
 
 const CELL = 'Burrows 2006, section 2.1';
 const LEASE = 'Burrows 2006, section 2.1; the voting protocol is based on PaxosLease';
@@ -10,259 +16,550 @@ const SESSION = 'Burrows 2006, section 2.8';
 const FAIL = 'Burrows 2006, section 2.9';
 const LOCK = 'Burrows 2006, section 2.4';
 
-function rule(id: string, group: string, source: string, ...lines: readonly string[]): RuleText {
-  return { id, source, group, lines };
+type ReplicaStep = Told<ReplicaState, ChubbyParams>;
+type ClientStep = Told<ClientState, ChubbyParams>;
+
+const IS_MASTER = 'role = master';
+const NOT_MASTER = 'role is not master';
+const MY_BALLOT = 'b = my ballot';
+const NOT_PROMISED = 'not promised to another replica';
+const IS_HEARD = 'the reply matches the current lookup or is a redirect from the master';
+const IS_AWAITED = 'request number = awaited number';
+const HAS_SESSION = 'session is not none';
+
+const describeCount =
+  (text: string, name: string): Condition =>
+  (values) => ({ text, value: `${shown(values[name])} of ${shown(values['total'])}` });
+
+/** For a condition that is more than one comparison, where `5 = 5` would not explain the result. */
+const listValues =
+  (text: string): Condition =>
+  (values) => ({ text, value: shown(Object.values(values)) });
+
+const describeRejections =
+  (text: string): Condition =>
+  ({ rejections }) => ({ text, value: `rejected by ${shown(rejections)}` });
+
+const describeSequencer =
+  (text: string): Condition =>
+  (_, { message, before }) => {
+    const call = message as unknown as Sequenced;
+    const { holder, generation } = (before as ReplicaState).stable.database;
+    return { text, value: `${call.session}, ${call.generation}; ${shown(holder)}, ${generation}` };
+  };
+
+const isServing: Condition = ({ stage }, { message }) => ({
+  text: message?.type === 'KEEPALIVE' ? 'stage = keepalives or open' : 'stage = open',
+  value: shown(stage),
+});
+
+/** What the master checks before it serves a call. */
+const ADMITTED = {
+  role: IS_MASTER,
+  stage: isServing,
+  callerEpoch: 'caller’s epoch = epoch',
+  session: 'the session is known',
+};
+
+/** What a client checks before it makes a call. */
+const MAY_CALL = {
+  safe: 'the session is safe',
+  master: 'master is not none',
+  holds: 'lock is not none',
+};
+
+const KEEPS_LEADING = { of: 'RN4', if: describeRejections('a majority accepts its writes') };
+
+const ms = (us: number): number => Math.round(us) / 1000;
+
+/** The durations that any sentence may mention. */
+export const readDurations = ({ params }: Told<unknown, ChubbyParams>): Values => ({
+  leaseMs: ms(params.leaseUs),
+  sessionLeaseMs: ms(params.sessionLeaseUs),
+  delayMs: ms(params.lockDelayUs),
+  graceMs: ms(params.graceUs),
+});
+
+function readVotes({ step, after }: ReplicaStep): Values {
+  const count = step.world.candidates.length;
+  const votes = after.votes.filter(({ granted }) => granted).length;
+  return { ballot: after.ballot, votes, needed: majority(count), count };
 }
 
-export const rules: readonly RuleText[] = [
-  rule('ST1', 'On replica start', CELL, 'no promise yet: start a random backoff'),
-  rule('ST2', 'On replica restart', LEASE, 'promises are lost: do not vote for leaseMs'),
-  rule(
-    'ST3',
-    'On replica restart',
-    LEASE,
-    'when the wait ends: resume voting',
-    '  if no promise is active: start a random backoff',
-  ),
-  rule(
-    'ST4',
-    'On replica start',
-    CELL,
-    'if the scenario names a master: start with a promise to it',
-  ),
-  rule(
-    'EL1',
-    'When the backoff expires',
-    LEASE,
-    'if not promised to another replica and not waiting:',
-    '  ballot := next ballot; vote for self; persist',
-    '  tSend := now; send VOTE_REQ to all',
-  ),
-  rule(
-    'VR1',
-    'On VOTE_REQ{b, c}',
-    LEASE,
-    'if waiting, still promised to another replica, or b is stale:',
-    '  reply VOTE{refused, promisedBallot}',
-  ),
-  rule(
-    'VR2',
-    'On VOTE_REQ{b, c}',
-    LEASE,
-    'else: promisedBallot, acceptedMaster := b, c; persist',
-    '  promiseUntil := now + leaseMs',
-    '  reply VOTE{granted, database}',
-  ),
-  rule('VO1', 'On VOTE', LEASE, 'if granted: count the vote; keep the newest database'),
-  rule('VO2', 'On VOTE', LEASE, 'if refused: record the refusal and any higher ballot'),
-  rule(
-    'VO3',
-    'On VOTE',
-    LEASE,
-    'if a majority granted and tSend + leaseMs x (1 - margin) > now:',
-    '  leaseEnd := tSend + leaseMs x (1 - margin)',
-    '  become master; send RENEW to all',
-  ),
-  rule(
-    'PR1',
-    'When the promise expires',
-    LEASE,
-    'if now >= promiseUntil:',
-    '  master := none; start a random backoff',
-  ),
-  rule('RN1', 'Every renewEveryMs', LEASE, 'if master: tSend := now; send RENEW to all'),
-  rule(
-    'RN2',
-    'On RENEW{b}',
-    LEASE,
-    'if not promised to another replica: persist b if it is higher',
-    '  promiseUntil := now + leaseMs',
-    '  reply RENEW_ACK',
-  ),
-  rule(
-    'RN3',
-    'On RENEW_ACK',
-    LEASE,
-    'if a majority acknowledged a round: leaseEnd := its tSend + leaseMs x (1 - margin)',
-  ),
-  rule(
-    'RN4',
-    'On RENEW_ACK',
-    LEASE,
-    'if no majority has promisedBallot <= my ballot:',
-    '  writes cannot commit, so start a new election',
-  ),
-  rule('LE1', 'Before every step', LEASE, 'if master and now >= leaseEnd: stop serving; step down'),
-  rule(
-    'WR1',
-    'To write the database',
-    CELL,
-    'version := version + 1; persist; send WRITE{database} to all',
-  ),
-  rule(
-    'WR2',
-    'On WRITE{b, version}',
-    CELL,
-    'if b = promisedBallot and version is newer: persist; reply WRITE_ACK',
-  ),
-  rule('WR3', 'On RENEW_ACK', CELL, 'if the sender is behind: resend WRITE'),
-  rule(
-    'WR4',
-    'On WRITE_ACK',
-    CELL,
-    'if a majority has stored a newer version: commit it; send pending replies',
-  ),
-  rule(
-    'TK1',
-    'On becoming master',
-    FAIL,
-    '1. epoch := epoch + 1; replicate it to a majority',
-    '2. until then, answer only master location requests',
-  ),
-  rule(
-    'TK2',
-    'On becoming master',
-    FAIL,
-    '3. restore sessions from the database, with full leases',
-    '4. accept only KeepAlives',
-    '5. send a failover event to every session',
-  ),
-  rule(
-    'TK3',
-    'On becoming master',
-    FAIL,
-    '6. wait until every session has acknowledged it or expired',
-    '7. serve all requests',
-  ),
-  rule('SE1', 'On WHO_IS_MASTER', CELL, 'reply with the known master'),
-  rule('SE2', 'On any call', CELL, 'if not master: reply with the known master'),
-  rule('SE3', 'On KEEPALIVE', FAIL, 'if the new epoch is not committed yet: hold the call'),
-  rule('SE4', 'On any call', SESSION, 'if the session is unknown: reply SESSION_EXPIRED'),
-  rule('SE5', 'On any call', FAIL, 'if the epoch is not current: reply WRONG_EPOCH{epoch}'),
-  rule(
-    'SE6',
-    'On KEEPALIVE',
-    SESSION,
-    'hold the call until the lease is about to expire or an event occurs',
-  ),
-  rule(
-    'SE7',
-    'When a held KeepAlive is due',
-    SESSION,
-    'lease := now + sessionLeaseMs',
-    'reply KEEPALIVE_REPLY{lease, held, events}',
-  ),
-  rule('SE8', 'On OPEN', SESSION, 'create a session; replicate it to a majority'),
-  rule(
-    'SE9',
-    'When a session lease expires',
-    SESSION,
-    'end the session; replicate the change to a majority',
-  ),
-  rule(
-    'LK1',
-    'On ACQUIRE',
-    LOCK,
-    'if the lock is free with no lock-delay, or this session holds it:',
-    '  if free: generation := generation + 1',
-    '  holder := session; replicate it to a majority',
-  ),
-  rule(
-    'LK2',
-    'On ACQUIRE, SET_CONTENTS',
-    LOCK,
-    'else: reject the call (lock unavailable or sequencer invalid)',
-  ),
-  rule(
-    'LK3',
-    'On SET_CONTENTS{generation}',
-    LOCK,
-    'if this session holds this generation: write the file',
-  ),
-  rule(
-    'LK5',
-    'On RELEASE',
-    LOCK,
-    'if this session holds this generation: free the lock; notify other sessions',
-  ),
-  rule(
-    'LK6',
-    'When a session lease expires',
-    LOCK,
-    'if the session held the lock: do not grant it for lockDelayMs',
-  ),
-  rule('LK7', 'When the lock-delay ends', LOCK, 'notify all sessions that the lock is free'),
-  rule('CS0', 'On client start', SESSION, 'session := none'),
-  rule(
-    'CS1',
-    'To locate the master',
-    SESSION,
-    'send WHO_IS_MASTER to the next replica; start the retry timer',
-  ),
-  rule(
-    'CS2',
-    'On MASTER',
-    SESSION,
-    'ignore a reply to an earlier request',
-    'if there is no session: send OPEN',
-    'else: send KEEPALIVE',
-  ),
-  rule('CS3', 'On MASTER', SESSION, 'if the reply names no master: try the next replica'),
-  rule(
-    'CS11',
-    'On MASTER',
-    SESSION,
-    'if a redirect names no master or follows another redirect:',
-    '  back off, then look for the master again',
-  ),
-  rule(
-    'CS4',
-    'On OPENED',
-    SESSION,
-    'lease := tSend + leaseLen x (1 - margin)',
-    'send ACQUIRE; send KEEPALIVE',
-  ),
-  rule(
-    'CS5',
-    'On KEEPALIVE_REPLY',
-    SESSION,
-    'lease := tSend + (held + leaseLen) x (1 - margin)',
-    'send the next KEEPALIVE immediately, acknowledging the events',
-  ),
-  rule(
-    'CS6',
-    'When the local lease expires',
-    SESSION,
-    'if now >= lease: enter jeopardy',
-    '  clear the cache; block calls; grace := lease + graceMs',
-  ),
-  rule(
-    'CS7',
-    'On KEEPALIVE_REPLY',
-    SESSION,
-    'if in jeopardy and the new lease is valid: status := safe',
-  ),
-  rule(
-    'CS8',
-    'When the grace period expires',
-    SESSION,
-    'if now >= grace: status := expired; drop the session and lock',
-  ),
-  rule('CS9', 'On SESSION_EXPIRED', SESSION, 'if it names the current session: status := expired'),
-  rule('CS10', 'On WRONG_EPOCH', FAIL, 'if the epoch is newer: adopt it; resend KEEPALIVE'),
-  rule('CL1', 'Primary election', LOCK, 'if not holding the lock: send ACQUIRE'),
-  rule('CL2', 'On LOCK{generation}', LOCK, 'if granted: become primary; sequencer := generation'),
-  rule(
-    'CL3',
-    'Primary election',
-    LOCK,
-    'if safe and primary: send SET_CONTENTS{own name} with the sequencer',
-  ),
-  rule(
-    'CL4',
-    'Stepping down as primary',
-    LOCK,
-    'if CONTENTS_SET reports a rejection: the lock is lost',
-    'on a release request, if safe: send RELEASE',
-  ),
-];
+const readEpoch = ({ after }: ReplicaStep): Values => ({ epoch: after.stable.database.epoch });
+const readMaster = ({ after }: ReplicaStep): Values => ({ master: after.master ?? 'unknown' });
+
+export const table: RuleTable = {
+  ST1: {
+    group: 'On replica start',
+    source: CELL,
+    do: 'no promise yet: start a random backoff',
+    say: '{{node}} starts and waits for a random backoff before requesting votes.',
+  },
+  ST2: {
+    group: 'On replica restart',
+    source: LEASE,
+    do: 'promises are lost: do not vote for leaseMs',
+    say: '{{node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs}} ms.',
+  },
+  ST3: {
+    group: 'On replica restart',
+    source: LEASE,
+    if: 'now >= waitUntil',
+    lines: [
+      'when the wait ends: resume voting',
+      '  if no promise is active: start a random backoff',
+    ],
+    say: '{{node}} has waited long enough after its restart and may vote again.',
+  },
+  ST4: {
+    group: 'On replica start',
+    source: CELL,
+    do: 'if the scenario names a master: start with a promise to it',
+    say: '{{node}} starts with {{master}} as the master.',
+    tell: readMaster,
+  },
+  EL1: {
+    group: 'When the backoff expires',
+    source: LEASE,
+    if: [NOT_MASTER, 'waitUntil = none', NOT_PROMISED],
+    lines: [
+      'if not promised to another replica and not waiting:',
+      '  ballot := next ballot; vote for self; persist',
+      '  tSend := now; send VOTE_REQ to all',
+    ],
+    say: '{{node}} knows of no master, so it requests votes for ballot {{ballot}}. It needs {{needed}} of {{count}} votes.',
+    tell: readVotes,
+  },
+  VR1: {
+    group: 'On VOTE_REQ{b, c}',
+    source: LEASE,
+    if: 'waiting, promised to another replica, or b is stale',
+    lines: [
+      'if waiting, still promised to another replica, or b is stale:',
+      '  reply VOTE{refused, promisedBallot}',
+    ],
+    say: '{{node}} rejects the VOTE_REQ from {{from}} because it cannot vote yet or has made a conflicting promise.',
+  },
+  VR2: {
+    group: 'On VOTE_REQ{b, c}',
+    source: LEASE,
+    if: ['waitUntil = none', NOT_PROMISED, listValues('b > promisedBallot, or a repeated request')],
+    lines: [
+      'else: promisedBallot, acceptedMaster := b, c; persist',
+      '  promiseUntil := now + leaseMs',
+      '  reply VOTE{granted, database}',
+    ],
+    say: '{{node}} votes for {{from}} and promises not to elect a different master for {{leaseMs}} ms.',
+  },
+  VO1: {
+    group: 'On VOTE',
+    source: LEASE,
+    if: ['role = candidate', MY_BALLOT, 'granted = true'],
+    lines: ['if granted: count the vote; keep the newest database'],
+    say: '{{node}} has {{votes}} of the {{needed}} votes it needs.',
+    tell: readVotes,
+  },
+  VO2: {
+    group: 'On VOTE',
+    source: LEASE,
+    else: { of: 'VO1', if: 'granted = false' },
+    do: 'if refused: record the refusal and any higher ballot',
+    say: '{{from}} refuses to vote for {{node}}.',
+  },
+  VO3: {
+    group: 'On VOTE',
+    source: LEASE,
+    if: [describeCount('a majority granted the vote', 'votes'), 'now < tSend + lease'],
+    lines: [
+      'if a majority granted and tSend + leaseMs x (1 - margin) > now:',
+      '  leaseEnd := tSend + leaseMs x (1 - margin)',
+      '  become master; send RENEW to all',
+    ],
+    say: '{{node}} becomes the master because a majority has voted for it.',
+  },
+  PR1: {
+    group: 'When the promise expires',
+    source: LEASE,
+    if: [NOT_MASTER, 'now >= promiseUntil'],
+    lines: ['if now >= promiseUntil:', '  master := none; start a random backoff'],
+    say: '{{node}}’s promise expires without a renewal from a master. It waits for a random backoff before requesting votes.',
+  },
+  RN1: {
+    group: 'Every renewEveryMs',
+    source: LEASE,
+    if: IS_MASTER,
+    lines: ['if master: tSend := now; send RENEW to all'],
+    say: '{{node}} sends RENEW to the other replicas to extend its master lease.',
+  },
+  RN2: {
+    group: 'On RENEW{b}',
+    source: LEASE,
+    if: NOT_PROMISED,
+    lines: [
+      'if not promised to another replica: persist b if it is higher',
+      '  promiseUntil := now + leaseMs',
+      '  reply RENEW_ACK',
+    ],
+    say: '{{node}} renews {{from}}’s master lease and will not elect a different master for {{leaseMs}} ms.',
+  },
+  RN3: {
+    group: 'On RENEW_ACK',
+    source: LEASE,
+    else: KEEPS_LEADING,
+    if: ['a majority acknowledged a round', 'new lease end > leaseEnd'],
+    lines: ['if a majority acknowledged a round: leaseEnd := its tSend + leaseMs x (1 - margin)'],
+    say: 'A majority has renewed {{node}}’s lease, so it remains the master.',
+  },
+  RN4: {
+    group: 'On RENEW_ACK',
+    source: LEASE,
+    if: [IS_MASTER, MY_BALLOT, describeRejections('no majority accepts its writes')],
+    lines: [
+      'if no majority has promisedBallot <= my ballot:',
+      '  writes cannot commit, so start a new election',
+    ],
+    say: '{{node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
+  },
+  LE1: {
+    group: 'Before every step',
+    source: LEASE,
+    if: [IS_MASTER, 'now >= leaseEnd'],
+    lines: ['if master and now >= leaseEnd: stop serving; step down'],
+    say: '{{node}}’s master lease has expired by its own clock, so it steps down immediately.',
+  },
+  WR1: {
+    group: 'To write the database',
+    source: CELL,
+    do: 'version := version + 1; persist; send WRITE{database} to all',
+  },
+  WR2: {
+    group: 'On WRITE{b, version}',
+    source: CELL,
+    if: listValues('b = promisedBallot and the version is newer'),
+    lines: ['if b = promisedBallot and version is newer: persist; reply WRITE_ACK'],
+    say: '{{node}} stores the session and lock state from {{from}}’s WRITE.',
+  },
+  WR3: {
+    group: 'On RENEW_ACK',
+    source: CELL,
+    else: KEEPS_LEADING,
+    if: ['stage is not elected', 'sender’s version < version', 'promisedBallot <= my ballot'],
+    lines: ['if the sender is behind: resend WRITE'],
+  },
+  WR4: {
+    group: 'On WRITE_ACK',
+    source: CELL,
+    if: [IS_MASTER, MY_BALLOT, 'majority version > committed'],
+    lines: ['if a majority has stored a newer version: commit it; send pending replies'],
+    say: 'A majority has stored {{node}}’s write, so the write is committed.',
+  },
+  TK1: {
+    group: 'On becoming master',
+    source: FAIL,
+    if: 'stage = elected',
+    lines: [
+      '1. epoch := epoch + 1; replicate it to a majority',
+      '2. until then, answer only master location requests',
+    ],
+    say: '{{node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
+    tell: readEpoch,
+  },
+  TK2: {
+    group: 'On becoming master',
+    source: FAIL,
+    if: 'stage = epoch',
+    lines: [
+      '3. restore sessions from the database, with full leases',
+      '4. accept only KeepAlives',
+      '5. send a failover event to every session',
+    ],
+    say: 'Epoch {{epoch}} is committed. {{node}} notifies every client that it is the new master.',
+    tell: readEpoch,
+  },
+  TK3: {
+    group: 'On becoming master',
+    source: FAIL,
+    if: [
+      'stage = keepalives',
+      describeCount('every session has acknowledged the failover', 'count'),
+    ],
+    lines: ['6. wait until every session has acknowledged it or expired', '7. serve all requests'],
+    say: 'Every client has acknowledged epoch {{epoch}}, so {{node}} now serves all requests.',
+    tell: readEpoch,
+  },
+  SE1: {
+    group: 'On WHO_IS_MASTER',
+    source: CELL,
+    do: 'reply with the known master',
+    say: '{{node}} receives WHO_IS_MASTER and replies that the master is {{master}}.',
+    tell: readMaster,
+  },
+  SE2: {
+    group: 'On any call',
+    source: CELL,
+    if: NOT_MASTER,
+    lines: ['if not master: reply with the known master'],
+    say: '{{node}} is not the master, so it redirects {{from}} to the master if it knows of one.',
+  },
+  SE3: {
+    group: 'On KEEPALIVE',
+    source: FAIL,
+    if: [IS_MASTER, 'stage = elected or epoch'],
+    lines: ['if the new epoch is not committed yet: hold the call'],
+    say: '{{node}} holds the KeepAlive from {{from}} until its new epoch is committed.',
+  },
+  SE4: {
+    group: 'On any call',
+    source: SESSION,
+    ifNamed: { ...ADMITTED, session: 'the session is unknown' },
+    do: 'if the session is unknown: reply SESSION_EXPIRED',
+    say: '{{node}} notifies {{from}} that its session has expired.',
+  },
+  SE5: {
+    group: 'On any call',
+    source: FAIL,
+    ifNamed: {
+      ...ADMITTED,
+      callerEpoch: ({ callerEpoch, epoch }) => ({
+        text: `caller’s epoch is not ${shown(epoch)}`,
+        value: shown(callerEpoch),
+      }),
+    },
+    do: 'if the epoch is not current: reply WRONG_EPOCH{epoch}',
+    say: {
+      by: 'isCall',
+      true: '{{from}} is still using epoch {{callerEpoch}}, so {{node}} replies with WRONG_EPOCH({{epoch}}).',
+    },
+    // A held KeepAlive is rejected in the step of another replica's WRITE_ACK, where the sender is not the caller.
+    tell: ({ message }) => ({ isCall: 'epoch' in message }),
+  },
+  SE6: {
+    group: 'On KEEPALIVE',
+    source: SESSION,
+    ifNamed: ADMITTED,
+    do: 'hold the call until the lease is about to expire or an event occurs',
+    say: '{{from}} has sent a KeepAlive. {{node}} holds it until the session lease is about to expire or there is an event to deliver.',
+  },
+  SE7: {
+    group: 'When a held KeepAlive is due',
+    source: SESSION,
+    ifNamed: {
+      due: 'the session lease is about to expire, or there is an event',
+      isHeld: 'a KeepAlive is held',
+    },
+    lines: ['lease := now + sessionLeaseMs', 'reply KEEPALIVE_REPLY{lease, held, events}'],
+    say: '{{node}} answers a KeepAlive and extends the client’s session lease by {{sessionLeaseMs}} ms.',
+  },
+  SE8: {
+    group: 'On OPEN',
+    source: SESSION,
+    if: [IS_MASTER, 'stage = open'],
+    lines: ['create a session; replicate it to a majority'],
+    say: '{{node}} opens a session for {{from}}.',
+  },
+  SE9: {
+    group: 'When a session lease expires',
+    source: SESSION,
+    if: 'now >= lease end',
+    lines: ['end the session; replicate the change to a majority'],
+    say: 'A client’s session lease has expired, so {{node}} ends the session.',
+  },
+  LK1: {
+    group: 'On ACQUIRE',
+    source: LOCK,
+    ifNamed: {
+      ...ADMITTED,
+      isAvailable: 'the lock is free with no lock-delay, or the caller holds it',
+    },
+    lines: [
+      'if the lock is free with no lock-delay, or this session holds it:',
+      '  if free: generation := generation + 1',
+      '  holder := session; replicate it to a majority',
+    ],
+    say: '{{node}} grants the lock to {{from}} and will reply once the grant is committed.',
+  },
+  LK2: {
+    group: 'On ACQUIRE, SET_CONTENTS',
+    source: LOCK,
+    ifNamed: {
+      ...ADMITTED,
+      isAvailable: 'another session holds the lock, or a lock-delay is active',
+      valid: describeSequencer('the sequencer is not valid'),
+    },
+    do: 'else: reject the call (lock unavailable or sequencer invalid)',
+    say: {
+      by: 'valid',
+      false: '{{node}} rejects the write from {{from}} because its sequencer is no longer valid.',
+      other:
+        '{{from}} cannot acquire the lock from {{node}} because the lock is not available yet.',
+    },
+  },
+  LK3: {
+    group: 'On SET_CONTENTS{generation}',
+    source: LOCK,
+    ifNamed: { ...ADMITTED, valid: describeSequencer('the sequencer is valid') },
+    do: 'if this session holds this generation: write the file',
+    say: '{{node}} accepts the write from {{from}} because its sequencer is valid.',
+  },
+  LK5: {
+    group: 'On RELEASE',
+    source: LOCK,
+    ifNamed: { ...ADMITTED, valid: describeSequencer('the sequencer is valid') },
+    do: 'if this session holds this generation: free the lock; notify other sessions',
+    say: '{{from}} has released the lock, so the lock is available immediately.',
+  },
+  LK6: {
+    group: 'When a session lease expires',
+    source: LOCK,
+    if: 'holder = session',
+    lines: ['if the session held the lock: do not grant it for lockDelayMs'],
+    say: 'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs}} ms.',
+  },
+  LK7: {
+    group: 'When the lock-delay ends',
+    source: LOCK,
+    if: 'now >= freeAt',
+    lines: ['notify all sessions that the lock is free'],
+    say: 'The lock-delay has ended, so {{node}} notifies the clients that the lock is available.',
+  },
+  CS0: {
+    group: 'On client start',
+    source: SESSION,
+    do: 'session := none',
+    say: '{{node}} starts without a session.',
+  },
+  CS1: {
+    group: 'To locate the master',
+    source: SESSION,
+    if: 'seeking = false',
+    lines: ['send WHO_IS_MASTER to the next replica; start the retry timer'],
+    say: '{{node}} sends WHO_IS_MASTER to {{to}} to locate the master.',
+    tell: ({ step }) => ({ to: step.effects.find((effect) => effect.do === 'send')?.to ?? '' }),
+  },
+  CS2: {
+    group: 'On MASTER',
+    source: SESSION,
+    if: [IS_HEARD, 'master is not none', 'a lookup is in progress, or this is the first redirect'],
+    lines: [
+      'ignore a reply to an earlier request',
+      'if there is no session: send OPEN',
+      'else: send KEEPALIVE',
+    ],
+    say: '{{node}} learns that {{master}} is the master and asks it to {{call}}.',
+    tell: ({ after }: ClientStep) => ({
+      call: after.session === null ? 'open a session' : 'extend the session',
+    }),
+  },
+  CS3: {
+    group: 'On MASTER',
+    source: SESSION,
+    if: [IS_HEARD, 'seeking = true', 'master = none'],
+    lines: ['if the reply names no master: try the next replica'],
+    say: '{{from}} knows of no master, so {{node}} will ask {{to}} next.',
+    tell: ({ step: { world }, after }: ClientStep) => ({
+      to: world.candidates[after.asked % world.candidates.length] ?? '',
+    }),
+  },
+  CS11: {
+    group: 'On MASTER',
+    source: SESSION,
+    if: [IS_HEARD, 'the redirect names no master or follows another redirect'],
+    lines: [
+      'if a redirect names no master or follows another redirect:',
+      '  back off, then look for the master again',
+    ],
+    say: '{{from}} is not the master, so {{node}} waits {{waitMs}} ms before looking for the master again.',
+    tell: ({ before, params }: ClientStep) => ({ waitMs: ms(computeBackoff(before, params)) }),
+  },
+  CS4: {
+    group: 'On OPENED',
+    source: SESSION,
+    if: ['session = none', IS_AWAITED, 'now < lease end'],
+    lines: ['lease := tSend + leaseLen x (1 - margin)', 'send ACQUIRE; send KEEPALIVE'],
+    say: '{{node}} has opened a session and sends ACQUIRE to request the lock.',
+  },
+  CS5: {
+    group: 'On KEEPALIVE_REPLY',
+    source: SESSION,
+    if: [HAS_SESSION, IS_AWAITED],
+    lines: [
+      'lease := tSend + (held + leaseLen) x (1 - margin)',
+      'send the next KEEPALIVE immediately, acknowledging the events',
+    ],
+    say: '{{node}}’s session has been extended. It immediately sends the next KeepAlive.',
+  },
+  CS6: {
+    group: 'When the local lease expires',
+    source: SESSION,
+    if: ['status = safe', 'now >= lease end'],
+    lines: [
+      'if now >= lease: enter jeopardy',
+      '  clear the cache; block calls; grace := lease + graceMs',
+    ],
+    say: '{{node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs}} ms for a master.',
+  },
+  CS7: {
+    group: 'On KEEPALIVE_REPLY',
+    source: SESSION,
+    if: ['now < lease end', 'status = jeopardy'],
+    lines: ['if in jeopardy and the new lease is valid: status := safe'],
+    say: 'A master has extended {{node}}’s session, so the session is no longer in jeopardy.',
+  },
+  CS8: {
+    group: 'When the grace period expires',
+    source: SESSION,
+    if: ['status = jeopardy', 'now >= grace'],
+    lines: ['if now >= grace: status := expired; drop the session and lock'],
+    say: 'No master responded within the {{graceMs}} ms grace period, so {{node}} treats its session as expired.',
+  },
+  CS9: {
+    group: 'On SESSION_EXPIRED',
+    source: SESSION,
+    if: 'reported session = session',
+    lines: ['if it names the current session: status := expired'],
+    say: '{{from}} notifies {{node}} that its session has expired.',
+  },
+  CS10: {
+    group: 'On WRONG_EPOCH',
+    source: FAIL,
+    if: [HAS_SESSION, 'epoch > my epoch'],
+    lines: ['if the epoch is newer: adopt it; resend KEEPALIVE'],
+    say: '{{node}} learns that epoch {{epoch}} has started and resends its KeepAlive.',
+  },
+  CL1: {
+    group: 'Primary election',
+    source: LOCK,
+    ifNamed: { ...MAY_CALL, holds: 'lock = none', resting: 'resting = false' },
+    do: 'if not holding the lock: send ACQUIRE',
+  },
+  CL2: {
+    group: 'On LOCK{generation}',
+    source: LOCK,
+    if: 'the lock is granted and not already held',
+    lines: ['if granted: become primary; sequencer := generation'],
+    say: '{{node}} has acquired the lock, so it is the primary.',
+  },
+  CL3: {
+    group: 'Primary election',
+    source: LOCK,
+    ifNamed: MAY_CALL,
+    do: 'if safe and primary: send SET_CONTENTS{own name} with the sequencer',
+  },
+  CL4: {
+    group: 'Stepping down as primary',
+    source: LOCK,
+    ifNamed: { ...MAY_CALL, generation: 'generation = sequencer', done: 'done = false' },
+    lines: [
+      'if CONTENTS_SET reports a rejection: the lock is lost',
+      'on a release request, if safe: send RELEASE',
+    ],
+    say: {
+      by: 'done',
+      false: '{{node}} has lost the lock and is no longer the primary.',
+      other: '{{node}} releases the lock.',
+    },
+  },
+};
+
+export const rules = pseudocodeOf(table);

@@ -17,7 +17,8 @@ import type {
 } from '../../../engine/protocol';
 import { majority, majorityReached } from '../../shared/quorum';
 import { authority } from '../protocol/authority';
-import { sentences } from './sentences';
+import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import { readDurations, table } from './rules';
 import { en } from './texts';
 import type { ChubbyParams, ClientState, ReplicaState } from '../protocol/types';
 
@@ -341,7 +342,7 @@ export const face: Face = {
     word: 'badge.epoch',
     value: (state as ReplicaState).stable.database.epoch,
   }),
-  sentences,
+  sentences: sentencesOf(table, readDurations),
   variables: replicaVariables,
   ornaments: (state, world, node) =>
     world.node(node).kind === 'client'
@@ -352,5 +353,5 @@ export const face: Face = {
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
   layout: 'tiers',
-  texts: { en },
+  texts: { en: { ...en, ...textsOf(table) } },
 };

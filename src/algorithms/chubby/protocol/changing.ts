@@ -7,11 +7,10 @@ import { change } from './renewing';
 import {
   LOCK_FREE,
   admits,
+  checkMaster,
   grantLease,
-  isServing,
   leaseOf,
   openIfAllKnow,
-  redirect,
   tellAll,
 } from './sessions';
 import { isBefore } from './voting';
@@ -28,8 +27,7 @@ import type {
 
 /** The first step of a new master: an epoch of its own, on the newest database of its voters. */
 export function onTakeOver(s: ReplicaState, ctx: ReplicaContext): void {
-  if (s.stage !== 'elected') return;
-  ctx.rule('TK1');
+  if (!ctx.when('TK1', s.stage === 'elected', { stage: s.stage })) return;
   const { version, database } = s.newest;
   s.stage = 'epoch';
   s.stable.version = version;
@@ -37,9 +35,8 @@ export function onTakeOver(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 export function onOpen(s: ReplicaState, m: Open, ctx: ReplicaMessageContext): void {
-  if (!isServing(s)) return redirect(s, m.number, ctx);
-  if (s.stage !== 'open') return;
-  ctx.rule('SE8');
+  if (!checkMaster(s, m.number, ['SE8'], ctx)) return;
+  if (!ctx.when('SE8', s.stage === 'open', { stage: s.stage })) return;
   const { database } = s.stable;
   const session = database.lastSession + 1;
   const client = ctx.from;
@@ -55,11 +52,10 @@ export function onOpen(s: ReplicaState, m: Open, ctx: ReplicaMessageContext): vo
 export function onSessionOver(s: ReplicaState, ctx: ReplicaContext, key: string): void {
   const lease = leaseOf(s, Number(key));
   if (lease === undefined) return;
-  if (isBefore(ctx.now, lease.endUs)) {
+  if (!ctx.when('SE9', ctx.now >= lease.endUs, { now: ctx.now, endUs: lease.endUs })) {
     ctx.setTimer('session', lease.endUs - ctx.now, key);
     return;
   }
-  ctx.rule('SE9');
   end(s, lease, ctx);
 }
 
@@ -71,11 +67,10 @@ function end(s: ReplicaState, { session, client }: Lease, ctx: ReplicaContext): 
   const sessions = database.sessions.filter((one) => one.session !== session);
   const message = { type: 'SESSION_EXPIRED', session } as const;
   const answer = { to: client, message };
-  if (database.holder !== session) {
+  if (!ctx.when('LK6', database.holder === session, { holder: database.holder, session })) {
     change(s, { ...database, sessions }, answer, ctx);
     return;
   }
-  ctx.rule('LK6');
   const delayUs = ctx.params.lockDelayUs;
   s.freeAt = ctx.now + delayUs;
   ctx.setTimer('lockDelay', delayUs);
@@ -89,20 +84,19 @@ export function isDelayed(s: ReplicaState, now: number): boolean {
 }
 
 /** True if this session may have the lock: nobody has it, or it has it already. */
-export function mayAcquire(s: ReplicaState, session: number, now: number): boolean {
+function mayAcquire(s: ReplicaState, session: number, now: number): boolean {
   const { holder } = s.stable.database;
   return holder === session || (holder === null && !isDelayed(s, now));
 }
 
 export function onAcquire(s: ReplicaState, m: Call, ctx: ReplicaMessageContext): void {
-  if (!admits(s, m, ctx)) return;
+  if (!admits(s, m, ['LK1', 'LK2'], ctx)) return;
   const { database } = s.stable;
-  if (!mayAcquire(s, m.session, ctx.now)) {
-    ctx.rule('LK2');
+  const isAvailable = mayAcquire(s, m.session, ctx.now);
+  if (ctx.when('LK2', !isAvailable, { isAvailable })) {
     ctx.reply({ type: 'LOCK', generation: null, holder: clientOf(database, database.holder) });
-    return;
   }
-  ctx.rule('LK1');
+  if (!ctx.when('LK1', isAvailable, { isAvailable })) return;
   const isHeld = database.holder === m.session;
   const generation = isHeld ? database.generation : database.generation + 1;
   s.freeAt = null;
@@ -117,20 +111,19 @@ function clientOf(database: Database, session: number | null): NodeId | null {
 }
 
 /** True if a sequencer still stands for the lock: of this generation, and held by this session. */
-export function isValid({ holder, generation }: Database, m: Sequenced): boolean {
+function isValid({ holder, generation }: Database, m: Sequenced): boolean {
   return holder === m.session && generation === m.generation;
 }
 
 export function onSetContents(s: ReplicaState, m: Sequenced, ctx: ReplicaMessageContext): void {
-  if (!admits(s, m, ctx, false)) return;
+  if (!admits(s, m, ['LK2', 'LK3'], ctx, false)) return;
   const { database } = s.stable;
   const { generation } = m;
-  if (!isValid(database, m)) {
-    ctx.rule('LK2');
+  const valid = isValid(database, m);
+  if (ctx.when('LK2', !valid, { valid })) {
     ctx.reply({ type: 'CONTENTS_SET', generation, done: false });
-    return;
   }
-  ctx.rule('LK3');
+  if (!ctx.when('LK3', valid, { valid })) return;
   const message = { type: 'CONTENTS_SET', generation, done: true } as const;
   const answer = { to: ctx.from, message };
   change(s, { ...database, primary: ctx.from, writtenBy: generation }, answer, ctx);
@@ -138,8 +131,9 @@ export function onSetContents(s: ReplicaState, m: Sequenced, ctx: ReplicaMessage
 
 /** An orderly release: the next one may have the lock at once. */
 export function onRelease(s: ReplicaState, m: Sequenced, ctx: ReplicaMessageContext): void {
-  if (!admits(s, m, ctx) || !isValid(s.stable.database, m)) return;
-  ctx.rule('LK5');
+  if (!admits(s, m, ['LK5'], ctx)) return;
+  const valid = isValid(s.stable.database, m);
+  if (!ctx.when('LK5', valid, { valid })) return;
   tellAll(s, LOCK_FREE, ctx);
   change(s, { ...s.stable.database, holder: null, primary: null }, null, ctx);
 }
@@ -147,11 +141,10 @@ export function onRelease(s: ReplicaState, m: Sequenced, ctx: ReplicaMessageCont
 /** The lock-delay is over: whoever waits may ask again. */
 export function onLockDelayOver(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.freeAt === null) return;
-  if (isBefore(ctx.now, s.freeAt)) {
+  if (!ctx.when('LK7', ctx.now >= s.freeAt, { now: ctx.now, freeAt: s.freeAt })) {
     ctx.setTimer('lockDelay', s.freeAt - ctx.now);
     return;
   }
-  ctx.rule('LK7');
   s.freeAt = null;
   tellAll(s, LOCK_FREE, ctx);
 }

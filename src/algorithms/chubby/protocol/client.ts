@@ -4,6 +4,7 @@
  * file (2.4). Every call needs a session that is safe by the client's own clock.
  */
 import type { Micros } from '../../../engine/protocol';
+import { givenAll } from '../../../sdk/conditions';
 import { trusted } from './params';
 import { FAILOVER } from './sessions';
 import { isBefore } from './voting';
@@ -49,13 +50,13 @@ export function onSeek(s: ClientState, ctx: ClientContext): void {
  * True for a reply to the current search, or a redirect from the presumed master. Acting on a stale or duplicate
  * reply would send a new request for each one, and the requests would multiply.
  */
-export function listens(s: ClientState, m: Located, from: string): boolean {
+function listens(s: ClientState, m: Located, from: string): boolean {
   if (s.seeking) return m.number === s.number;
   return from === s.master && m.master !== from && (m.number ?? s.number) === s.number;
 }
 
 /** True for a redirect that names no master, or that follows another: replicas disagree, so retrying at once would loop. */
-export function shouldBackOff(s: ClientState, m: Located): boolean {
+function shouldBackOff(s: ClientState, m: Located): boolean {
   return !s.seeking && (m.master === null || s.redirects > 0);
 }
 
@@ -65,22 +66,20 @@ export function computeBackoff({ redirects }: ClientState, { retryUs }: ChubbyPa
 }
 
 export function onMaster(s: ClientState, m: Located, ctx: ClientMessageContext): void {
-  if (!listens(s, m, ctx.from)) return;
-  if (shouldBackOff(s, m)) {
-    ctx.rule('CS11');
+  if (!givenAll(ctx, ['CS2', 'CS3', 'CS11'], listens(s, m, ctx.from))) return;
+  const { master } = m;
+  const backsOff = shouldBackOff(s, m);
+  if (ctx.when('CS11', backsOff)) {
     ctx.setTimer('seek', computeBackoff(s, ctx.params));
     s.redirects += 1;
     s.master = null;
     s.awaited = null;
-    return;
   }
-  if (m.master === null) {
-    ctx.rule('CS3');
+  if (ctx.given('CS3', s.seeking) && ctx.when('CS3', master === null, { master })) {
     s.master = null;
     s.awaited = null;
-    return;
   }
-  ctx.rule('CS2');
+  if (!ctx.given('CS2', master !== null, { master }) || !ctx.when('CS2', !backsOff)) return;
   if (!s.seeking) s.redirects += 1;
   s.master = m.master;
   if (s.session === null) open(s, ctx);
@@ -113,12 +112,24 @@ function keepAlive(s: ClientState, ctx: ClientContext): void {
   ctx.send(s.master, { type: 'KEEPALIVE', session, epoch, number, acks });
 }
 
+/** When the request with this number was sent; null unless the client is still waiting for its reply. */
+function findSendTime(
+  { awaited }: ClientState,
+  number: number,
+  rule: string,
+  ctx: ClientContext,
+): Micros | null {
+  const isAwaited = awaited?.number === number;
+  ctx.given(rule, isAwaited, { number, awaited: awaited?.number ?? null });
+  return isAwaited ? awaited.sentUs : null;
+}
+
 export function onOpened(s: ClientState, m: Opened, ctx: ClientMessageContext): void {
-  const { awaited } = s;
-  if (s.session !== null || awaited === null || awaited.number !== m.number) return;
-  const leaseEnd = awaited.sentUs + trusted(m.leaseLen, ctx.params);
-  if (!isBefore(ctx.now, leaseEnd)) return;
-  ctx.rule('CS4');
+  if (!ctx.given('CS4', s.session === null, { session: s.session })) return;
+  const sentUs = findSendTime(s, m.number, 'CS4', ctx);
+  if (sentUs === null) return;
+  const leaseEnd = sentUs + trusted(m.leaseLen, ctx.params);
+  if (!ctx.when('CS4', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) return;
   s.session = m.session;
   s.tries = 0;
   s.redirects = 0;
@@ -135,7 +146,7 @@ export function onOpened(s: ClientState, m: Opened, ctx: ClientMessageContext): 
 }
 
 /** Until when the answer to a KeepAlive lets it trust its session: counted from before the sending. */
-export function trustedUntil(sentUs: Micros, m: KeepAliveReply, params: ChubbyParams): Micros {
+function trustedUntil(sentUs: Micros, m: KeepAliveReply, params: ChubbyParams): Micros {
   return sentUs + trusted(m.held + m.leaseLen, params);
 }
 
@@ -144,29 +155,32 @@ export function onKeepAliveReply(
   m: KeepAliveReply,
   ctx: ClientMessageContext,
 ): void {
-  const { awaited } = s;
-  if (s.session === null || awaited === null || awaited.number !== m.number) return;
+  if (!ctx.given('CS5', s.session !== null, { session: s.session })) return;
+  const sentUs = findSendTime(s, m.number, 'CS5', ctx);
+  if (sentUs === null) return;
   ctx.rule('CS5');
   s.redirects = 0;
   s.acks = m.events;
   // A new master knows nothing of what old ones let it cache.
   s.primary = m.events.includes(FAILOVER) ? null : m.primary;
-  extend(s, trustedUntil(awaited.sentUs, m, ctx.params), ctx);
-  if (isSafe(s, ctx.now)) {
-    if (s.holds !== null) setContents(s, ctx);
-    else if (!s.resting) acquire(s, ctx);
+  extend(s, trustedUntil(sentUs, m, ctx.params), ctx);
+  const { holds, resting } = s;
+  const safe = isSafe(s, ctx.now);
+  if (givenAll(ctx, ['CL1', 'CL3'], safe, { safe })) {
+    if (ctx.given('CL3', holds !== null, { holds })) setContents(s, ctx);
+    if (ctx.given('CL1', holds === null, { holds }) && ctx.given('CL1', !resting, { resting }))
+      acquire(s, ctx);
   }
   s.resting = false;
   keepAlive(s, ctx);
 }
 
 function extend(s: ClientState, leaseEnd: Micros, ctx: ClientMessageContext): void {
-  if (!isBefore(ctx.now, leaseEnd)) return;
+  if (!ctx.given('CS7', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) return;
   s.leaseEnd = leaseEnd;
   ctx.setTimer('clientLease', leaseEnd - ctx.now);
   ctx.believes(s.master, s.epoch);
-  if (s.status !== 'jeopardy') return;
-  ctx.rule('CS7');
+  if (!ctx.when('CS7', s.status === 'jeopardy', { status: s.status })) return;
   s.status = 'safe';
   s.graceEnd = null;
   ctx.cancelTimer('grace');
@@ -174,34 +188,33 @@ function extend(s: ClientState, leaseEnd: Micros, ctx: ClientMessageContext): vo
 }
 
 /** True while it may issue calls: not in jeopardy, and its lease not over by its own clock. */
-export function isSafe(s: ClientState, now: Micros): boolean {
+function isSafe(s: ClientState, now: Micros): boolean {
   return s.status === 'safe' && isBefore(now, s.leaseEnd);
 }
 
 /** Its lease is over by its own clock: nothing can be trusted until a master says otherwise. */
 export function onClientLease(s: ClientState, ctx: ClientContext): void {
-  if (s.status !== 'safe' || s.leaseEnd === null) return;
-  if (isBefore(ctx.now, s.leaseEnd)) {
+  if (s.leaseEnd === null || !ctx.given('CS6', s.status === 'safe', { status: s.status })) return;
+  if (!ctx.when('CS6', ctx.now >= s.leaseEnd, { now: ctx.now, leaseEnd: s.leaseEnd })) {
     ctx.setTimer('clientLease', s.leaseEnd - ctx.now);
     return;
   }
-  ctx.rule('CS6');
   s.status = 'jeopardy';
   s.primary = null;
   s.graceEnd = s.leaseEnd + ctx.params.graceUs;
   ctx.becomes('jeopardy', 'leaseOver');
   ctx.believes(null, null);
   ctx.setTimer('grace', Math.max(0, s.graceEnd - ctx.now));
-  if (!s.seeking) seek(s, ctx);
+  if (ctx.given('CS1', !s.seeking)) seek(s, ctx);
 }
 
 export function onGrace(s: ClientState, ctx: ClientContext): void {
-  if (s.status !== 'jeopardy' || s.graceEnd === null) return;
-  if (isBefore(ctx.now, s.graceEnd)) {
+  if (s.graceEnd === null || !ctx.given('CS8', s.status === 'jeopardy', { status: s.status }))
+    return;
+  if (!ctx.when('CS8', ctx.now >= s.graceEnd, { now: ctx.now, graceEnd: s.graceEnd })) {
     ctx.setTimer('grace', s.graceEnd - ctx.now);
     return;
   }
-  ctx.rule('CS8');
   expire(s, 'graceOver', ctx);
 }
 
@@ -227,15 +240,15 @@ export function onSessionExpired(
   m: SessionExpired,
   ctx: ClientMessageContext,
 ): void {
-  if (s.session !== m.session) return;
-  ctx.rule('CS9');
+  if (!ctx.when('CS9', m.session === s.session, { reported: m.session, session: s.session }))
+    return;
   expire(s, 'told', ctx);
 }
 
 /** A new master: the call is made once more with its epoch. */
 export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageContext): void {
-  if (s.session === null || m.epoch <= s.epoch) return;
-  ctx.rule('CS10');
+  if (!ctx.given('CS10', s.session !== null, { session: s.session })) return;
+  if (!ctx.when('CS10', m.epoch > s.epoch, { epoch: m.epoch, mine: s.epoch })) return;
   s.epoch = m.epoch;
   keepAlive(s, ctx);
 }
@@ -243,57 +256,59 @@ export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageCo
 // ----------------------------------------------------------------------------- lock and file
 
 function acquire(s: ClientState, ctx: ClientContext): void {
-  if (s.master === null || s.session === null) return;
-  ctx.rule('CL1');
-  ctx.send(s.master, { type: 'ACQUIRE', session: s.session, epoch: s.epoch });
+  const { master, session, epoch } = s;
+  const canCall = master !== null && session !== null;
+  ctx.when('CL1', canCall, { master });
+  if (canCall) ctx.send(master, { type: 'ACQUIRE', session, epoch });
 }
 
 /** True if an answer gives it the lock: it has a session, and does not hold this generation already. */
-export function isGranted(s: ClientState, m: Lock): boolean {
+function isGranted(s: ClientState, m: Lock): boolean {
   return m.generation !== null && s.session !== null && s.holds === null;
 }
 
 export function onLock(s: ClientState, m: Lock, ctx: ClientMessageContext): void {
-  if (!isGranted(s, m)) {
+  if (!ctx.when('CL2', isGranted(s, m), { generation: m.generation })) {
     if (s.holds === null) s.primary = m.holder;
     return;
   }
-  ctx.rule('CL2');
   s.holds = m.generation;
-  if (!isSafe(s, ctx.now)) return;
+  const safe = isSafe(s, ctx.now);
+  if (!ctx.given('CL3', safe, { safe })) return;
   ctx.becomes('primary', 'locked');
   setContents(s, ctx);
 }
 
 /** The primary writes its name into the file, with the sequencer that proves its lock. */
 function setContents(s: ClientState, ctx: ClientContext): void {
-  if (s.master === null || s.session === null || s.holds === null) return;
-  ctx.rule('CL3');
-  const { session, epoch, holds } = s;
-  ctx.send(s.master, { type: 'SET_CONTENTS', session, epoch, generation: holds });
+  const { master, session, epoch, holds } = s;
+  const canCall = master !== null && session !== null && holds !== null;
+  ctx.when('CL3', canCall, { master });
+  if (canCall) ctx.send(master, { type: 'SET_CONTENTS', session, epoch, generation: holds });
 }
 
 export function onContentsSet(s: ClientState, m: ContentsSet, ctx: ClientMessageContext): void {
-  if (s.holds === null || m.generation !== s.holds) return;
-  if (m.done) {
+  const { generation, done } = m;
+  if (!ctx.given('CL4', generation === s.holds, { generation, sequencer: s.holds })) return;
+  if (!ctx.when('CL4', !done, { done })) {
     s.primary = ctx.self;
     return;
   }
-  ctx.rule('CL4');
   s.holds = null;
   if (s.status === 'safe') ctx.becomes('client', 'lockLost');
 }
 
 /** A person asks it to let go of the lock. */
 export function release(s: ClientState, _args: unknown, ctx: ClientContext): void {
-  if (s.holds === null) return ctx.refuse('nothingHeld');
-  if (s.master === null || s.session === null || !isSafe(s, ctx.now))
-    return ctx.refuse('noSession');
-  ctx.rule('CL4');
-  const { session, epoch, holds } = s;
+  const { master, session, epoch, holds } = s;
+  ctx.given('CL4', holds !== null, { holds });
+  if (holds === null) return ctx.refuse('nothingHeld');
+  const safe = session !== null && isSafe(s, ctx.now);
+  if (ctx.given('CL4', safe, { safe })) ctx.when('CL4', master !== null, { master });
+  if (!safe || master === null) return ctx.refuse('noSession');
   s.holds = null;
   s.resting = true;
   s.primary = null;
   ctx.becomes('client', 'released');
-  ctx.send(s.master, { type: 'RELEASE', session, epoch, generation: holds });
+  ctx.send(master, { type: 'RELEASE', session, epoch, generation: holds });
 }

@@ -21,8 +21,7 @@ import type {
 } from './types';
 
 export function onRenewDue(s: ReplicaState, ctx: ReplicaContext): void {
-  if (s.role !== 'master') return;
-  ctx.rule('RN1');
+  if (!ctx.when('RN1', s.role === 'master', { role: s.role })) return;
   announce(s, ctx);
   // A cell of one is its own majority.
   extend(s, ctx);
@@ -32,14 +31,13 @@ export function onRenewDue(s: ReplicaState, ctx: ReplicaContext): void {
  * True if it follows the master that asks: it has promised nobody else that it would elect them. Whoever
  * has seen a higher ballot, in an election that came to nothing, follows as well, but takes no writes.
  */
-export function mayFollow(s: ReplicaState, from: NodeId, now: number): boolean {
+function mayFollow(s: ReplicaState, from: NodeId, now: number): boolean {
   return !isPromisedAway(s, from, now);
 }
 
 export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.ballot);
-  if (!mayFollow(s, ctx.from, ctx.now)) return;
-  ctx.rule('RN2');
+  if (!ctx.when('RN2', mayFollow(s, ctx.from, ctx.now), { promisedTo: s.promisedTo })) return;
   if (s.role === 'candidate') {
     s.role = 'replica';
     ctx.becomes('replica', 'follows');
@@ -59,46 +57,54 @@ export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): 
 }
 
 /** The rounds with one more answer in the one that it belongs to. */
-export function answered(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['rounds'] {
+function answered(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['rounds'] {
   return s.rounds.map((one) =>
     one.round === m.round && !one.acks.includes(from) ? { ...one, acks: [...one.acks, from] } : one,
   );
 }
 
+/** True if this replica is the master and the acknowledgment is for its ballot. */
+function isCurrent(s: ReplicaState, b: number, rule: string, ctx: ReplicaContext): boolean {
+  const { role, ballot } = s;
+  return (
+    ctx.given(rule, role === 'master', { role }) && ctx.given(rule, b === ballot, { b, ballot })
+  );
+}
+
 export function onRenewAck(s: ReplicaState, m: RenewAck, ctx: ReplicaMessageContext): void {
-  if (s.role !== 'master' || m.ballot !== s.ballot) return;
+  if (!isCurrent(s, m.ballot, 'RN4', ctx)) return;
   s.heard = Math.max(s.heard, m.promised);
   s.beyond = beyondWith(s, m, ctx.from);
-  if (isBeyond(s, ctx.all)) {
-    ctx.rule('RN4');
+  if (ctx.when('RN4', isBeyond(s, ctx.all), { rejections: s.beyond.length })) {
     stop(s, ctx);
     stand(s, ctx);
     return;
   }
   s.rounds = answered(s, m, ctx.from);
   extend(s, ctx);
-  if (s.stage !== 'elected' && m.version < s.stable.version && m.promised <= s.ballot) {
-    ctx.rule('WR3');
+  const { stage, ballot, stable } = s;
+  if (
+    ctx.given('WR3', stage !== 'elected', { stage }) &&
+    ctx.given('WR3', m.version < stable.version, { theirs: m.version, mine: stable.version }) &&
+    ctx.when('WR3', m.promised <= ballot, { promised: m.promised, ballot })
+  ) {
     ctx.send(ctx.from, writeOf(s));
   }
 }
 
 /** Who takes no writes of this master, with one more answer. */
-export function beyondWith(s: ReplicaState, m: RenewAck, from: NodeId): readonly NodeId[] {
+function beyondWith(s: ReplicaState, m: RenewAck, from: NodeId): readonly NodeId[] {
   const others = s.beyond.filter((id) => id !== from);
   return m.promised > s.ballot ? [...others, from] : others;
 }
 
 /** True if no majority is left that takes the writes of this master. */
-export function isBeyond(
-  { beyond }: Pick<ReplicaState, 'beyond'>,
-  all: readonly NodeId[],
-): boolean {
+function isBeyond({ beyond }: Pick<ReplicaState, 'beyond'>, all: readonly NodeId[]): boolean {
   return beyond.length > all.length - majority(all.length);
 }
 
 /** The newest round that a majority has answered. */
-export function newestRound(
+function newestRound(
   s: ReplicaState,
   all: readonly NodeId[],
 ): ReplicaState['rounds'][number] | null {
@@ -109,10 +115,11 @@ export function newestRound(
 /** A round that a majority has answered extends the lease from before it was sent. */
 function extend(s: ReplicaState, ctx: ReplicaContext): void {
   const done = newestRound(s, ctx.all);
+  ctx.given('RN3', done !== null, { round: done?.round ?? null });
   if (done === null) return;
   const leaseEnd = leaseFrom(done.sentUs, ctx.params);
-  if (leaseEnd <= (s.leaseEnd ?? 0)) return;
-  ctx.rule('RN3');
+  const oldEnd = s.leaseEnd ?? 0;
+  if (!ctx.when('RN3', leaseEnd > oldEnd, { leaseEnd, oldEnd })) return;
   s.leaseEnd = leaseEnd;
   s.rounds = s.rounds.filter(({ round }) => round > done.round);
   ctx.setTimer('lease', leaseEnd - ctx.now);
@@ -147,15 +154,15 @@ export function change(
 }
 
 /** True if it takes this write: from the master it promised, and not older than what it has. */
-export function mayWrite(s: ReplicaState, m: Write): boolean {
+function mayWrite(s: ReplicaState, m: Write): boolean {
   const { promisedBallot, acceptedBallot, version } = s.stable;
   if (m.ballot !== promisedBallot) return false;
   return m.ballot > acceptedBallot || m.version > version;
 }
 
 export function onWrite(s: ReplicaState, m: Write, ctx: ReplicaMessageContext): void {
-  if (!mayWrite(s, m)) return;
-  ctx.rule('WR2');
+  const { promisedBallot } = s.stable;
+  if (!ctx.when('WR2', mayWrite(s, m), { b: m.ballot, promisedBallot })) return;
   s.stable.acceptedBallot = m.ballot;
   s.stable.version = m.version;
   s.stable.database = databaseOf(m);
@@ -164,7 +171,7 @@ export function onWrite(s: ReplicaState, m: Write, ctx: ReplicaMessageContext): 
 }
 
 /** How far a majority has come, with one more acknowledgement. */
-export function committedWith(
+function committedWith(
   s: ReplicaState,
   m: WriteAck,
   from: NodeId,
@@ -178,11 +185,10 @@ export function committedWith(
 }
 
 export function onWriteAck(s: ReplicaState, m: WriteAck, ctx: ReplicaMessageContext): void {
-  if (s.role !== 'master' || m.ballot !== s.ballot) return;
+  if (!isCurrent(s, m.ballot, 'WR4', ctx)) return;
   const { synced, committed } = committedWith(s, m, ctx.from, ctx.all);
   s.synced = synced;
-  if (committed <= s.committed) return;
-  ctx.rule('WR4');
+  if (!ctx.when('WR4', committed > s.committed, { committed, before: s.committed })) return;
   s.committed = committed;
   const due = s.answers.filter(({ version }) => version <= committed);
   s.answers = s.answers.filter(({ version }) => version > committed);

@@ -3,6 +3,7 @@
  * and when (2.8, 2.9). Nothing here changes the database; that is `changing.ts`.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
+import { givenAll } from '../../../sdk/conditions';
 import { isBefore } from './voting';
 import type {
   Call,
@@ -23,20 +24,53 @@ export const OPEN_AGAIN = 'open';
 /** The lock can be had. */
 export const LOCK_FREE = 'lockFree';
 
-/** Only masters know sessions: everybody else names the one it hears from. */
-export function isServing(s: ReplicaState): boolean {
-  return s.role === 'master';
-}
-
 export function onWhoIsMaster(s: ReplicaState, m: WhoIsMaster, ctx: ReplicaMessageContext): void {
   ctx.rule('SE1');
   ctx.reply({ type: 'MASTER', master: s.master, number: m.number });
 }
 
-/** A call that only a master can answer, at a replica that is none. */
-export function redirect(s: ReplicaState, number: number | null, ctx: ReplicaMessageContext): void {
-  ctx.rule('SE2');
-  ctx.reply({ type: 'MASTER', master: s.master, number });
+// Each check answers a call that fails it, and records its result as a condition of `rules`.
+
+/** Only the master serves calls. Any other replica redirects the caller. */
+export function checkMaster(
+  s: ReplicaState,
+  number: number | null,
+  rules: readonly string[],
+  ctx: ReplicaMessageContext,
+): boolean {
+  const { role, master } = s;
+  if (ctx.when('SE2', role !== 'master', { role })) ctx.reply({ type: 'MASTER', master, number });
+  return givenAll(ctx, rules, role === 'master', { role });
+}
+
+function checkEpoch(
+  s: ReplicaState,
+  client: NodeId,
+  callerEpoch: number,
+  rules: readonly string[],
+  ctx: ReplicaContext,
+): boolean {
+  const { epoch } = s.stable.database;
+  if (ctx.when('SE5', callerEpoch !== epoch, { callerEpoch, epoch })) {
+    ctx.send(client, { type: 'WRONG_EPOCH', epoch });
+  }
+  return givenAll(ctx, rules, callerEpoch === epoch, { callerEpoch, epoch });
+}
+
+/** Returns the session's lease, if the session is known. */
+function checkSession(
+  s: ReplicaState,
+  client: NodeId,
+  session: number,
+  rules: readonly string[],
+  ctx: ReplicaContext,
+): Lease | undefined {
+  const lease = leaseOf(s, session);
+  if (ctx.when('SE4', lease === undefined, { session })) {
+    ctx.send(client, { type: 'SESSION_EXPIRED', session });
+  }
+  givenAll(ctx, rules, lease !== undefined, { session });
+  return lease;
 }
 
 export function leaseOf(s: ReplicaState, session: number): Lease | undefined {
@@ -66,9 +100,11 @@ export function grantLease(
 }
 
 export function onKeepAlive(s: ReplicaState, m: KeepAlive, ctx: ReplicaMessageContext): void {
-  if (!isServing(s)) return redirect(s, m.number, ctx);
-  if (s.stage === 'elected' || s.stage === 'epoch') {
-    ctx.rule('SE3');
+  if (!checkMaster(s, m.number, ['SE3', 'SE4', 'SE5', 'SE6'], ctx)) return;
+  const { stage } = s;
+  const isEarly = stage === 'elected' || stage === 'epoch';
+  givenAll(ctx, ['SE4', 'SE5', 'SE6'], !isEarly, { stage });
+  if (ctx.when('SE3', isEarly, { stage })) {
     const { session, epoch, number } = m;
     const others = s.parked.filter(({ client }) => client !== ctx.from);
     s.parked = [...others, { client: ctx.from, session, epoch, number }];
@@ -84,27 +120,19 @@ function take(
   acks: readonly string[],
   ctx: ReplicaContext,
 ): void {
-  const lease = leaseOf(s, session);
-  if (lease === undefined) {
-    ctx.rule('SE4');
-    ctx.send(client, { type: 'SESSION_EXPIRED', session });
-    return;
-  }
-  if (epoch !== s.stable.database.epoch) {
-    ctx.rule('SE5');
-    ctx.send(client, { type: 'WRONG_EPOCH', epoch: s.stable.database.epoch });
-    return;
-  }
+  const lease = checkSession(s, client, session, ['SE5', 'SE6'], ctx);
+  if (lease === undefined || !checkEpoch(s, client, epoch, ['SE6'], ctx)) return;
   ctx.rule('SE6');
   const acknowledged = lease.acknowledged || acks.includes(FAILOVER);
   put(s, { ...lease, acknowledged, kept: { number, sinceUs: ctx.now } });
-  if (isDue(leaseOf(s, session), ctx.now, ctx.params)) answerKept(s, session, ctx);
+  const due = isDue(leaseOf(s, session), ctx.now, ctx.params);
+  if (ctx.given('SE7', due, { due })) answerKept(s, session, ctx);
   else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, String(session));
   openIfAllKnow(s, ctx);
 }
 
 /** True if a held KeepAlive is to be answered now: the lease is nearly over, or there is something to say. */
-export function isDue(lease: Lease | undefined, now: Micros, { holdUs }: ChubbyParams): boolean {
+function isDue(lease: Lease | undefined, now: Micros, { holdUs }: ChubbyParams): boolean {
   if (lease === undefined || lease.kept === null) return false;
   return lease.events.length > 0 || !isBefore(now, lease.fromUs + holdUs);
 }
@@ -112,8 +140,8 @@ export function isDue(lease: Lease | undefined, now: Micros, { holdUs }: ChubbyP
 /** Lets a KeepAlive return, with a new lease. */
 function answerKept(s: ReplicaState, session: number, ctx: ReplicaContext): void {
   const lease = leaseOf(s, session);
-  if (lease === undefined || lease.kept === null) return;
-  ctx.rule('SE7');
+  const isHeld = lease !== undefined && lease.kept !== null;
+  if (!ctx.when('SE7', isHeld, { isHeld }) || !lease?.kept) return;
   const { sessionLeaseUs } = ctx.params;
   const { kept, client, events } = lease;
   put(s, {
@@ -131,7 +159,8 @@ function answerKept(s: ReplicaState, session: number, ctx: ReplicaContext): void
 export function onHoldOver(s: ReplicaState, ctx: ReplicaContext, key: string): void {
   const lease = leaseOf(s, Number(key));
   if (lease === undefined || lease.kept === null) return;
-  if (isDue(lease, ctx.now, ctx.params)) answerKept(s, lease.session, ctx);
+  const due = isDue(lease, ctx.now, ctx.params);
+  if (ctx.given('SE7', due, { due })) answerKept(s, lease.session, ctx);
   else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, key);
 }
 
@@ -145,8 +174,7 @@ export function tellAll(s: ReplicaState, event: string, ctx: ReplicaContext): vo
 
 /** The epoch is written by a majority: sessions go on from here. */
 export function onWritten(s: ReplicaState, ctx: ReplicaContext): void {
-  if (s.stage !== 'epoch') return;
-  ctx.rule('TK2');
+  if (!ctx.when('TK2', s.stage === 'epoch', { stage: s.stage })) return;
   s.stage = 'keepalives';
   // As long as the old master may have granted: counted from now, which is later.
   for (const session of s.stable.database.sessions) grantLease(s, session, false, ctx);
@@ -162,8 +190,9 @@ export function onWritten(s: ReplicaState, ctx: ReplicaContext): void {
 
 /** Every session has acknowledged the fail-over or is gone. */
 export function openIfAllKnow(s: ReplicaState, ctx: ReplicaContext): void {
-  if (s.stage !== 'keepalives' || s.leases.some(({ acknowledged }) => !acknowledged)) return;
-  ctx.rule('TK3');
+  if (!ctx.given('TK3', s.stage === 'keepalives', { stage: s.stage })) return;
+  const count = s.leases.filter(({ acknowledged }) => acknowledged).length;
+  if (!ctx.when('TK3', count === s.leases.length, { count, total: s.leases.length })) return;
   s.stage = 'open';
   tellAll(s, OPEN_AGAIN, ctx);
 }
@@ -175,22 +204,16 @@ export function openIfAllKnow(s: ReplicaState, ctx: ReplicaContext): void {
 export function admits(
   s: ReplicaState,
   m: Call,
+  rules: readonly string[],
   ctx: ReplicaMessageContext,
   needsSession = true,
 ): boolean {
-  if (!isServing(s)) {
-    redirect(s, null, ctx);
-    return false;
-  }
-  if (s.stage !== 'open') return false;
-  const { epoch } = s.stable.database;
-  if (m.epoch !== epoch) {
-    ctx.rule('SE5');
-    ctx.reply({ type: 'WRONG_EPOCH', epoch });
-    return false;
-  }
-  if (!needsSession || leaseOf(s, m.session) !== undefined) return true;
-  ctx.rule('SE4');
-  ctx.reply({ type: 'SESSION_EXPIRED', session: m.session });
-  return false;
+  const afterEpoch = needsSession ? ['SE4', ...rules] : rules;
+  const all = ['SE5', ...afterEpoch];
+  return (
+    checkMaster(s, null, all, ctx) &&
+    givenAll(ctx, all, s.stage === 'open', { stage: s.stage }) &&
+    checkEpoch(s, ctx.from, m.epoch, afterEpoch, ctx) &&
+    (!needsSession || checkSession(s, ctx.from, m.session, rules, ctx) !== undefined)
+  );
 }

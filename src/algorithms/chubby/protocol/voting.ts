@@ -55,11 +55,10 @@ export function onRestart(s: ReplicaState, ctx: ReplicaContext): void {
 /** The longest promise it may have given before the crash is over. */
 export function onWaitOver(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.waitUntil === null) return;
-  if (isBefore(ctx.now, s.waitUntil)) {
+  if (!ctx.when('ST3', ctx.now >= s.waitUntil, { now: ctx.now, waitUntil: s.waitUntil })) {
     ctx.setTimer('wait', s.waitUntil - ctx.now);
     return;
   }
-  ctx.rule('ST3');
   s.waitUntil = null;
   s.role = 'replica';
   ctx.becomes('replica', 'waited');
@@ -81,12 +80,12 @@ export function promise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void 
 
 /** What it promised is over: nobody renewed it. */
 export function onPromiseOver(s: ReplicaState, ctx: ReplicaContext): void {
-  if (s.promiseUntil === null || s.role === 'master') return;
-  if (isBefore(ctx.now, s.promiseUntil)) {
-    ctx.setTimer('promise', s.promiseUntil - ctx.now);
+  const { role, promiseUntil } = s;
+  if (promiseUntil === null || !ctx.given('PR1', role !== 'master', { role })) return;
+  if (!ctx.when('PR1', ctx.now >= promiseUntil, { now: ctx.now, promiseUntil })) {
+    ctx.setTimer('promise', promiseUntil - ctx.now);
     return;
   }
-  ctx.rule('PR1');
   s.promiseUntil = null;
   s.master = null;
   if (s.role === 'candidate') {
@@ -99,9 +98,16 @@ export function onPromiseOver(s: ReplicaState, ctx: ReplicaContext): void {
 
 /** Nobody was heard of: it asks for votes itself. */
 export function onBackoff(s: ReplicaState, ctx: ReplicaContext): void {
-  if (s.role === 'master' || s.waitUntil !== null) return;
-  if (isPromisedAway(s, ctx.self, ctx.now)) return;
-  stand(s, ctx);
+  if (!ctx.given('EL1', s.role !== 'master', { role: s.role })) return;
+  if (mayVote(s, ctx.self, 'EL1', ctx)) stand(s, ctx);
+}
+
+/** True unless the restart wait or a promise to another replica rules out a vote for this candidate. */
+function mayVote(s: ReplicaState, candidate: NodeId, rule: string, ctx: ReplicaContext): boolean {
+  const { waitUntil, promisedTo } = s;
+  if (!ctx.given(rule, waitUntil === null, { waitUntil })) return false;
+  const isPromised = isPromisedAway(s, candidate, ctx.now);
+  return ctx.given(rule, !isPromised, isPromised ? { promisedTo } : undefined);
 }
 
 /** Asks all for their votes, in a new ballot. */
@@ -144,16 +150,16 @@ function voteOf(
 }
 
 /** True if it may vote for this candidate in this ballot. */
-export function mayGrant(s: ReplicaState, { ballot, candidate }: VoteReq, now: Micros): boolean {
-  if (s.waitUntil !== null || isPromisedAway(s, candidate, now)) return false;
+function mayGrant(s: ReplicaState, { ballot, candidate }: VoteReq, ctx: ReplicaContext): boolean {
+  if (!mayVote(s, candidate, 'VR2', ctx)) return false;
   const { promisedBallot, acceptedMaster } = s.stable;
-  return ballot > promisedBallot || (ballot === promisedBallot && candidate === acceptedMaster);
+  const isRepeated = ballot === promisedBallot && candidate === acceptedMaster;
+  return ctx.given('VR2', ballot > promisedBallot || isRepeated, { ballot, promisedBallot });
 }
 
 export function onVoteReq(s: ReplicaState, m: VoteReq, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.ballot);
-  if (!mayGrant(s, m, ctx.now)) {
-    ctx.rule('VR1');
+  if (ctx.when('VR1', !mayGrant(s, m, ctx))) {
     ctx.reply(voteOf(s, m.ballot, false));
     return;
   }
@@ -179,36 +185,33 @@ export function isNewer(a: Durable, b: Durable): boolean {
 
 export function onVote(s: ReplicaState, m: Vote, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.promised);
-  if (s.role !== 'candidate' || m.ballot !== s.ballot) return;
-  if (!m.granted) {
+  if (!ctx.given('VO1', s.role === 'candidate', { role: s.role })) return;
+  if (!ctx.given('VO1', m.ballot === s.ballot, { b: m.ballot, ballot: s.ballot })) return;
+  if (!ctx.when('VO1', m.granted)) {
     ctx.rule('VO2');
     if (!s.votes.some(({ node }) => node === ctx.from)) {
       s.votes = [...s.votes, { node: ctx.from, granted: false }];
     }
     return;
   }
-  ctx.rule('VO1');
   s.votes = withVote(s, ctx.from);
   const theirs = { ...s.newest, acceptedBallot: m.writtenIn, version: m.version };
   if (isNewer(theirs, s.newest)) s.newest = { ...theirs, database: databaseOf(m) };
-  const leaseEnd = s.sentUs + trusted(ctx.params.leaseUs, ctx.params);
-  if (!isWon(s, ctx.all) || ctx.now >= leaseEnd) return;
-  win(s, leaseEnd, ctx);
+  const votes = s.votes.filter(({ granted }) => granted).length;
+  const total = ctx.all.length;
+  if (!ctx.given('VO3', votes >= majority(total), { votes, total })) return;
+  const leaseEnd = leaseFrom(s.sentUs, ctx.params);
+  if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) win(s, leaseEnd, ctx);
 }
 
 /** The votes with this one: a grant stays a grant. */
-export function withVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
+function withVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
   const others = s.votes.filter(({ node }) => node !== from);
   return [...others, { node: from, granted: true }];
 }
 
-export function isWon(s: ReplicaState, all: readonly NodeId[]): boolean {
-  return s.votes.filter(({ granted }) => granted).length >= majority(all.length);
-}
-
 /** A majority has promised to elect nobody else: it is the master until its lease ends. */
 function win(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
-  ctx.rule('VO3');
   s.role = 'master';
   s.master = ctx.self;
   s.stage = 'elected';
@@ -247,15 +250,11 @@ export function announce(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.setTimer('renew', ctx.params.renewEveryUs);
 }
 
-/** True for a master whose lease is over by its own clock. */
-export function isLeaseOver(s: ReplicaState, now: Micros): boolean {
-  return s.role === 'master' && !isBefore(now, s.leaseEnd);
-}
-
 /** Before anything else: whose lease is over is no master any more, however late it notices. */
 export function stopIfLeaseOver(s: ReplicaState, ctx: ReplicaContext): void {
-  if (!isLeaseOver(s, ctx.now)) return;
-  ctx.rule('LE1');
+  const { role, leaseEnd } = s;
+  if (!ctx.given('LE1', role === 'master', { role })) return;
+  if (!ctx.when('LE1', !isBefore(ctx.now, leaseEnd), { now: ctx.now, leaseEnd })) return;
   stop(s, ctx);
   ctx.becomes('replica', 'leaseOver');
   ctx.believes(null, null);

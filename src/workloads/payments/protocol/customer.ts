@@ -41,7 +41,7 @@ function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
 }
 
 function onPaid(s: CustomerState, { invoice }: Paid, ctx: CustomerContext): void {
-  if (!ctx.when('PC3', s.open === invoice, { compared: [invoice, s.open] })) return;
+  if (!ctx.when('PC3', s.open === invoice, { invoice, open: s.open })) return;
   s.open = null;
   s.paid += 1;
 }
