@@ -243,6 +243,8 @@ export interface Face {
       readonly outside?: true;
       /** Such a node does not ask for the lead when its patience ends: no countdown is drawn. */
       readonly passive?: true;
+      /** A default role that the algorithm may never use, so the fuzzer is not required to reach it. */
+      readonly isOptional?: true;
     };
   };
   /** By name of the kind (`Algorithm.kinds` and those of workloads). */

@@ -10,7 +10,8 @@ type Texts = { [key: string]: string };
 
 const ROLES: NonNullable<AnyDefinition['presentation']>['roles'] = {
   leader: { glyph: 'crown' },
-  candidate: { glyph: 'hand' },
+  candidate: { glyph: 'hand', isOptional: true },
+  waiting: { glyph: 'waiting', isOptional: true },
   follower: {},
 };
 

@@ -1,6 +1,7 @@
 /** The example in docs/adding-an-algorithm.md is real, short and correct. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { reach } from '../fuzz/reach';
 import { itTellsTheTruth } from '../narration/testing/tellAll';
 import { libraryOf } from '../scenario/library';
 import { summarise } from '../session/summary';
@@ -28,6 +29,10 @@ it.each([
   expect(summarise(session).reigns.map(({ leader }) => leader)).toEqual(leaders);
   expect(session.world.seats.map(({ node }) => node)).toEqual(['n5']);
   expect(listViolations(session)).toEqual({});
+});
+
+it('has only coverage goals that the fuzzer reaches', () => {
+  expect(reach(algorithm, 4).filter(({ verdict }) => verdict !== 'ok')).toEqual([]);
 });
 
 itTellsTheTruth('has true captions', 2, algorithm);

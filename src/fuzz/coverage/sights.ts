@@ -44,7 +44,9 @@ export function sightsOf(algorithm: Algorithm): readonly Sight[] {
   const all = (names: (variant: Algorithm) => readonly string[]): readonly string[] => [
     ...new Set(variants.flatMap(names)),
   ];
-  const roles = all(({ face }) => Object.keys(face.roles));
+  const roles = all(({ face }) =>
+    Object.keys(face.roles).filter((role) => face.roles[role]?.isOptional !== true),
+  );
   return [
     ...all(({ rules }) => rules.map(({ id }) => id)).map((id) =>
       sight(`rule:${id}`, `Rule ${id} is applied`, {

@@ -90,7 +90,7 @@ function createChecker(
     remark: ({ params, us: lastUs }, _ledger, us = lastUs) =>
       period.isPastLimit(us, params)
         ? ''
-        : 'the time limit since the start or the last fault has not passed yet',
+        : `the time limit of ${options.timeLimitUs(params) / 1000} ms has not passed since the start or the last fault`,
   });
 }
 
