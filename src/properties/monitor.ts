@@ -3,6 +3,7 @@
  * breach of each property is kept: it is the one that explains.
  */
 import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
+import { INACTIVE } from './inactive';
 import { LedgerKeeper } from './ledger';
 import type { SendBook } from './ledger';
 import type {
@@ -69,10 +70,11 @@ export class Monitor {
       const checker = property.start(run);
       return { property, checker, see: checker.see, breach: null, excuse: '' };
     });
-    const filters = new Set(this.running.map(({ property }) => property.subscribesTo));
+    const active = this.running.filter(({ checker }) => checker !== INACTIVE);
+    const filters = new Set(active.map(({ property }) => property.subscribesTo));
     this.subscriptions = [...filters].map((filter) => ({
       filter,
-      subscribers: this.running.filter(({ property }) => property.subscribesTo === filter),
+      subscribers: active.filter(({ property }) => property.subscribesTo === filter),
     }));
   }
 

@@ -5,6 +5,7 @@
  */
 import type { Effect, NodeId, Step } from '../engine/protocol';
 import { history, remembering } from './history';
+import { INACTIVE } from './inactive';
 import type { Property } from './types';
 
 /** The part of workloads: outermost only in nodes that are nothing but the workload's. */
@@ -24,16 +25,17 @@ export function withoutWorkload(
   };
   const isApps = ({ part, message, event }: Step): boolean =>
     part === APP || event.timer?.part === APP || (message !== null && types.has(message.type));
-  const stripped = (step: Step): Step => {
+  const stripped = cacheLast((step) => {
     const { effects } = step;
     if (!effects.some(isOwn)) return step;
     return { ...step, effects: effects.filter((effect) => !isOwn(effect)) };
-  };
+  });
   // A filter would get the steps before the workload is removed from them, so these checkers get every step.
   return properties.map(({ subscribesTo: _subscribesTo, ...property }) => ({
     ...property,
     start: (run) => {
       const checker = property.start(run);
+      if (checker === INACTIVE) return checker;
       /** Nodes whose disk writes for the workload. */
       const writing = history<NodeId, true>();
       const seen = (step: Step): Step => {
@@ -56,7 +58,16 @@ export function withoutWorkload(
 
 const isSlow = (effect: Effect): boolean => effect.do === 'persist' && effect.writeUs > 0;
 
-function hidden(step: Step): Step {
+/** Every checker asks for the same step, so only the first one pays for the copy. */
+function cacheLast(transform: (step: Step) => Step): (step: Step) => Step {
+  let last: { readonly input: Step; readonly output: Step } | null = null;
+  return (input) => {
+    if (last?.input !== input) last = { input, output: transform(input) };
+    return last.output;
+  };
+}
+
+const hidden = cacheLast((step) => {
   const { within: _within, ...rest } = step;
   return { ...rest, ...NOBODY, effects: [] };
-}
+});

@@ -2,20 +2,13 @@
 import type { Context, MessageContext } from '../../../engine/protocol';
 import { originalMutants } from './mutantsGarciaMolina';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import {
-  changedPart,
-  disguised,
-  everywhere,
-  onMessage,
-  onTimer,
-} from '../../../fuzz/mutation/wrap';
+import { disguised, everywhere, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const TYPES = ['ELECTION', 'OK', 'COORDINATOR', 'PING', 'PONG'];
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'bully', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const mutant = createMutantFactory('bully');
 
 function below(ctx: Context): readonly string[] {
   return ctx.peers.filter((peer) => ctx.rank(peer) < ctx.rank(ctx.self));

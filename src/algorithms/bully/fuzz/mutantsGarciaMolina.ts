@@ -1,15 +1,9 @@
 /** The paper's own Bully with one mistake each: all that a reader of its procedures can overlook. */
 import type { NodeId, PartState } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import {
-  as,
-  changedVariants,
-  disguised,
-  everywhere,
-  onMessage,
-  onTimer,
-} from '../../../fuzz/mutation/wrap';
+import { as, disguised, everywhere, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 /** What the mistakes touch of a node's state. */
 interface OriginalState extends PartState {
@@ -23,10 +17,7 @@ interface OriginalState extends PartState {
 const CALLS = ['AreYouThere', 'AreYouNormal', 'Halt', 'NewCoordinator', 'Ready'];
 const TYPES = CALLS.flatMap((type) => [type, `${type}Reply`]);
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  const exhibit = changedVariants(['garcia-molina'], change);
-  return { id: `original-${id}`, of: 'bully', breaks, noticedBy, exhibit };
-}
+const mutant = createMutantFactory('bully', { prefix: 'original-', variants: ['garcia-molina'] });
 
 /** A context on which messages of a type are not sent. */
 const never = (type: string): Change =>

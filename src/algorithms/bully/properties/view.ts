@@ -3,7 +3,10 @@
  */
 import type { BullyParams, BullyState, OriginalParams, OriginalState } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import type { Checker, Property } from '../../../properties/types';
+import type { Property } from '../../../properties/types';
+import { readStep } from '../../../properties/steps';
+import type { Stepped as SteppedNode } from '../../../properties/steps';
+import { checkOnlyIf } from '../../../properties/inactive';
 
 /** Parameters of either form. */
 export type Params = BullyParams | OriginalParams;
@@ -13,46 +16,19 @@ export function isOriginal(params: object): params is OriginalParams {
   return 'variant' in params;
 }
 
-/** Sees nothing and is not listed. */
-const ELSEWHERE: Checker = {
-  see: () => null,
-  occurred: () => false,
-  mark: () => null,
-  rewind: () => undefined,
-};
-
 /** A claim about one form, which says nothing of the other. */
 export function onlyIn(form: 'textbook' | 'original', property: Property): Property {
-  return {
-    ...property,
-    start: (run) =>
-      isOriginal(run.params) === (form === 'original') ? property.start(run) : ELSEWHERE,
-  };
+  return checkOnlyIf((run) => isOriginal(run.params) === (form === 'original'), property);
 }
 
 /** The node of the paper's form that stepped, before and after; null if none did. */
-export function steppedOriginal(step: Step): {
-  readonly node: NodeId;
-  readonly before: OriginalState;
-  readonly after: OriginalState;
-} | null {
-  const { node, before, after } = step;
-  if (node === null || before === null || after === null) return null;
-  return { node, before: before as OriginalState, after: after as OriginalState };
-}
+export const steppedOriginal = readStep<OriginalState>;
 
 /** A node that has just made a step. */
-export interface Stepped {
-  readonly node: NodeId;
-  readonly before: BullyState;
-  readonly after: BullyState;
-}
+export type Stepped = SteppedNode<BullyState>;
 
 /** The node that stepped, or null if none did. */
-export function stepped(step: Step): Stepped | null {
-  if (step.node === null || step.before === null || step.after === null) return null;
-  return { node: step.node, before: step.before as BullyState, after: step.after as BullyState };
-}
+export const stepped = readStep<BullyState>;
 
 /** True if the step handled a message of this type. */
 export function handled(step: Step, type: string): boolean {

@@ -4,7 +4,6 @@ import type { clientOf, replicaOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   as,
-  changedPart,
   disguised,
   everywhere,
   forgetful,
@@ -12,6 +11,7 @@ import {
   onTimer,
 } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
@@ -24,9 +24,7 @@ const TYPES = [
   ...['KEEPALIVE', 'ACQUIRE', 'SET_CONTENTS', 'RELEASE'],
 ] as const;
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'chubby', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const mutant = createMutantFactory('chubby');
 
 /** The same for the part of the clients. */
 function clientMutant(

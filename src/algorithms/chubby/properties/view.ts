@@ -2,29 +2,17 @@
 import type { ChubbyMessages, ChubbyParams, ClientState, ReplicaState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
-
-/** A node that has just made a step. */
-export interface Stepped<S> {
-  readonly node: NodeId;
-  readonly before: S;
-  readonly after: S;
-}
-
-function stepped<S>(step: Step, kind: string): Stepped<S> | null {
-  const { node, before, after } = step;
-  if (node === null || before === null || after === null) return null;
-  if (step.world.node(node).kind !== kind) return null;
-  return { node, before: before as unknown as S, after: after as unknown as S };
-}
+import { findSends, readStepOfKind } from '../../../properties/steps';
+import type { SendFinder, Stepped } from '../../../properties/steps';
 
 /** The replica that stepped, or null if none did. */
 export function replicaOf(step: Step): Stepped<ReplicaState> | null {
-  return stepped<ReplicaState>(step, 'replica');
+  return readStepOfKind<ReplicaState>(step, 'replica');
 }
 
 /** The client that stepped, or null if none did. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
-  return stepped<ClientState>(step, 'client');
+  return readStepOfKind<ClientState>(step, 'client');
 }
 
 export function paramsOf(step: Step): ChubbyParams {
@@ -46,24 +34,8 @@ export function isInOffice({ role, stage }: ReplicaState): boolean {
   return role === 'master' && (stage === 'keepalives' || stage === 'open');
 }
 
-/** A message of one type that the step sent. */
-export interface SentOne<T extends keyof ChubbyMessages> {
-  readonly to: NodeId;
-  readonly message: ChubbyMessages[T];
-}
-
 /** What the step sent of one type; copies that a link makes are not counted. */
-export function sends<T extends keyof ChubbyMessages & string>(
-  step: Step,
-  type: T,
-): readonly SentOne<T>[] {
-  const found: SentOne<T>[] = [];
-  for (const effect of step.effects) {
-    if (effect.do !== 'send' || effect.message.type !== type) continue;
-    found.push({ to: effect.to, message: effect.message as unknown as ChubbyMessages[T] });
-  }
-  return found;
-}
+export const sends: SendFinder<ChubbyMessages> = findSends;
 
 /** Why clocks were not what leases assume of them; empty if they were. */
 export function clocksFail(ledger: Ledger, { marginPpm }: ChubbyParams): string {

@@ -2,29 +2,17 @@
 import type { ClientState, ConsulMessages, ConsulParams, ServerState } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
-
-/** A node that has just made a step. */
-export interface Stepped<S> {
-  readonly node: NodeId;
-  readonly before: S;
-  readonly after: S;
-}
-
-function stepped<S>(step: Step, kind: string): Stepped<S> | null {
-  const { node, before, after } = step;
-  if (node === null || before === null || after === null) return null;
-  if (step.world.node(node).kind !== kind) return null;
-  return { node, before: before as unknown as S, after: after as unknown as S };
-}
+import { findSends, readStepOfKind } from '../../../properties/steps';
+import type { SendFinder, Stepped } from '../../../properties/steps';
 
 /** The server that stepped, or null if none did. */
 export function serverOf(step: Step): Stepped<ServerState> | null {
-  return stepped<ServerState>(step, 'replica');
+  return readStepOfKind<ServerState>(step, 'replica');
 }
 
 /** The client that stepped, or null if none did. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
-  return stepped<ClientState>(step, 'candidate');
+  return readStepOfKind<ClientState>(step, 'candidate');
 }
 
 export function paramsOf(step: Step): ConsulParams {
@@ -40,17 +28,7 @@ export const isBirth = ({ event }: Step): boolean =>
   event.kind === 'start' || event.kind === 'restart';
 
 /** What the step sent of one type; copies that a link makes are not counted. */
-export function sends<T extends keyof ConsulMessages & string>(
-  step: Step,
-  type: T,
-): readonly { readonly to: NodeId; readonly message: ConsulMessages[T] }[] {
-  const found: { readonly to: NodeId; readonly message: ConsulMessages[T] }[] = [];
-  for (const effect of step.effects) {
-    if (effect.do !== 'send' || effect.message.type !== type) continue;
-    found.push({ to: effect.to, message: effect.message as unknown as ConsulMessages[T] });
-  }
-  return found;
-}
+export const sends: SendFinder<ConsulMessages> = findSends;
 
 /** Those of some clients that lead by their own belief. */
 export function believers(world: WorldView, clients: readonly NodeId[]): readonly NodeId[] {

@@ -2,15 +2,9 @@
 import type { Algorithm, Part } from '../../../engine/protocol';
 import type { clientOf, paramsOf, storeOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import {
-  as,
-  changedPart,
-  disguised,
-  onMessage,
-  onTimer,
-  withPart,
-} from '../../../fuzz/mutation/wrap';
+import { as, disguised, onMessage, onTimer, withPart } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
@@ -19,14 +13,7 @@ type StoreState = After<typeof storeOf>;
 type ClientState = After<typeof clientOf>;
 type EtcdParams = ReturnType<typeof paramsOf>;
 
-function clientMutant(
-  id: string,
-  breaks: string,
-  noticedBy: readonly string[],
-  change: Change,
-): Mutant {
-  return { id, of: 'etcd', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const clientMutant = createMutantFactory('etcd');
 
 /** The algorithm with the outer part of its replicas changed. */
 function withStore(algorithm: Algorithm, change: Change): Algorithm {

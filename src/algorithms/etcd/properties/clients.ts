@@ -17,7 +17,7 @@ import {
   replicasOf,
   stateOf,
 } from './view';
-import type { Stepped } from './view';
+import type { Stepped } from '../../../properties/steps';
 
 /** Who begins to lead in this step, and what the store had answered; null: nobody does. */
 function crowned(step: Step): { readonly node: NodeId; readonly reply: RangeReply | null } | null {

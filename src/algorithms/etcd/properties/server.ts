@@ -9,8 +9,8 @@ import { at } from '../../../lib/list';
 import { breach, cell, history, remembering, stateless } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
 import { DURABLE, forgotten, hasKey, headOf, nowOf, sends, storeOf } from './view';
-import type { Stepped } from './view';
 import type { StoreState } from '../protocol/types';
+import type { Stepped } from '../../../properties/steps';
 
 /** A database as one line: equal lines, equal databases. */
 function lineOf({ revision, keys, leases }: Database): string {

@@ -8,29 +8,17 @@ import type {
 } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
-
-/** A node that has just made a step. */
-export interface Stepped<S> {
-  readonly node: NodeId;
-  readonly before: S;
-  readonly after: S;
-}
-
-function stepped<S>(step: Step, kind: string): Stepped<S> | null {
-  const { node, before, after } = step;
-  if (node === null || before === null || after === null) return null;
-  if (step.world.node(node).kind !== kind) return null;
-  return { node, before: before as unknown as S, after: after as unknown as S };
-}
+import { findSends, readStepOfKind } from '../../../properties/steps';
+import type { SendFinder, Stepped } from '../../../properties/steps';
 
 /** The replica that stepped, or null if none did. */
 export function storeOf(step: Step): Stepped<StoreState> | null {
-  return stepped<StoreState>(step, 'replica');
+  return readStepOfKind<StoreState>(step, 'replica');
 }
 
 /** The client that stepped, or null if none did. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
-  return stepped<ClientState>(step, 'candidate');
+  return readStepOfKind<ClientState>(step, 'candidate');
 }
 
 export function paramsOf(step: Step): EtcdParams {
@@ -44,17 +32,7 @@ export function nowOf(step: Step, node: NodeId): Micros {
 }
 
 /** What the step sent of one type; copies that a link makes are not counted. */
-export function sends<T extends keyof EtcdMessages & string>(
-  step: Step,
-  type: T,
-): readonly { readonly to: NodeId; readonly message: EtcdMessages[T] }[] {
-  const found: { readonly to: NodeId; readonly message: EtcdMessages[T] }[] = [];
-  for (const effect of step.effects) {
-    if (effect.do !== 'send' || effect.message.type !== type) continue;
-    found.push({ to: effect.to, message: effect.message as unknown as EtcdMessages[T] });
-  }
-  return found;
-}
+export const sends: SendFinder<EtcdMessages> = findSends;
 
 /** The create revision of the first key of the election; null: there is none. */
 export function headOf({ keys }: Database): number | null {

@@ -2,8 +2,9 @@
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
 import type { candidateOf, serverOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, changedPart, disguised, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
+import { as, disguised, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
@@ -11,9 +12,7 @@ type After<Of extends (...step: never) => { readonly after: object } | null> = N
 type ServerState = After<typeof serverOf>;
 type CandidateState = After<typeof candidateOf>;
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'kubernetes', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const mutant = createMutantFactory('kubernetes');
 
 /** The same for the API server. */
 function serverMutant(

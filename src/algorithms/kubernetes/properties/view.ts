@@ -2,30 +2,18 @@
 import type { CandidateState, KubernetesParams, ServerState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
-
-/** A node that has just made a step. */
-export interface Stepped<S> {
-  readonly node: NodeId;
-  readonly before: S;
-  readonly after: S;
-}
-
-function stepped<S>(step: Step, isServer: boolean): Stepped<S> | null {
-  const { node, before, after } = step;
-  if (node === null || before === null || after === null) return null;
-  if ((step.world.node(node).kind === 'replica') !== isServer) return null;
-  if (!isServer && !step.world.node(node).candidate) return null;
-  return { node, before: before as unknown as S, after: after as unknown as S };
-}
+import { readStep, readStepOfKind } from '../../../properties/steps';
+import type { Stepped } from '../../../properties/steps';
 
 /** The API server, if it has stepped. */
 export function serverOf(step: Step): Stepped<ServerState> | null {
-  return stepped<ServerState>(step, true);
+  return readStepOfKind<ServerState>(step, 'replica');
 }
 
 /** The candidate that stepped, or null if none did. */
 export function candidateOf(step: Step): Stepped<CandidateState> | null {
-  return stepped<CandidateState>(step, false);
+  const isCandidate = step.node !== null && step.world.node(step.node).candidate;
+  return isCandidate ? readStep<CandidateState>(step) : null;
 }
 
 export function paramsOf(step: Step): KubernetesParams {

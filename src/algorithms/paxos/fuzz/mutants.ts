@@ -2,32 +2,13 @@
 import type { AnyMessage, Context, MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import type { Change } from '../../../fuzz/mutation/wrap';
-import {
-  changedVariants,
-  disguised,
-  forgetful,
-  onMessage,
-  onTimer,
-} from '../../../fuzz/mutation/wrap';
+import { disguised, forgetful, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import { leaseMutants } from './mutantsLease';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const BOTH = ['single', 'multi'];
 
-function mutant(
-  id: string,
-  breaks: string,
-  noticedBy: readonly string[],
-  change: Change,
-  variants: readonly string[] = BOTH,
-): Mutant {
-  return {
-    id: `paxos-${id}`,
-    of: 'paxos',
-    breaks,
-    noticedBy,
-    exhibit: changedVariants(variants, change),
-  };
-}
+const mutant = createMutantFactory('paxos', { prefix: 'paxos-', variants: BOTH });
 
 /** All these changes, one after the other. */
 function together(...changes: readonly Change[]): Change {

@@ -2,12 +2,11 @@
 import type { AnyMessage, MessageContext, PartState } from '../../../engine/protocol';
 import type { Stepped } from '../properties/lease/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, changedVariants, disguised, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
+import { as, disguised, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'paxos', breaks, noticedBy, exhibit: changedVariants(['lease'], change) };
-}
+const mutant = createMutantFactory('paxos', { variants: ['lease'] });
 
 type LeaseState = Stepped['after'];
 

@@ -2,18 +2,9 @@
 import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
 import type { Breach, Property, RunFacts } from '../../../properties/types';
-import {
-  DURABLE,
-  accepted,
-  forgotten,
-  formOf,
-  majorityOf,
-  named,
-  promiseOnDisk,
-  proposed,
-  sent,
-} from './view';
+import { DURABLE, accepted, forgotten, formOf, named, promiseOnDisk, proposed, sent } from './view';
 import type { Ballotted } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 export const oneValue: Property = {
   id: 'P5',

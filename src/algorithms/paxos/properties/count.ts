@@ -5,8 +5,9 @@
 import type { NodeId, Step } from '../../../engine/protocol';
 import { history } from '../../../properties/history';
 import type { Rewindable } from '../../../properties/history';
-import { accepted, givenAsChosen, majorityOf } from './view';
+import { accepted, givenAsChosen } from './view';
 import type { Ballotted } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 export interface Count {
   readonly memory: readonly Rewindable[];

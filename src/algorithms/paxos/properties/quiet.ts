@@ -4,7 +4,7 @@
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
-import { majorityOf } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 /** True if the step lost a message that could have arrived. */
 function losesMessage(step: Step): boolean {

@@ -20,10 +20,6 @@ export function formOf(params: object): 'single' | 'multi' | null {
   return variant === 'single' || variant === 'multi' ? variant : null;
 }
 
-export function majorityOf(nodes: readonly NodeId[]): number {
-  return Math.floor(nodes.length / 2) + 1;
-}
-
 /** A value for a slot in a ballot. The decree of single Paxos is slot 0; a no-op is null. */
 export interface Ballotted {
   readonly slot: number;

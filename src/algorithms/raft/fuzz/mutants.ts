@@ -4,29 +4,21 @@
  */
 import type { MessageContext, Op, PartState } from '../../../engine/protocol';
 import { at, length, truncate } from '../../../lib/list';
-import { majorityOf } from '../properties/view';
+import { majorityOf } from '../../../properties/steps';
 import type { Stepped, handled } from '../properties/view';
 import { byFewer, raftMembersMutants } from './mutantsMembers';
 import { raftSwitchMutants } from './mutantsSwitches';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import {
-  as,
-  changedPart,
-  disguised,
-  forgetful,
-  onMessage,
-  onTimer,
-} from '../../../fuzz/mutation/wrap';
+import { as, disguised, forgetful, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type RaftState = Stepped['after'];
 type RequestVote = NonNullable<ReturnType<typeof handled<'RequestVote'>>>;
 type AppendEntries = NonNullable<ReturnType<typeof handled<'AppendEntries'>>>;
 type AppendEntriesReply = NonNullable<ReturnType<typeof handled<'AppendEntriesReply'>>>;
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'raft', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const mutant = createMutantFactory('raft');
 
 /** Larger than any index or term of a trial. */
 const HUGE = 1_000_000_000;

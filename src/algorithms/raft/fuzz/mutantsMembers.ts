@@ -3,15 +3,14 @@ import type { Json, NodeId, PartState } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
 import type { Stepped } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, changedPart, onMessage } from '../../../fuzz/mutation/wrap';
+import { as, onMessage } from '../../../fuzz/mutation/wrap';
 import type { Change, MessageHandler } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type RaftState = Stepped['after'];
 type Members = RaftState['members'];
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'raft', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const mutant = createMutantFactory('raft');
 
 /** Handles messages as if others belonged to the cluster, and then goes by the log again. */
 function pretending(pretend: (s: RaftState, from: NodeId) => Members) {

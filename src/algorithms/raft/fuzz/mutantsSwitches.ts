@@ -5,15 +5,13 @@
 import type { Stepped, handled } from '../properties/view';
 import { byFewer } from './mutantsMembers';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, changedPart, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { as, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type RaftState = Stepped['after'];
 type PreVote = NonNullable<ReturnType<typeof handled<'PreVote'>>>;
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'raft', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const mutant = createMutantFactory('raft');
 
 const preVoteAdopted = onMessage('PreVote', (handle) => (state, m, ctx) => {
   const { stable } = as<RaftState>(state);

@@ -9,7 +9,8 @@ import type { History } from '../../../properties/history';
 import type { Assumed, Breach, Ledger, Property } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
 import { isEventful } from './subscription';
-import { majorityOf, newLeader, stepped } from './view';
+import { newLeader, stepped } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 /** A leader is there after so many of the longest election timeouts. */
 const TIMEOUTS_TO_ELECT = 50;

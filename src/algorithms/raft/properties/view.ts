@@ -11,13 +11,11 @@ import type {
   RaftStable,
   RaftState,
 } from '../protocol/types';
+import { findSends, majorityOf, readStep } from '../../../properties/steps';
+import type { SendFinder, Stepped as SteppedNode } from '../../../properties/steps';
 
 /** A server that has just made a step. */
-export interface Stepped {
-  readonly node: string;
-  readonly before: RaftState;
-  readonly after: RaftState;
-}
+export type Stepped = SteppedNode<RaftState>;
 
 /** The step that was looked at last, since every checker asks for the same one. */
 let lastStep: Step | null = null;
@@ -27,9 +25,7 @@ let lastSeen: Stepped | null = null;
 export function stepped(step: Step): Stepped | null {
   if (step === lastStep) return lastSeen;
   lastStep = step;
-  const { node, before, after } = step;
-  const isStep = node !== null && before !== null && after !== null;
-  lastSeen = isStep ? { node, before: before as RaftState, after: after as RaftState } : null;
+  lastSeen = readStep<RaftState>(step);
   return lastSeen;
 }
 
@@ -56,21 +52,8 @@ export function handled<T extends keyof RaftMessages & string>(
   return step.message as AnyMessage & RaftMessages[T];
 }
 
-const NOTHING: readonly never[] = [];
-
 /** The messages of this type that the step sent, with their receivers. */
-export function sends<T extends keyof RaftMessages & string>(
-  step: Step,
-  type: T,
-): readonly { readonly to: string; readonly message: RaftMessages[T] }[] {
-  let found: { readonly to: string; readonly message: RaftMessages[T] }[] | null = null;
-  for (const effect of step.effects) {
-    if (effect.do !== 'send' || effect.message.type !== type) continue;
-    found ??= [];
-    found.push({ to: effect.to, message: effect.message as AnyMessage & RaftMessages[T] });
-  }
-  return found ?? NOTHING;
-}
+export const sends: SendFinder<RaftMessages> = findSends;
 
 /** The entry at an index of the paper, from 1. */
 export function entryAt(log: Log, index: number): Entry | undefined {
@@ -140,8 +123,4 @@ export function shareOf({ voters, old }: Configuration, some: readonly string[])
 
 export function isMajority({ have, needed }: Share): boolean {
   return have >= needed;
-}
-
-export function majorityOf(voters: readonly string[]): number {
-  return Math.floor(voters.length / 2) + 1;
 }

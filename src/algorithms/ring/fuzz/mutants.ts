@@ -1,8 +1,8 @@
 /** The ring elections with one mistake each: all that a reader of the papers can overlook. */
 import type { MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { changedVariants, disguised, onMessage } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { disguised, onMessage } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const CHANG_ROBERTS = ['chang-roberts', 'passive'];
 
@@ -11,15 +11,7 @@ function field(message: object, name: string): unknown {
   return (message as { readonly [name: string]: unknown })[name];
 }
 
-function mutant(
-  id: string,
-  breaks: string,
-  noticedBy: readonly string[],
-  change: Change,
-  variants: readonly string[] = CHANG_ROBERTS,
-): Mutant {
-  return { id, of: 'ring', breaks, noticedBy, exhibit: changedVariants(variants, change) };
-}
+const mutant = createMutantFactory('ring', { variants: CHANG_ROBERTS });
 
 /** Nobody's id is worse than one's own. */
 const passesAll = onMessage('ELECTION', (handle) => (s, m, ctx) => {

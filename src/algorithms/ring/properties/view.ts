@@ -1,19 +1,14 @@
 /** Reading a step of a ring election as a checker needs it: plain states and messages, no handlers. */
 import type { RingParams, RingState } from '../protocol/types';
-import type { AnyMessage, NodeId, Step } from '../../../engine/protocol';
+import type { AnyMessage, Step } from '../../../engine/protocol';
+import { readStep } from '../../../properties/steps';
+import type { Stepped as SteppedNode } from '../../../properties/steps';
 
 /** A node that has just made a step. */
-export interface Stepped {
-  readonly node: NodeId;
-  readonly before: RingState;
-  readonly after: RingState;
-}
+export type Stepped = SteppedNode<RingState>;
 
 /** The node that stepped, or null if none did. */
-export function stepped(step: Step): Stepped | null {
-  if (step.node === null || step.before === null || step.after === null) return null;
-  return { node: step.node, before: step.before as RingState, after: step.after as RingState };
-}
+export const stepped = readStep<RingState>;
 
 export function paramsOf(step: Step): RingParams {
   return step.params as RingParams;

@@ -2,16 +2,14 @@
 import type { Context, MessageContext } from '../../../engine/protocol';
 import type { Stepped } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import type { Change } from '../../../fuzz/mutation/wrap';
-import { as, changedPart, disguised, everywhere, onMessage } from '../../../fuzz/mutation/wrap';
+import { as, disguised, everywhere, onMessage } from '../../../fuzz/mutation/wrap';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type FleState = Stepped['after'];
 type Votes = FleState['recvset'];
 type Heard = Votes[string];
 
-function mutant(id: string, breaks: string, noticedBy: readonly string[], change: Change): Mutant {
-  return { id, of: 'zookeeper-fle', breaks, noticedBy, exhibit: changedPart(change) };
-}
+const mutant = createMutantFactory('zookeeper-fle');
 
 /** A field of a message whose type the wrapper does not know. */
 function field(message: object, name: string): unknown {

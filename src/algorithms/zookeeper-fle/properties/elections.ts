@@ -5,7 +5,8 @@ import { breach, history, remembering, stateless } from '../../../properties/his
 import type { Breach, Property, RunFacts } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
 import type { Stepped } from './view';
-import { beats, deciding, lastOf, looking, majorityOf, paramsOf, stepped } from './view';
+import { beats, deciding, lastOf, looking, paramsOf, stepped } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 type Rank = RunFacts['rank'];
 

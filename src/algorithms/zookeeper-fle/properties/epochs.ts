@@ -2,7 +2,8 @@
 import type { NodeId } from '../../../engine/protocol';
 import { breach, history, remembering, stateless } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
-import { DURABLE, activated, forgotten, majorityOf, onDisk, stepped } from './view';
+import { DURABLE, activated, forgotten, onDisk, stepped } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 export const oneLeaderPerEpoch: Property = {
   id: 'F1',

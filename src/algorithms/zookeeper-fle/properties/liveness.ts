@@ -6,7 +6,7 @@ import type { FleParams, FleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import { breach, cell, history, remembering } from '../../../properties/history';
 import type { Breach, Ledger, Property } from '../../../properties/types';
-import { majorityOf } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 /** The shortest wait is at least so many times the longest delay or write. */
 const MARGIN = 10;

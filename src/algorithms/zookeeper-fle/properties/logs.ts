@@ -13,12 +13,12 @@ import {
   forgotten,
   leads,
   lengthTo,
-  majorityOf,
   named,
   onDisk,
   stepped,
 } from './view';
 import type { Stepped } from './view';
+import { majorityOf } from '../../../properties/steps';
 
 /** A transaction that a leader has committed, and in which epoch it did so. */
 interface Committed extends Commit {

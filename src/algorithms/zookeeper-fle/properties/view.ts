@@ -17,6 +17,8 @@ import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
 import { at } from '../../../lib/list';
 import type { Ledger } from '../../../properties/types';
+import { readStep } from '../../../properties/steps';
+import type { Stepped as SteppedNode } from '../../../properties/steps';
 
 export const DURABLE = 'Data written to disk is never lost.';
 
@@ -26,23 +28,12 @@ export function forgotten({ wiped }: Ledger): string {
 }
 
 /** A server that has just made a step. */
-export interface Stepped {
-  readonly node: NodeId;
-  readonly before: FleState;
-  readonly after: FleState;
-}
+export type Stepped = SteppedNode<FleState>;
 
-export function stepped(step: Step): Stepped | null {
-  if (step.node === null || step.before === null || step.after === null) return null;
-  return { node: step.node, before: step.before as FleState, after: step.after as FleState };
-}
+export const stepped = readStep<FleState>;
 
 export function paramsOf(step: Step): FleParams {
   return step.params as FleParams;
-}
-
-export function majorityOf(all: readonly NodeId[]): number {
-  return Math.floor(all.length / 2) + 1;
 }
 
 const serves = ({ state, zab }: FleState): boolean => state === 'LEADING' && zab === 'BROADCAST';

@@ -9,31 +9,20 @@ import type {
 } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
-
-/** A node that has just made a step. */
-export interface Stepped<S> {
-  readonly node: NodeId;
-  readonly before: S;
-  readonly after: S;
-}
-
-function stepped<S>(step: Step, kinds: readonly string[]): Stepped<S> | null {
-  const { node, before, after } = step;
-  if (node === null || before === null || after === null) return null;
-  if (!kinds.includes(step.world.node(node).kind)) return null;
-  return { node, before: before as unknown as S, after: after as unknown as S };
-}
+import { readStep, readStepOfKind } from '../../../properties/steps';
+import type { Stepped } from '../../../properties/steps';
 
 const SERVERS: readonly string[] = ['server', 'replica'];
 
 /** The server that stepped, or null if none did. */
 export function serverOf(step: Step): Stepped<ServerState> | null {
-  return stepped<ServerState>(step, SERVERS);
+  const isServer = step.node !== null && SERVERS.includes(step.world.node(step.node).kind);
+  return isServer ? readStep<ServerState>(step) : null;
 }
 
 /** The candidate that stepped, or null if none did. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
-  return stepped<ClientState>(step, ['client']);
+  return readStepOfKind<ClientState>(step, 'client');
 }
 
 export function paramsOf(step: Step): ZooKeeperParams {

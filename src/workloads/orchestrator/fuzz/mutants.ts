@@ -2,15 +2,9 @@
 import type { WorkerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { disguised, inServers, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
+import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
-function mutant(
-  id: string,
-  breaks: string,
-  noticedBy: readonly string[],
-  broken: WorkloadMutant['broken'],
-): WorkloadMutant {
-  return { id, of: 'orchestrator', breaks, noticedBy, broken };
-}
+const mutant = createWorkloadMutantFactory('orchestrator');
 
 export const mutants: readonly WorkloadMutant[] = [
   mutant(

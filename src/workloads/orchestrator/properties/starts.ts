@@ -6,12 +6,11 @@ import type { NodeId, PartState, Step, Micros, WorldView } from '../../../engine
 import type { OrchestratorParams, WorkerState } from '../protocol/types';
 import { breach, history, remembering, stateless } from '../../../properties/history';
 import type { Ledger, Property } from '../../../properties/types';
+import { readWorkloadParams } from '../../../properties/steps';
 
 const SOURCE = 'the workload’s specification';
 
-function paramsOf(params: object): OrchestratorParams {
-  return (params as { readonly workload: OrchestratorParams }).workload;
-}
+const paramsOf = readWorkloadParams<OrchestratorParams>;
 
 /** Whom a worker has started again in this step: the rule, and its list. */
 function startedIn(step: Step): readonly NodeId[] {

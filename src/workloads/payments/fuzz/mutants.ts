@@ -4,6 +4,7 @@ import type { BankState, DatabaseState, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { disguised, inKind, inServers, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
+import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
 const as = <S>(state: object): S => state as S;
 
@@ -15,14 +16,7 @@ const forgetsTop = (type: string): Change =>
     handle(state, m, ctx);
   });
 
-function mutant(
-  id: string,
-  breaks: string,
-  noticedBy: readonly string[],
-  broken: WorkloadMutant['broken'],
-): WorkloadMutant {
-  return { id, of: 'payments', breaks, noticedBy, broken };
-}
+const mutant = createWorkloadMutantFactory('payments');
 
 export const mutants: readonly WorkloadMutant[] = [
   mutant(

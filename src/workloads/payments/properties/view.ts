@@ -2,10 +2,9 @@
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import type { BankState, PaymentsParams } from '../protocol/types';
 import type { Ledger } from '../../../properties/types';
+import { readWorkloadParams } from '../../../properties/steps';
 
-export function paramsOf(params: object): PaymentsParams {
-  return (params as { readonly workload: PaymentsParams }).workload;
-}
+export const paramsOf = readWorkloadParams<PaymentsParams>;
 
 /** A message that a node of some kind has just handled, with that node. */
 export function handled(step: Step, kind: string, type: string): NodeId | null {

@@ -3,15 +3,9 @@ import type { AnyMessage, MessageContext } from '../../../engine/protocol';
 import type { Read, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { inServers, onMessage } from '../../../fuzz/mutation/wrap';
+import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
-function mutant(
-  id: string,
-  breaks: string,
-  noticedBy: readonly string[],
-  broken: WorkloadMutant['broken'],
-): WorkloadMutant {
-  return { id, of: 'register', breaks, noticedBy, broken };
-}
+const mutant = createWorkloadMutantFactory('register');
 
 const as = (state: object): ServerState => state as ServerState;
 

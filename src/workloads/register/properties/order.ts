@@ -6,6 +6,7 @@ import type { Operation } from '../../../lib/linearize';
 import type { RegisterParams, UserState } from '../protocol/types';
 import { cell, history, journal, remembering } from '../../../properties/history';
 import type { Assumed, Breach, Ledger, Property } from '../../../properties/types';
+import { readWorkloadParams } from '../../../properties/steps';
 
 /** An operation that is over, with who asked and the event in which it was. */
 interface Done {
@@ -21,9 +22,7 @@ interface Begun {
   readonly fromUs: Micros;
 }
 
-function paramsOf(params: object): RegisterParams {
-  return (params as { readonly workload: RegisterParams }).workload;
-}
+const paramsOf = readWorkloadParams<RegisterParams>;
 
 /** Why an answer may be wrong; empty if it may not. */
 function excuse({ quorum, reads }: RegisterParams, isRanked: boolean, ledger: Ledger): string {

@@ -7,7 +7,6 @@ import { breach, history, remembering, stateless } from '../../../../properties/
 import type { Breach, Property } from '../../../../properties/types';
 import {
   handled,
-  majorityOf,
   ms,
   ofLease,
   ownTimer,
@@ -18,6 +17,7 @@ import {
   stepped,
 } from './view';
 import type { Stepped } from './view';
+import { majorityOf } from '../../../../properties/steps';
 
 /** Before the first Propose leaves, the own timer has been started, for as long as is proposed. */
 function proposesEarly(step: Step, { node }: Stepped): Breach | null {

@@ -8,20 +8,16 @@ import type {
   Micros,
   WorldView,
 } from '../../../../engine/protocol';
-import type { Checker, Property, RunFacts } from '../../../../properties/types';
+import type { Property } from '../../../../properties/types';
+import { readStep } from '../../../../properties/steps';
+import type { Stepped as SteppedNode } from '../../../../properties/steps';
+import { checkOnlyIf } from '../../../../properties/inactive';
 
 /** A node that has just made a step. */
-export interface Stepped {
-  readonly node: NodeId;
-  readonly before: LeaseState;
-  readonly after: LeaseState;
-}
+export type Stepped = SteppedNode<LeaseState>;
 
 /** The node that stepped, or null if none did. */
-export function stepped(step: Step): Stepped | null {
-  if (step.node === null || step.before === null || step.after === null) return null;
-  return { node: step.node, before: step.before as LeaseState, after: step.after as LeaseState };
-}
+export const stepped = readStep<LeaseState>;
 
 export function paramsOf(step: Step): LeaseParams {
   return step.params as LeaseParams;
@@ -60,26 +56,11 @@ export function ownTimer(world: WorldView, id: NodeId): TimerView | null {
   return timer !== undefined && timer.dueUs > world.us ? timer : null;
 }
 
-export function majorityOf(all: readonly NodeId[]): number {
-  return Math.floor(all.length / 2) + 1;
-}
-
 export function ms(us: Micros): number {
   return us / 1000;
 }
 
-const INERT: Checker = {
-  see: () => null,
-  occurred: () => false,
-  mark: () => null,
-  rewind: () => undefined,
-};
-
 /** A property of this form only: in runs of the others it is not asked. */
 export function ofLease(property: Property): Property {
-  return {
-    ...property,
-    start: (run: RunFacts): Checker =>
-      (run.params as LeaseParams).variant === 'lease' ? property.start(run) : INERT,
-  };
+  return checkOnlyIf((run) => (run.params as LeaseParams).variant === 'lease', property);
 }

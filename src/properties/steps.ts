@@ -1,0 +1,55 @@
+/** Typed access to a step, for the checkers of any algorithm. The caller names the types; nothing is validated. */
+import type { NodeId, Step } from '../engine/protocol';
+
+/** A node that has just made a step. */
+export interface Stepped<S> {
+  readonly node: NodeId;
+  readonly before: S;
+  readonly after: S;
+}
+
+/** The node that stepped, or null if none did. */
+export function readStep<S>({ node, before, after }: Step): Stepped<S> | null {
+  if (node === null || before === null || after === null) return null;
+  return { node, before: before as S, after: after as S };
+}
+
+/** The node that stepped if it is of this kind, otherwise null. */
+export function readStepOfKind<S>(step: Step, kind: string): Stepped<S> | null {
+  const isOfKind = step.node !== null && step.world.node(step.node).kind === kind;
+  return isOfKind ? readStep<S>(step) : null;
+}
+
+/** The parameters of the workload, given those of the run. */
+export function readWorkloadParams<P>(params: object): P {
+  return (params as { readonly workload: P }).workload;
+}
+
+/** A message that a step sent, with its receiver. */
+export interface Send<Message> {
+  readonly to: NodeId;
+  readonly message: Message;
+}
+
+/** `findSends` for the message types `M` of one algorithm. */
+export type SendFinder<M> = <T extends keyof M & string>(
+  step: Step,
+  type: T,
+) => readonly Send<M[T]>[];
+
+const NO_SENDS: readonly never[] = [];
+
+/** The messages of one type that the step sent. */
+export function findSends<Message>(step: Step, type: string): readonly Send<Message>[] {
+  let found: Send<Message>[] | null = null;
+  for (const effect of step.effects) {
+    if (effect.do !== 'send' || effect.message.type !== type) continue;
+    found ??= [];
+    found.push({ to: effect.to, message: effect.message as Message });
+  }
+  return found ?? NO_SENDS;
+}
+
+export function majorityOf(nodes: readonly NodeId[]): number {
+  return Math.floor(nodes.length / 2) + 1;
+}
