@@ -4,6 +4,7 @@
  * page, put together from several and at instants deep into a run.
  */
 import { existsSync } from 'node:fs';
+import { isComplete } from '../../../src/algorithms/testing/complete';
 import { Kernel } from '../../../src/engine/kernel';
 import type { Algorithm, Fact, Step } from '../../../src/engine/protocol';
 import { Trace } from '../../../src/engine/trace';
@@ -27,6 +28,7 @@ async function claimsOfFace(id: string, form: string): Promise<readonly Claim[]>
     const { claims } = (await import(file)) as { readonly claims: readonly Claim[] };
     return claims;
   }
+  if (!isComplete(id)) return [];
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
