@@ -64,6 +64,18 @@ for (const engine of ['standard', 'WebKit']) {
   );
 
   test(
+    `a tooltip appears above its zoomed trigger (${engine} geometry)`,
+    SLOW,
+    async ({ page }) => {
+      const { strip } = await openPresenting(page, isWebKit);
+      const trigger = strip.locator('[data-tip]').first();
+      await trigger.hover();
+      const [target, tooltip] = [await getBox(trigger), await getBox(page.locator('.tooltip'))];
+      expect(Math.abs(target.y - (tooltip.y + tooltip.height))).toBeLessThan(12);
+    },
+  );
+
+  test(
     `the timeline divider and glossary follow the pointer in present mode (${engine} geometry)`,
     SLOW,
     async ({ page }) => {

@@ -228,3 +228,31 @@ test(
     expect(found).toEqual([]);
   },
 );
+
+test('the toolbar and the menu of a node are navigated by keyboard', async ({ page }) => {
+  const conclave = new Conclave(page);
+  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const expectFocusAfter = async (key: string, role: 'button' | 'menuitem', name: string) => {
+    await page.keyboard.press(key);
+    await expect(
+      page.getByRole(role, { name, exact: true }).and(page.locator(':focus')),
+    ).toBeVisible();
+  };
+  await conclave.node('n2').focus();
+  await expectFocusAfter('Enter', 'button', 'Crash');
+  const isColumn = (await conclave.toolbar('n2').getAttribute('aria-orientation')) === 'vertical';
+  await expectFocusAfter(isColumn ? 'ArrowDown' : 'ArrowRight', 'button', 'Pause');
+  await expectFocusAfter('End', 'button', 'More');
+  await expectFocusAfter('Enter', 'menuitem', 'Crash');
+  await expect(page.locator('.tooltip')).toHaveText('Crash (C)');
+  await expectFocusAfter('ArrowRight', 'menuitem', 'Pause');
+  await expectFocusAfter('l', 'menuitem', 'Link to');
+  await expectFocusAfter('ArrowRight', 'menuitem', 'n1');
+  await expectFocusAfter('ArrowLeft', 'menuitem', 'Crash');
+  // One Escape closes both the tooltip and the menu.
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await expect(page.locator('.tooltip')).toHaveCount(0);
+  await expect(conclave.node('n2')).toBeFocused();
+  expect(conclave.deeds()).toEqual([]);
+});

@@ -90,3 +90,26 @@ test('arrow keys move the mark, Escape does nothing', async ({ page }) => {
   await expect(conclave.dialog).toHaveCount(0);
   expect(conclave.deeds()).toEqual([]);
 });
+
+test('the best match stays highlighted after deleting text or moving the caret', async ({
+  page,
+}) => {
+  const conclave = new Conclave(page);
+  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  await page.keyboard.press('Control+k');
+  const field = fieldOf(conclave);
+  await expect(field).toBeFocused();
+  await page.keyboard.type('ause n2x');
+  for (const key of ['ArrowDown', 'Backspace', 'Home', 'p', 'ArrowRight'])
+    await page.keyboard.press(key);
+  await field.click();
+  await expect(field).toHaveValue('pause n2');
+  const highlighted = conclave.dialog.getByRole('option', { selected: true });
+  await expect(highlighted).toHaveText(/^Pause n2/);
+  await expect(field).toHaveAttribute(
+    'aria-activedescendant',
+    (await highlighted.getAttribute('id'))!,
+  );
+  await page.keyboard.press('Enter');
+  await expect(conclave.node('n2')).toHaveAccessibleName(/, paused$/);
+});

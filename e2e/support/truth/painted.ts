@@ -192,8 +192,8 @@ function readAll(): Omit<Painted, 'marks'> {
 
   const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
   const { drawnOn } = window as unknown as { drawnOn?: (canvas: HTMLCanvasElement) => Drawn[] };
-  const select = document.querySelector<HTMLSelectElement>('#panel-body select');
-  const table = document.querySelector('#panel-body table');
+  const select = document.querySelector<HTMLSelectElement>('.panel__body select');
+  const table = document.querySelector('.panel__body table');
   const caption = document.querySelector('[data-caption]');
   const when = caption?.querySelector('.caption__when') ?? null;
   return {
@@ -236,13 +236,13 @@ function readAll(): Omit<Painted, 'marks'> {
         ? null
         : {
             node: select.value,
-            words: text(document.querySelector('#panel-body p')),
+            words: text(document.querySelector('.panel__body p')),
             rows: all('tbody tr:not(.variables__part, .variables__help)', table).map((row) => ({
               name: plain(row.querySelector('th')),
               value: plain(row.querySelector('td')),
             })),
             timers: all('.timers:not(.leases) > div', document).length,
-            lines: all('#panel-body p').map((line) => text(line)),
+            lines: all('.panel__body p').map((line) => text(line)),
           },
     lead,
   };

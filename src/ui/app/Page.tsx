@@ -23,7 +23,7 @@ import { TimelineDock, TimelineTab } from './TimelineDock';
 import { arrivals } from '../components/lazyPart';
 import { Dialogs, PresentBar, SideBySide } from './lazyParts';
 import { NextThing } from '../features/onboarding/NextThing';
-import { Tips } from '../components/Tips';
+import { Tooltips } from '../components/Tooltips';
 import { TroublePage } from './TroublePage';
 import { Watching } from '../features/notices/Watching';
 import { Notices } from '../features/notices/Notices';
@@ -53,7 +53,7 @@ export function Page(): ReactNode {
         <OpenDialog />
       </AppContext>
       <ErrorBoundary instead={() => null}>
-        <Tips />
+        <Tooltips />
       </ErrorBoundary>
     </ErrorBoundary>
   );

@@ -11,8 +11,10 @@ import { loadLessons } from '../features/lesson/learning';
 import { loadPresent } from '../features/present/presenting';
 import { fetchingAhead } from '../lib/staleParts';
 import { loadTimeSheet } from '../features/playback/Transport';
+import { loadActMenu } from '../features/stage/Stage';
 
 const parts = {
+  menu: loadActMenu,
   panels: () => import('../features/inspector/Panels'),
   timeline: () => import('../features/timeline/Timeline'),
   dialogs: () => import('./Dialogs'),

@@ -10,7 +10,7 @@ import { Announcer } from '../../components/Announcer';
 import { useCaption, useNamed } from '../../features/caption/captionWords';
 import { ErrorBoundary, Part } from '../../components/ErrorBoundary';
 import { Press } from '../../components/Press';
-import { Tips } from '../../components/Tips';
+import { Tooltips } from '../../components/Tooltips';
 import { instant } from '../../../i18n/format';
 import { TermHost } from '../../features/glossary/TermHost';
 import { WithTerms } from '../../features/glossary/WithTerms';
@@ -58,7 +58,7 @@ export function Frame({ framed, controls, mayDiffer }: Props): ReactNode {
         {mayDiffer && <p className="frame__warning">{t('frame.otherVersion')}</p>}
       </main>
       <ErrorBoundary instead={() => null}>
-        <Tips />
+        <Tooltips />
       </ErrorBoundary>
     </AppContext>
   );

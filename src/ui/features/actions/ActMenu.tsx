@@ -4,7 +4,7 @@
  * narrow screen it stands at the foot, so that the stage stays in sight.
  */
 import type { KeyboardEvent, ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Belongs } from '../../../scene/placeBox';
@@ -18,7 +18,7 @@ import type { Choice } from '../../state/actions/act';
 import { iconOf, offers } from '../../state/actions/all';
 import { take } from '../../state/actions/doing';
 import { Entries, Title } from './menuItems';
-import { itemsOf, moveFocus, movedSideways } from '../../components/menuKeys';
+import { Menu } from '../../components/Menu';
 import { usePlaced } from '../../components/placed';
 import { useActWords } from './words';
 import './acts.css';
@@ -44,53 +44,61 @@ function belongsTo(scene: Scene, subject: Subject, at: Point | null): Belongs {
   }
 }
 
+function focusAdjacentItem(item: HTMLElement, offset: 1 | -1): void {
+  const items = [...item.closest('[role=menu]')!.querySelectorAll<HTMLElement>('[role=menuitem]')];
+  items.at((items.indexOf(item) + offset) % items.length)?.focus();
+}
+
 export function ActMenu({ scene, width, onClose }: ActMenuProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { subject, act, byKey, at } = useStore(app.stores.acts);
   const words = useActWords();
   const box = useRef<HTMLDivElement>(null);
-  const [keyed, setKeyed] = useState(byKey);
+  const usedKeyboard = useRef(byKey);
+  // What the DOM shows, which is one render behind the store.
+  const [rendered, setRendered] = useState({ subject: '', inside: '' });
   useTick();
   const placed = useStore(app.stores.view, ({ positions }) => positions);
   const all = subject === null ? [] : offers(app.session, placed, subject, true);
   const open = all.find((offer) => offer.act.id === act) ?? null;
-  const count = open === null ? all.length : open.choices.length;
   const place = subject === null ? '' : JSON.stringify(subject);
 
   usePlaced(box, {
     scene,
     width,
-    subject: place,
-    inside: `${act} ${count}`,
+    ...rendered,
     scrolls: true,
     belongs: (now) => (subject === null ? ofPoint(now.table) : belongsTo(now, subject, at)),
   });
-  useEffect(() => {
-    if (box.current !== null) itemsOf(box.current)[0]?.focus();
-  }, [place, act]);
 
   if (subject === null) return null;
   const back = (): void => {
     if (open === null) onClose();
-    else openActs(app.stores.acts, subject, keyed);
+    else openActs(app.stores.acts, subject, usedKeyboard.current);
   };
-  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
-    setKeyed(true);
-    if (event.key === 'Escape' || (event.key === 'ArrowLeft' && open !== null)) {
-      event.preventDefault();
-      event.stopPropagation();
-      back();
-    } else if (movedSideways(event)) {
-      // The row of icons has its own arrows.
-    } else if (event.key === 'ArrowRight' && document.activeElement?.ariaHasPopup === 'menu') {
-      event.preventDefault();
-      (document.activeElement as HTMLElement).click();
-    } else moveFocus(event);
+  const onLayout = (): void => {
+    const count = box.current?.querySelectorAll('[role=menuitem]').length ?? 0;
+    const inside = `${act} ${count}`;
+    if (count === 0 || (rendered.subject === place && rendered.inside === inside)) return;
+    setRendered({ subject: place, inside });
+  };
+  // React Aria handles the vertical list. This adds the horizontal keys: between levels, and along the row of icons.
+  const onKeyDown = (event: KeyboardEvent): void => {
+    usedKeyboard.current = true;
+    const { key } = event;
+    const item = event.target as HTMLElement;
+    if (key === 'Escape' || (key === 'ArrowLeft' && open !== null)) back();
+    else if (key === 'ArrowRight' && item.matches('[aria-haspopup]')) item.click();
+    else if (key === 'ArrowRight' && item.matches('.act-menu__icon')) focusAdjacentItem(item, 1);
+    else if (key === 'ArrowLeft' && item.matches('.act-menu__icon')) focusAdjacentItem(item, -1);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
   };
   const choose = (choice: Choice): void => {
     if (!('opens' in choice)) onClose();
-    take(app, choice, keyed);
+    take(app, choice, usedKeyboard.current);
   };
   const icons = open === null ? all.filter((offer) => iconOf(offer.act) !== null) : [];
   const title =
@@ -98,20 +106,19 @@ export function ActMenu({ scene, width, onClose }: ActMenuProps): ReactNode {
       ? words.subject(subject)
       : t('menu.title', { act: words.act(open.act), subject: words.subject(subject) });
   return (
-    <div ref={box} className="act-menu" onKeyDown={onKeyDown} data-scrolls>
+    <div ref={box} className="act-menu" onKeyDownCapture={onKeyDown} data-scrolls>
       {icons.length === 0 && <Title text={title} onBack={open === null ? null : back} />}
       {subject.of === 'link' && open === null && <LinkFacts link={subject} />}
-      <div role="menu" aria-label={title}>
+      <Menu key={`${place} ${act}`} label={title} onLayout={onLayout}>
         <Entries
-          subject={subject}
           title={title}
           offers={all}
           icons={icons}
           open={open}
-          keyed={keyed}
+          onOpen={(offer) => openActs(app.stores.acts, subject, usedKeyboard.current, offer.act.id)}
           onTake={choose}
         />
-      </div>
+      </Menu>
     </div>
   );
 }

@@ -1,11 +1,10 @@
 /** The entries of the menu of acts: what is done at one press, what leads to choices, and the choices. */
-import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { createElement } from 'react';
+import { MenuItem as AriaMenuItem, MenuSection as AriaMenuSection } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
-import type { Subject } from '../../state/stores/actStore';
-import { openActs } from '../../state/stores/actStore';
-import { useApp } from '../../state/context/app';
+import { MenuItem } from '../../components/Menu';
 import type { Choice } from '../../state/actions/act';
 import type { Offer } from '../../state/actions/all';
 import { iconOf } from '../../state/actions/all';
@@ -37,19 +36,6 @@ export function Title({ text, onBack }: TitleProps): ReactNode {
   );
 }
 
-interface ItemProps {
-  readonly text: string;
-  readonly onTake: () => void;
-}
-
-function Item({ text, onTake }: ItemProps): ReactNode {
-  return (
-    <button type="button" role="menuitem" tabIndex={-1} className="act-menu__item" onClick={onTake}>
-      {text}
-    </button>
-  );
-}
-
 interface IconItemProps {
   readonly offer: Offer;
   readonly onTake: (choice: Choice) => void;
@@ -64,101 +50,86 @@ function IconItem({ offer: { act, choices }, onTake }: IconItemProps): ReactNode
   const name = words.act(act);
   const keys = shownKeys(act);
   return (
-    <button
-      type="button"
-      role="menuitem"
-      tabIndex={-1}
+    <AriaMenuItem
       className="act-menu__icon"
+      textValue={name}
       aria-label={name}
       data-tip={keys === '' ? name : `${name} (${keys})`}
-      onClick={() => onTake(only)}
+      onAction={() => onTake(only)}
     >
       {createElement(icon, { size: 18, 'aria-hidden': true })}
       <span className="act-menu__word" aria-hidden>
         {name}
       </span>
-    </button>
+    </AriaMenuItem>
   );
 }
 
 interface ActItemProps {
   readonly offer: Offer;
-  readonly subject: Subject;
-  readonly keyed: boolean;
+  readonly onOpen: (offer: Offer) => void;
   readonly onTake: (choice: Choice) => void;
 }
 
 /** One act: done at once if there is only one way, else a way in to its choices. */
-function ActItem({ offer, subject, keyed, onTake }: ActItemProps): ReactNode {
-  const { stores } = useApp();
+function ActItem({ offer, onOpen, onTake }: ActItemProps): ReactNode {
   const words = useActWords();
   const { act, choices } = offer;
   const [first] = choices;
   const only = choices.length === 1 && first?.words === null ? first : null;
-  const keys = shownKeys(act);
-  return (
-    <button
-      type="button"
-      role="menuitem"
-      tabIndex={-1}
-      className="act-menu__item"
-      {...(only === null && { 'aria-haspopup': 'menu' as const })}
-      onClick={() => (only === null ? openActs(stores.acts, subject, keyed, act.id) : onTake(only))}
-    >
-      <span>{words.act(act)}</span>
-      {only === null && <ChevronRight size={16} aria-hidden />}
-      {only !== null && keys !== '' && <kbd aria-hidden>{keys}</kbd>}
-    </button>
-  );
+  const label = words.act(act);
+  if (only === null) return <MenuItem label={label} opensMenu onAction={() => onOpen(offer)} />;
+  return <MenuItem label={label} shortcut={shownKeys(act)} onAction={() => onTake(only)} />;
 }
 
 export interface EntriesProps {
-  readonly subject: Subject;
   readonly title: string;
   /** Everything that can be done now; those with icons stand in a row above the others. */
   readonly offers: readonly Offer[];
   readonly icons: readonly Offer[];
   /** The act whose choices are shown instead; null: the acts. */
   readonly open: Offer | null;
-  readonly keyed: boolean;
+  readonly onOpen: (offer: Offer) => void;
   readonly onTake: (choice: Choice) => void;
 }
 
 export function Entries(props: EntriesProps): ReactNode {
-  const { subject, title, offers, icons, open, keyed, onTake } = props;
+  const { title, offers, icons, open, onOpen, onTake } = props;
   const { t } = useTranslation();
   const words = useActWords();
   if (open !== null) {
     return open.choices.map((choice) => (
-      <Item
+      <MenuItem
         key={choice.id}
-        text={choice.words === null ? words.act(open.act) : words.choice(choice.words)}
-        onTake={() => onTake(choice)}
+        label={choice.words === null ? words.act(open.act) : words.choice(choice.words)}
+        onAction={() => onTake(choice)}
       />
     ));
   }
   return (
     <>
       {icons.length > 0 && (
-        <div className="act-menu__icons" role="group" aria-label={t('menu.atOnce')}>
-          <span className="act-menu__name" aria-hidden>
-            {title}
-          </span>
+        <AriaMenuSection
+          className="act-menu__icons"
+          aria-label={t('menu.atOnce')}
+          render={({ children, ...domProps }) => (
+            <section {...domProps}>
+              <span className="act-menu__name" aria-hidden>
+                {title}
+              </span>
+              {children}
+            </section>
+          )}
+        >
           {icons.map((offer) => (
             <IconItem key={offer.act.id} offer={offer} onTake={onTake} />
           ))}
-        </div>
+        </AriaMenuSection>
       )}
       {offers
         .filter((offer) => !icons.includes(offer))
         .map((offer) => (
-          <ActItem
-            key={offer.act.id}
-            offer={offer}
-            subject={subject}
-            keyed={keyed}
-            onTake={onTake}
-          />
+          <ActItem key={offer.act.id} offer={offer} onOpen={onOpen} onTake={onTake} />
         ))}
     </>
   );

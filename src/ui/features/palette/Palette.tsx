@@ -2,8 +2,8 @@
  * The palette: type what you want done, choose it. A list under a field; arrow keys move, Enter does
  * the marked line, a click any line. Fed by the two lists of acts, the lessons and the library.
  */
-import type { KeyboardEvent, ReactNode } from 'react';
-import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
 import { shortcutOf } from '../../lib/keys';
@@ -19,7 +19,7 @@ import { SEARCH_KEYWORDS } from './searchKeywords';
 import { pageActs, shownKeys } from '../../state/actions/pageActs';
 import { actLines, meantBy } from '../../state/actions/paletteLines';
 import { useActWords } from '../actions/words';
-import '../actions/acts.css';
+import { Combobox } from '../../components/Combobox';
 
 /** Lines shown at once. */
 const MOST = 60;
@@ -119,104 +119,33 @@ function useLines(typed: string): readonly Line[] {
   return useMemo(() => find(typed).slice(0, MOST), [find, typed]);
 }
 
-const STEPS: { readonly [key: string]: number } = {
-  ArrowDown: 1,
-  ArrowUp: -1,
-  PageDown: 8,
-  PageUp: -8,
-};
-
 export function Palette(): ReactNode {
   const { t } = useTranslation();
-  const id = useId();
-  const [typed, setTyped] = useState('');
-  const [at, setAt] = useState(0);
-  const lines = useLines(typed);
-  const marked = Math.min(at, lines.length - 1);
-  const go = (line: Line | undefined): void => {
-    if (line === undefined) return;
-    leaveSheet();
-    line.go();
-  };
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const step = STEPS[event.key];
-    if (event.key === 'Enter') go(lines[marked]);
-    else if (step !== undefined) {
-      setAt(Math.max(0, Math.min(lines.length - 1, marked + step)));
-    } else return;
-    event.preventDefault();
-  };
+  const [query, setQuery] = useState('');
+  const options = useLines(query).map(({ id, title, choice, keys, go }) => ({
+    id,
+    label: title,
+    detail: choice,
+    shortcut: keys,
+    onAction: () => {
+      leaveSheet();
+      go();
+    },
+  }));
   return (
     <div className="palette">
-      <input
-        className="field palette__field"
-        role="combobox"
-        aria-label={t('palette.field')}
-        aria-expanded
-        aria-controls={`${id}-list`}
-        aria-autocomplete="list"
-        {...(lines.length > 0 && { 'aria-activedescendant': `${id}-${marked}` })}
-        autoFocus
-        autoComplete="off"
-        spellCheck={false}
+      <Combobox
+        label={t('palette.field')}
         placeholder={t('palette.hint')}
-        value={typed}
-        onChange={(event) => {
-          setTyped(event.target.value);
-          setAt(0);
-        }}
-        onKeyDown={onKeyDown}
+        listLabel={t('palette.list')}
+        emptyText={t('palette.none')}
+        query={query}
+        onQueryChange={setQuery}
+        options={options}
       />
-      <Lines id={id} lines={lines} marked={marked} onMark={setAt} onGo={go} />
       <p className="visually-hidden" role="status">
-        {t('palette.count', { count: lines.length })}
+        {t('palette.count', { count: options.length })}
       </p>
-      {lines.length === 0 && <p className="palette__none">{t('palette.none')}</p>}
     </div>
-  );
-}
-
-interface LinesProps {
-  readonly id: string;
-  readonly lines: readonly Line[];
-  readonly marked: number;
-  readonly onMark: (index: number) => void;
-  readonly onGo: (line: Line) => void;
-}
-
-/** The list under the field. The focus stays in the field; the marked line is named by it. */
-function Lines({ id, lines, marked, onMark, onGo }: LinesProps): ReactNode {
-  const { t } = useTranslation();
-  const list = useRef<HTMLUListElement>(null);
-  useEffect(() => {
-    list.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
-  }, [marked, lines]);
-  return (
-    <ul
-      ref={list}
-      id={`${id}-list`}
-      className="palette__list"
-      role="listbox"
-      aria-label={t('palette.list')}
-      tabIndex={-1}
-    >
-      {lines.map((line, index) => (
-        <li
-          key={line.id}
-          id={`${id}-${index}`}
-          role="option"
-          aria-selected={index === marked}
-          className="palette__line"
-          onPointerMove={() => onMark(index)}
-          onClick={() => onGo(line)}
-        >
-          <span>
-            {line.title}{' '}
-            {line.choice !== '' && <span className="palette__choice">{line.choice}</span>}
-          </span>
-          {line.keys !== '' && <kbd aria-hidden>{line.keys}</kbd>}
-        </li>
-      ))}
-    </ul>
   );
 }

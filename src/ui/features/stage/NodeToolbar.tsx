@@ -2,9 +2,9 @@
  * What can be done to one node, beside it: a toolbar with arrow keys that covers neither the node nor
  * what happens next. Its buttons are the page's list of interventions.
  */
-import type { KeyboardEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Ellipsis } from 'lucide-react';
-import { useEffect, useLayoutEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { ofNode, placeBox } from '../../../scene/placeBox';
@@ -12,6 +12,7 @@ import type { PlacedBox } from '../../../scene/placeBox';
 import type { Scene } from '../../../scene/types';
 import { shortcut, shownKeys } from '../../state/actions/pageActs';
 import { freeWidth } from '../../components/placed';
+import { Toolbar } from '../../components/Toolbar';
 import { useApp, useTick } from '../../state/context/app';
 import { INTERVENTIONS } from '../../state/player/interventions';
 
@@ -26,35 +27,6 @@ export interface NodeToolbarProps {
   readonly onClose: () => void;
   /** Opens the menu of everything else that can be done to the node. */
   readonly onMore: () => void;
-}
-
-const NEXT: { readonly [key: string]: number } = {
-  ArrowDown: 1,
-  ArrowRight: 1,
-  ArrowUp: -1,
-  ArrowLeft: -1,
-};
-
-function buttonsOf(bar: HTMLElement): readonly HTMLButtonElement[] {
-  return [...bar.querySelectorAll('button')];
-}
-
-function moveFocus(event: KeyboardEvent<HTMLElement>): void {
-  const buttons = buttonsOf(event.currentTarget);
-  const at = buttons.findIndex((button) => button === document.activeElement);
-  const step = NEXT[event.key];
-  const last = buttons.length - 1;
-  const next =
-    step !== undefined
-      ? (at + step + buttons.length) % buttons.length
-      : event.key === 'Home'
-        ? 0
-        : event.key === 'End'
-          ? last
-          : -1;
-  if (next < 0) return;
-  event.preventDefault();
-  buttons[next]?.focus();
 }
 
 /** The shapes a toolbar may take, the fullest first, and what each costs against it. */
@@ -108,6 +80,7 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
   const { session, controls } = useApp();
   useTick();
   const bar = useRef<HTMLDivElement>(null);
+  const [isColumn, setIsColumn] = useState(true);
   const offered = INTERVENTIONS.filter(
     (one) => session.world.ids.includes(node) && one.appliesTo(session, node),
   );
@@ -116,37 +89,32 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
 
   useLayoutEffect(() => {
     const now = scene();
-    if (bar.current !== null && now !== null) settle(bar.current, now, node, width);
+    if (bar.current === null || now === null) return;
+    settle(bar.current, now, node, width);
+    setIsColumn(bar.current.classList.contains('is-column'));
   }, [node, scene, width, count]);
 
   useLeftBehind(session.world.groups, onClose);
 
   useEffect(() => {
-    if (focus && bar.current !== null) buttonsOf(bar.current)[0]?.focus();
+    if (focus) bar.current?.querySelector('button')?.focus();
   }, [focus, node]);
 
   return (
-    <div
+    <Toolbar
       ref={bar}
       className="node-toolbar"
-      role="toolbar"
-      aria-label={t('stage.toolbar', { node })}
-      onKeyDown={(event) => {
-        if (event.key === 'Escape') {
-          event.preventDefault();
-          event.stopPropagation();
-          onClose();
-        } else moveFocus(event);
-      }}
+      label={t('stage.toolbar', { node })}
+      orientation={isColumn ? 'vertical' : 'horizontal'}
+      onEscape={onClose}
     >
-      {offered.map((one, index) => {
+      {offered.map((one) => {
         const keys = shownKeys(one);
         return (
           <button
             key={one.id}
             type="button"
             className="button"
-            tabIndex={index === 0 ? 0 : -1}
             aria-label={t(one.labelKey)}
             data-tip={keys === '' ? t(one.labelKey) : `${t(one.labelKey)} (${keys})`}
             onClick={() => {
@@ -163,7 +131,6 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
       <button
         type="button"
         className="button"
-        tabIndex={-1}
         aria-label={t('button.acts')}
         aria-haspopup="menu"
         aria-keyshortcuts={more.aria}
@@ -174,6 +141,6 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
         <span>{t('button.acts')}</span>
         <kbd aria-hidden>{more.shown}</kbd>
       </button>
-    </div>
+    </Toolbar>
   );
 }

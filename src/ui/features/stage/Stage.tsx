@@ -3,18 +3,18 @@
  * toolbar, card); every moving thing is written by the frame loop through `Picture`.
  */
 import type { CSSProperties, ReactNode } from 'react';
-import { useEffect, useRef } from 'react';
+import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
 import type { StrokeMark } from '../../../scene/types';
 import { closeActs, openActs } from '../../state/stores/actStore';
 import { meantByKnife, selectNode } from '../../state/stores/selectionStore';
-import { ActMenu } from '../actions/ActMenu';
 import { useApp } from '../../state/context/app';
 import { ActButton } from '../actions/ActButton';
 import { useDocked } from '../../state/context/docked';
 import { Part } from '../../components/ErrorBoundary';
+import { arrivals, lazyPart } from '../../components/lazyPart';
 import { HeldLine } from './HeldLine';
 import { MessageCard } from './MessageCard';
 import { NodeToolbar } from './NodeToolbar';
@@ -30,6 +30,9 @@ import '../../../styles/messages.css';
 import '../../../styles/nodes.css';
 import '../../../styles/rings.css';
 import './overlays.css';
+
+export const loadActMenu = () => import('../actions/ActMenu');
+const ActMenu = lazyPart(async () => (await loadActMenu()).ActMenu);
 
 /** Exactly one node is in the tab order: the focused one, else the selected one, else the first. */
 function useRovingNode({ picture, told }: StageHandles, selected: NodeId | null): void {
@@ -132,6 +135,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   const room = width - (isDocked ? reserveOf(width) : 0);
 
   const subject = useStore(stores.acts, (acts) => acts.subject);
+  useStore(arrivals);
 
   useEffect(() => {
     if (toolbar !== null && toolbar.node !== selected) openToolbar(null);
@@ -180,7 +184,11 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
             onMore={() => openActs(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)}
           />
         )}
-        {subject !== null && <ActMenu scene={scene} width={room} onClose={leaveMenu} />}
+        {subject !== null && (
+          <Suspense fallback={null}>
+            <ActMenu scene={scene} width={room} onClose={leaveMenu} />
+          </Suspense>
+        )}
         {message !== null && (
           <MessageCard key={message} run={session} sent={message} scene={scene} width={room} />
         )}

@@ -1,0 +1,93 @@
+/** A search field above a list of options that is always visible. The caller filters and ranks the options. */
+import type { ComponentProps, KeyboardEvent, ReactNode } from 'react';
+import {
+  Autocomplete,
+  Input,
+  ListBox,
+  ListBoxItem,
+  SelectableCollectionContext,
+  TextField,
+  useSlottedContext,
+} from 'react-aria-components';
+import './combobox.css';
+
+export interface ComboboxOption {
+  readonly id: string;
+  readonly label: string;
+  /** Secondary text after the label. */
+  readonly detail?: string;
+  /** The shortcut as displayed, such as "Ctrl K". */
+  readonly shortcut?: string;
+  readonly onAction: () => void;
+}
+
+export interface ComboboxProps {
+  readonly label: string;
+  readonly placeholder: string;
+  readonly listLabel: string;
+  readonly emptyText: string;
+  readonly query: string;
+  readonly onQueryChange: (query: string) => void;
+  /** Best match first: Enter runs it unless the user has highlighted another option. */
+  readonly options: readonly ComboboxOption[];
+}
+
+const CARET_KEYS = new Set(['ArrowLeft', 'ArrowRight', 'Home', 'End']);
+
+export function Combobox(props: ComboboxProps): ReactNode {
+  const { label, placeholder, listLabel, emptyText, query, onQueryChange, options } = props;
+  // React Aria would clear or move the highlight when the user only moves the caret.
+  const hideCaretKeys = (event: KeyboardEvent): void => {
+    if (CARET_KEYS.has(event.key)) event.stopPropagation();
+  };
+  return (
+    <div className="combobox" onKeyDownCapture={hideCaretKeys}>
+      <Autocomplete inputValue={query} onInputChange={onQueryChange}>
+        <TextField aria-label={label} autoFocus>
+          <Input
+            className="field combobox__field"
+            role="combobox"
+            aria-expanded
+            placeholder={placeholder}
+            onPointerDownCapture={(event) => event.stopPropagation()}
+          />
+        </TextField>
+        {/* Remounting highlights the first option after any edit. React Aria alone does so only after typing. */}
+        <OptionList key={`${query} ${options[0]?.id}`} label={listLabel} options={options} />
+      </Autocomplete>
+      {options.length === 0 && <p className="combobox__empty">{emptyText}</p>}
+    </div>
+  );
+}
+
+function OptionList({ label, options }: Pick<ComboboxProps, 'label' | 'options'>): ReactNode {
+  // Mobile screen readers get real focus, which must not leave the field while the user types.
+  const hasVirtualFocus =
+    useSlottedContext(SelectableCollectionContext)?.shouldUseVirtualFocus === true;
+  return (
+    <ListBox
+      className="combobox__list"
+      aria-label={label}
+      autoFocus={hasVirtualFocus && 'first'}
+      shouldFocusOnHover
+    >
+      {options.map(({ id, label: text, detail = '', shortcut = '', onAction }) => (
+        <ListBoxItem
+          key={id}
+          id={id}
+          className="combobox__option"
+          textValue={text}
+          onAction={onAction}
+          render={(domProps, { isFocused }) => (
+            <div {...(domProps as ComponentProps<'div'>)} aria-selected={isFocused} />
+          )}
+        >
+          <span>
+            {text} {detail !== '' && <span className="combobox__detail">{detail}</span>}
+          </span>
+          {shortcut !== '' && <kbd aria-hidden>{shortcut}</kbd>}
+        </ListBoxItem>
+      ))}
+    </ListBox>
+  );
+}

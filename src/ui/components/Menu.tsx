@@ -1,0 +1,169 @@
+/**
+ * Menus. `Menu` renders in place, and `MenuPopover` opens below a button.
+ * React Aria's collection code is large, so import this file only from lazily loaded components.
+ */
+import { Check, ChevronRight } from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
+import type { ComponentProps, FocusEvent, ReactNode, RefObject } from 'react';
+import { useLayoutEffect } from 'react';
+import {
+  Header,
+  Keyboard,
+  Menu as AriaMenu,
+  MenuItem as AriaMenuItem,
+  MenuSection as AriaMenuSection,
+  Popover,
+  MenuTrigger,
+  SubmenuTrigger,
+  Text,
+} from 'react-aria-components';
+import { getViewportRect } from '../lib/cssZoom';
+import { FOOT_BELOW_PX } from './placed';
+import './menu.css';
+
+export interface MenuProps {
+  readonly label: string;
+  /** Called after each render, before paint. Items mount one render after their menu, so measure the menu here. */
+  readonly onLayout?: () => void;
+  readonly children: ReactNode;
+}
+
+/** Focuses its first item when it mounts. The empty `aria-labelledby` overrides the one that `MenuTrigger` provides. */
+export function Menu({ label, onLayout, ...props }: MenuProps): ReactNode {
+  return (
+    <AriaMenu
+      {...props}
+      className="menu"
+      aria-label={label}
+      aria-labelledby=""
+      autoFocus="first"
+      render={(domProps) => <MenuElement {...domProps} onLayout={onLayout} />}
+    />
+  );
+}
+
+type MenuElementProps = ComponentProps<'div'> & { readonly onLayout?: MenuProps['onLayout'] };
+
+function MenuElement({ onLayout, ...props }: MenuElementProps): ReactNode {
+  useLayoutEffect(() => onLayout?.());
+  // After a click from the keyboard or a screen reader, React Aria defers focusing, and the empty menu's request
+  // cancels that of its first item.
+  const onFocus = (event: FocusEvent<HTMLDivElement>): void => {
+    props.onFocus?.(event);
+    if (event.target !== event.currentTarget) return;
+    event.currentTarget.querySelector<HTMLElement>('[data-focused]')?.focus();
+  };
+  return <div {...props} onFocus={onFocus} />;
+}
+
+export interface MenuItemProps {
+  readonly label: string;
+  readonly icon?: LucideIcon;
+  /** The shortcut as displayed, such as "Ctrl K". The menu does not bind it. */
+  readonly shortcut?: string;
+  readonly isDisabled?: boolean;
+  /** The action replaces the menu with another one. For a menu that opens beside the item, use `Submenu`. */
+  readonly opensMenu?: boolean;
+  readonly onAction: () => void;
+}
+
+export function MenuItem(props: MenuItemProps): ReactNode {
+  const { label, icon: Icon, shortcut = '', isDisabled = false, opensMenu, onAction } = props;
+  // React Aria does not call `onAction` on an item that has a popup.
+  const action = opensMenu ? { 'aria-haspopup': 'menu', onClick: onAction } : { onAction };
+  return (
+    <AriaMenuItem className="menu__item" textValue={label} isDisabled={isDisabled} {...action}>
+      {Icon !== undefined && <Icon size={18} aria-hidden />}
+      <Text slot="label">{label}</Text>
+      {shortcut !== '' && <Keyboard>{shortcut}</Keyboard>}
+      {opensMenu && <ChevronRight size={16} aria-hidden />}
+    </AriaMenuItem>
+  );
+}
+
+export interface MenuSectionProps {
+  readonly label: string;
+  readonly children: ReactNode;
+}
+
+export function MenuSection({ label, children }: MenuSectionProps): ReactNode {
+  return (
+    <AriaMenuSection className="menu__section">
+      <Header className="menu__heading">{label}</Header>
+      {children}
+    </AriaMenuSection>
+  );
+}
+
+export interface MenuChoicesProps<Id extends string> {
+  readonly label: string;
+  readonly choices: readonly { readonly id: Id; readonly label: string }[];
+  readonly selected: Id;
+  readonly onSelect: (id: Id) => void;
+}
+
+/** A section of radio items. Choice IDs must be unique within the whole menu. */
+export function MenuChoices<Id extends string>(props: MenuChoicesProps<Id>): ReactNode {
+  const { label, choices, selected, onSelect } = props;
+  return (
+    <AriaMenuSection className="menu__section" selectionMode="single" selectedKeys={[selected]}>
+      <Header className="menu__heading">{label}</Header>
+      {choices.map((choice) => (
+        <AriaMenuItem
+          key={choice.id}
+          id={choice.id}
+          className="menu__item"
+          textValue={choice.label}
+          onAction={() => onSelect(choice.id)}
+        >
+          <Text slot="label">{choice.label}</Text>
+          {choice.id === selected && <Check size={16} aria-hidden />}
+        </AriaMenuItem>
+      ))}
+    </AriaMenuSection>
+  );
+}
+
+/** An item that opens its children as a menu beside it, or below it on a narrow screen. */
+export function Submenu({ label, children }: MenuSectionProps): ReactNode {
+  const isNarrow = window.innerWidth < FOOT_BELOW_PX;
+  return (
+    <SubmenuTrigger>
+      <AriaMenuItem className="menu__item" textValue={label}>
+        <Text slot="label">{label}</Text>
+        <ChevronRight size={16} aria-hidden />
+      </AriaMenuItem>
+      <Popover className="menu-popover" offset={0} placement={isNarrow ? 'bottom end' : 'end top'}>
+        <AriaMenu className="menu" render={(domProps) => <MenuElement {...domProps} />}>
+          {children}
+        </AriaMenu>
+      </Popover>
+    </SubmenuTrigger>
+  );
+}
+
+export interface MenuPopoverProps {
+  readonly label: string;
+  /** The button that opened the menu. It gets the focus back when the menu closes. */
+  readonly triggerRef: RefObject<Element | null>;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+/** An open menu below a button. Mount it only while it is open, so that the button can load without this file. */
+export function MenuPopover({ label, triggerRef, onClose, children }: MenuPopoverProps): ReactNode {
+  return (
+    <MenuTrigger isOpen onOpenChange={onClose}>
+      <Popover
+        className="menu-popover"
+        aria-label={label}
+        aria-labelledby=""
+        triggerRef={triggerRef}
+        getTargetRect={getViewportRect}
+        offset={4}
+      >
+        <Menu label={label}>{children}</Menu>
+      </Popover>
+    </MenuTrigger>
+  );
+}

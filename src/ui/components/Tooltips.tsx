@@ -1,0 +1,91 @@
+/**
+ * Shows a tooltip for any element with a `data-tip` attribute, on hover or keyboard focus. Render it once per page.
+ *
+ * Events are delegated instead of using React Aria's `TooltipTrigger`, which needs a focusable trigger (SVG marks and table
+ * cells are not) and consumes the Escape key that should also close a menu or panel.
+ */
+import type { ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { Tooltip, TooltipTriggerStateContext } from 'react-aria-components';
+import { getViewportRect } from '../lib/cssZoom';
+import './tooltips.css';
+
+const HOVER_DELAY_MS = 450;
+
+interface Tip {
+  readonly text: string;
+  readonly rect: DOMRect;
+}
+
+function findTrigger({ target }: Event): Element | null {
+  return target instanceof Element ? target.closest('[data-tip]') : null;
+}
+
+export function Tooltips(): ReactNode {
+  const [tip, setTip] = useState<Tip | null>(null);
+  const anchor = useRef<HTMLDivElement>(null);
+
+  useEffect(() => {
+    let timer = 0;
+    let hovered: Element | null = null;
+    const hide = (): void => {
+      window.clearTimeout(timer);
+      hovered = null;
+      setTip(null);
+    };
+    const show = (trigger: Element): void => {
+      const text = trigger.getAttribute('data-tip');
+      if (text) setTip({ text, rect: getViewportRect(trigger) });
+    };
+    const onPointerOver = (event: PointerEvent): void => {
+      const trigger = findTrigger(event);
+      if (trigger === hovered || event.pointerType === 'touch') return;
+      hide();
+      hovered = trigger;
+      if (trigger !== null) timer = window.setTimeout(show, HOVER_DELAY_MS, trigger);
+    };
+    const onFocus = (event: FocusEvent): void => {
+      const trigger = findTrigger(event);
+      if (trigger?.matches(':focus-visible')) show(trigger);
+    };
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.key === 'Escape') hide();
+    };
+    const listeners = new AbortController();
+    const options = { capture: true, signal: listeners.signal };
+    document.addEventListener('pointerover', onPointerOver, options);
+    document.addEventListener('pointerdown', hide, options);
+    document.addEventListener('focusin', onFocus, options);
+    document.addEventListener('focusout', hide, options);
+    document.addEventListener('keydown', onKeyDown, options);
+    return () => {
+      hide();
+      listeners.abort();
+    };
+  }, []);
+
+  if (tip === null) return null;
+  const { left, top, width, height } = tip.rect;
+  const state = {
+    isOpen: true,
+    shouldSkipAnimation: true,
+    open: () => setTip(tip),
+    close: () => setTip(null),
+  };
+  return (
+    <TooltipTriggerStateContext key={`${left} ${top}`} value={state}>
+      {/* Stands in for the trigger, which React Aria would measure incorrectly under CSS zoom in WebKit. */}
+      <div ref={anchor} className="tooltip-anchor" style={{ left, top, width, height }} />
+      <Tooltip
+        className="tooltip"
+        triggerRef={anchor}
+        offset={6}
+        containerPadding={8}
+        // The trigger's accessible name or description already has the text.
+        render={(props) => <div {...props} aria-hidden />}
+      >
+        {tip.text}
+      </Tooltip>
+    </TooltipTriggerStateContext>
+  );
+}
