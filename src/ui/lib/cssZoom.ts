@@ -17,11 +17,17 @@ export function getCssZoom(element: Element | null): number {
 export function getViewportRect(element: Element): DOMRect {
   const rect = element.getBoundingClientRect();
   const zoom = getCssZoom(element);
-  if (zoom === 1 || !(element instanceof HTMLElement)) return rect;
-  const { x, y, width, height } = rect;
+  if (zoom === 1 || !isRectDividedByZoom(element)) return rect;
+  return new DOMRect(rect.x * zoom, rect.y * zoom, rect.width * zoom, rect.height * zoom);
+}
+
+/** SVG elements have no `offsetWidth` to compare with, so their nearest HTML ancestor decides. */
+function isRectDividedByZoom(element: Element | null): boolean {
+  if (element === null) return false;
+  if (!(element instanceof HTMLElement)) return isRectDividedByZoom(element.parentElement);
+  const { width } = element.getBoundingClientRect();
   const { offsetWidth } = element;
-  const isDivided = Math.abs(width - offsetWidth) < Math.abs(width - offsetWidth * zoom);
-  return isDivided ? new DOMRect(x * zoom, y * zoom, width * zoom, height * zoom) : rect;
+  return Math.abs(width - offsetWidth) < Math.abs(width - offsetWidth * getCssZoom(element));
 }
 
 /** The pointer position relative to the element's top left corner, in the element's own pixels. */
