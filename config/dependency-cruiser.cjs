@@ -23,9 +23,20 @@ const TESTS = '(\\.test\\.tsx?$|/testing/|/tests/)';
  * dependency, because only bundles are shipped.
  */
 const APP_PACKAGES = [
-  ...['react', 'react-dom', 'react-aria-components', '@tanstack/react-virtual', 'lucide-react'],
-  ...['i18next', 'react-i18next', 'minisearch', 'tinykeys', 'zustand', 'fflate', 'd3'],
-  ...['mediabunny', 'gifenc'],
+  'react',
+  'react-dom',
+  'react-aria-components',
+  '@tanstack/react-virtual',
+  'lucide-react',
+  'i18next',
+  'react-i18next',
+  'minisearch',
+  'tinykeys',
+  'zustand',
+  'fflate',
+  'd3',
+  'mediabunny',
+  'gifenc',
   '@fontsource-variable',
 ];
 
@@ -88,8 +99,15 @@ const ALLOWED_IMPORTS = {
       ...modulePaths('session', 'narration', 'scene', 'render', 'i18n', 'styles', 'lib'),
     ],
     packages: [
-      ...['react', 'i18next', '@fontsource-variable', 'stylis', 'css-select', 'css-what'],
-      ...['domhandler', 'domutils', 'dom-serializer'],
+      'react',
+      'i18next',
+      '@fontsource-variable',
+      'stylis',
+      'css-select',
+      'css-what',
+      'domhandler',
+      'domutils',
+      'dom-serializer',
     ],
   },
   lessons: {

@@ -69,7 +69,10 @@ test('after a choice in a list or a sheet, keys mean the page again', async ({ p
 
 test('a document says what it is about, and what to watch at its beats', async ({ page }) => {
   const told: Scenario = {
-    ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '1' },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed: '1',
     name: 'Lesson four',
     about: 'Three nodes, one leader.',
     watch: [{ beat: 2, say: 'Look who asks first.' }],

@@ -218,7 +218,11 @@ function findViolations(cases: readonly Case[]): Map<string, string[]> {
     process.execPath,
     [
       resolveTool('dependency-cruiser/bin/dependency-cruise.mjs'),
-      ...['--config', 'config/dependency-cruiser.cjs', '--output-type', 'json', 'src'],
+      '--config',
+      'config/dependency-cruiser.cjs',
+      '--output-type',
+      'json',
+      'src',
     ],
     { cwd: folder, encoding: 'utf8', maxBuffer: 1e8 },
   );

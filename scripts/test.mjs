@@ -26,7 +26,9 @@ const staticChecks = [
     createNodeStage(
       'import rules',
       resolveTool('dependency-cruiser/bin/dependency-cruise.mjs'),
-      ...['--config', 'config/dependency-cruiser.cjs', 'src'],
+      '--config',
+      'config/dependency-cruiser.cjs',
+      'src',
     ),
     createNodeStage('type check', join(ROOT, 'scripts/typecheck.mjs')),
   ],
@@ -45,8 +47,12 @@ async function runUnitTests() {
   await ensureParallel();
   rmSync(UNIT_RESULTS, { force: true });
   const result = await runNode([
-    ...[resolveTool('vitest/vitest.mjs'), 'run', '--allowOnly=false', '--reporter=dot'],
-    ...['--reporter=json', `--outputFile.json=${UNIT_RESULTS}`],
+    resolveTool('vitest/vitest.mjs'),
+    'run',
+    '--allowOnly=false',
+    '--reporter=dot',
+    '--reporter=json',
+    `--outputFile.json=${UNIT_RESULTS}`,
     ...LONG_TESTS.map((file) => `--exclude=${file}`),
   ]);
   const report = readJson(UNIT_RESULTS);

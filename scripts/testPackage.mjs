@@ -18,7 +18,11 @@ const { chromium } = await import('playwright');
 const TEXT_FONT = '@fontsource-variable/atkinson-hyperlegible-next';
 
 const SCENARIO = {
-  ...{ v: 2, algorithm: 'raft', nodes: 5, seed: '7', untilMs: 4000 },
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
+  seed: '7',
+  untilMs: 4000,
   commands: [{ atMs: 1500, do: 'crash', node: 'leader' }],
 };
 

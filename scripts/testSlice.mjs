@@ -32,8 +32,12 @@ const scale = (perMinute) => Math.ceil(perMinute * minutes);
 const runLongUnitTests = () =>
   runNode(
     [
-      ...[resolveTool('vitest/vitest.mjs'), 'related', '--run', '--reporter=dot'],
-      ...['src/lib/testing/amount.ts', ...LONG_TESTS],
+      resolveTool('vitest/vitest.mjs'),
+      'related',
+      '--run',
+      '--reporter=dot',
+      'src/lib/testing/amount.ts',
+      ...LONG_TESTS,
     ],
     { env: { CONCLAVE_WHOLE: '1' } },
   );

@@ -12,8 +12,12 @@ const GIVEN: { readonly [algorithm: string]: More } = {
   etcd: { params: { replicas: 3, ttlMs: 3000, keepAliveMs: 1000 } },
   consul: {
     params: {
-      ...{ replicas: 3, ttlMs: 3000, lockDelayMs: 1000, retryMs: 300 },
-      ...{ electionTimeoutMs: [1000, 2000], heartbeatMs: 100 },
+      replicas: 3,
+      ttlMs: 3000,
+      lockDelayMs: 1000,
+      retryMs: 300,
+      electionTimeoutMs: [1000, 2000],
+      heartbeatMs: 100,
     },
   },
   zookeeper: { params: { replicas: 3 } },

@@ -32,13 +32,11 @@ export async function writeDeclarations(entry, output) {
   const cacheFolder = join(ROOT, 'node_modules/.cache/declarations');
   rmSync(cacheFolder, { recursive: true, force: true });
   const { code, output: diagnostics } = await runNode([
-    ...[
-      resolveTool('typescript-native/bin/tsc'),
-      '-p',
-      'config/tsconfig.package.json',
-      '--outDir',
-      cacheFolder,
-    ],
+    resolveTool('typescript-native/bin/tsc'),
+    '-p',
+    'config/tsconfig.package.json',
+    '--outDir',
+    cacheFolder,
   ]);
   if (code !== 0) throw new Error(diagnostics.trim());
   rmSync(join(ROOT, output), { recursive: true, force: true });

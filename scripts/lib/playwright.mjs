@@ -98,7 +98,10 @@ function flattenSuite(suite, parentTitles) {
     ),
     ...suite.specs.flatMap((/** @type {any} */ { file, line, title, tests }) =>
       tests.map((/** @type {any} */ { status, results }) => ({
-        ...{ file, line, status, path: [...parentTitles, title] },
+        file,
+        line,
+        status,
+        path: [...parentTitles, title],
         error: results.find((/** @type {any} */ result) => result.error)?.error.message ?? '',
       })),
     ),

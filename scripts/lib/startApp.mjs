@@ -38,7 +38,10 @@ function parseOptions(argv) {
     help: { type: 'boolean', short: 'h' },
   });
   const { values, positionals } = parseArgs({
-    ...{ args: argv, options, allowPositionals: true, strict: false },
+    args: argv,
+    options,
+    allowPositionals: true,
+    strict: false,
   });
   const known = Object.keys(options);
   for (const name of Object.keys(values).filter((option) => !known.includes(option))) {

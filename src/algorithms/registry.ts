@@ -2,13 +2,11 @@
  * Every algorithm there is: one line each. Loaded lazily, awaited once before a run, in page, worker
  * and command alike. No other room ever asks which algorithm it is.
  */
-import type { Algorithm, Guards } from '../engine/protocol';
+import type { Algorithm } from '../engine/protocol';
 
 /** What the index of an algorithm's folder gives. */
 export interface Loaded {
   readonly algorithm: Algorithm;
-  /** The guards of its rules: only who asks why needs them. */
-  readonly why?: () => Promise<{ readonly guards: Guards }>;
 }
 
 /** One line of the registry. */
@@ -43,12 +41,4 @@ export async function loadAlgorithm(id: string): Promise<Algorithm | null> {
   const entry = registry.find((line) => line.id === id);
   if (entry === undefined) return null;
   return (await entry.load()).algorithm;
-}
-
-/** The guards of an algorithm's rules by its id; none if there is no such algorithm. */
-export async function loadGuards(id: string): Promise<Guards> {
-  const entry = registry.find((line) => line.id === id);
-  if (entry === undefined) return {};
-  const { algorithm, why } = await entry.load();
-  return algorithm.guards ?? (await why?.())?.guards ?? {};
 }

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Guard, Guards, Step } from '../engine/protocol';
 import { part } from '../lib/testing/amount';
-import { applies } from '../sdk/guards';
+import { applies } from '../sdk/conditions';
 import { isComplete } from './testing/complete';
 import type { One } from './testing/variants';
 import { everyRule, variants, run, spec } from './testing/variants';

@@ -73,15 +73,22 @@ describe('check', () => {
     'ends after a trial with %s with code %d, and says how to see it again',
     async (verdict, code) => {
       const failure = {
-        ...{ seed: '17', verdict, why: 'R1 at event 9, 12 ms: two leaders', link: '#s=abc' },
-        ...{
-          command: 'npm run -s sim -- check --first-seed 17',
-          made: { engine: 1, algorithm: 1 },
-        },
+        seed: '17',
+        verdict,
+        why: 'R1 at event 9, 12 ms: two leaders',
+        link: '#s=abc',
+
+        command: 'npm run -s sim -- check --first-seed 17',
+        made: { engine: 1, algorithm: 1 },
       };
       const batch = {
-        ...{ hashes: ['0'], events: 9, settled: [0.5], failures: [failure] },
-        ...{ verdicts: { [verdict]: 1 }, lessons: {}, seen: {} },
+        hashes: ['0'],
+        events: 9,
+        settled: [0.5],
+        failures: [failure],
+        verdicts: { [verdict]: 1 },
+        lessons: {},
+        seen: {},
       };
       vi.spyOn(pool, 'runJobs').mockResolvedValue([batch]);
       const outcome = await check('--algorithm', 'raft', '--runs', '1');
@@ -96,8 +103,13 @@ describe('check', () => {
 
   it('calls a swarm weak that has not seen what it should', async () => {
     const batch = {
-      ...{ hashes: Array.from({ length: 200 }, String), events: 9, settled: [0.5], failures: [] },
-      ...{ verdicts: { fine: 200 }, lessons: {}, seen: { 'do:crash': 200 } },
+      hashes: Array.from({ length: 200 }, String),
+      events: 9,
+      settled: [0.5],
+      failures: [],
+      verdicts: { fine: 200 },
+      lessons: {},
+      seen: { 'do:crash': 200 },
     };
     vi.spyOn(pool, 'runJobs').mockResolvedValueOnce([batch]).mockResolvedValue([]);
     const outcome = await check('--algorithm', 'raft');
@@ -112,8 +124,13 @@ describe('check', () => {
       ...Array.from({ length: 10 }, () => 20),
     ];
     const batch = {
-      ...{ hashes: settled.map(String), events: 9, settled, failures: [] },
-      ...{ verdicts: { fine: 200 }, lessons: {}, seen: {} },
+      hashes: settled.map(String),
+      events: 9,
+      settled,
+      failures: [],
+      verdicts: { fine: 200 },
+      lessons: {},
+      seen: {},
     };
     vi.spyOn(pool, 'runJobs').mockResolvedValueOnce([batch]).mockResolvedValue([]);
     expect((await check('--algorithm', 'raft')).code).toBe(12);
@@ -121,8 +138,13 @@ describe('check', () => {
 
   it('tells what a fault should do and does not, and ends with 14', async () => {
     const batch = {
-      ...{ hashes: ['0'], events: 9, settled: [0.5], failures: [] },
-      ...{ verdicts: { fine: 1 }, lessons: {}, seen: {} },
+      hashes: ['0'],
+      events: 9,
+      settled: [0.5],
+      failures: [],
+      verdicts: { fine: 1 },
+      lessons: {},
+      seen: {},
     };
     const row = { id: 'T9', kind: 'TEACH', what: 'a fault', fault: 'it', with: 1, without: 0 };
     const rows = [{ ...row, seeds: 60, verdict: 'weak', why: 'seen in 1 of 60 seeds' }];

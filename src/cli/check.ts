@@ -183,7 +183,8 @@ function runCoverage(
   io: Io,
 ): Promise<readonly Report[]> {
   const jobs = algorithms.map(({ id, workload }): TeachJob => ({
-    ...{ algorithm: id, seedsASide },
+    algorithm: id,
+    seedsASide,
     ...(workload && { workload: workload.id }),
   }));
   const advance = startProgress(io, jobs.length, 'coverage checks');

@@ -19,7 +19,9 @@ const io = processIo(process.cwd());
 
 describe('the address for a class', () => {
   const at = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4') => ({
-    ...{ address, family, internal: address.startsWith('127.') },
+    address,
+    family,
+    internal: address.startsWith('127.'),
   });
 
   it('is one that a room can reach, the likeliest first', () => {

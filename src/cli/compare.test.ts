@@ -22,7 +22,9 @@ const FILES: { readonly [name: string]: object } = {
   },
   'bully-n1.json': { v: 2, algorithm: 'bully', nodes: 3, initial: { leader: 'n1' } },
   'halves.json': {
-    ...{ v: 2, algorithm: 'bully', nodes: 4 },
+    v: 2,
+    algorithm: 'bully',
+    nodes: 4,
     commands: [
       {
         atMs: 0,

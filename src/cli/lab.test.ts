@@ -166,7 +166,10 @@ describe('lab', () => {
 
   it('judges the runs if it is asked to, as `run` does, and says who broke what', async () => {
     const torn = {
-      ...{ v: 2, algorithm: 'bully', nodes: 3, untilMs: 4000 },
+      v: 2,
+      algorithm: 'bully',
+      nodes: 3,
+      untilMs: 4000,
       commands: [{ atMs: [1, 3000], do: 'partition', groups: [['n1'], ['rest']], id: 'cut' }],
       network: { loss: 0.05 },
     };

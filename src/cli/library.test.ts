@@ -5,7 +5,11 @@ import { calledAs, typedHere } from './called';
 import { Refused, run } from './library';
 
 const SCENARIO: Scenario = {
-  ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '7', untilMs: 900 },
+  v: 2,
+  algorithm: 'raft',
+  nodes: 3,
+  seed: '7',
+  untilMs: 900,
   commands: [{ atMs: 600, do: 'crash', node: 'leader' }],
 };
 

@@ -102,7 +102,10 @@ export async function picture(args: Args, io: Io): Promise<ExitCode> {
   const { fromUs, toUs } = rangeOf(session, options);
   const { view } = session.scenario;
   const svg = pictureOf(session, {
-    ...{ subject, look, transparent: flags.has('transparent'), wide: flags.has('wide') },
+    subject,
+    look,
+    transparent: flags.has('transparent'),
+    wide: flags.has('wide'),
     stage: { messages: view?.messages ?? 'focus', positions: view?.seats ?? {} },
     window: { fromUs, spanUs: toUs - fromUs },
   });

@@ -81,7 +81,10 @@ const host = {
 } as unknown as Algorithm;
 
 const embedding: Embedding = {
-  ...{ kind: 'node', part: 'inner', place: 1, asked: [] },
+  kind: 'node',
+  part: 'inner',
+  place: 1,
+  asked: [],
   roleOf: () => 'greeter',
   beliefOf: () => ({ leader: null, attempt: null }),
 };
@@ -102,7 +105,10 @@ function played(commands: Parameters<typeof commandsOf>[0] = []): {
 function commandsOf(deeds: readonly object[]) {
   return deeds.map((deed, index) => ({
     command: { atMs: 3, ...deed } as never,
-    ...{ atLoUs: 3000, atHiUs: 3000, after: 0, key: String(index) },
+    atLoUs: 3000,
+    atHiUs: 3000,
+    after: 0,
+    key: String(index),
   }));
 }
 

@@ -168,11 +168,23 @@ export function worldInside(world: WorldView, embedding: Embedding): WorldView {
 /** A copy, since what the kernel shows of a node are getters. */
 function asOtherNode(node: NodeView): NodeView {
   return {
-    ...{ id: node.id, index: node.index, kind: node.kind, candidate: node.candidate },
-    ...{ priority: node.priority, up: node.up, paused: node.paused, role: node.role },
-    ...{ writingUntilUs: node.writingUntilUs, incarnation: node.incarnation, clock: node.clock },
-    ...{ belief: node.belief, state: node.state, durable: node.durable },
-    ...{ inbox: node.inbox, timers: node.timers, diskStuck: node.diskStuck },
+    id: node.id,
+    index: node.index,
+    kind: node.kind,
+    candidate: node.candidate,
+    priority: node.priority,
+    up: node.up,
+    paused: node.paused,
+    role: node.role,
+    writingUntilUs: node.writingUntilUs,
+    incarnation: node.incarnation,
+    clock: node.clock,
+    belief: node.belief,
+    state: node.state,
+    durable: node.durable,
+    inbox: node.inbox,
+    timers: node.timers,
+    diskStuck: node.diskStuck,
   };
 }
 

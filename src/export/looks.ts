@@ -31,9 +31,20 @@ interface Rule {
 
 /** What the sheets say that an SVG has an attribute for. All else is of the page: pointers, room, transitions. */
 const ATTRIBUTES: ReadonlySet<string> = new Set([
-  ...['fill', 'fill-opacity', 'opacity', 'paint-order', 'rx'],
-  ...['stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin'],
-  ...['font-size', 'font-weight', 'text-anchor', 'text-decoration'],
+  'fill',
+  'fill-opacity',
+  'opacity',
+  'paint-order',
+  'rx',
+  'stroke',
+  'stroke-width',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'font-size',
+  'font-weight',
+  'text-anchor',
+  'text-decoration',
 ]);
 
 /** In the order in which the page loads them. */

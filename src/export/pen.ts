@@ -45,8 +45,16 @@ export class SvgPen {
   ) {
     this.defs = add(root, 'defs');
     this.state = {
-      ...{ fillStyle: '#000', strokeStyle: '#000', lineWidth: 1, lineCap: 'butt' },
-      ...{ lineJoin: 'miter', globalAlpha: 1, font: '', textAlign: 'left', dash: [], moved: '' },
+      fillStyle: '#000',
+      strokeStyle: '#000',
+      lineWidth: 1,
+      lineCap: 'butt',
+      lineJoin: 'miter',
+      globalAlpha: 1,
+      font: '',
+      textAlign: 'left',
+      dash: [],
+      moved: '',
       parent: root,
     };
   }
@@ -166,7 +174,8 @@ export class SvgPen {
     const pattern = add(this.defs, 'pattern', {
       id: this.newId(),
       patternUnits: 'userSpaceOnUse',
-      ...{ width: px, height: px },
+      width: px,
+      height: px,
     });
     return { width: px, getContext: () => new SvgPen(pattern, `${this.name}-tile`) };
   }
@@ -186,8 +195,11 @@ export class SvgPen {
   private stroked(): { readonly [name: string]: string | number } {
     const { strokeStyle, lineWidth, lineCap, lineJoin, dash } = this.state;
     return {
-      ...{ fill: 'none', stroke: String(strokeStyle), 'stroke-width': lineWidth },
-      ...{ 'stroke-linecap': lineCap, 'stroke-linejoin': lineJoin },
+      fill: 'none',
+      stroke: String(strokeStyle),
+      'stroke-width': lineWidth,
+      'stroke-linecap': lineCap,
+      'stroke-linejoin': lineJoin,
       ...(dash.length > 0 && { 'stroke-dasharray': dash.join(' ') }),
     };
   }

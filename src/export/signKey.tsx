@@ -30,7 +30,8 @@ export function signKey(
   others: readonly Entry[] = [],
 ): SignKey {
   const signs = SIGN_NAMES.filter((sign) => seen.has(sign)).map((name) => ({
-    ...{ name, text: t(`strip.${name}`) },
+    name,
+    text: t(`strip.${name}`),
     drawn: <MarkGlyph look={SIGNS[name]} x={6} />,
   }));
   let [x, line] = [0, 0];

@@ -32,8 +32,14 @@ export type StageLook = Pick<
 >;
 
 const UNTOUCHED = {
-  ...{ reserveRight: 0, selected: null, gathered: [], pickedMessage: null, pickedLink: null },
-  ...{ glide: null, stroke: null, present: false },
+  reserveRight: 0,
+  selected: null,
+  gathered: [],
+  pickedMessage: null,
+  pickedLink: null,
+  glide: null,
+  stroke: null,
+  present: false,
 } as const;
 
 export interface Painted {
@@ -63,7 +69,9 @@ function entriesOf(
 ): readonly Entry[] {
   const dots = scene.messages.some(({ form }) => form === 'dot');
   const figures = figuresAt(run, words).map(({ words: said, alarm }) => ({
-    ...{ mark: new Shape('g'), wide: 0, words: said },
+    mark: new Shape('g'),
+    wide: 0,
+    words: said,
     look: { fill: alarm ? 'var(--alarm-text)' : 'var(--ink)', 'font-weight': 700 },
   }));
   const marks = legend.map(({ key, of }) => {

@@ -106,7 +106,9 @@ export function stripDrawing(run: RunView, speech: Speech, widthPx: number): Dra
     </g>,
   );
   return {
-    ...{ shape, width: widthPx, height: 2 * MARGIN + TALL.height + KEY_GAP + key.height },
+    shape,
+    width: widthPx,
+    height: 2 * MARGIN + TALL.height + KEY_GAP + key.height,
     title: run.scenario.name ?? '',
     text: speech.t('strip.label'),
   };

@@ -59,21 +59,20 @@ export function timelineDrawing(
   );
   const plotHeight = height - TOP - key.height - KEY_GAP - (key.height > 0 ? MARGIN / 2 : 0);
   const picture = pictureOf(run, {
-    ...{
-      window,
-      width,
-      height: plotHeight,
-      message: null,
-      cursor: null,
-      selectedNode: null,
-      hiddenKey: '',
-    },
+    window,
+    width,
+    height: plotHeight,
+    message: null,
+    cursor: null,
+    selectedNode: null,
+    hiddenKey: '',
     axis: speech.fineAxis,
     attempt: (attempt) => {
       const badge = spokenWord(run);
       return badge === null ? '' : t('timeline.attempt', { word: words(badge), attempt });
     },
-    ...{ initials: false, loop: { fromUs: null, toUs: null } },
+    initials: false,
+    loop: { fromUs: null, toUs: null },
   });
   const colour = tokens(look);
   const token = (name: string): string => colour[`--${name}`] ?? '';
@@ -87,9 +86,17 @@ export function timelineDrawing(
   painter.paint(
     picture,
     {
-      ...{ ground: token('ground'), ink: token('ink'), muted: token('muted') },
-      ...{ edge: token('edge'), line: token('line'), lead: token('lead'), blue: token('blue') },
-      ...{ green: token('green'), alarm: token('alarm'), focus: token('focus'), font: '' },
+      ground: token('ground'),
+      ink: token('ink'),
+      muted: token('muted'),
+      edge: token('edge'),
+      line: token('line'),
+      lead: token('lead'),
+      blue: token('blue'),
+      green: token('green'),
+      alarm: token('alarm'),
+      focus: token('focus'),
+      font: '',
     },
     1,
   );
@@ -98,7 +105,9 @@ export function timelineDrawing(
   });
   drawInto(below, key.drawn);
   return {
-    ...{ shape, width, height },
+    shape,
+    width,
+    height,
     title: run.scenario.name ?? '',
     text: t('timeline.region'),
   };

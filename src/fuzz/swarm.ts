@@ -129,8 +129,13 @@ export function runSwarm(
     if (outcome.verdict !== 'fine') failures.push(failureOf(trial, outcome, algorithm));
   }
   return {
-    ...{ hashes, events, settled, failures },
-    ...{ verdicts: tallyOf(verdicts), lessons: tallyOf(lessons), seen: tallyOf(seen) },
+    hashes,
+    events,
+    settled,
+    failures,
+    verdicts: tallyOf(verdicts),
+    lessons: tallyOf(lessons),
+    seen: tallyOf(seen),
   };
 }
 

@@ -190,7 +190,9 @@ export function compareBatch(
   );
   const election = usualSelection(scenarios[0] as Scenario);
   const results = scenarios.map(() => ({
-    ...{ rows: [] as CompareRow[], stopped: [] as Stopped[], broken: [] as Broken[] },
+    rows: [] as CompareRow[],
+    stopped: [] as Stopped[],
+    broken: [] as Broken[],
   }));
   for (let number = firstSeed; number < firstSeed + runs; number++) {
     const seed = String(number);
@@ -253,7 +255,10 @@ export async function runComparison(order: CompareOrder, runJobs: RunJobs): Prom
     const judged = properties?.[index];
     const broken = results.flatMap((one) => one[index]?.broken ?? []);
     return {
-      ...{ scenario, neverRecovered, ...report(perRun, runs), perRun },
+      scenario,
+      neverRecovered,
+      ...report(perRun, runs),
+      perRun,
       ...(judged && { claims: claimReports(judged, broken) }),
     };
   });

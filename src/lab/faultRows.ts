@@ -191,7 +191,9 @@ export const faultRows: readonly FaultRow[] = [
     'one follower can send messages but cannot receive any',
     (quiet) => [
       {
-        ...{ atMs: quiet.atMs, do: 'cut', oneWay: true },
+        atMs: quiet.atMs,
+        do: 'cut',
+        oneWay: true,
         from: [quiet.leader, ...quiet.others.slice(1)],
         to: quiet.others[0] ?? '',
       },

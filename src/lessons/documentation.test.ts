@@ -23,22 +23,26 @@ const [LESSON, SOLUTIONS] = ['lesson', 'solutions'].map(
 
 /** Every key of a lesson; the compiler asks for those that are missing. */
 const LESSON_KEYS: Readonly<Record<keyof Lesson, true>> = {
-  ...{ v: true, title: true, about: true, scenes: true, end: true },
+  v: true,
+  title: true,
+  about: true,
+  scenes: true,
+  end: true,
 };
 
 /** Every key of a scene; the compiler asks for those that are missing. */
 const SCENE_KEYS: Readonly<Record<keyof Scene, true>> = {
-  ...{
-    title: true,
-    part: true,
-    scenario: true,
-    beside: true,
-    from: true,
-    until: true,
-    say: true,
-    ask: true,
-  },
-  ...{ task: true, notes: true, show: true },
+  title: true,
+  part: true,
+  scenario: true,
+  beside: true,
+  from: true,
+  until: true,
+  say: true,
+  ask: true,
+  task: true,
+  notes: true,
+  show: true,
 };
 
 /** The cells of the table under a heading, or of the one after that with this first column. */

@@ -74,7 +74,10 @@ describe('what a link says of itself', () => {
   it('is not needed: of tasks with the same run it is one that is solved', () => {
     const bare = (link: string): string => changed(link, ({ answer: _, ...rest }) => rest);
     expect(one(bare(answerTo(lesson, two, [TEAR])))).toMatchObject({
-      ...{ by: '', task: 'Two at once', solved: true, acts: 1 },
+      by: '',
+      task: 'Two at once',
+      solved: true,
+      acts: 1,
     });
   });
 
@@ -84,7 +87,9 @@ describe('what a link says of itself', () => {
       scenario: { ...content.scenario, commands: [TEAR] },
     }));
     expect(one(smuggled)).toMatchObject({
-      ...{ task: null, solved: false, acts: null },
+      task: null,
+      solved: false,
+      acts: null,
       why: expect.stringMatching(/the scenario itself was modified/) as string,
     });
     const easier = changed(answerTo(lesson, two, [TEAR]), (content) => ({
@@ -101,7 +106,8 @@ it('says where the goal was met, as the page counts events, and by how many chan
   expect(event).toBeGreaterThan(1);
   const busy = answerTo(lesson, two, [{ atMs: 400, do: 'pause', node: 'n1', forMs: 1 }, TEAR]);
   expect(one(busy)).toMatchObject({
-    ...{ solved: false, acts: 2 },
+    solved: false,
+    acts: 2,
     why: 'The goal was reached with 2 actions, but the limit is 1.',
   });
 });

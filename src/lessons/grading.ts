@@ -50,7 +50,11 @@ interface Most {
 const MOST: Most = { answers: ANSWERS_MAX, events: ANSWER_EVENTS_MAX };
 
 const unjudged = (why: string): Verdict => ({
-  ...{ task: null, solved: false, event: null, atMs: null, acts: null },
+  task: null,
+  solved: false,
+  event: null,
+  atMs: null,
+  acts: null,
   why,
 });
 
@@ -64,8 +68,11 @@ function verdictOf({ scene, task }: TaskRun, state: TaskState, isForeign: boolea
         ? 'This answer was created with a different version of Conclave, where the run may have had a different outcome.'
         : undefined;
   return {
-    ...{ task: scene.scene.title, solved },
-    ...{ event: at && at.event, atMs: at && at.us / 1000, acts },
+    task: scene.scene.title,
+    solved,
+    event: at && at.event,
+    atMs: at && at.us / 1000,
+    acts,
     ...(why !== undefined && { why }),
   };
 }

@@ -68,7 +68,8 @@ describe('deadEnd', () => {
 
   it('says who leads on a torn ring, and lets the leader begin anew once it is whole', () => {
     const tear: Command = {
-      ...{ atMs: 1000, do: 'partition' },
+      atMs: 1000,
+      do: 'partition',
       groups: [
         ['n4', 'n5'],
         ['n1', 'n2', 'n3'],

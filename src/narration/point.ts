@@ -28,7 +28,12 @@ function told(run: RunView, event: number, host: Beat | undefined): Beat {
   }
   const node = world.ids[trace.actorOf(event)] ?? null;
   return {
-    ...{ kind: 'point', event, until: event + 1, us: trace.timeUs(event), gravity, node },
+    kind: 'point',
+    event,
+    until: event + 1,
+    us: trace.timeUs(event),
+    gravity,
+    node,
     nodes: node === null ? [] : [node],
     phrase: said ?? stepSentence(run, event),
   };

@@ -44,8 +44,12 @@ export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'
   const isAbout = point !== null || full !== null || makesLeader(run, event - 1);
   const stands = isAbout ? null : standing(run);
   return {
-    ...{ phrase, us: run.trace.timeUs(event - 1), beat: null, more: null },
-    ...{ rivals, standing: stands },
+    phrase,
+    us: run.trace.timeUs(event - 1),
+    beat: null,
+    more: null,
+    rivals,
+    standing: stands,
   };
 }
 

@@ -83,10 +83,22 @@ describe('every event of a whole run has a true sentence', () => {
     }
     expect([...heard]).toEqual(
       expect.arrayContaining([
-        ...['dropLost', 'dropCut', 'dropCrashed', 'arrivePaused', 'arriveWriting'],
-        ...['crashLeaderIn', 'crashMany', 'restartMany', 'heal', 'cutOneWay', 'resume'],
-        ...['step_timer_opensIn_many', 'step_deliver_followsIn_one', 'step_written__one'],
-        ...['step_start__', 'step_request__many'],
+        'dropLost',
+        'dropCut',
+        'dropCrashed',
+        'arrivePaused',
+        'arriveWriting',
+        'crashLeaderIn',
+        'crashMany',
+        'restartMany',
+        'heal',
+        'cutOneWay',
+        'resume',
+        'step_timer_opensIn_many',
+        'step_deliver_followsIn_one',
+        'step_written__one',
+        'step_start__',
+        'step_request__many',
       ]),
     );
   });

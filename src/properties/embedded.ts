@@ -75,7 +75,10 @@ export function embedded(
 /** Where Raft is the second part of the nodes of a kind; the same as `raft/embedded.ts` says. */
 export function raftIn(kind: string): Embedding {
   return {
-    ...{ kind, part: 'raft', place: 1, asked: ['CR1', 'CR2', 'CR3'] },
+    kind,
+    part: 'raft',
+    place: 1,
+    asked: ['CR1', 'CR2', 'CR3'],
     roleOf: (state) => (state as RaftState).role,
     beliefOf: (state) => {
       const { leaderHint, stable } = state as RaftState;

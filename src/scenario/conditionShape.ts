@@ -10,8 +10,17 @@ import { quote } from './problems';
 
 /** Which message or rule is meant must be said for some, and for some it means nothing. */
 const ASKS: Readonly<Record<InstantName, { readonly type?: boolean; readonly rule?: true }>> = {
-  ...{ grants: {}, stands: {}, seated: {}, unseated: {}, election: {}, rivals: {}, broken: {} },
-  ...{ crashes: {}, acts: {}, delivered: { type: true }, lost: { type: false } },
+  grants: {},
+  stands: {},
+  seated: {},
+  unseated: {},
+  election: {},
+  rivals: {},
+  broken: {},
+  crashes: {},
+  acts: {},
+  delivered: { type: true },
+  lost: { type: false },
   applies: { rule: true },
 };
 

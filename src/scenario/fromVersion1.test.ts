@@ -12,7 +12,9 @@ async function paramsOf(document: object): Promise<unknown> {
 describe('etcd', () => {
   it('was without PreVote, unless a document asked for it, and its clients were careful', async () => {
     expect(await paramsOf({ algorithm: 'etcd' })).toEqual({
-      ...{ preVote: false, careful: true, checkKey: true },
+      preVote: false,
+      careful: true,
+      checkKey: true,
     });
     const asked = { algorithm: 'etcd', params: { preVote: true, ttlMs: 9000 } };
     expect(await paramsOf(asked)).toMatchObject({ preVote: true, ttlMs: 9000 });
@@ -24,8 +26,11 @@ describe('consul', () => {
 
   it('was without PreVote, had Raft’s own times, and its leaders stopped after their TTL', async () => {
     expect(await paramsOf({ algorithm: 'consul' })).toMatchObject({
-      ...{ preVote: false, electionTimeoutMs: [1000, 2000], heartbeatMs: 100 },
-      ...{ careful: true, retryMs: 5000 },
+      preVote: false,
+      electionTimeoutMs: [1000, 2000],
+      heartbeatMs: 100,
+      careful: true,
+      retryMs: 5000,
     });
   });
 

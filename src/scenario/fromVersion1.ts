@@ -38,7 +38,10 @@ function consul(params: JsonObject): JsonObject {
   const { lockDelayMs } = params;
   const isLonger = typeof lockDelayMs === 'number' && lockDelayMs > LOCK_DELAY_MAX_MS;
   return {
-    ...{ preVote: false, electionTimeoutMs: [1000, 2000], heartbeatMs: 100, careful: true },
+    preVote: false,
+    electionTimeoutMs: [1000, 2000],
+    heartbeatMs: 100,
+    careful: true,
     ...consulRetry(params),
     ...params,
     ...(isLonger && { lockDelayMs: LOCK_DELAY_MAX_MS }),

@@ -39,8 +39,29 @@ describe('parseJsonText', { timeout: timeoutOf(RUNS.numRuns) }, () => {
 
   it('agrees with JSON.parse on which texts are invalid', () => {
     const piece = fc.constantFrom(
-      ...['{', '}', '[', ']', ':', ',', '"a"', '"b"', '1', '-', '0', '.5', 'e3', 'true', 'nul'],
-      ...['null', ' ', '\n', '"', '\\', '\\u00e9', '\t', '\u00a0'],
+      '{',
+      '}',
+      '[',
+      ']',
+      ':',
+      ',',
+      '"a"',
+      '"b"',
+      '1',
+      '-',
+      '0',
+      '.5',
+      'e3',
+      'true',
+      'nul',
+      'null',
+      ' ',
+      '\n',
+      '"',
+      '\\',
+      '\\u00e9',
+      '\t',
+      '\u00a0',
     );
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 9 }), (pieces) => {

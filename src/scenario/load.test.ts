@@ -47,11 +47,17 @@ describe('links that compare', () => {
   const made = { engine: 1, algorithm: 1 };
   const crash: Command = { atMs: 1000, do: 'crash', node: 'leader' };
   const scenario = (algorithm: string): Scenario => ({
-    ...{ v: 2, algorithm, nodes: 5, seed: '7', commands: [crash] },
+    v: 2,
+    algorithm,
+    nodes: 5,
+    seed: '7',
+    commands: [crash],
   });
   const at = { event: 3, hash: '0'.repeat(32) };
   const content = (...others: readonly Scenario[]): LinkContent => ({
-    ...{ scenario: scenario('raft'), at, made },
+    scenario: scenario('raft'),
+    at,
+    made,
     beside: others.map((one) => ({ scenario: one, at, made })),
   });
   const written = (given: LinkContent): string => {
@@ -66,7 +72,9 @@ describe('links that compare', () => {
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     const { beside = [], ...first } = loaded.value;
     expect([first, ...beside].map(({ algorithm }) => algorithm.id)).toEqual([
-      ...['raft', 'bully', 'zookeeper'],
+      'raft',
+      'bully',
+      'zookeeper',
     ]);
     const runs = [first, ...beside].map(({ algorithm: _, ...run }) => run);
     expect(runs).toEqual([{ scenario: given.scenario, at, made }, ...(given.beside ?? [])]);

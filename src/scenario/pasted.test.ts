@@ -8,7 +8,9 @@ import { linkContents } from './testing/scenarios';
 
 function linkTo(seed: string, crashes = 0): string {
   const commands = Array.from({ length: crashes }, (_, at) => ({
-    ...{ atMs: ((at * 7919) % 9973) + at / 1000, do: 'crash' as const, node: `n${(at % 5) + 1}` },
+    atMs: ((at * 7919) % 9973) + at / 1000,
+    do: 'crash' as const,
+    node: `n${(at % 5) + 1}`,
   }));
   const scenario = { v: 2, algorithm: 'raft', nodes: 5, seed, commands } as const;
   const link = encodeLink({ scenario, made: { engine: 1, algorithm: 1 } });

@@ -37,7 +37,13 @@ describe('quoting', () => {
 
   it('names what is no text by its kind', () => {
     expect([1, true, null, undefined, [], {}, -0].map(quote)).toEqual([
-      ...['1', 'true', 'null', 'nothing', 'a list', 'an object', '0'],
+      '1',
+      'true',
+      'null',
+      'nothing',
+      'a list',
+      'an object',
+      '0',
     ]);
   });
 });

@@ -6,7 +6,9 @@ import { LEVELS, levelOf, QUESTIONS, questionOf } from './questions';
 import type { Command, Scenario } from './types';
 
 const with_ = (part: Partial<Scenario>): Scenario => ({
-  ...{ v: 2, algorithm: 'raft', nodes: 5 },
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
   ...part,
 });
 const crash: Command = { atMs: 100, do: 'crash', node: 'leader' };

@@ -79,7 +79,9 @@ describe('names', () => {
   it('of commands, roles and nodes may have another case and spaces around them', async () => {
     const nodes = [{ id: ' gamma ' }, { id: 'Beta' }, { id: 'beta' }];
     const { scenario, said } = await read({
-      ...{ v: 2, algorithm: ' Raft ', nodes },
+      v: 2,
+      algorithm: ' Raft ',
+      nodes,
       clocks: { Gamma: { ppm: 5 } },
       network: { links: { 'GAMMA > beta': { loss: 1 } } },
       commands: [
@@ -90,7 +92,9 @@ describe('names', () => {
     });
     expect(said).toEqual([]);
     expect(scenario).toEqual({
-      ...{ v: 2, algorithm: 'raft', nodes: [{ id: 'gamma' }, { id: 'Beta' }, { id: 'beta' }] },
+      v: 2,
+      algorithm: 'raft',
+      nodes: [{ id: 'gamma' }, { id: 'Beta' }, { id: 'beta' }],
       clocks: { gamma: { ppm: 5 } },
       network: { links: { 'gamma>beta': { loss: 1 } } },
       commands: [

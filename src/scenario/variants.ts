@@ -3,7 +3,7 @@
  * own defaults. Everything is read from the algorithm's description.
  */
 import { variantFor, variantOf } from '../engine/variants';
-import type { Algorithm, ParamSpec, RuleText } from '../engine/protocol';
+import type { Algorithm, ParamSpec } from '../engine/protocol';
 import type { Scenario } from './types';
 
 /** What a form shows of one variant. */
@@ -24,9 +24,4 @@ export function namedVariants(
   algorithm: Algorithm,
 ): readonly { readonly name: string; readonly variant: Algorithm }[] {
   return algorithm.variantNames.map((name) => ({ name, variant: variantOf(algorithm, name) }));
-}
-
-/** The pseudocode of the variant that a scenario runs. */
-export function rulesFor(algorithm: Algorithm, { params }: Scenario): readonly RuleText[] {
-  return variantFor(algorithm, params).rules;
 }

@@ -14,7 +14,9 @@ export type Examples = { readonly [id: string]: Example };
 
 export function presetsOf(examples: Examples): readonly Preset[] {
   return Object.entries(examples).map(([id, { title, scenario }]) => ({
-    ...{ id, title: `preset.${id}.title`, watch: `preset.${id}.watch` },
+    id,
+    title: `preset.${id}.title`,
+    watch: `preset.${id}.watch`,
     scenario: { v: 2, name: title, ...scenario },
   }));
 }

@@ -16,7 +16,7 @@ import type {
   Step,
   Values,
 } from '../engine/protocol';
-import { shown } from './guards';
+import { shown } from './conditions';
 
 /** A step in which a rule was applied, for what only the step knows. */
 export interface Told<S, P> {
@@ -240,7 +240,12 @@ function sentenceOf(table: RuleTable, id: string, step: Step, common?: Common): 
   const known = reasons.slice(0, reasons.indexOf(last) + 1).map(({ values }) => values);
   const noted = Object.assign({}, ...known) as Values;
   const told = {
-    ...{ step, before: before ?? after, after, params, message: message ?? {}, values: noted },
+    step,
+    before: before ?? after,
+    after,
+    params,
+    message: message ?? {},
+    values: noted,
   };
   const from = step.from ?? '';
   const values = { node, from, ...common?.(told as never), ...noted, ...rule.tell?.(told) };

@@ -74,7 +74,10 @@ describe('a state that lasts', () => {
 
 it('a majority is one of the replicas where a store stands behind the candidates', async () => {
   const crash = (node: readonly string[]) => ({
-    ...{ v: 2, algorithm: 'etcd', nodes: 3, params: { replicas: 3 } },
+    v: 2,
+    algorithm: 'etcd',
+    nodes: 3,
+    params: { replicas: 3 },
     commands: [{ atMs: 500, do: 'crash', node }],
   });
   const lost = { when: 'majorityLost', forMs: 100 } as const;
@@ -142,7 +145,10 @@ describe('a figure', () => {
     expect(inBully({ figure: 'crashes', atMost: 1 })).toEqual({ met: false, at: null });
     const apis = await runOf(
       {
-        ...{ v: 2, algorithm: 'raft', nodes: 3, workload: { kind: 'orchestrator' } },
+        v: 2,
+        algorithm: 'raft',
+        nodes: 3,
+        workload: { kind: 'orchestrator' },
         commands: [{ atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3', 'a1'] }],
       },
       2000,

@@ -126,7 +126,8 @@ export const LASTING: Readonly<Record<Lasting['when'], LastingState>> = {
     ...RIVALS,
     spans: ({ selfBeliefs }, named, endUs) => {
       const believers = selfBeliefs.map(({ node, fromUs, toUs }) => ({
-        ...{ node, fromUs },
+        node,
+        fromUs,
         toUs: toUs ?? endUs,
       }));
       return heldBy(believers, 2, named);

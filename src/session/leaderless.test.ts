@@ -87,7 +87,11 @@ describe('a run that begins with a seated leader', () => {
       const { variantNames } = (await loadAlgorithm(id)) as Algorithm;
       for (const variant of variantNames.length === 0 ? [null] : variantNames) {
         const document = {
-          ...{ v: 2, algorithm: id, nodes: 3, untilMs: 1000, initial: { leader: 'n3' } },
+          v: 2,
+          algorithm: id,
+          nodes: 3,
+          untilMs: 1000,
+          initial: { leader: 'n3' },
           ...(variant !== null && { params: { variant } }),
           commands: [{ atMs: 800, do: 'crash', node: 'n3' }],
         };

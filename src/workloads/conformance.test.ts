@@ -27,8 +27,14 @@ const COMMANDS = [
 async function specOf(algorithm: string, kind: string, rest: object = {}): Promise<RunSpec> {
   const loaded = await loadDocument(
     {
-      ...{ v: 2, algorithm, nodes: 3, seed: '5', commands: COMMANDS, untilMs: 6000 },
-      ...{ network: { loss: 0.02, duplicate: 0.05 }, disk: { writeMs: [0, 3] } },
+      v: 2,
+      algorithm,
+      nodes: 3,
+      seed: '5',
+      commands: COMMANDS,
+      untilMs: 6000,
+      network: { loss: 0.02, duplicate: 0.05 },
+      disk: { writeMs: [0, 3] },
       workload: { kind },
       ...rest,
     },

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Guards, Step } from '../engine/protocol';
-import { loadExplained } from '../scenario/why';
-import { applies } from '../sdk/guards';
+import { loadWithWorkload } from '../scenario/withWorkload';
+import { applies } from '../sdk/conditions';
 import { loadWorkload, workloadKinds } from './registry';
 import { playDocument } from './testing/trace';
 
@@ -55,11 +55,17 @@ describe('the guards of a workload', () => {
     const { rules } = await loadWorkload(kind);
     const held = new Set<string>();
     for (const algorithm of ['raft', 'bully']) {
-      const { guards } = await loadExplained(algorithm, kind);
+      const guards = (await loadWithWorkload(algorithm, kind))?.guards ?? {};
       for (const [place, given] of (GIVEN[kind] ?? []).entries()) {
         const document = {
-          ...{ v: 2, algorithm, nodes: 3, seed: `${place}`, commands: COMMANDS, untilMs: 6500 },
-          ...{ network: { loss: 0.02, duplicate: 0.05 }, disk: { writeMs: [0, place] } },
+          v: 2,
+          algorithm,
+          nodes: 3,
+          seed: `${place}`,
+          commands: COMMANDS,
+          untilMs: 6500,
+          network: { loss: 0.02, duplicate: 0.05 },
+          disk: { writeMs: [0, place] },
           workload: { kind, ...given },
         };
         await playDocument(document, (step) => agree(guards, step, held));
@@ -73,7 +79,7 @@ describe('the guards of a workload', () => {
 
   it.each(workloadKinds)('%s: stand for every rule, each with its source', async (kind) => {
     const { rules, face } = await loadWorkload(kind);
-    const { guards } = await loadExplained('kubernetes', kind);
+    const guards = (await loadWithWorkload('kubernetes', kind))?.guards ?? {};
     for (const { id, source, lines, group } of rules) {
       expect(Object.keys(guards), id).toContain(id);
       expect(

@@ -1,12 +1,9 @@
 /** Every workload there is: one line each, loaded when a scenario asks for it. */
-import type { Guards } from '../engine/protocol';
 import type { Workload } from './types';
 
 /** What the index of a workload's folder gives. */
 export interface LoadedWorkload {
   readonly workload: Workload;
-  /** The guards of its rules: only who asks why needs them. */
-  readonly why: () => Promise<{ readonly guards: Guards }>;
 }
 
 /** One line: what may stand as `workload.kind`, and its name as the page shows it. */

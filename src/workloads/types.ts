@@ -5,6 +5,7 @@
 import type {
   OtherNode,
   Face,
+  Guards,
   Json,
   Mandate,
   NodeId,
@@ -64,6 +65,8 @@ export interface Workload extends RunningWorkload {
   readonly resolveParams: (given: Given, below: Below) => object;
   /** By id as the engine names it, like `sentences`. They stand below those of the algorithm. */
   readonly rules: readonly RuleText[];
+  /** The conditions of its rules, for the Why panel. */
+  readonly guards: Guards;
   readonly face: WorkloadFace;
   readonly presets: readonly Preset[];
 }

@@ -2,7 +2,7 @@
  * Puts a workload on top of an algorithm: the result is an algorithm like any other, whose candidates host
  * one part more, and with the workload's nodes beside the rest. Nothing of the algorithm is changed.
  */
-import type { Algorithm, Face, Variant, Json, NodeKind } from '../engine/protocol';
+import type { Algorithm, Face, Guards, Variant, Json, NodeKind } from '../engine/protocol';
 import type { Given, Workload } from './types';
 
 /** The part of a workload, on candidates and on its own nodes alike. */
@@ -75,6 +75,18 @@ function over(algorithm: Algorithm, workload: Workload): Variant {
   };
 }
 
+/** The rule conditions of both. Those of the algorithm do not apply to the workload's own nodes. */
+function mergeGuards({ guards = {} }: Algorithm, workload: Workload): Guards {
+  const restricted = Object.entries(guards).map(([id, explain]): [string, Guards[string]] => [
+    id,
+    (step) =>
+      step.node !== null && Object.hasOwn(workload.kinds, step.world.node(step.node).kind)
+        ? null
+        : explain(step),
+  ]);
+  return { ...Object.fromEntries(restricted), ...workload.guards };
+}
+
 const known = new WeakMap<Algorithm, Map<Workload, Algorithm>>();
 
 /** The algorithm with the workload on top, in all its variants; the same object for the same two. */
@@ -92,6 +104,7 @@ function composed(algorithm: Algorithm, workload: Workload): Algorithm {
   return {
     ...algorithm,
     ...over(algorithm, workload),
+    guards: mergeGuards(algorithm, workload),
     workload: {
       id,
       version,

@@ -5,7 +5,11 @@ import { outcomeOfDocument } from './testing/outcome';
 /** A holder whose disk is writing for the register when it stops, for longer than it may lead. */
 function stopped(seed: string): object {
   return {
-    ...{ v: 2, algorithm: 'kubernetes', nodes: 3, seed, disk: { writeMs: [20, 30] } },
+    v: 2,
+    algorithm: 'kubernetes',
+    nodes: 3,
+    seed,
+    disk: { writeMs: [20, 30] },
     params: { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 },
     workload: { kind: 'register', clients: 6, everyMs: 60, reads: 'leader', readRatio: 0.1 },
     commands: [{ atMs: 2000, do: 'pause', node: 'leader', forMs: 1800 }],

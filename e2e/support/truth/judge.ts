@@ -87,9 +87,14 @@ type OfNode = Exclude<Extract<Claim, { readonly node: string }>, LeadClaim>;
 
 function sceneOf({ standing, heard, setup, flights }: Truth): Scene {
   return {
-    ...{ standing, heard, setup },
+    standing,
+    heard,
+    setup,
     flights: flights.map(({ from, to, written, short, refuses, asks }) => ({
-      ...{ way: `${from}>${to}`, words: [written, short], refuses, asks },
+      way: `${from}>${to}`,
+      words: [written, short],
+      refuses,
+      asks,
     })),
   };
 }

@@ -167,8 +167,14 @@ export function refuses(message: AnyMessage): boolean {
 /** A ballot of PaxosLease ends in the place of its proposer, a number below this. */
 const PLACES = 64;
 const REFUSING: ReadonlySet<string> = new Set([
-  ...['Nack', 'NotLeader', 'Redirect', 'WRONG_EPOCH', 'SESSION_EXPIRED'],
-  ...['Closed', 'Gone', 'CLOSE'],
+  'Nack',
+  'NotLeader',
+  'Redirect',
+  'WRONG_EPOCH',
+  'SESSION_EXPIRED',
+  'Closed',
+  'Gone',
+  'CLOSE',
 ]);
 /** Answers that refuse by leaving out what was asked for: null, 0 or false. */
 const EMPTY: { readonly [type: string]: string } = {
@@ -181,8 +187,14 @@ const EMPTY: { readonly [type: string]: string } = {
   AreYouNormalReply: 'normal',
 };
 const AGREEING: ReadonlySet<string> = new Set([
-  ...['Promise', 'Accepted', 'PrepareReply', 'ProposeReply', 'HaltReply'],
-  ...['FOLLOWERINFO', 'ACKEPOCH', 'ACK'],
+  'Promise',
+  'Accepted',
+  'PrepareReply',
+  'ProposeReply',
+  'HaltReply',
+  'FOLLOWERINFO',
+  'ACKEPOCH',
+  'ACK',
 ]);
 
 /** Answers as they came in: whoever paints a vote must have heard it. */

@@ -146,7 +146,12 @@ export class Sworn {
     if (was === undefined || now === undefined) throw new Error(`nothing is known of ${events}`);
     const { view } = kernel;
     const court: Court = {
-      ...{ witness, was, now, events, step, ids: view.candidates },
+      witness,
+      was,
+      now,
+      events,
+      step,
+      ids: view.candidates,
       rank: (id) => view.node(id).priority,
     };
     const single = stepClaims(() => this.trace.sent(step?.event.message ?? 0).fate);

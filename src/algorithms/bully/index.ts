@@ -4,7 +4,7 @@
  * which starts at `part.ts` and `election.ts`, and the paper's own, in `original/`. What they promise and
  * what not is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { authority } from '../../sdk/authority';
 import { guardsOf, pseudocodeOf } from '../../sdk/ruleTable';
 import { face } from './presentation/visuals';
@@ -40,8 +40,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules: pseudocodeOf(table),
   face,
+  guards: guardsOf({ ...table, ...originalTable }),
 };
-
-/** Why each rule was or was not applied, as recorded by the handlers. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: guardsOf({ ...table, ...originalTable }) });

@@ -3,7 +3,7 @@
  * sessions, a lock, and the election of a primary among them. Start reading at `parts.ts`, then `voting.ts`
  * and `client.ts`; what it promises and what not is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { authority } from './protocol/authority';
 import { face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
@@ -31,8 +31,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   face,
+  guards: guardsOf(table),
 };
-
-/** Why each rule was applied or not, as recorded by the handlers. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: guardsOf(table) });

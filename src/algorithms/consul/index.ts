@@ -2,7 +2,7 @@
  * Consul: a store replicated by Raft, sessions with a time to live, and a lock whose holder leads. Start
  * reading at `parts.ts`, then `server.ts` and `client.ts`; what it promises and what not is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';
 import { guardsOf } from '../../sdk/ruleTable';
 import { RAFT, authority, storeLeader } from './protocol/authority';
@@ -32,8 +32,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   face,
+  guards: { ...guardsOf(table), ...embeddedGuards(RAFT) },
 };
-
-/** Why its rules were applied or not, Raft's with them: as the handlers noted it. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: { ...guardsOf(table), ...embeddedGuards(RAFT) } });

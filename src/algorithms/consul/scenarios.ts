@@ -19,7 +19,11 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
     title: `preset.${id}.title`,
     watch: `preset.${id}.watch`,
     scenario: {
-      ...{ v: 2, algorithm: 'consul', nodes: 3, seed: '7', network: { delayMs: [5, 15] } },
+      v: 2,
+      algorithm: 'consul',
+      nodes: 3,
+      seed: '7',
+      network: { delayMs: [5, 15] },
       ...rest,
       params: { ...QUICK, ...(params as { readonly [name: string]: Json } | undefined) },
     },

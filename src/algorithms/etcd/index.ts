@@ -3,7 +3,7 @@
  * keys were created. Start reading at `parts.ts`, then `store.ts` and `client.ts`; what it promises and what
  * not is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';
 import { RAFT, authority, storeLeader } from './protocol/authority';
 import { face } from './presentation/visuals';
@@ -34,8 +34,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   face,
+  guards: { ...guardsOf(table), ...embeddedGuards(RAFT) },
 };
-
-/** Why its rules were applied or not, as the handlers noted it; Raft's as its part sees the step. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: { ...guardsOf(table), ...embeddedGuards(RAFT) } });

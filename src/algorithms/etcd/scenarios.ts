@@ -13,7 +13,11 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
     title: `preset.${id}.title`,
     watch: `preset.${id}.watch`,
     scenario: {
-      ...{ v: 2, algorithm: 'etcd', nodes: 3, seed: '7', network: { delayMs: 10 } },
+      v: 2,
+      algorithm: 'etcd',
+      nodes: 3,
+      seed: '7',
+      network: { delayMs: 10 },
       ...rest,
       params: { ...QUICK, ...(params as { readonly [name: string]: Json } | undefined) },
     },

@@ -3,7 +3,7 @@
  * that leads, Multi-Paxos with a distinguished leader, and PaxosLease. Start reading at `single/part.ts`; what they
  * promise and what not is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { guardsOf } from '../../sdk/ruleTable';
 import { leaseTable } from './presentation/lease/rules';
 import { multiTable } from './presentation/multi/rules';
@@ -23,8 +23,5 @@ export const algorithm: Algorithm = {
   variants: { single: singleVariant, multi: multiVariant, lease: leaseVariant },
   ...shared,
   candidates: 'replica',
+  guards: guardsOf({ ...singleTable, ...multiTable, ...leaseTable }),
 };
-
-/** Why each rule was applied or not, from the conditions that the handlers noted. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: guardsOf({ ...singleTable, ...multiTable, ...leaseTable }) });

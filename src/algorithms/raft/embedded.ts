@@ -130,7 +130,10 @@ export const resolveRaft = resolveParams;
 /** Where Raft is embedded in nodes of a kind, as its second part. */
 export function embeddingIn(kind: string): Embedding {
   return {
-    ...{ kind, part: 'raft', place: 1, asked: ['CR1', 'CR2', 'CR3'] },
+    kind,
+    part: 'raft',
+    place: 1,
+    asked: ['CR1', 'CR2', 'CR3'],
     roleOf: (state) => (state as RaftState).role,
     beliefOf: (state) => {
       const { leaderHint, stable } = state as RaftState;
@@ -156,7 +159,12 @@ const PREFIX = 'raft:';
  */
 const UNUSED: ReadonlySet<string> = new Set([
   ...Object.keys({ ...transferRules, ...readsRules, ...changingRules, ...snapshotRules }),
-  ...['ST2', 'CR2', 'CR3', 'LL1', 'LL2', 'PV4'],
+  'ST2',
+  'CR2',
+  'CR3',
+  'LL1',
+  'LL2',
+  'PV4',
 ]);
 
 /** The rules of Raft under their part path. */

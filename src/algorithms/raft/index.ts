@@ -3,7 +3,7 @@
  * 2014): election, log replication and the commit rule of Figure 2. Start reading at `part.ts`, then
  * `election.ts`; what it promises and what it leaves out is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { authority, voters } from './protocol/authority';
 import { face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
@@ -27,8 +27,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   face,
+  guards: guardsOf(table),
 };
-
-/** Why its rules were applied or not: as the handlers noted it. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: guardsOf(table) });

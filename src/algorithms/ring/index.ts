@@ -3,7 +3,7 @@
  * circulating list, Hirschberg-Sinclair, Peterson. Start reading at `parts.ts`, then `changRoberts.ts`;
  * what they promise and what not is in README.md.
  */
-import type { Algorithm, Variant, Guards, Part } from '../../engine/protocol';
+import type { Algorithm, Variant, Part } from '../../engine/protocol';
 import { authority } from '../../sdk/authority';
 import { guardsOf, pseudocodeOf } from '../../sdk/ruleTable';
 import type { RuleTable } from '../../sdk/ruleTable';
@@ -75,16 +75,11 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules: pseudocodeOf(changRobertsRules),
   face: changRobertsFace,
+  guards: guardsOf({
+    ...changRobertsRules,
+    ...passiveRules,
+    ...listRules,
+    ...hirschbergSinclairRules,
+    ...petersonRules,
+  }),
 };
-
-/** Why each rule was or was not applied, as recorded by the handlers. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({
-    guards: guardsOf({
-      ...changRobertsRules,
-      ...passiveRules,
-      ...listRules,
-      ...hirschbergSinclairRules,
-      ...petersonRules,
-    }),
-  });

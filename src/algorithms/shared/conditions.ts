@@ -1,6 +1,6 @@
 /** Formatters for conditions that the rule tables of Bully and the ring elections share. */
 import type { Json, Values } from '../../engine/protocol';
-import { shown } from '../../sdk/guards';
+import { shown } from '../../sdk/conditions';
 import type { Condition } from '../../sdk/ruleTable';
 
 /** A condition with a fixed text, and a function that formats the values recorded for it. */

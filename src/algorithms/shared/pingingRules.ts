@@ -1,5 +1,5 @@
 /** The rule table of `pinging.ts`. Each algorithm adds the pseudocode and the sentence of PI1. */
-import { shown } from '../../sdk/guards';
+import { shown } from '../../sdk/conditions';
 import type { Condition, Rule } from '../../sdk/ruleTable';
 import { describe } from './conditions';
 

@@ -11,7 +11,7 @@ import { Trace } from '../../engine/trace';
 import { assemble } from '../../scenario/assemble';
 import { validate } from '../../scenario/schema';
 import type { Deed } from '../../scenario/types';
-import { loadGuards, registry } from '../registry';
+import { registry } from '../registry';
 import { SERVICE_DEEDS } from '../shared/testing/serviceDeeds';
 import { examplesOf } from '../../scenario/examples';
 
@@ -44,7 +44,7 @@ function eachVariant(whole: Algorithm, guards: Guards): readonly One[] {
 const loaded = await Promise.all(
   registry.map(async (line) => {
     const { algorithm } = await line.load();
-    return eachVariant(algorithm, await loadGuards(line.id));
+    return eachVariant(algorithm, algorithm.guards ?? {});
   }),
 );
 export const variants = loaded.flat();

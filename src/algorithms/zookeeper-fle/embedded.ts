@@ -150,7 +150,10 @@ export const embeddedFle: Part<FleState, FleMessages, FleTimer, FleParams> = {
 /** Where it is embedded in nodes of a kind, as their second part. */
 export function embeddingIn(kind: string): Embedding {
   return {
-    ...{ kind, part: 'fle', place: 1, asked: ['RQ1'] },
+    kind,
+    part: 'fle',
+    place: 1,
+    asked: ['RQ1'],
     roleOf: (state) => roleOf(state as FleState),
     beliefOf: (state) => {
       const s = state as FleState;
@@ -217,7 +220,8 @@ export function embeddedFace(embedding: Embedding, without: readonly string[]) {
       face.waits,
       (timer) => timer,
       ({ word, arc, until }) => ({
-        ...{ word: key(word), arc },
+        word: key(word),
+        arc,
         ...(until !== undefined && { until: key(until) }),
       }),
     ),

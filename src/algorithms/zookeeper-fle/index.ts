@@ -3,7 +3,7 @@
  * plain broadcast (Apache ZooKeeper: FastLeaderElection.java, Leader.java, Learner.java; the page
  * "Internals"). Start reading at `part.ts`, then `election.ts`; what it promises is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { authority } from './protocol/authority';
 import { face } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
@@ -29,8 +29,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   face,
+  guards: guardsOf(table, written),
 };
-
-/** Why its rules were applied or not: as the handlers noted it. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: guardsOf(table, written) });

@@ -3,7 +3,7 @@
  * or of an ensemble with an election of its own (`zookeeper-fle`, embedded). Start reading at `parts.ts`,
  * then `recipe.ts`; what it promises and what not is in README.md.
  */
-import type { Algorithm, Guards } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { embeddedFle, embeddedGuards } from '../zookeeper-fle/embedded';
 import { authority, storeLeader } from './protocol/authority';
 import { EMBEDDING, face } from './presentation/visuals';
@@ -33,8 +33,5 @@ export const algorithm: Algorithm = {
   electionMessages: ELECTION_MESSAGES,
   rules,
   face,
+  guards: { ...guardsOf(table), ...embeddedGuards(EMBEDDING, NEVER) },
 };
-
-/** Why its rules were applied or not: as the handlers noted it. */
-export const why = (): Promise<{ readonly guards: Guards }> =>
-  Promise.resolve({ guards: { ...guardsOf(table), ...embeddedGuards(EMBEDDING, NEVER) } });

@@ -10,7 +10,11 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
     title: `preset.${id}.title`,
     watch: `preset.${id}.watch`,
     scenario: {
-      ...{ v: 2, algorithm: 'zookeeper', nodes: 5, seed: '7', network: { delayMs: [5, 15] } },
+      v: 2,
+      algorithm: 'zookeeper',
+      nodes: 5,
+      seed: '7',
+      network: { delayMs: [5, 15] },
       ...scenario,
     },
   };

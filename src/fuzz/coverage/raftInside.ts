@@ -15,7 +15,12 @@ function three(
   commands: readonly Command[],
 ): Runs {
   return (seed) => ({
-    ...{ v: 2, algorithm, nodes: 3, seed, commands, untilMs: 9000 },
+    v: 2,
+    algorithm,
+    nodes: 3,
+    seed,
+    commands,
+    untilMs: 9000,
     params: { ...TIMES, replicas: 3, ...params },
   });
 }

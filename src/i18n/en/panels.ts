@@ -19,8 +19,6 @@ export const panelTexts = {
   'why.assumes': 'Assumptions',
   'why.differs': 'Differences from the source',
   'why.guards': 'Conditions for {{rule}}',
-  'why.noGuards':
-    'The values for these conditions could not be loaded. Close and reopen this panel to try again.',
   'why.true': 'true:',
   'why.false': 'false:',
   'why.by.message': 'Triggered by {{type}} from {{from}}',

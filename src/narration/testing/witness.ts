@@ -93,7 +93,9 @@ export class Witness {
     }
     const { seats } = world;
     this.after.push({
-      ...{ us: event.us, nodes, seats },
+      us: event.us,
+      nodes,
+      seats,
       cuts: cutsOf(world),
       voters: votersIn(world),
     });

@@ -323,7 +323,11 @@ it('scrubs finer the higher the finger is', () => {
 
 it('shows nobody leading for exactly as long as the summary says', () => {
   const scenario: Scenario = {
-    ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '4', untilMs: 9000 },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed: '4',
+    untilMs: 9000,
     commands: [
       { atMs: 1000, do: 'partition', groups: [['follower'], ['rest']] },
       { atMs: 4000, do: 'heal' },

@@ -11,7 +11,13 @@ import type { TimelineView, Line, Plot, Words } from './types';
 
 const ROW = 40;
 const PLOT: Plot = {
-  ...{ width: 1200, height: 250, left: 72, top: 26, right: 1188, bottom: 226, rowPx: ROW },
+  width: 1200,
+  height: 250,
+  left: 72,
+  top: 26,
+  right: 1188,
+  bottom: 226,
+  rowPx: ROW,
   window: { fromUs: 0, spanUs: 1_000_000 },
 };
 const VIEW = { initials: false } as unknown as TimelineView;
@@ -37,8 +43,17 @@ const laneY = (lane: number): number => PLOT.top + (lane + 0.5) * ROW;
 let sent = 0;
 function line(kind: Kind, from: number, x1: number, to: number, x2: number): Line {
   return {
-    ...{ sent: sent++, x1, y1: laneY(from), kneeX: x2, x2, y2: laneY(to), waitsX: x2 },
-    ...{ kind, end: 'delivered' as const, light: 1 as const, picked: false },
+    sent: sent++,
+    x1,
+    y1: laneY(from),
+    kneeX: x2,
+    x2,
+    y2: laneY(to),
+    waitsX: x2,
+    kind,
+    end: 'delivered' as const,
+    light: 1 as const,
+    picked: false,
   };
 }
 

@@ -145,7 +145,12 @@ function place(
     const { x, y, tie } = best;
     room.take(boxAt(x, y, width, LINE_PX));
     words.push({
-      ...{ text: wish.text, x, y, align: 'center', strong: wish.strong, muted: false },
+      text: wish.text,
+      x,
+      y,
+      align: 'center',
+      strong: wish.strong,
+      muted: false,
       sinceX: Math.min(...wish.lines.map(({ x1 }) => x1)),
       ...(tie !== null && { tie }),
     });

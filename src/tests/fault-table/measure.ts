@@ -76,7 +76,11 @@ function unitOf(column: Column): number {
 function scenarioOf(column: Column, seed: string, more: Partial<Scenario>): Scenario {
   const { algorithm } = column;
   return {
-    ...{ v: 2, algorithm: algorithm.id, nodes: NODES, seed, params: paramsOf(column) },
+    v: 2,
+    algorithm: algorithm.id,
+    nodes: NODES,
+    seed,
+    params: paramsOf(column),
     ...more,
   };
 }

@@ -119,7 +119,11 @@ describe('the collection', () => {
 
 describe('no mistake outlives its run', () => {
   const scenario: Scenario = {
-    ...{ v: 2, algorithm: 'raft', nodes: 5, seed: '1', untilMs: 3000 },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 5,
+    seed: '1',
+    untilMs: 3000,
     network: { delayMs: [5, 15], loss: 0.1, fifo: true },
     disk: { writeMs: [1, 5] },
     commands: [

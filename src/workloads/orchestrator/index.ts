@@ -2,7 +2,6 @@
  * The orchestrator: API servers, workers that look after them, and a leader that looks after the workers.
  * Why somebody must watch the watcher. Start reading at `worker.ts`; see README.md.
  */
-import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
 import { face } from './presentation/visuals';
 import { figures, listOngoing } from './metrics';
@@ -26,7 +25,5 @@ export const workload: Workload = {
   rules,
   face,
   presets,
+  guards,
 };
-
-/** Why each rule was applied or not, as recorded by the handlers. */
-export const why = (): Promise<{ readonly guards: Guards }> => Promise.resolve({ guards });

@@ -9,7 +9,11 @@ function preset(id: string, commands: Json, workload: Some = {}, scenario: Some 
     title: `orchestrator.preset.${id}.title`,
     watch: `orchestrator.preset.${id}.watch`,
     scenario: {
-      ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '4', initial: { leader: 'n1' } },
+      v: 2,
+      algorithm: 'raft',
+      nodes: 3,
+      seed: '4',
+      initial: { leader: 'n1' },
       ...scenario,
       workload: { kind: 'orchestrator', apis: 3, ...workload },
       commands,

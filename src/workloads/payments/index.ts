@@ -2,7 +2,6 @@
  * Payments: several servers between customers and a bank; only the leader may charge. Why one elects at
  * all, and what an election alone does not give. Start reading at `server.ts`; see README.md.
  */
-import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
 import { customerPart } from './protocol/customer';
 import { face } from './presentation/visuals';
@@ -30,7 +29,5 @@ export const workload: Workload = {
   rules,
   face,
   presets,
+  guards,
 };
-
-/** Why each rule was applied or not, as recorded by the handlers. */
-export const why = (): Promise<{ readonly guards: Guards }> => Promise.resolve({ guards });

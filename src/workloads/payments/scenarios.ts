@@ -12,7 +12,11 @@ function preset(id: string, workload: Some, scenario: Some): Preset {
     title: `payments.preset.${id}.title`,
     watch: `payments.preset.${id}.watch`,
     scenario: {
-      ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '3', network: { delayMs: 10 } },
+      v: 2,
+      algorithm: 'raft',
+      nodes: 3,
+      seed: '3',
+      network: { delayMs: 10 },
       initial: { leader: 'n1' },
       ...scenario,
       workload: { kind: 'payments', customers: 1, ...workload },
@@ -50,7 +54,9 @@ export const presets: readonly Preset[] = [
     'granted-token',
     { fence: 'bank', everyMs: 400, workMs: 700 },
     {
-      ...{ algorithm: 'kubernetes', initial: {}, network: { delayMs: [5, 15] } },
+      algorithm: 'kubernetes',
+      initial: {},
+      network: { delayMs: [5, 15] },
       params: { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 },
       commands: [{ atMs: 3000, do: 'pause', node: 'leader', forMs: 6000 }],
       untilMs: 11_000,

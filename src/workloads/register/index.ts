@@ -2,7 +2,6 @@
  * The register: users read and write one value through the leader during faults; what a partition costs is
  * either answers or their truth. Start reading at `server.ts`; see README.md.
  */
-import type { Guards } from '../../engine/protocol';
 import type { Workload } from '../types';
 import { face } from './presentation/visuals';
 import { figures, listOngoing } from './metrics';
@@ -27,7 +26,5 @@ export const workload: Workload = {
   rules,
   face,
   presets,
+  guards,
 };
-
-/** Why each rule was applied or not, as recorded by the handlers. */
-export const why = (): Promise<{ readonly guards: Guards }> => Promise.resolve({ guards });

@@ -8,8 +8,14 @@ const LONGEST_MS = 14_400_000;
 /** A time in ms. `prefix`: that of the workload's texts. */
 export function time(prefix: string, name: string, ms: number, source: string): ParamSpec {
   return {
-    ...{ name, unit: 'ms', shape: 'number', default: ms, min: 0.001, max: LONGEST_MS },
-    ...{ source, help: `${prefix}.param.${name}` },
+    name,
+    unit: 'ms',
+    shape: 'number',
+    default: ms,
+    min: 0.001,
+    max: LONGEST_MS,
+    source,
+    help: `${prefix}.param.${name}`,
   };
 }
 
@@ -22,16 +28,26 @@ export function count(
   source: string,
 ): ParamSpec {
   return {
-    ...{ name, unit: 'count', shape: 'number', default: value, min, max },
-    ...{ source, help: `${prefix}.param.${name}` },
+    name,
+    unit: 'count',
+    shape: 'number',
+    default: value,
+    min,
+    max,
+    source,
+    help: `${prefix}.param.${name}`,
   };
 }
 
 /** On or off. */
 export function flag(prefix: string, name: string, value: boolean, source: string): ParamSpec {
   return {
-    ...{ name, unit: 'flag', shape: 'flag', default: value },
-    ...{ source, help: `${prefix}.param.${name}` },
+    name,
+    unit: 'flag',
+    shape: 'flag',
+    default: value,
+    source,
+    help: `${prefix}.param.${name}`,
   };
 }
 
@@ -43,8 +59,13 @@ export function choice(
   source: string,
 ): ParamSpec {
   return {
-    ...{ name, unit: 'choice', shape: 'choice', default: choices[0] ?? '', choices },
-    ...{ source, help: `${prefix}.param.${name}` },
+    name,
+    unit: 'choice',
+    shape: 'choice',
+    default: choices[0] ?? '',
+    choices,
+    source,
+    help: `${prefix}.param.${name}`,
   };
 }
 

@@ -25,7 +25,11 @@ export async function playDocument(
 /** The trace of a workload on three Raft nodes with an established leader and few heartbeats. */
 export async function traceOnRaft(scenario: object): Promise<string> {
   const document = {
-    ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '7', network: { delayMs: 10 } },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed: '7',
+    network: { delayMs: 10 },
     params: { heartbeatMs: 120 },
     initial: { leader: 'n1' },
     ...scenario,

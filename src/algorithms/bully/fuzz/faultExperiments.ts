@@ -20,7 +20,12 @@ const ALWAYS = ['B4'];
 /** Five nodes that follow n5 and ping it often, so that runs may be short. */
 function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return {
-    ...{ v: 2, algorithm: 'bully', nodes: 5, seed, commands, untilMs },
+    v: 2,
+    algorithm: 'bully',
+    nodes: 5,
+    seed,
+    commands,
+    untilMs,
     params: { pingEveryMs: 200 },
     initial: { leader: 'n5' },
   };

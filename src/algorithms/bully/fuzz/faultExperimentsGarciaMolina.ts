@@ -19,7 +19,12 @@ const ALWAYS = ['B9'];
 /** Five nodes that follow n5, which looks at them often. */
 function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return {
-    ...{ v: 2, algorithm: 'bully', nodes: 5, seed, commands, untilMs },
+    v: 2,
+    algorithm: 'bully',
+    nodes: 5,
+    seed,
+    commands,
+    untilMs,
     params: { variant: 'garcia-molina', pingEveryMs: 200 },
     initial: { leader: 'n5' },
   };

@@ -3,7 +3,7 @@
  * itself and `j` is the sender. The handlers decide which rule applies.
  */
 import type { Json, Micros, NodeId, Step, Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/guards';
+import { shown } from '../../../sdk/conditions';
 import type { Condition, Rules, Told } from '../../../sdk/ruleTable';
 import {
   describe,

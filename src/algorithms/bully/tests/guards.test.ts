@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import { Driver } from '../../../engine/testing/driver';
 import { appliesRule } from '../../shared/deviations';
-import { algorithm, why } from '../index';
+import { algorithm } from '../index';
 
-const { guards } = await why();
+const { guards = {} } = algorithm;
 
 /** `+ condition | values` for what holds, `- ...` for what does not. */
 function said(step: Step | undefined, rule: string): readonly string[] | null {

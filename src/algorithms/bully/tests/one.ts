@@ -50,7 +50,8 @@ export function one(given: Given): One {
   const context = (from: NodeId): BullyMessageContext => ({
     ...env,
     from,
-    ...{ now: 0, wallTime: 0 },
+    now: 0,
+    wallTime: 0,
     send,
     reply: (message) => send(from, message),
     broadcast: (message) => env.peers.forEach((to) => send(to, message)),

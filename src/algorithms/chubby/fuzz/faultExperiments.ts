@@ -27,7 +27,12 @@ function cellOf(
   params: NonNullable<Scenario['params']> = {},
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'chubby', nodes: 5, seed, commands, untilMs },
+    v: 2,
+    algorithm: 'chubby',
+    nodes: 5,
+    seed,
+    commands,
+    untilMs,
     initial: { leader: 'n1' },
     params: { ...QUICK, ...params },
   };
@@ -65,7 +70,8 @@ const late = cell({
       8000,
       [
         {
-          ...{ atMs: [1000, 1800], do: 'set' },
+          atMs: [1000, 1800],
+          do: 'set',
           link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 },
         },
       ],

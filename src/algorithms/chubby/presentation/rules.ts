@@ -3,7 +3,7 @@
  * replication, which the paper leaves to its consensus protocol; TK to CL are the paper's own.
  */
 import type { Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/guards';
+import { shown } from '../../../sdk/conditions';
 import { pseudocodeOf } from '../../../sdk/ruleTable';
 import type { Condition, RuleTable, Told } from '../../../sdk/ruleTable';
 import { majority } from '../../shared/quorum';

@@ -67,7 +67,10 @@ const messages: Face['messages'] = {
     master === null
       ? { word: 'word.MASTER.none', initial: 'M', shape: 'refusal', colour: 'no' }
       : {
-          ...{ word: 'word.MASTER', initial: 'M', shape: 'answer', colour: 'lead' },
+          word: 'word.MASTER',
+          initial: 'M',
+          shape: 'answer',
+          colour: 'lead',
           carries: String(master),
         },
   OPEN: looks('OPEN', 'O', 'request', 'ask'),

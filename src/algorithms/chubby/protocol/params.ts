@@ -9,8 +9,14 @@ const CLIENTS_MAX = 20;
 
 function time(name: string, ms: number, source: string, min = 0.001): ParamSpec {
   return {
-    ...{ name, unit: 'ms', shape: 'number', default: ms, min, max: LONGEST_MS },
-    ...{ source, help: `param.${name}` },
+    name,
+    unit: 'ms',
+    shape: 'number',
+    default: ms,
+    min,
+    max: LONGEST_MS,
+    source,
+    help: `param.${name}`,
   };
 }
 

@@ -145,14 +145,21 @@ function answerKept(s: ReplicaState, session: number, ctx: ReplicaContext): void
   const { sessionLeaseUs } = ctx.params;
   const { kept, client, events } = lease;
   put(s, {
-    ...{ ...lease, endUs: ctx.now + sessionLeaseUs, fromUs: ctx.now },
-    ...{ kept: null, events: [] },
+    ...lease,
+    endUs: ctx.now + sessionLeaseUs,
+    fromUs: ctx.now,
+    kept: null,
+    events: [],
   });
   ctx.cancelTimer('hold', String(session));
   ctx.setTimer('session', sessionLeaseUs, String(session));
   ctx.send(client, {
-    ...{ type: 'KEEPALIVE_REPLY', number: kept.number, leaseLen: sessionLeaseUs },
-    ...{ held: ctx.now - kept.sinceUs, events, primary: s.stable.database.primary },
+    type: 'KEEPALIVE_REPLY',
+    number: kept.number,
+    leaseLen: sessionLeaseUs,
+    held: ctx.now - kept.sinceUs,
+    events,
+    primary: s.stable.database.primary,
   });
 }
 

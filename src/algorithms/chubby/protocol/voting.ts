@@ -144,8 +144,13 @@ function voteOf(
 ): { readonly type: 'VOTE' } & Vote {
   const { promisedBallot, acceptedBallot, version, database } = s.stable;
   return {
-    ...{ type: 'VOTE', ballot, granted, promised: promisedBallot, writtenIn: acceptedBallot },
-    ...{ version, ...databaseOf(database) },
+    type: 'VOTE',
+    ballot,
+    granted,
+    promised: promisedBallot,
+    writtenIn: acceptedBallot,
+    version,
+    ...databaseOf(database),
   };
 }
 

@@ -11,7 +11,11 @@ const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default])
 function gone(untilMs: number, seed = '7'): Played {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
   return playDocument({
-    ...{ v: 2, algorithm: 'chubby', nodes: 5, seed, network: { delayMs: [5, 15] } },
+    v: 2,
+    algorithm: 'chubby',
+    nodes: 5,
+    seed,
+    network: { delayMs: [5, 15] },
     initial: { leader: 'n1' },
     commands: [
       { atMs: 30_000, do: 'crash', node },
@@ -42,7 +46,11 @@ describe('O-L1', () => {
     ['beyond the bound', 400_000, 1],
   ])('O-L1: clocks %s: leases of two masters overlap: %s ppm', (_, ppm, overlaps) => {
     const run = playDocument({
-      ...{ v: 2, algorithm: 'chubby', nodes: 5, seed: '3', network: { delayMs: 5 } },
+      v: 2,
+      algorithm: 'chubby',
+      nodes: 5,
+      seed: '3',
+      network: { delayMs: 5 },
       params: { leaseMs: 600, renewEveryMs: 200, backoffMs: [1, 200], clients: 0 },
       initial: { leader: 'n1' },
       clocks: { n1: { ppm: -ppm } },
@@ -63,7 +71,10 @@ describe('O-L2', () => {
   it('O-L2: a new master within 6 s of a crash, in every one of 30 seeds', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const run = playDocument({
-        ...{ v: 2, algorithm: 'chubby', nodes: 5, seed: String(seed) },
+        v: 2,
+        algorithm: 'chubby',
+        nodes: 5,
+        seed: String(seed),
         initial: { leader: 'n1' },
         commands: [{ atMs: 10_000, do: 'crash', node: 'n1' }],
       }).to(20_000);
@@ -74,7 +85,10 @@ describe('O-L2', () => {
 
   it('O-L2: a lost primary is replaced after its session and 60 s of lock-delay', () => {
     const run = playDocument({
-      ...{ v: 2, algorithm: 'chubby', nodes: 5, seed: '7' },
+      v: 2,
+      algorithm: 'chubby',
+      nodes: 5,
+      seed: '7',
       initial: { leader: 'n1' },
       commands: [{ atMs: 20_000, do: 'crash', node: 'c1' }],
     }).to(110_000);
@@ -132,7 +146,10 @@ describe('B6', () => {
   ])('B6: of %i replicas %i may crash', (nodes, crashes) => {
     const played = (down: number): Played =>
       playDocument({
-        ...{ v: 2, algorithm: 'chubby', nodes, seed: '5' },
+        v: 2,
+        algorithm: 'chubby',
+        nodes,
+        seed: '5',
         initial: { leader: 'n1' },
         params: { clients: 0 },
         commands: Array.from({ length: down }, (_, index) => ({

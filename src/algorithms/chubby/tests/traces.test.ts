@@ -9,10 +9,19 @@ import { playScenario } from './runs';
 
 function cell(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
-    ...{ v: 2, algorithm: 'chubby', nodes: 3, seed: '7', network: { delayMs: 10 }, commands },
+    v: 2,
+    algorithm: 'chubby',
+    nodes: 3,
+    seed: '7',
+    network: { delayMs: 10 },
+    commands,
     params: {
-      ...{ leaseMs: 600, renewEveryMs: 400, backoffMs: [50, 250] },
-      ...{ sessionLeaseMs: 1200, graceMs: 4500, lockDelayMs: 300 },
+      leaseMs: 600,
+      renewEveryMs: 400,
+      backoffMs: [50, 250],
+      sessionLeaseMs: 1200,
+      graceMs: 4500,
+      lockDelayMs: 300,
     },
     ...more,
   };

@@ -26,7 +26,12 @@ function three(
   params: NonNullable<Scenario['params']> = {},
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'consul', nodes: 3, seed, commands, untilMs },
+    v: 2,
+    algorithm: 'consul',
+    nodes: 3,
+    seed,
+    commands,
+    untilMs,
     params: { ...QUICK, ...params },
   };
 }

@@ -212,7 +212,9 @@ export const face: Face = {
   },
   kinds: {
     replica: {
-      ...{ glyph: 'store', word: 'kind.replica', place: 'service' },
+      glyph: 'store',
+      word: 'kind.replica',
+      place: 'service',
       variables: serverVariables,
       parts: { raft: { variables: (state) => raft.variables(state as RaftState) } },
     },

@@ -68,7 +68,10 @@ function acquired(database: Database, session: number): Outcome {
   if (key !== null && key.session !== null) return outcome(database, session, false);
   const index = database.index + 1;
   const held: LockKey = {
-    ...{ session, holder: owner.client, lockIndex: (key?.lockIndex ?? 0) + 1, lockedAt: index },
+    session,
+    holder: owner.client,
+    lockIndex: (key?.lockIndex ?? 0) + 1,
+    lockedAt: index,
     createIndex: key?.createIndex ?? index,
   };
   return outcome({ ...database, index, key: held, modifyIndex: index }, session, true);

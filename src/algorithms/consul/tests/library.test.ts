@@ -10,8 +10,13 @@ const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default])
 
 function play(commands: readonly Command[], given: object = {}): Played {
   return playDocument({
-    ...{ v: 2, algorithm: 'consul', nodes: 2, seed: '7', network: { delayMs: 10 } },
-    ...{ commands, params: given },
+    v: 2,
+    algorithm: 'consul',
+    nodes: 2,
+    seed: '7',
+    network: { delayMs: 10 },
+    commands,
+    params: given,
   });
 }
 
@@ -94,8 +99,12 @@ describe('a client that was refused the lock', () => {
 describe('the usual times', () => {
   it('are those of raft_multiplier 5, with PreVote as in hashicorp/raft 1.7', () => {
     expect(resolveParams(usual)).toMatchObject({
-      ...{ electionTimeoutUsMin: 5_000_000, electionTimeoutUsMax: 10_000_000 },
-      ...{ heartbeatUs: 500_000, quorumUs: 2_500_000, checkQuorum: true, preVote: true },
+      electionTimeoutUsMin: 5_000_000,
+      electionTimeoutUsMax: 10_000_000,
+      heartbeatUs: 500_000,
+      quorumUs: 2_500_000,
+      checkQuorum: true,
+      preVote: true,
     });
   });
 

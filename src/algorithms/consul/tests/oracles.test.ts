@@ -10,7 +10,11 @@ const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default])
 
 function play(more: object): Played {
   return playDocument({
-    ...{ v: 2, algorithm: 'consul', nodes: 2, seed: '7', network: { delayMs: 1 } },
+    v: 2,
+    algorithm: 'consul',
+    nodes: 2,
+    seed: '7',
+    network: { delayMs: 1 },
     ...more,
   });
 }

@@ -16,9 +16,17 @@ const TRACES: readonly (readonly [string, readonly Command[], number, number])[]
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, commands, untilMs, replicas) => {
     const { steps, facts } = playDocument({
-      ...{ v: 2, algorithm: 'consul', nodes: 2, seed: '7', network: { delayMs: 10 }, commands },
+      v: 2,
+      algorithm: 'consul',
+      nodes: 2,
+      seed: '7',
+      network: { delayMs: 10 },
+      commands,
       params: {
-        ...{ ttlMs: 500, lockDelayMs: 200, electionTimeoutMs: [100, 200], heartbeatMs: 50 },
+        ttlMs: 500,
+        lockDelayMs: 200,
+        electionTimeoutMs: [100, 200],
+        heartbeatMs: 50,
         replicas,
       },
     }).to(untilMs);

@@ -18,7 +18,12 @@ function store(
   params: NonNullable<Scenario['params']> = {},
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'etcd', nodes: 3, seed, commands, untilMs },
+    v: 2,
+    algorithm: 'etcd',
+    nodes: 3,
+    seed,
+    commands,
+    untilMs,
     params: { ttlMs: 3000, careful: true, ...params },
   };
 }

@@ -84,7 +84,10 @@ const messages: Face['messages'] = {
     owner === null
       ? { word: 'word.Leader.none', initial: 'L', shape: 'announce', colour: 'quiet' }
       : {
-          ...{ word: 'word.Leader', initial: 'L', shape: 'announce', colour: 'quiet' },
+          word: 'word.Leader',
+          initial: 'L',
+          shape: 'announce',
+          colour: 'quiet',
           carries: String(owner),
         },
   NotLeader: looks('NotLeader', 'NL', NO),
@@ -249,7 +252,9 @@ export const face: Face = {
   },
   kinds: {
     replica: {
-      ...{ glyph: 'store', word: 'kind.replica', place: 'service' },
+      glyph: 'store',
+      word: 'kind.replica',
+      place: 'service',
       variables: storeVariables,
       parts: { raft: { variables: (state) => raft.variables(state as RaftState) } },
     },

@@ -84,8 +84,13 @@ function created(database: Database, lease: number, value: string): Outcome {
   }
   const rev = database.revision + 1;
   const key: Key = {
-    ...{ key: keyOf(lease), value, createRev: rev, modRev: rev, version: 1 },
-    ...{ lease, owner: held.owner },
+    key: keyOf(lease),
+    value,
+    createRev: rev,
+    modRev: rev,
+    version: 1,
+    lease,
+    owner: held.owner,
   };
   return {
     database: { ...database, revision: rev, keys: [...database.keys, key] },

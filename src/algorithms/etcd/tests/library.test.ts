@@ -17,7 +17,12 @@ function play(
   more: Partial<Scenario> = {},
 ): Played {
   return playScenario({
-    ...{ v: 2, algorithm: 'etcd', nodes: 3, seed: '7', network: { delayMs: 10 }, commands },
+    v: 2,
+    algorithm: 'etcd',
+    nodes: 3,
+    seed: '7',
+    network: { delayMs: 10 },
+    commands,
     params: { replicas: 3, ...given },
     ...more,
   });
@@ -144,6 +149,10 @@ describe('clocks', () => {
 it('PreVote is on, as since etcd 3.5.0', () => {
   const usual = Object.fromEntries(params.map(({ name, default: value }) => [name, value]));
   expect(resolveParams(usual)).toMatchObject({
-    ...{ preVote: true, checkQuorum: true, careful: false, checkKey: false, wallClock: false },
+    preVote: true,
+    checkQuorum: true,
+    careful: false,
+    checkKey: false,
+    wallClock: false,
   });
 });

@@ -10,7 +10,12 @@ const defaults = Object.fromEntries(params.map(({ name, default: usual }) => [na
 
 function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
-    ...{ v: 2, algorithm: 'etcd', nodes: 3, seed: '7', network: { delayMs: 10 }, commands },
+    v: 2,
+    algorithm: 'etcd',
+    nodes: 3,
+    seed: '7',
+    network: { delayMs: 10 },
+    commands,
     params: { ttlMs: 3000 },
     ...more,
   };
@@ -27,7 +32,9 @@ function after(commands: readonly Partial<LogCommand>[], from: Database = EMPTY)
 
 const GRANT = { op: 'grant', ttlUs: 3_000_000 } as const;
 const create = (lease: number, value: string): Partial<LogCommand> => ({
-  ...{ op: 'create', lease, value },
+  op: 'create',
+  lease,
+  value,
 });
 
 describe('numbers', () => {
@@ -89,7 +96,10 @@ describe('cases', () => {
     const said = after([{ op: 'proclaim', lease: 1, rev: 1, value: 'def' }], twice);
     expect(head(said)).toEqual({ rev: 1, owner: 'n1', value: 'def' });
     const again: Command = {
-      ...{ atMs: 5000, do: 'act', node: 'leader', action: 'campaign' },
+      atMs: 5000,
+      do: 'act',
+      node: 'leader',
+      action: 'campaign',
       args: 'def',
     };
     const run = playScenario(store([again])).to(6000);
@@ -99,8 +109,13 @@ describe('cases', () => {
 
   it('C-K3: a key whose name begins like that of the election is not in it', () => {
     const trap: Key = {
-      ...{ key: 'electiona', value: '', createRev: 1, modRev: 1, version: 1 },
-      ...{ lease: 0, owner: 'n9' },
+      key: 'electiona',
+      value: '',
+      createRev: 1,
+      modRev: 1,
+      version: 1,
+      lease: 0,
+      owner: 'n9',
     };
     const database = after([GRANT, create(1, 'abc')], { ...EMPTY, revision: 1, keys: [trap] });
     expect(queue(database)).toHaveLength(1);

@@ -9,7 +9,12 @@ import { playScenario } from './runs';
 
 function store(replicas: number, commands: readonly Command[]): Scenario {
   return {
-    ...{ v: 2, algorithm: 'etcd', nodes: 2, seed: '7', network: { delayMs: 10 }, commands },
+    v: 2,
+    algorithm: 'etcd',
+    nodes: 2,
+    seed: '7',
+    network: { delayMs: 10 },
+    commands,
     params: { ttlMs: 2000, keepAliveMs: 600, replicas, heartbeatMs: 500, tickMs: null },
   };
 }

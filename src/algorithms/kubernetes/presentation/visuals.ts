@@ -101,8 +101,12 @@ function heldBy(world: WorldView): Held | null {
   if (isIt && (observed === null || (pending?.record ?? null) !== null)) return null;
   const { leaseUs } = world.params as KubernetesParams;
   return {
-    ...{ what: 'held.lease', of, isOld: up && !isIt, until: takenFrom(of, world) },
-    ...{ wholeUs: leaseUs, label: 'mark.observed' },
+    what: 'held.lease',
+    of,
+    isOld: up && !isIt,
+    until: takenFrom(of, world),
+    wholeUs: leaseUs,
+    label: 'mark.observed',
   };
 }
 

@@ -24,8 +24,16 @@ export function nodeOf(identity: string): string {
 
 export function initCandidate(env: Env<KubernetesParams>): CandidateState {
   return {
-    ...{ stable: { id: env.self }, identity: env.self, leading: false, deadline: null },
-    ...{ observed: null, version: 0, observedTime: null, number: 0, pending: null, triedUs: 0 },
+    stable: { id: env.self },
+    identity: env.self,
+    leading: false,
+    deadline: null,
+    observed: null,
+    version: 0,
+    observedTime: null,
+    number: 0,
+    pending: null,
+    triedUs: 0,
   };
 }
 
@@ -273,8 +281,11 @@ export function release(s: CandidateState, _args: unknown, ctx: CandidateContext
   if (!isCareful) ctx.rule('RC2');
   const { version: resourceVersion } = s;
   const record: LeaseRecord = {
-    ...{ holder: null, leaseDuration: ctx.params.leaseUs, acquireTime: ctx.wallTime },
-    ...{ renewTime: ctx.wallTime, leaderTransitions: observed.leaderTransitions },
+    holder: null,
+    leaseDuration: ctx.params.leaseUs,
+    acquireTime: ctx.wallTime,
+    renewTime: ctx.wallTime,
+    leaderTransitions: observed.leaderTransitions,
   };
   ctx.cancelTimer('retry');
   const number = ask(s, 'release', record, ctx);

@@ -7,8 +7,14 @@ const LONGEST_MS = 14_400_000;
 
 function time(name: string, ms: number, source: string): ParamSpec {
   return {
-    ...{ name, unit: 'ms', shape: 'number', default: ms, min: 0.001, max: LONGEST_MS },
-    ...{ source, help: `param.${name}` },
+    name,
+    unit: 'ms',
+    shape: 'number',
+    default: ms,
+    min: 0.001,
+    max: LONGEST_MS,
+    source,
+    help: `param.${name}`,
   };
 }
 
@@ -17,7 +23,11 @@ export const params: readonly ParamSpec[] = [
   time('renewDeadlineMs', 10_000, 'client-go, leaderelection.go: 10 s by default'),
   time('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
   {
-    ...{ name: 'careful', unit: 'flag', shape: 'flag', default: false, help: 'param.careful' },
+    name: 'careful',
+    unit: 'flag',
+    shape: 'flag',
+    default: false,
+    help: 'param.careful',
     source:
       'client-go, ReleaseOnCancel: work guarded by the lease must finish before the context is canceled',
   },

@@ -38,7 +38,10 @@ export function onGet(s: ServerState, { number }: Numbered, ctx: ServerMessageCo
   ctx.rule('AS1');
   const { record, resourceVersion } = s.stable;
   ctx.reply({
-    ...{ type: 'GetReply', number, found: record !== null, resourceVersion },
+    type: 'GetReply',
+    number,
+    found: record !== null,
+    resourceVersion,
     ...recordOf(record ?? NOTHING),
   });
 }

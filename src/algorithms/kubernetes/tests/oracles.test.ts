@@ -10,7 +10,11 @@ const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default])
 
 function play(more: object): Played {
   return playDocument({
-    ...{ v: 2, algorithm: 'kubernetes', nodes: 3, seed: '7', network: { delayMs: 1 } },
+    v: 2,
+    algorithm: 'kubernetes',
+    nodes: 3,
+    seed: '7',
+    network: { delayMs: 1 },
     ...more,
   });
 }
@@ -68,7 +72,8 @@ describe('O-L25', () => {
   it('O-L25: a hand-over takes 15 to 23.8 s from the last renewal, in every one of 60 seeds', () => {
     const spans = Array.from({ length: 60 }, (_, index) => {
       const run = play({
-        ...{ nodes: 2, seed: String(index + 1) },
+        nodes: 2,
+        seed: String(index + 1),
         commands: [{ atMs: [20_000, 24_000], do: 'crash', node: 'leader' }],
       }).to(60_000);
       const [first, second] = run.led();

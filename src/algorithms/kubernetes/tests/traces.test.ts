@@ -16,7 +16,12 @@ const TRACES: readonly (readonly [string, readonly Command[], number])[] = [
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, commands, untilMs) => {
     const { steps, facts } = playDocument({
-      ...{ v: 2, algorithm: 'kubernetes', nodes: 2, seed: '7', network: { delayMs: 10 }, commands },
+      v: 2,
+      algorithm: 'kubernetes',
+      nodes: 2,
+      seed: '7',
+      network: { delayMs: 10 },
+      commands,
       params: { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 },
     }).to(untilMs);
     await expect(goldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);

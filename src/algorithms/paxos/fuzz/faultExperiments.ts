@@ -20,7 +20,12 @@ type Params = NonNullable<Scenario['params']>;
 
 function paxos(seed: string, nodes: number, untilMs: number, params: Params): Scenario {
   return {
-    ...{ v: 2, algorithm: 'paxos', nodes, seed, untilMs, params },
+    v: 2,
+    algorithm: 'paxos',
+    nodes,
+    seed,
+    untilMs,
+    params,
     network: { delayMs: [9.5, 10.5] },
   };
 }
@@ -137,7 +142,12 @@ const restless = cell({
 });
 
 export const cells: readonly Cell[] = [
-  ...[duel, dead, minority, emptied, cutOff, restless],
+  duel,
+  dead,
+  minority,
+  emptied,
+  cutOff,
+  restless,
   ...leaseCells,
 ];
 

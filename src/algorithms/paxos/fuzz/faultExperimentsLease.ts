@@ -19,7 +19,12 @@ function three(
   more: Partial<Scenario> = {},
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed, commands, untilMs: 20_000 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed,
+    commands,
+    untilMs: 20_000,
     initial: { leader: 'n1' },
     ...more,
     params: { variant: 'lease', ...params },
@@ -88,7 +93,11 @@ const pause = cell({
  */
 function lateAnswer(seed: string, restartWaitMs: number): Scenario {
   return {
-    ...{ v: 2, algorithm: 'paxos', nodes: 5, seed, untilMs: 1500 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 5,
+    seed,
+    untilMs: 1500,
     network: {
       delayMs: [8, 10],
       links: {
@@ -99,8 +108,12 @@ function lateAnswer(seed: string, restartWaitMs: number): Scenario {
       },
     },
     params: {
-      ...{ variant: 'lease', leaseMs: 1000, retryMs: 900, restartWaitMs },
-      ...{ proposers: ['n1', 'n5'], proposeAtMs: [250, 0] },
+      variant: 'lease',
+      leaseMs: 1000,
+      retryMs: 900,
+      restartWaitMs,
+      proposers: ['n1', 'n5'],
+      proposeAtMs: [250, 0],
     },
     commands: [
       { atMs: 15, do: 'crash', node: 'n3' },
@@ -141,7 +154,11 @@ export function releasedMidway(seed: string): Scenario {
 /** A proposer crashes with its proposal under way and comes back. */
 export function crashesProposing(seed: string): Scenario {
   return {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed, untilMs: 400 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed,
+    untilMs: 400,
     network: { delayMs: 10 },
     params: { variant: 'lease', proposers: ['n1'] },
     commands: [

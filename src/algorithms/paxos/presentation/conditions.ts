@@ -1,6 +1,6 @@
 /** Conditions of the Paxos rule tables whose values need their own format. */
 import type { Json, Step, Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/guards';
+import { shown } from '../../../sdk/conditions';
 import type { Condition } from '../../../sdk/ruleTable';
 
 export function defineCondition(

@@ -1,6 +1,6 @@
 /** Values that the sentences of all Paxos variants read from a step. */
 import type { Step, Values } from '../../../engine/protocol';
-import { waitsForDisk } from '../../../sdk/guards';
+import { waitsForDisk } from '../../../sdk/conditions';
 import type { Told } from '../../../sdk/ruleTable';
 import { majority } from '../../shared/quorum';
 

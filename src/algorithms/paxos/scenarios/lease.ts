@@ -8,7 +8,11 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
     title: `preset.lease-${id}.title`,
     watch: `preset.lease-${id}.watch`,
     scenario: {
-      ...{ v: 2, algorithm: 'paxos', nodes: 3, seed: '7', network: { delayMs: 10 } },
+      v: 2,
+      algorithm: 'paxos',
+      nodes: 3,
+      seed: '7',
+      network: { delayMs: 10 },
       ...rest,
       params: {
         variant: 'lease',
@@ -83,8 +87,11 @@ export const leasePresets: readonly Preset[] = [
       },
     },
     params: {
-      ...{ leaseMs: 1000, retryMs: 900, restartWaitMs: 1100 },
-      ...{ proposers: ['n1', 'n5'], proposeAtMs: [250, 0] },
+      leaseMs: 1000,
+      retryMs: 900,
+      restartWaitMs: 1100,
+      proposers: ['n1', 'n5'],
+      proposeAtMs: [250, 0],
     },
     commands: [
       { atMs: 15, do: 'crash', node: 'n3' },

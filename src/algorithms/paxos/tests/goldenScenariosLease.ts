@@ -36,8 +36,13 @@ export const goldenOfLease: readonly Trouble[] = [
     nodes: 5,
     seed: '93',
     params: {
-      ...{ variant: 'lease', nack: false, leaseMs: 1500, retryMs: 500, restartWaitMs: 2200 },
-      ...{ proposers: ['n1', 'n2', 'n4'], proposeAtMs: [0, 15, 30] },
+      variant: 'lease',
+      nack: false,
+      leaseMs: 1500,
+      retryMs: 500,
+      restartWaitMs: 2200,
+      proposers: ['n1', 'n2', 'n4'],
+      proposeAtMs: [0, 15, 30],
     },
     commands: [
       { atMs: 1000, do: 'crash', node: ['n3', 'n4', 'n5'] },

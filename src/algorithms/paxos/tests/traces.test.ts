@@ -12,7 +12,10 @@ type Params = { readonly [name: string]: Json };
 
 function paxos(params: Params, rest: Partial<Scenario> = {}): Scenario {
   return {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed: '7' },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed: '7',
     network: { delayMs: 10 },
     ...rest,
     params,

@@ -30,11 +30,19 @@ const ofRaft: Lookout = (_run, saw) => {
 /** A learner that has not caught up, one that crashes, two replaced at once, and the leader removed. */
 function newcomers(seed: string): Scenario {
   const change = (atMs: number, action: string, args: Json): Command => ({
-    ...{ atMs, do: 'act', node: 'leader', action },
+    atMs,
+    do: 'act',
+    node: 'leader',
+    action,
     args,
   });
   return {
-    ...{ v: 2, algorithm: 'raft', nodes: 6, seed, initial: { leader: 'n1' }, untilMs: 4000 },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 6,
+    seed,
+    initial: { leader: 'n1' },
+    untilMs: 4000,
     params: { members: 3 },
     commands: [
       { atMs: [100, 150], do: 'cut', from: 'n4', to: 'rest' },

@@ -259,8 +259,10 @@ export function tellCount({ after, before, step, values }: Step): Values {
     group.filter((id) => getOwn(votes, id) === true).length;
   return {
     how: 'joint',
-    ...{ oldYes: yes(members.old), oldVoters: members.old.length },
-    ...{ newYes: yes(members.voters), newVoters: members.voters.length },
+    oldYes: yes(members.old),
+    oldVoters: members.old.length,
+    newYes: yes(members.voters),
+    newVoters: members.voters.length,
   };
 }
 

@@ -37,7 +37,10 @@ export const snapshotRules = {
 
 export const snapshotMessages: Face['messages'] = {
   InstallSnapshot: () => ({
-    ...{ word: 'word.snapshot', initial: 'IS', shape: 'announce', colour: 'lead' },
+    word: 'word.snapshot',
+    initial: 'IS',
+    shape: 'announce',
+    colour: 'lead',
   }),
 };
 

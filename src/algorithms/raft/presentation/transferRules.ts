@@ -77,7 +77,10 @@ export const transferRules = {
 
 export const transferMessages: Face['messages'] = {
   TimeoutNow: () => ({
-    ...{ word: 'word.timeoutNow', initial: 'TN', shape: 'announce', colour: 'lead' },
+    word: 'word.timeoutNow',
+    initial: 'TN',
+    shape: 'announce',
+    colour: 'lead',
   }),
 };
 

@@ -3,7 +3,10 @@ import type { Json } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
 
 export const asked = (atMs: number, action: string, args: Json, node = 'n1'): Command => ({
-  ...{ atMs, do: 'act', node, action },
+  atMs,
+  do: 'act',
+  node,
+  action,
   args,
 });
 
@@ -15,7 +18,10 @@ export function changing(
   more: Partial<Scenario> = {},
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'raft', nodes, seed: '1' },
+    v: 2,
+    algorithm: 'raft',
+    nodes,
+    seed: '1',
     network: { delayMs: 10 },
     initial: { leader: 'n1' },
     commands: [{ atMs: 20, do: 'request', node: 'n1', op: { put: ['x', '1'] } }, ...commands],

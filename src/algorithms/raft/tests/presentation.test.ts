@@ -99,11 +99,16 @@ const RARE: readonly Scenario[] = [
 ];
 
 const asks = (atMs: number, node: string): Command => ({
-  ...{ atMs, do: 'request', node },
+  atMs,
+  do: 'request',
+  node,
   op: { get: 'x' },
 });
 const hand = (atMs: number, to: string): Command => ({
-  ...{ atMs, do: 'act', node: 'n1', action: 'transfer' },
+  atMs,
+  do: 'act',
+  node: 'n1',
+  action: 'transfer',
   args: { to },
 });
 const NEAR = { 'n2>n3': { delayMs: 2 }, 'n3>n2': { delayMs: 2 } };
@@ -120,11 +125,14 @@ const SWITCHED: readonly Scenario[] = [
   ]),
   rare({ ...seatedN1, params: { reads: 'readIndex' } }, [asks(50, 'n1')]),
   rare({ initial: { leader: 'n1', logs: { n1: [1, 1] } }, params: { reads: 'readIndex' } }, [
-    ...[asks(5, 'n1'), asks(6, 'n1')],
+    asks(5, 'n1'),
+    asks(6, 'n1'),
   ]),
   // To itself; to the same once more; told twice, when it stands or leads already.
   rare({ ...seatedN1, network: { delayMs: 10, links: NEAR } }, [
-    ...[hand(50, 'n1'), hand(105, 'n2'), hand(106, 'n2')],
+    hand(50, 'n1'),
+    hand(105, 'n2'),
+    hand(106, 'n2'),
   ]),
   ...['1', '2', '3', '4'].map((seed) =>
     rare({ ...seatedN1, seed, network: { delayMs: 2, duplicate: 1, links: WIDE } }, [

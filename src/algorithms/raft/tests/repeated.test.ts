@@ -128,7 +128,11 @@ describe('C-E24 Figure 8 at random', () => {
       if (draws.between(1, 3) === 1) commands.push({ atMs: dies, do: 'restart', node: 'crashed' });
     }
     const scenario: Scenario = {
-      ...{ v: 2, algorithm: 'raft', nodes: 5, seed: 'figure 8', commands },
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      seed: 'figure 8',
+      commands,
       network: { delayMs: [1, 27], loss: 0.1 },
     };
     const run = playScenario(scenario).to(60_000);

@@ -75,7 +75,8 @@ export function server(given: Given = {}): Server {
   };
   const contextFrom = (from: NodeId): RaftMessageContext => ({
     ...env,
-    ...{ now: 0, wallTime: 0 },
+    now: 0,
+    wallTime: 0,
     from,
     send,
     reply: (message) => send(from, message),

@@ -72,8 +72,12 @@ describe('a pre-vote for the term that the voter is in', () => {
 
 describe('C-E12 PreVote and CheckQuorum together', () => {
   const params = {
-    ...{ ...ETCD, checkQuorum: true, electionTimeoutMs: [300, 600], heartbeatMs: 100 },
-    ...{ tickMs: 100, noop: true },
+    ...ETCD,
+    checkQuorum: true,
+    electionTimeoutMs: [300, 600],
+    heartbeatMs: 100,
+    tickMs: 100,
+    noop: true,
   };
 
   it('a healthy leader is replaced once a majority of pre-candidates knows no leader', () => {
@@ -136,7 +140,9 @@ describe('C-E17 leadership transfer', () => {
       const c = led(params).transfer('n1', 'n2').settle();
       expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
       expect(c.raft('n1')).toMatchObject({
-        ...{ role: 'follower', leaderHint: 'n2', transferee: null },
+        role: 'follower',
+        leaderHint: 'n2',
+        transferee: null,
       });
     },
   );
@@ -230,7 +236,11 @@ describe('C-E20, O-E19 PreVote and a follower that is cut off', () => {
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
     c.heal().advance(5000 * MS);
     expect(c.nodes.map((node) => c.role(node))).toEqual([
-      ...['leader', 'follower', 'follower', 'follower', 'follower'],
+      'leader',
+      'follower',
+      'follower',
+      'follower',
+      'follower',
     ]);
     expect(c.nodes.map((node) => c.term(node))).toEqual([1, 1, 1, 1, 1]);
     expect(c.facts.filter((fact) => fact.fact === 'unseated' && fact.event > 10)).toHaveLength(0);

@@ -33,7 +33,7 @@ describe('O-E10, O-E15 election timeouts in ticks', () => {
       counts.set(ticks, (counts.get(ticks) ?? 0) + 1);
     }
     expect([...counts.keys()].sort((a, b) => a - b)).toEqual([
-      ...[10, 11, 12, 13, 14, 15, 16, 17, 18, 19],
+      10, 11, 12, 13, 14, 15, 16, 17, 18, 19,
     ]);
     // Each is a tenth of the draws, give or take four standard deviations.
     for (const count of counts.values()) expect(Math.abs(count - 1000)).toBeLessThan(120);
@@ -96,7 +96,10 @@ describe('O-E13, O-E14 ties', () => {
 describe('ticks in a run', () => {
   it('every timer of a server rings at its own ticks, and servers tick apart', () => {
     const run = playScenario({
-      ...{ v: 2, algorithm: 'raft', nodes: 5, seed: '7' },
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '7',
       params: { electionTimeoutMs: [300, 600], heartbeatMs: 100, tickMs: 100, checkQuorum: true },
       commands: [{ atMs: 2000, do: 'crash', node: 'leader' }],
     }).to(4000);

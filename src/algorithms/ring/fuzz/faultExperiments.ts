@@ -19,7 +19,13 @@ function five(
   commands: readonly Command[],
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'ring', nodes: 5, seed, commands, untilMs, params },
+    v: 2,
+    algorithm: 'ring',
+    nodes: 5,
+    seed,
+    commands,
+    untilMs,
+    params,
     initial: { leader: 'n5' },
   };
 }
@@ -107,7 +113,12 @@ const hasty = cell({
 /** A PING that is under way until its receiver follows another: n1's to n3, while n4 stands. */
 export function askedTooLate(seed: string): Scenario {
   return {
-    ...{ v: 2, algorithm: 'ring', nodes: 4, seed, initial: { leader: 'n3' }, untilMs: 1500 },
+    v: 2,
+    algorithm: 'ring',
+    nodes: 4,
+    seed,
+    initial: { leader: 'n3' },
+    untilMs: 1500,
     network: { delayMs: [5, 15], links: { 'n1>n3': { delayMs: 400 } } },
     commands: [{ atMs: [990, 999], do: 'timeout', node: 'n4' }],
   };

@@ -2,7 +2,7 @@
  * The rule table of each ring election: pseudocode, conditions and sentences. `i` is the node itself and `id`
  * is its ID. "Outranks" means higher or lower, depending on `winner`. The handlers decide which rule applies.
  */
-import { shown } from '../../../sdk/guards';
+import { shown } from '../../../sdk/conditions';
 import type { Condition, Rule, Rules } from '../../../sdk/ruleTable';
 import {
   describe,

@@ -74,7 +74,10 @@ describe('the list', () => {
   it('LI4: a list whose maker has died ends at the first that stands on it', () => {
     const commands = [crash(50, 'n4'), suspect(100, 'n1'), crash(105, 'n1')];
     const run = ringOf({
-      ...{ variant: 'list', ids: rising(4), leader: 'n4', commands },
+      variant: 'list',
+      ids: rising(4),
+      leader: 'n4',
+      commands,
       params: { restartMs: null },
     }).to(900);
     expect(rulesAt(run, 'n2')).toEqual(['ST4', 'PA1', 'LI2', 'PA2', 'PA1', 'LI4']);
@@ -110,7 +113,11 @@ describe('signs of life', () => {
 
   it('PI3: who follows another stays silent', () => {
     const run = playDocument({
-      ...{ v: 2, algorithm: 'ring', nodes: 4, seed: '7', initial: { leader: 'n3' } },
+      v: 2,
+      algorithm: 'ring',
+      nodes: 4,
+      seed: '7',
+      initial: { leader: 'n3' },
       network: { delayMs: 10, links: { 'n1>n3': { delayMs: 200 } } },
       commands: [suspect(995, 'n4')],
     }).to(1250);

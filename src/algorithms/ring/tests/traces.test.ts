@@ -15,7 +15,10 @@ function ring(variant: string, rest: Partial<Scenario> = {}): Scenario {
   const { params, ...more } = rest;
   const all: { readonly [name: string]: Json } = { variant, pingEveryMs: 10_000, ...params };
   return {
-    ...{ v: 2, algorithm: 'ring', nodes: 4, seed: '7' },
+    v: 2,
+    algorithm: 'ring',
+    nodes: 4,
+    seed: '7',
     network: { delayMs: 10 },
     ...more,
     params: all,

@@ -82,10 +82,14 @@ const electedDies = cell({
 const UNEVEN: NonNullable<Scenario['network']> = {
   delayMs: [9, 11],
   links: {
-    ...{ 'n1>n2': { delayMs: [90, 110] }, 'n2>n1': { delayMs: [90, 110] } },
-    ...{ 'n3>n1': { delayMs: [90, 110] }, 'n3>n2': { delayMs: [90, 110] } },
-    ...{ 'n5>n1': { delayMs: [28, 32] }, 'n5>n2': { delayMs: [28, 32] } },
-    ...{ 'n3>n4': { delayMs: [90, 110] }, 'n5>n4': { delayMs: [140, 160] } },
+    'n1>n2': { delayMs: [90, 110] },
+    'n2>n1': { delayMs: [90, 110] },
+    'n3>n1': { delayMs: [90, 110] },
+    'n3>n2': { delayMs: [90, 110] },
+    'n5>n1': { delayMs: [28, 32] },
+    'n5>n2': { delayMs: [28, 32] },
+    'n3>n4': { delayMs: [90, 110] },
+    'n5>n4': { delayMs: [140, 160] },
   },
 };
 

@@ -126,7 +126,8 @@ const synchronizing = {
         '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transactions, and enters epoch {{epoch}}.',
     },
     tell: ({ message }) => ({
-      ...{ what: 'entries', count: (message['entries'] as readonly unknown[]).length },
+      what: 'entries',
+      count: (message['entries'] as readonly unknown[]).length,
     }),
   },
   AK1: {

@@ -29,7 +29,9 @@ export function common({
 }: Told<FleState, FleParams>): Values {
   const voters = step.world.candidates.length;
   return {
-    ...{ round: after.round, leader: after.vote.leader, tries: after.tries },
+    round: after.round,
+    leader: after.vote.leader,
+    tries: after.tries,
     /** Whom it voted for or followed before. */
     lost: before.vote.leader,
     /** Whom the message votes for. */
@@ -37,7 +39,10 @@ export function common({
     epoch: after.epoch > 0 ? after.epoch : after.stable.acceptedEpoch,
     zxid: shownZxid(lastZxid(after.stable.log)),
     committed: shownZxid(after.committed),
-    ...{ voters, majority: majority(voters), silenceMs: ms(after.notTimeoutUs) },
-    ...{ finalizeMs: ms(params.finalizeWaitUs), connectMs: ms(params.connectUs) },
+    voters,
+    majority: majority(voters),
+    silenceMs: ms(after.notTimeoutUs),
+    finalizeMs: ms(params.finalizeWaitUs),
+    connectMs: ms(params.connectUs),
   };
 }

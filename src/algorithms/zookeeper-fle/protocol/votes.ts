@@ -19,8 +19,12 @@ export function isBetter(a: Vote, b: Vote, rank: Rank): boolean {
 /** Two votes as their order compares them, to be noted. */
 export function sides(a: Vote, b: Vote, rank: Rank): Values {
   return {
-    ...{ its: a.peerEpoch, itsLast: a.zxid, itsId: rank(a.leader) },
-    ...{ own: b.peerEpoch, ownLast: b.zxid, ownId: rank(b.leader) },
+    its: a.peerEpoch,
+    itsLast: a.zxid,
+    itsId: rank(a.leader),
+    own: b.peerEpoch,
+    ownLast: b.zxid,
+    ownId: rank(b.leader),
   };
 }
 

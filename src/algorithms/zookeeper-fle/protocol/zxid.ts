@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../engine/protocol';
 import { append, at, truncate } from '../../../lib/list';
-import { shown } from '../../../sdk/guards';
+import { shown } from '../../../sdk/conditions';
 import type { Entry, Log, Zxid } from './types';
 
 /** ZooKeeper keeps the epoch in the upper and the counter in the lower 32 bits. */

@@ -21,7 +21,12 @@ describe('transactions', () => {
   it('are counted anew in each epoch', () => {
     const entries = laidDown([1, 1, 2, 2, 2, 4]);
     expect(entries.map(({ zxid }) => shownZxid(zxid))).toEqual([
-      ...['1.1', '1.2', '2.1', '2.2', '2.3', '4.1'],
+      '1.1',
+      '1.2',
+      '2.1',
+      '2.2',
+      '2.3',
+      '4.1',
     ]);
     const log = append(empty<(typeof entries)[number]>(), ...entries);
     expect(shownZxid(nextZxid(log, 4))).toBe('4.2');
@@ -116,7 +121,10 @@ describe('a broken connection', () => {
 describe('a process that dies', () => {
   const crash = (how?: 'power') =>
     playDocument({
-      ...{ v: 2, algorithm: 'zookeeper-fle', nodes: 5, network: { delayMs: 10 } },
+      v: 2,
+      algorithm: 'zookeeper-fle',
+      nodes: 5,
+      network: { delayMs: 10 },
       initial: { leader: 'n5' },
       commands: [{ atMs: 300, do: 'crash', node: 'leader', ...(how && { how }) }],
       untilMs: 4000,
@@ -202,7 +210,10 @@ describe('a new connection', () => {
     for (let seed = 1; seed <= 300; seed++) {
       const { facts } = playDocument(
         {
-          ...{ v: 2, algorithm: 'zookeeper-fle', nodes: 5, seed: String(seed) },
+          v: 2,
+          algorithm: 'zookeeper-fle',
+          nodes: 5,
+          seed: String(seed),
           network: { delayMs: [5, 20] },
           commands: [
             { atMs: [0, 20], do: 'partition', groups: [['n5'], ['rest']] },
@@ -288,7 +299,9 @@ describe('requests', () => {
     expect(run.state('n3').committed).toBe(0);
     run.to(100);
     expect(['n1', 'n2', 'n3'].map((id) => shownZxid(run.state(id).committed))).toEqual([
-      ...['1.2', '1.2', '1.2'],
+      '1.2',
+      '1.2',
+      '1.2',
     ]);
   });
 

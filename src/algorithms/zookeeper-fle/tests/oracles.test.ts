@@ -78,14 +78,13 @@ function alone(self: NodeId, count: number) {
     setTimer: (name: string) => void armed.add(name),
     cancelTimer: (name: string) => void armed.delete(name),
     random: { between: (lo: number) => lo },
-    ...{
-      becomes: quiet,
-      believes: quiet,
-      attempt: quiet,
-      persist: quiet,
-      rule: quiet,
-      note: quiet,
-    },
+
+    becomes: quiet,
+    believes: quiet,
+    attempt: quiet,
+    persist: quiet,
+    rule: quiet,
+    note: quiet,
     when: (_: string, holds: boolean) => holds,
     given: (_: string, holds: boolean) => holds,
     down: (): Json => null,
@@ -223,7 +222,10 @@ describe('O-L12: the waits', () => {
 
   it('LK2: a lonely server says its vote again after 200, 400, 800 ms ... and at most every 60 s', () => {
     const run = playDocument({
-      ...{ v: 2, algorithm: 'zookeeper-fle', nodes: 3, network: { delayMs: 10 } },
+      v: 2,
+      algorithm: 'zookeeper-fle',
+      nodes: 3,
+      network: { delayMs: 10 },
       commands: [{ atMs: 0, do: 'crash', node: ['n2', 'n3'] }],
       untilMs: 400_000,
     }).to(400_000);

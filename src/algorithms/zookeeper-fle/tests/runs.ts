@@ -77,7 +77,11 @@ export function playDocument(document: unknown, algorithm: Algorithm = whole): P
 /** A scenario of this algorithm: five servers, constant delays of 10 ms. */
 export function play(scenario: { readonly [key: string]: unknown }): Played {
   return playDocument({
-    ...{ v: 2, algorithm: 'zookeeper-fle', nodes: 5, seed: '7', network: { delayMs: 10 } },
+    v: 2,
+    algorithm: 'zookeeper-fle',
+    nodes: 5,
+    seed: '7',
+    network: { delayMs: 10 },
     ...scenario,
   });
 }

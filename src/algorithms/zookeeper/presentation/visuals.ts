@@ -149,7 +149,11 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
   const service = keptUntil(s.session, world);
   if (s.session !== null && (holder !== null || service !== null)) {
     worn.push({
-      ...{ kind: 'lease', wholeUs: sessionTimeoutUs, holder, service, label: 'mark.session' },
+      kind: 'lease',
+      wholeUs: sessionTimeoutUs,
+      holder,
+      service,
+      label: 'mark.session',
     });
   }
   return worn;

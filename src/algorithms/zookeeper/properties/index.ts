@@ -13,7 +13,10 @@ import { oneNode, oneQueue, oneWoken, risingTokens } from './service';
 
 /** The election of the servers, where there are several. */
 const EMBEDDING: Embedding = {
-  ...{ kind: 'replica', part: 'fle', place: 1, asked: ['RQ1'] },
+  kind: 'replica',
+  part: 'fle',
+  place: 1,
+  asked: ['RQ1'],
   roleOf: (state) => {
     const { state: looks, zab } = state as FleState;
     if (looks === 'LOOKING') return 'looking';

@@ -71,7 +71,9 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
   const count = replicasOf(given);
   const kind = count === 1 ? 'server' : 'replica';
   return Array.from({ length: count }, (_, index) => ({
-    ...{ id: `s${index + 1}`, kind, priority: index + 1 },
+    id: `s${index + 1}`,
+    kind,
+    priority: index + 1,
   }));
 }
 

@@ -96,7 +96,10 @@ export function onGetChildren(s: ServerState, m: Packet, ctx: ServerMessageConte
   if (conn === null) return;
   ctx.rule('RD1');
   const children = s.tree.nodes.map(({ node, owner, guid, czxid }) => ({
-    ...{ node, owner, guid, czxid },
+    node,
+    owner,
+    guid,
+    czxid,
   }));
   answer(s, conn, { type: 'GetChildrenReply', children }, ctx);
 }

@@ -32,7 +32,8 @@ export function applied(tree: Tree, txn: Txn): Tree {
       return { ...tree, zxid, nodes: nodes.filter(({ node }) => node !== txn.node) };
     case 'close':
       return {
-        ...{ zxid, counter },
+        zxid,
+        counter,
         sessions: sessions.filter(({ session }) => session !== txn.session),
         nodes: nodes.filter(({ session }) => session !== txn.session),
       };

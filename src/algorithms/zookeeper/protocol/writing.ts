@@ -35,8 +35,14 @@ export function pass(
   const session = txn.op === 'open' ? null : txn.session;
   const number = txn.op === 'create' ? txn.guid : txn.op === 'delete' ? txn.node : null;
   ctx.send(s.leader, {
-    ...{ type: 'Request', epoch: s.epoch, op: txn.op, client },
-    ...{ conn: txn.conn, at, session, number },
+    type: 'Request',
+    epoch: s.epoch,
+    op: txn.op,
+    client,
+    conn: txn.conn,
+    at,
+    session,
+    number,
   });
 }
 

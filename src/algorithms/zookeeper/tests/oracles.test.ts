@@ -73,7 +73,10 @@ describe('sessions', () => {
   it('O-L6: a dead candidate’s session ends later than its timeout, and at most one tick later', () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
       const played = playScenario({
-        ...{ v: 2, algorithm: 'zookeeper', nodes: 1, seed },
+        v: 2,
+        algorithm: 'zookeeper',
+        nodes: 1,
+        seed,
         commands: [{ atMs: [1000, 1400], do: 'crash', node: 'n1' }],
       }).to(4000);
       const heardMs = played.steps
@@ -93,7 +96,8 @@ describe('sessions', () => {
     const params = sound({ sessionTimeoutMs: 6000, tickMs: 2000 });
     expect([params.silenceUs, params.idleUs]).toEqual([4_000_000, 2_000_000]);
     const played = run(1, [{ atMs: 1000, do: 'crash', node: 's1', how: 'power' }], {
-      ...{ sessionTimeoutMs: 6000, tickMs: 2000 },
+      sessionTimeoutMs: 6000,
+      tickMs: 2000,
     });
     played.to(9000);
     const heard = played.steps.filter(
@@ -200,7 +204,10 @@ describe('the queue', () => {
 
   it('C-Z11: five take turns and queue up again: each round has each of them once', () => {
     const turns = Array.from({ length: 14 }, (_, index) => ({
-      ...{ atMs: 1000 + 300 * index, do: 'act', node: 'leader', action: 'resign' },
+      atMs: 1000 + 300 * index,
+      do: 'act',
+      node: 'leader',
+      action: 'resign',
     })) as readonly Command[];
     const played = run(5, turns).to(1000 + 300 * 14);
     const order = leaders(played);

@@ -7,7 +7,11 @@ import type { Played } from './runs';
 
 function play(replicas: number, variant = 'successor'): Played {
   return playScenario({
-    ...{ v: 2, algorithm: 'zookeeper', nodes: 4, seed: '7', network: { delayMs: 10 } },
+    v: 2,
+    algorithm: 'zookeeper',
+    nodes: 4,
+    seed: '7',
+    network: { delayMs: 10 },
     params: { replicas, variant },
     commands: [
       { atMs: 1500, do: 'crash', node: 'leader' },
@@ -88,8 +92,13 @@ describe('the picture', () => {
     for (const careful of [true, false]) {
       const cut = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] } as const;
       const run = playScenario({
-        ...{ v: 2, algorithm: 'zookeeper', nodes: 2, seed: '7', network: { delayMs: 10 } },
-        ...{ params: { careful }, commands: [cut] },
+        v: 2,
+        algorithm: 'zookeeper',
+        nodes: 2,
+        seed: '7',
+        network: { delayMs: 10 },
+        params: { careful },
+        commands: [cut],
       }).to(1000);
       const [{ node: leader } = { node: '' }] = run.kernel.view.seats;
       const lease = worn(run.to(1450), leader).find((one) => one.kind === 'lease');

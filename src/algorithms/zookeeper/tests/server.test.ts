@@ -8,8 +8,13 @@ import type { Played } from './runs';
 describe('a create that a server passes on to its leader, copied on its way by hand', () => {
   const play = (commands: readonly Command[]) =>
     playDocument({
-      ...{ v: 2, algorithm: 'zookeeper', nodes: 3, seed: '1', network: { delayMs: 10 } },
-      ...{ params: { replicas: 3 }, commands },
+      v: 2,
+      algorithm: 'zookeeper',
+      nodes: 3,
+      seed: '1',
+      network: { delayMs: 10 },
+      params: { replicas: 3 },
+      commands,
     }).to(2000);
   const passedOn = ({ steps }: Played) =>
     steps.filter(
@@ -36,7 +41,11 @@ describe('a create that a server passes on to its leader, copied on its way by h
 
 describe('a request for a connection, copied on its way by hand', () => {
   const run = playDocument({
-    ...{ v: 2, algorithm: 'zookeeper', nodes: 1, seed: '1', network: { delayMs: 10 } },
+    v: 2,
+    algorithm: 'zookeeper',
+    nodes: 1,
+    seed: '1',
+    network: { delayMs: 10 },
     params: { replicas: 1 },
     commands: [{ atMs: 5, do: 'duplicate', message: 'n1>s1#1' }],
   }).to(3000);

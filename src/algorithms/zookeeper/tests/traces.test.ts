@@ -9,7 +9,12 @@ import { playScenario } from './runs';
 
 function service(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
-    ...{ v: 2, algorithm: 'zookeeper', nodes: 3, seed: '7', network: { delayMs: 10 }, commands },
+    v: 2,
+    algorithm: 'zookeeper',
+    nodes: 3,
+    seed: '7',
+    network: { delayMs: 10 },
+    commands,
     ...more,
   };
 }
@@ -35,7 +40,8 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
   [
     'three-servers',
     service([{ atMs: 700, do: 'crash', node: 'store-leader' }], {
-      ...{ nodes: 1, params: { replicas: 3 } },
+      nodes: 1,
+      params: { replicas: 3 },
     }),
     2600,
   ],

@@ -35,6 +35,9 @@ export const FAULTS: readonly ComparedFault[] = [
 /** The scenarios of one fault, the first of which has its commands. */
 export function scenariosOf({ commands }: ComparedFault, atMs: number): readonly Scenario[] {
   return CLUSTERS.map(({ id }) => ({
-    ...{ v: 2, algorithm: id, nodes: 5, commands: commands(atMs) },
+    v: 2,
+    algorithm: id,
+    nodes: 5,
+    commands: commands(atMs),
   }));
 }

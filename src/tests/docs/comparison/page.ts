@@ -123,7 +123,9 @@ export function pictureOf(comparisons: readonly Comparison[]): string {
     `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="sans-serif" font-size="13">`,
     '<title>Time without a leader and split-brain time after three faults</title>',
     '<rect width="100%" height="100%" fill="#fff"/>',
-    ...[...names, ...faults, ...panels],
+    ...names,
+    ...faults,
+    ...panels,
     '</svg>\n',
   ].join('\n');
 }

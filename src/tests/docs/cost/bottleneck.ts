@@ -12,7 +12,10 @@ export type Way = (typeof WAYS)[number];
 /** Five servers, each busy for 8 ms with a request; nine of ten are reads. */
 export function scenarioOf({ reads }: Way): Scenario {
   return {
-    ...{ v: 2, algorithm: 'raft', nodes: 5, initial: { leader: 'n1' } },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 5,
+    initial: { leader: 'n1' },
     network: { delayMs: [5, 10] },
     workload: { kind: 'register', reads, readRatio: 0.9, workMs: 8 },
     untilMs: 10_000,

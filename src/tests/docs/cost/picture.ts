@@ -45,7 +45,9 @@ export function pictureOf(lines: readonly (readonly Waited[])[]): string {
     '<rect width="100%" height="100%" fill="#fff"/>',
     text(LEFT - 30, TOP - 22, 'start', 'Mean response time (ms)'),
     text(LEFT + WIDTH / 2, TOP + HEIGHT + 40, 'middle', 'Clients'),
-    ...[...grid, ...counts, ...curves],
+    ...grid,
+    ...counts,
+    ...curves,
     '</svg>\n',
   ].join('\n');
 }

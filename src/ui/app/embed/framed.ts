@@ -87,11 +87,17 @@ export function createFramed(loaded: Loaded, fragment: string, look: FrameLook):
   const frames = createFrameLoop(browserFrames());
   takeHints(stores, scenario.view);
   const player = createPlayer({
-    ...{ session, stores, frames },
+    session,
+    stores,
+    frames,
     onSettled: () => controls.changed('moved'),
   });
   const all = createControls({
-    ...{ session, stores, frames, player, address: ADDRESS },
+    session,
+    stores,
+    frames,
+    player,
+    address: ADDRESS,
     edit: closed,
     drawSeed: closed,
   });
@@ -112,7 +118,10 @@ export function createFramed(loaded: Loaded, fragment: string, look: FrameLook):
     return made.ok ? made.value : fragment;
   };
   const app: App = {
-    ...{ session, stores, frames, controls },
+    session,
+    stores,
+    frames,
+    controls,
     hands: createHands(),
     ways: WAYS,
     modes: MODES,

@@ -81,7 +81,12 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
     own.controls.changed('edited');
   };
   const controlsOf = conduct({
-    ...{ own, together, ledUs, player, leave, drawSeed },
+    own,
+    together,
+    ledUs,
+    player,
+    leave,
+    drawSeed,
     names: names.map(({ short }) => short),
     stores: first,
     edit: (change) => void changeAll(own, together, change),
@@ -90,7 +95,13 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
     const controls = controlsOf(session);
     const hands = index === 0 ? own.hands : createHands();
     const app: App = {
-      ...{ session, stores: stores[index] ?? first, hands, frames, controls, ways, algorithms },
+      session,
+      stores: stores[index] ?? first,
+      hands,
+      frames,
+      controls,
+      ways,
+      algorithms,
       modes,
     };
     return { ...(names[index] ?? { name: '', short: '' }), app };
@@ -106,7 +117,11 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
     return node !== null || message !== null;
   };
   const now: Beside = {
-    ...{ own, sides, ledUs, front, leave },
+    own,
+    sides,
+    ledUs,
+    front,
+    leave,
     beginAnew: (scenario, place, given) => {
       if (given === undefined || given !== others) return false;
       player.stay();

@@ -56,7 +56,9 @@ export function paramPick(whole: Algorithm, scenario: Scenario, spec: ParamSpec)
 function conditionsOf(scenario: Scenario): Scenario {
   const { v, algorithm, nodes, seed, params, workload, network, disk, clocks, initial } = scenario;
   return {
-    ...{ v, algorithm, nodes },
+    v,
+    algorithm,
+    nodes,
     ...(seed !== undefined && { seed }),
     ...(params && { params }),
     ...(workload && { workload }),

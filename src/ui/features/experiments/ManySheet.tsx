@@ -314,7 +314,9 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
           points.length > 1
             ? points.map(({ name, report }) => ({ name, figure, report }))
             : figuresOf(first.report).map((one) => ({
-                ...{ name: nameOf(one), figure: one, report: first.report },
+                name: nameOf(one),
+                figure: one,
+                report: first.report,
               }))
         }
       />

@@ -37,7 +37,10 @@ const FIGURES: readonly Figure[] = [
 /** Ours, and those of what the leader is for. */
 export function figuresOf({ measures }: LabReport): readonly Figure[] {
   const own = Object.keys(measures.workload ?? {}).map((name): Figure => ({
-    ...{ id: `workload.${name}`, isTime: name.endsWith('Ms'), isWhole: true, own: name },
+    id: `workload.${name}`,
+    isTime: name.endsWith('Ms'),
+    isWhole: true,
+    own: name,
     of: (row) => readWorkloadMetric(row, name),
     measure: (report) => report.measures.workload?.[name] ?? measure([]),
   }));

@@ -32,14 +32,18 @@ function drawn(
   const sides = besideStore.getState().now?.sides ?? [];
   if (subject === 'comparison') {
     const runs = sides.map((side) => ({
-      ...{ name: side.short, run: side.app.session, stage: stageLook(side.app) },
+      name: side.short,
+      run: side.app.session,
+      stage: stageLook(side.app),
     }));
     return comparisonOf(runs, style);
   }
   const { timelineWindow } = app.stores.time.getState();
   const size = app.hands.port?.size();
   return pictureOf(app.session, {
-    ...{ ...style, subject, stage: stageLook(app, !style.wide) },
+    ...style,
+    subject,
+    stage: stageLook(app, !style.wide),
     ...(size !== undefined && {
       size: { width: size.width - size.reserveRight, height: size.height },
     }),

@@ -9,7 +9,12 @@ async function shown(more: Partial<Shown> = {}): Promise<Shown> {
   const { scenario, algorithm } = await sessionOf(EVENTFUL);
   await loadProperties(algorithm.id);
   return {
-    ...{ scenario, algorithm, fromUs: 990_000, toUs: 1_180_000, pace: 'auto', look: 'paper' },
+    scenario,
+    algorithm,
+    fromUs: 990_000,
+    toUs: 1_180_000,
+    pace: 'auto',
+    look: 'paper',
     stage: { messages: 'focus', positions: {} },
     ...more,
   };

@@ -45,8 +45,11 @@ export function gifEncoder(canvas: HTMLCanvasElement): Encoder {
       changed.forEach((at, index) => (places[at] = found[index] ?? STAYS));
       while (palette.length <= STAYS) palette.push([0, 0, 0]);
       gif.writeFrame(places, width, height, {
-        ...{ palette, delay: Math.round(seconds * 1000), dispose: 1 },
-        ...{ transparent: known !== null, transparentIndex: STAYS },
+        palette,
+        delay: Math.round(seconds * 1000),
+        dispose: 1,
+        transparent: known !== null,
+        transparentIndex: STAYS,
       });
       before = pixels;
       return Promise.resolve();

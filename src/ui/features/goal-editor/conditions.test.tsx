@@ -107,9 +107,17 @@ describe('a goal', () => {
     [
       { then: [{ when: 'crashes' }, { not: { any: [{ when: 'election' }, { when: 'lost' }] } }] },
       [
-        ...['a node', 'crashes', 'for the first time', 'then'],
-        ...['an election starts', 'for the first time', 'or'],
-        ...['a node', 'fails to receive a message', 'of any type', 'for the first time'],
+        'a node',
+        'crashes',
+        'for the first time',
+        'then',
+        'an election starts',
+        'for the first time',
+        'or',
+        'a node',
+        'fails to receive a message',
+        'of any type',
+        'for the first time',
       ],
     ],
   ])('%j is shown whole', (goal, said) => {

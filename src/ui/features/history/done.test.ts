@@ -22,8 +22,15 @@ it('takes a time as a person means it, within the run', () => {
     return typed.ok ? 'taken' : `${typed.key} ${typed.us / 1000}`;
   };
   expect(['', 'soon', '1 h', '-5', '−0.1 s', '5001', '10 s', '299', '300'].map(refused)).toEqual([
-    ...['done.bad 0', 'done.bad 0', 'done.bad 0', 'done.below0 0', 'done.below0 0'],
-    ...['done.late 5000', 'done.late 5000', 'done.early 300', 'taken'],
+    'done.bad 0',
+    'done.bad 0',
+    'done.bad 0',
+    'done.below0 0',
+    'done.below0 0',
+    'done.late 5000',
+    'done.late 5000',
+    'done.early 300',
+    'taken',
   ]);
   expect(timeOf('10 s', { ...SCENARIO, untilMs: 10_000 }, 0).ok).toBe(true);
 });

@@ -9,12 +9,11 @@ import { useNames } from './names';
 import type { Next } from './nextOf';
 import { nextOf } from './nextOf';
 import { RuleLines } from './RuleLines';
-import { useGuards } from './useGuards';
 
 export function NodeNext({ node }: { readonly node: NodeView }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { rules } = useGuards();
+  const { rules } = session.algorithm;
   const next = nextOf(session, node);
   const [first] = next.what === 'timer' ? rulesAtRing(session, node, next.timer) : [];
   const rule = rules.find(({ id }) => id === first);

@@ -18,7 +18,6 @@ import { CauseLine } from './CauseLine';
 import { Rule } from './Rule';
 import type { RulePlace } from './ruleSteps';
 import { placeShown, rulesOf, tellingPlace } from './ruleSteps';
-import { useGuards } from './useGuards';
 import { useToldStep } from './useStep';
 import './why.css';
 
@@ -28,9 +27,8 @@ const FORWARD_EVENTS = 64;
 export function WhyPanel(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { face } = session.algorithm;
+  const { face, guards, rules } = session.algorithm;
   const step = useToldStep();
-  const { guards, rules, failed } = useGuards();
   const [chosen, choose] = useState<RulePlace | null>(null);
   const applied = rulesOf(step);
   const event = step?.event.number ?? -1;
@@ -41,7 +39,6 @@ export function WhyPanel(): ReactNode {
       <div className="why__now">
         <RuleSteps applied={applied} place={place} step={step} onChoose={choose} />
         {step === null ? <p>{t('why.start')}</p> : <Happened step={step} />}
-        {failed && <p className="why__aside">{t('why.noGuards')}</p>}
       </div>
       {groups.map((group) => (
         <section key={group} className="why__group">

@@ -44,7 +44,8 @@ export function Scenes(): ReactNode {
         {moved !== undefined &&
           t('writing.moved', {
             title: moved.title || t('writing.sceneNumber', { number }),
-            ...{ number, all: scenes.length },
+            number,
+            all: scenes.length,
           })}
       </p>
       <Press

@@ -28,7 +28,9 @@ async function sceneNow(app: App): Promise<Scene> {
     : await withEnd({ scenario, ...(from && { from }) });
   const { about } = given;
   return {
-    ...{ title, scenario, ...stretch },
+    title,
+    scenario,
+    ...stretch,
     ...(about !== undefined && { notes: about }),
     ...(beside && { beside }),
     ...(show && { show }),
@@ -58,7 +60,7 @@ export function addListed({ id, title, watch }: Listed): Promise<void> {
     const run = await runOf(id);
     if (!run.ok) throw new Error(run.problems[0]?.problem);
     const stretch = await stretchOf(id, run.value);
-    put({ ...{ title, scenario: id, notes: watch, ...stretch }, key: newKey() });
+    put({ title, scenario: id, notes: watch, ...stretch, key: newKey() });
   });
 }
 

@@ -59,7 +59,8 @@ export async function playAhead(stretch: Stretch): Promise<Ahead | readonly Prob
   const run = made.value;
   const { scenario, algorithm } = run;
   const scene: Scene = {
-    ...{ title: '', scenario: given },
+    title: '',
+    scenario: given,
     ...(from && { from }),
     ...(until && { until }),
   };

@@ -48,7 +48,12 @@ const fresh = (): Kept => ({ id: newKey(), draft: EMPTY, seen: {}, hasFile: fals
 export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
   const store = createStore<DeskState>(() => ({
     ...fresh(),
-    ...{ open: null, past: [], future: [], isSaved: true, told: null, revision: 0 },
+    open: null,
+    past: [],
+    future: [],
+    isSaved: true,
+    told: null,
+    revision: 0,
   }));
   const { getState: get, setState: set } = store;
   /** What was typed into last, and when. */

@@ -22,15 +22,19 @@ const NAMES = { lesson: 'A lesson', scene: (number: number) => `Scene ${number}`
 
 /** What people type and paste, some of it where it does not belong. */
 const TEXTS = [
-  ...['', ' ', 'Who leads?', '**Strong** and {{leader}}', '{{ nothing }} {{x}}', 'a\r\nb\u0007c'],
-  ...[
-    'half \ud83d of one',
-    '<b>no</b>',
-    'long '.repeat(3000),
-    '👑'.repeat(90),
-    '\u202eturned',
-    '{{',
-  ],
+  '',
+  ' ',
+  'Who leads?',
+  '**Strong** and {{leader}}',
+  '{{ nothing }} {{x}}',
+  'a\r\nb\u0007c',
+
+  'half \ud83d of one',
+  '<b>no</b>',
+  'long '.repeat(3000),
+  '👑'.repeat(90),
+  '\u202eturned',
+  '{{',
 ];
 
 describe('what is written', () => {
@@ -42,11 +46,17 @@ describe('what is written', () => {
     const run = await runOf('raft/old-leader');
     const slots = run.ok ? slotNames(run.value) : [];
     const option = () => ({
-      ...{ text: text(2000), because: text(2000), right: { when: 'seated' } as const },
+      text: text(2000),
+      because: text(2000),
+      right: { when: 'seated' } as const,
       see: one(['', 'Scene 1', 'Who leads?', '👑'.repeat(80)]),
     });
     const scene = (key: string): DraftScene => ({
-      ...{ key, scenario: 'raft/old-leader', title: line(), part: line(), say: text(2000) },
+      key,
+      scenario: 'raft/old-leader',
+      title: line(),
+      part: line(),
+      say: text(2000),
       notes: text(10_000),
       ...(luck.between(0, 1) === 0 && {
         ask: { text: text(2000), options: Array.from({ length: luck.between(2, 8) }, option) },

@@ -34,12 +34,18 @@ let tabs = 0;
 const unkept: Draft[] = [];
 const open = (drawer: Drawer, now = (): number => 0): Desk =>
   createDesk({
-    ...{ drawer, now, tab: `t${++tabs}`, copyOf: (title) => `${title} (2)` },
+    drawer,
+    now,
+    tab: `t${++tabs}`,
+    copyOf: (title) => `${title} (2)`,
     unkept: (draft) => unkept.push(draft),
   });
 
 const scene = (key: string, say = ''): DraftScene => ({
-  ...{ key, say, title: `Scene ${key}`, scenario: 'raft/old-leader' },
+  key,
+  say,
+  title: `Scene ${key}`,
+  scenario: 'raft/old-leader',
 });
 const add = (desk: Desk, key: string): void =>
   desk.change((draft) => ({ ...draft, scenes: [...draft.scenes, scene(key)] }));

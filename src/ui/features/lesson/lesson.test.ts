@@ -99,14 +99,19 @@ describe('after a deed', () => {
     { title: 'Two', scenario, task },
   ];
   const standing = (at: number, phase: Standing['phase']): Standing => ({
-    ...{ id: 'a', at, phase, run: null, onStage: null, chosen: null, asker: null },
-    ...{
-      end: null,
-      solved: null,
-      revealed: false,
-      tried: {},
-      loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
-    },
+    id: 'a',
+    at,
+    phase,
+    run: null,
+    onStage: null,
+    chosen: null,
+    asker: null,
+
+    end: null,
+    solved: null,
+    revealed: false,
+    tried: {},
+    loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
   });
   const plays = (one: Standing | null, deed: 'crash' | 'hold'): boolean =>
     playsOnAfter(

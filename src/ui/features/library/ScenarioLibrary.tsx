@@ -67,7 +67,9 @@ function useOffers(all: readonly Example[]) {
   const scenes = useSceneOffers(names);
   return useMemo(
     () => ({
-      ...{ names, isWritten, isShort: isWritten && scenes === 'failed' },
+      names,
+      isWritten,
+      isShort: isWritten && scenes === 'failed',
       offers: isWritten && scenes !== 'failed' ? [...scenes, ...scenarios] : scenarios,
     }),
     [names, isWritten, scenes, scenarios],

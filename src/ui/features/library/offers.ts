@@ -45,7 +45,9 @@ export function useScenarioOffers(examples: readonly Example[]): readonly Offer[
         const { id, shelf, level, question } = example;
         return {
           ...findable(example, t(`library.also.${question}`)),
-          ...{ id, level, question },
+          id,
+          level,
+          question,
           of: t('library.of', { shelf: shelf.name, level: t(`library.level.${level}`) }),
           open: () => openExample(app, example),
           add: async () => (await loadWriting()).addListed(example),
@@ -74,7 +76,10 @@ function sceneOffers(
         : [scenario.algorithm, scenario.workload?.kind];
     const names = owners.flatMap((id) => shelves.get(id ?? '') ?? []);
     const offer: Offer = {
-      ...{ id: `${lesson.id} ${at}`, title, question: null, level: null },
+      id: `${lesson.id} ${at}`,
+      title,
+      question: null,
+      level: null,
       more: `${lesson.title} ${part} ${say} ${text}`,
       shelves: names,
       of: t(task ? 'library.task' : 'library.asks', { shelf: names.at(-1), text }),

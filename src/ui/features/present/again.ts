@@ -32,7 +32,9 @@ export function noteWhenLeaving({ stores }: App): void {
     const sharing = sharingNow();
     const { standing } = stores.lesson.getState();
     const lesson = standing && {
-      ...{ id: standing.id, at: standing.at, tried: standing.tried },
+      id: standing.id,
+      at: standing.at,
+      tried: standing.tried,
       text: JSON.stringify(standing.loaded.lesson),
     };
     const left: Left = { present, sharing, lesson };

@@ -24,7 +24,8 @@ export function lookNow({ view }: Pick<Stores, 'view'>): Look | null {
 export function turnLook(stores: Pick<Stores, 'view'>, look: Look): void {
   const next = lookNow(stores) === look ? null : look;
   stores.view.setState({
-    ...{ panel: next === 'why' ? 'why' : null, timeline: next === 'timeline' },
+    panel: next === 'why' ? 'why' : null,
+    timeline: next === 'timeline',
     timelineByKey: false,
   });
 }

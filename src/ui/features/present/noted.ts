@@ -37,14 +37,18 @@ export function notedNow(app: App, startedMs: number | null): Notes {
   const fill = (text: string): string => run?.fill(text) ?? text;
   return {
     ...both,
-    ...{ title, at, scenes: scenes.map((scene) => scene.title), notes: fill(notes) },
+    title,
+    at,
+    scenes: scenes.map((scene) => scene.title),
+    notes: fill(notes),
     ask:
       ask === undefined
         ? null
         : {
             text: fill(ask.text),
             options: ask.options.map(({ text, because }, index) => ({
-              ...{ text: fill(text), because: fill(because) },
+              text: fill(text),
+              because: fill(because),
               right: run?.options[index]?.met === true,
             })),
           },

@@ -24,20 +24,34 @@ async function desk(): Promise<App> {
   const session = createSession({ v: 2, algorithm: 'raft', nodes: 5 }, algorithm);
   const stores = createStores();
   const frames = createFrameLoop({
-    ...{ request: () => 1, cancel: nothing, hidden: () => false },
+    request: () => 1,
+    cancel: nothing,
+    hidden: () => false,
     onVisibility: () => nothing,
   });
   const player = createPlayer({ session, stores, frames, onSettled: nothing });
   const address = {
-    ...{ edited: nothing, settled: nothing, moving: nothing },
-    ...{ opened: nothing, cancel: nothing },
+    edited: nothing,
+    settled: nothing,
+    moving: nothing,
+    opened: nothing,
+    cancel: nothing,
   };
   const controls = createControls({
-    ...{ session, stores, frames, player, address },
-    ...{ edit: async () => undefined, drawSeed: () => '1' },
+    session,
+    stores,
+    frames,
+    player,
+    address,
+    edit: async () => undefined,
+    drawSeed: () => '1',
   });
   const ways = createWays({
-    ...{ session, stores, restoreAddress: nothing, isOpen: () => true, mayPlay: () => false },
+    session,
+    stores,
+    restoreAddress: nothing,
+    isOpen: () => true,
+    mayPlay: () => false,
     loadAlgorithm: loadWhole,
     onOpened: () => controls.changed('entered'),
   });

@@ -35,8 +35,12 @@ async function plan(
   const kept = variant === undefined ? before : usual;
   const after = { ...kept, ...change };
   return planOf(scenario, whole, {
-    ...{ before, after, specs, variant: wanted },
-    ...{ workload: null, setup: null },
+    before,
+    after,
+    specs,
+    variant: wanted,
+    workload: null,
+    setup: null,
   });
 }
 
@@ -106,7 +110,11 @@ async function planWith(
   const before = paramsNow(createSession(scenario, on, undefined, () => []));
   const of = kind === null ? null : await loadWorkload(kind);
   return planOf(scenario, whole, {
-    ...{ before, after: before, specs: whole.params, variant: null, setup: null },
+    before,
+    after: before,
+    specs: whole.params,
+    variant: null,
+    setup: null,
     workload: of && { of, values: { ...filled(of, scenario.workload), ...change } },
   });
 }
@@ -139,7 +147,11 @@ describe('what the leader is for', () => {
     );
     expect(unscripted).toBe(true);
     expect(anew).toEqual({
-      ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '7', params: RAFT.params },
+      v: 2,
+      algorithm: 'raft',
+      nodes: 3,
+      seed: '7',
+      params: RAFT.params,
       clocks: { n1: { ppm: 10 } },
       network: { links: { 'n1>n2': { loss: 1 } } },
     });

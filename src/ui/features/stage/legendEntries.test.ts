@@ -4,7 +4,10 @@ import type { Explained } from '../../../scene/legend';
 import { staying } from './legendEntries';
 
 const picture = (legend: Explained['legend'], legendWords = {}): Explained => ({
-  ...{ legend, legendWords, legendInitials: {}, legendLetters: {} },
+  legend,
+  legendWords,
+  legendInitials: {},
+  legendLetters: {},
 });
 
 const keysOf = (entries: ReturnType<typeof staying>): readonly string[] =>

@@ -258,10 +258,25 @@ export class TimelineDriver {
     const { event, cursor } = this.stores.timeline.getState();
     const { playhead, frontier } = session;
     return [
-      ...[view.window.fromUs, view.window.spanUs, view.width, view.height, view.hiddenKey],
-      ...[playhead.us, playhead.event, frontier.us, frontier.event, session.revision],
-      ...[this.index.events, this.kinds.known, view.message, view.selectedNode],
-      ...[event?.event, cursor?.event, cursor?.lane, view.loop.fromUs, view.loop.toUs],
+      view.window.fromUs,
+      view.window.spanUs,
+      view.width,
+      view.height,
+      view.hiddenKey,
+      playhead.us,
+      playhead.event,
+      frontier.us,
+      frontier.event,
+      session.revision,
+      this.index.events,
+      this.kinds.known,
+      view.message,
+      view.selectedNode,
+      event?.event,
+      cursor?.event,
+      cursor?.lane,
+      view.loop.fromUs,
+      view.loop.toUs,
     ].join(' ');
   }
 

@@ -66,7 +66,11 @@ export type LessonStore = StoreApi<LessonState>;
 
 export function createLesson(): LessonStore {
   return createStore<LessonState>(() => ({
-    ...{ coming: false, standing: null, before: null, addressed: null, writing: false },
+    coming: false,
+    standing: null,
+    before: null,
+    addressed: null,
+    writing: false,
   }));
 }
 

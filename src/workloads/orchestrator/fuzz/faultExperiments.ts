@@ -10,7 +10,12 @@ const SAFE = ['ORC1', 'ORC2', 'ORC3'];
 /** Three workers, n1 leads, each has one API server in its care. */
 function mending(seed: string, elect: boolean, commands: readonly Command[]): Scenario {
   return {
-    ...{ v: 2, algorithm: 'raft', nodes: 3, seed, commands, untilMs: 6000 },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed,
+    commands,
+    untilMs: 6000,
     initial: { leader: 'n1' },
     workload: { kind: 'orchestrator', apis: 3, elect },
   };
@@ -24,7 +29,10 @@ function isRotten({ kernel, facts }: ObservedRun): boolean {
 function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
   return {
     ...rest,
-    ...{ algorithm: 'orchestrator', properties: SAFE, unbroken: SAFE, isSeen: isRotten },
+    algorithm: 'orchestrator',
+    properties: SAFE,
+    unbroken: SAFE,
+    isSeen: isRotten,
   };
 }
 

@@ -16,26 +16,28 @@ import { careOf } from '../protocol/worker';
 
 const messages: Face['messages'] = {
   Check: () => ({
-    ...{ word: 'orchestrator.word.Check', initial: 'CHK', shape: 'routine', colour: 'quiet' },
+    word: 'orchestrator.word.Check',
+    initial: 'CHK',
+    shape: 'routine',
+    colour: 'quiet',
   }),
   CheckReply: () => ({
-    ...{ word: 'orchestrator.word.CheckReply', initial: 'CR', shape: 'routine', colour: 'quiet' },
+    word: 'orchestrator.word.CheckReply',
+    initial: 'CR',
+    shape: 'routine',
+    colour: 'quiet',
   }),
   Order: ({ serve }) => ({
-    ...{
-      word: 'orchestrator.word.Order',
-      initial: 'ORD',
-      shape: 'announce',
-    },
+    word: 'orchestrator.word.Order',
+    initial: 'ORD',
+    shape: 'announce',
     colour: serve === true ? 'lead' : 'no',
     ...(serve !== true && { carries: 'stop' }),
   }),
   Switch: ({ serve }) => ({
-    ...{
-      word: 'orchestrator.word.Switch',
-      initial: 'SW',
-      shape: 'routine',
-    },
+    word: 'orchestrator.word.Switch',
+    initial: 'SW',
+    shape: 'routine',
     colour: serve === true ? 'quiet' : 'no',
     ...(serve !== true && { carries: 'stop' }),
   }),
@@ -75,7 +77,9 @@ export const face: WorkloadFace = {
   },
   kinds: {
     api: {
-      ...{ glyph: 'gateway', word: 'orchestrator.kind.api', place: 'resource' },
+      glyph: 'gateway',
+      word: 'orchestrator.kind.api',
+      place: 'resource',
       badge: () => null,
       variables: (state) => {
         const { checks, serves } = state as ApiState;
@@ -93,7 +97,9 @@ export const face: WorkloadFace = {
   onCandidate: (app, world, node) => {
     const worker = app as WorkerState;
     const worn: Ornament[] = watchedBy(worker, world, node).map((to) => ({
-      ...{ kind: 'sight', to, label: 'orchestrator.mark.watches' },
+      kind: 'sight',
+      to,
+      label: 'orchestrator.mark.watches',
     }));
     if (isFaulty(world, node)) {
       worn.push({ kind: 'count', word: 'orchestrator.count.faulty', alarm: true });

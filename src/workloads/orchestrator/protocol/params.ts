@@ -9,13 +9,16 @@ const APIS_MAX = 20;
 
 export const params: readonly ParamSpec[] = [
   {
-    ...{ name: 'workers', unit: 'count', shape: 'numberOrNull', default: null, typical: 2 },
-    ...{
-      min: 1,
-      max: 50,
-      source: `${OURS}every candidate monitors API servers`,
-      help: 'orchestrator.param.workers',
-    },
+    name: 'workers',
+    unit: 'count',
+    shape: 'numberOrNull',
+    default: null,
+    typical: 2,
+
+    min: 1,
+    max: 50,
+    source: `${OURS}every candidate monitors API servers`,
+    help: 'orchestrator.param.workers',
   },
   count('orchestrator', 'apis', 4, [1, APIS_MAX], `${OURS}at least one worker has several`),
   time('orchestrator', 'pingEveryMs', 200, `${OURS}a few health checks per second`),
@@ -23,13 +26,16 @@ export const params: readonly ParamSpec[] = [
   time('orchestrator', 'spawnMs', 300, `${OURS}a server needs a moment to start`),
   flag('orchestrator', 'elect', true, `${OURS}the leader monitors the workers`),
   {
-    ...{ name: 'wrong', unit: 'count', shape: 'numberOrNull', default: null, typical: 1 },
-    ...{
-      min: 1,
-      max: 50,
-      source: `${OURS}no candidate is faulty`,
-      help: 'orchestrator.param.wrong',
-    },
+    name: 'wrong',
+    unit: 'count',
+    shape: 'numberOrNull',
+    default: null,
+    typical: 1,
+
+    min: 1,
+    max: 50,
+    source: `${OURS}no candidate is faulty`,
+    help: 'orchestrator.param.wrong',
   },
 ];
 

@@ -19,7 +19,12 @@ function paying(
   commands: readonly Command[],
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'raft', nodes: 3, seed, commands, untilMs: 2500 },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed,
+    commands,
+    untilMs: 2500,
     network: { delayMs: 10 },
     initial: { leader: 'n1' },
     workload: { ...workload, kind: 'payments', customers: 1, workMs: 100 },
@@ -36,7 +41,10 @@ const STOPPED: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 100
 function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
   return {
     ...rest,
-    ...{ algorithm: 'payments', properties: SAFE, unbroken: SAFE, isSeen: isDouble },
+    algorithm: 'payments',
+    properties: SAFE,
+    unbroken: SAFE,
+    isSeen: isDouble,
   };
 }
 

@@ -34,7 +34,10 @@ function looks(
   colour: MessageFace['colour'],
 ): (message: AnyMessage) => MessageFace {
   return ({ invoice }) => ({
-    ...{ word: `payments.word.${type}`, initial, shape, colour },
+    word: `payments.word.${type}`,
+    initial,
+    shape,
+    colour,
     carries: Number(invoice),
   });
 }
@@ -153,7 +156,9 @@ export const face: WorkloadFace = {
   },
   kinds: {
     customer: {
-      ...{ glyph: 'person', word: 'payments.kind.customer', place: 'callers' },
+      glyph: 'person',
+      word: 'payments.kind.customer',
+      place: 'callers',
       badge: () => null,
       variables: (state) => {
         const { stable, open, paid } = state as CustomerState;
@@ -161,7 +166,9 @@ export const face: WorkloadFace = {
       },
     },
     bank: {
-      ...{ glyph: 'bank', word: 'payments.kind.bank', place: 'resource' },
+      glyph: 'bank',
+      word: 'payments.kind.bank',
+      place: 'resource',
       badge: () => null,
       variables: (state) => {
         const { stable, refused, refusals } = state as BankState;
@@ -175,7 +182,9 @@ export const face: WorkloadFace = {
       },
     },
     database: {
-      ...{ glyph: 'store', word: 'payments.kind.database', place: 'resource' },
+      glyph: 'store',
+      word: 'payments.kind.database',
+      place: 'resource',
       badge: () => null,
       variables: (state) => {
         const { stable, refused } = state as DatabaseState;

@@ -30,7 +30,11 @@ const marked: TakenUnder = (step) => {
 
 function rising(id: string, at: Fence, claim: string, takenUnder: TakenUnder): Property {
   return {
-    ...{ id, kind: 'MUST', claim, assumes: 'No disk is wiped.', unless: forgotten },
+    id,
+    kind: 'MUST',
+    claim,
+    assumes: 'No disk is wiped.',
+    unless: forgotten,
     source: 'Burrows 2006, 2.4 (sequencers); Kleppmann 2016 (fencing tokens)',
     start: (run) => {
       const top = cell<number | null>(null);

@@ -17,5 +17,12 @@ export const properties: readonly Property[] = [
 
 /** Its wire names. */
 export const messages: readonly string[] = [
-  ...['Order', 'Lookup', 'LookupReply', 'Charge', 'ChargeReply', 'Mark', 'MarkReply', 'Paid'],
+  'Order',
+  'Lookup',
+  'LookupReply',
+  'Charge',
+  'ChargeReply',
+  'Mark',
+  'MarkReply',
+  'Paid',
 ];

@@ -13,7 +13,12 @@ type Some = { readonly [name: string]: Json };
 /** n1 leads, takes an order at 210 ms, stops at 240 ms with the charge in hand, and goes on at 1240 ms. */
 function paused(workload: Some, more: readonly Json[] = []): Some {
   return {
-    ...{ v: 2, algorithm: 'raft', nodes: 3, seed: '3', network: { delayMs: 10 }, untilMs: 3000 },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 3,
+    seed: '3',
+    network: { delayMs: 10 },
+    untilMs: 3000,
     initial: { leader: 'n1' },
     workload: { kind: 'payments', customers: 1, ...workload },
     commands: [{ atMs: 240, do: 'pause', node: 'n1', forMs: 1000 }, ...more],
@@ -28,8 +33,12 @@ const SERVICES: readonly (readonly [algorithm: string, params: Some, forMs: numb
   [
     'consul',
     {
-      ...{ ttlMs: 1000, lockDelayMs: 600, retryMs: 200, careful: true },
-      ...{ electionTimeoutMs: [1000, 2000], heartbeatMs: 100 },
+      ttlMs: 1000,
+      lockDelayMs: 600,
+      retryMs: 200,
+      careful: true,
+      electionTimeoutMs: [1000, 2000],
+      heartbeatMs: 100,
     },
     6000,
   ],
@@ -38,8 +47,13 @@ const SERVICES: readonly (readonly [algorithm: string, params: Some, forMs: numb
   [
     'chubby',
     {
-      ...{ leaseMs: 600, renewEveryMs: 200, backoffMs: [50, 250], sessionLeaseMs: 1200 },
-      ...{ graceMs: 3000, lockDelayMs: 800, clients: 3 },
+      leaseMs: 600,
+      renewEveryMs: 200,
+      backoffMs: [50, 250],
+      sessionLeaseMs: 1200,
+      graceMs: 3000,
+      lockDelayMs: 800,
+      clients: 3,
     },
     9000,
   ],
@@ -81,7 +95,12 @@ describe('C-F2: a resource that remembers the highest token', () => {
     'C-F2: with the number that %s grants its leader',
     async (algorithm, params, forMs) => {
       const run = (workload: Some): Some => ({
-        ...{ v: 2, algorithm, nodes: 3, seed: '3', params, untilMs: 5000 + forMs },
+        v: 2,
+        algorithm,
+        nodes: 3,
+        seed: '3',
+        params,
+        untilMs: 5000 + forMs,
         workload: { kind: 'payments', customers: 1, everyMs: 400, workMs: 700, ...workload },
         commands: [{ atMs: 3000, do: 'pause', node: 'leader', forMs }],
       });

@@ -11,7 +11,12 @@ function isStale({ kernel }: ObservedRun): boolean {
 function split(seed: string, rest: Pick<Scenario, 'algorithm' | 'workload' | 'params'>): Scenario {
   const leader = rest.algorithm === 'bully' ? 'n3' : 'n1';
   return {
-    ...{ v: 2, nodes: 3, seed, untilMs: 4000, network: { delayMs: [5, 10] }, initial: { leader } },
+    v: 2,
+    nodes: 3,
+    seed,
+    untilMs: 4000,
+    network: { delayMs: [5, 10] },
+    initial: { leader },
     ...rest,
     commands: [
       { atMs: [1000, 1200], do: 'partition', groups: [[leader, 'u1', 'u2'], ['rest']] },
@@ -33,7 +38,9 @@ export const cells: readonly Cell[] = [
       split(seed, {
         algorithm: 'raft',
         workload: {
-          ...{ kind: 'register', clients: 6, readRatio: 0.8 },
+          kind: 'register',
+          clients: 6,
+          readRatio: 0.8,
           reads: isFaulty ? 'leader' : 'readIndex',
         },
       }),

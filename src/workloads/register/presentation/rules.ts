@@ -3,7 +3,7 @@
  * run on a candidate are prefixed with the name of its layer (`app:RL1`).
  */
 import type { Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/guards';
+import { shown } from '../../../sdk/conditions';
 import type { Condition, RuleTable, Told } from '../../../sdk/ruleTable';
 import { describeRules } from '../../shared/rules';
 import type { Over } from '../../types';

@@ -13,7 +13,10 @@ function looks(
   colour: MessageFace['colour'],
 ): (message: AnyMessage) => MessageFace {
   return ({ value }) => ({
-    ...{ word: `register.word.${type}`, initial, shape, colour },
+    word: `register.word.${type}`,
+    initial,
+    shape,
+    colour,
     ...(typeof value === 'number' && { carries: value }),
   });
 }
@@ -41,7 +44,9 @@ export const face: WorkloadFace = {
   roles: { opUser: { glyph: 'plain', word: 'register.role.opUser' } },
   kinds: {
     user: {
-      ...{ glyph: 'person', word: 'register.kind.user', place: 'callers' },
+      glyph: 'person',
+      word: 'register.kind.user',
+      place: 'callers',
       badge: () => null,
       variables: (state) => {
         const { stable, open, failed, vainUs } = state as UserState;

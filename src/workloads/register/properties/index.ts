@@ -6,6 +6,13 @@ export const properties: readonly Property[] = [oneOrder];
 
 /** Its wire names. */
 export const messages: readonly string[] = [
-  ...['Write', 'WriteReply', 'Read', 'ReadReply', 'Redirect'],
-  ...['Follow', 'FollowReply', 'Copy', 'CopyReply'],
+  'Write',
+  'WriteReply',
+  'Read',
+  'ReadReply',
+  'Redirect',
+  'Follow',
+  'FollowReply',
+  'Copy',
+  'CopyReply',
 ];

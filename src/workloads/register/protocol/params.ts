@@ -12,8 +12,14 @@ export const params: readonly ParamSpec[] = [
   count('register', 'clients', 3, [1, CLIENTS_MAX], `${OURS}one user for each of three servers`),
   time('register', 'everyMs', 100, `${OURS}a few operations within one election timeout`),
   {
-    ...{ name: 'readRatio', unit: 'ratio', shape: 'number', default: 0.5, min: 0, max: 1 },
-    ...{ source: `${OURS}as many reads as writes`, help: 'register.param.readRatio' },
+    name: 'readRatio',
+    unit: 'ratio',
+    shape: 'number',
+    default: 0.5,
+    min: 0,
+    max: 1,
+    source: `${OURS}as many reads as writes`,
+    help: 'register.param.readRatio',
   },
   choice(
     'register',
@@ -22,8 +28,14 @@ export const params: readonly ParamSpec[] = [
     'Ongaro 2014, 6.4: reads served by the leader, with a lease or with ReadIndex',
   ),
   {
-    ...{ name: 'workMs', unit: 'ms', shape: 'number', default: 0, min: 0, max: WORK_MAX_MS },
-    ...{ source: `${OURS}requests are processed instantly`, help: 'register.param.workMs' },
+    name: 'workMs',
+    unit: 'ms',
+    shape: 'number',
+    default: 0,
+    min: 0,
+    max: WORK_MAX_MS,
+    source: `${OURS}requests are processed instantly`,
+    help: 'register.param.workMs',
   },
 ];
 

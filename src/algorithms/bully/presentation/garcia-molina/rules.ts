@@ -4,7 +4,7 @@
  * several stages of an election, and the sentence of its last rule describes all of them.
  */
 import type { Values } from '../../../../engine/protocol';
-import { shown } from '../../../../sdk/guards';
+import { shown } from '../../../../sdk/conditions';
 import type { Condition, Rules, Told } from '../../../../sdk/ruleTable';
 import {
   describe,

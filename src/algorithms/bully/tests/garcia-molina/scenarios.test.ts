@@ -166,7 +166,11 @@ function troubled(nodes: number, seed: number): Scenario {
     }
   }
   return {
-    ...{ v: 2, algorithm: 'bully', nodes, seed: String(seed), commands },
+    v: 2,
+    algorithm: 'bully',
+    nodes,
+    seed: String(seed),
+    commands,
     params: { variant: 'garcia-molina', pingEveryMs: 400 },
     network: { delayMs: [5, seed % 5 === 0 ? 150 : 40], loss: seed % 2 === 0 ? 0.1 : 0 },
     ...(seed % 3 === 0 && { initial: { leader: seed % 2 === 0 ? `n${nodes}` : 'n1' } }),

@@ -20,10 +20,19 @@ function three(
   more: Partial<Scenario> = {},
 ): Scenario {
   return {
-    ...{ v: 2, algorithm: 'consul', nodes: 3, seed: '7', commands, untilMs: 8000 },
+    v: 2,
+    algorithm: 'consul',
+    nodes: 3,
+    seed: '7',
+    commands,
+    untilMs: 8000,
     params: {
-      ...{ ttlMs: 1000, lockDelayMs: 500, retryMs: 170, careful: true },
-      ...{ electionTimeoutMs: [150, 300], heartbeatMs: 30 },
+      ttlMs: 1000,
+      lockDelayMs: 500,
+      retryMs: 170,
+      careful: true,
+      electionTimeoutMs: [150, 300],
+      heartbeatMs: 30,
       ...params,
     },
     ...more,

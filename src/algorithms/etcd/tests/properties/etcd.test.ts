@@ -15,12 +15,20 @@ beforeAll(() => loadProperties('etcd'), 60_000);
 
 const IDS = ['K1', 'K2', 'K3', 'K4', 'K5', 'K6', 'K7', 'K8', 'K9'];
 const RAFT = ['raft:R1', 'raft:R2', 'raft:R3', 'raft:R4', 'raft:R5', 'raft:R6', 'raft:R7'].concat([
-  ...['raft:R8', 'raft:R9', 'raft:R10', 'raft:R11'],
+  'raft:R8',
+  'raft:R9',
+  'raft:R10',
+  'raft:R11',
 ]);
 
 function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
-    ...{ v: 2, algorithm: 'etcd', nodes: 3, seed: '7', commands, untilMs: 11_000 },
+    v: 2,
+    algorithm: 'etcd',
+    nodes: 3,
+    seed: '7',
+    commands,
+    untilMs: 11_000,
     params: { ttlMs: 3000, replicas: 3 },
     ...more,
   };
@@ -120,7 +128,8 @@ describe('a mistake is found', () => {
       { atMs: 121, do: 'timeout', node: 's2' },
     ];
     const slow = {
-      ...{ network: { delayMs: 10 }, untilMs: 3000 },
+      network: { delayMs: 10 },
+      untilMs: 3000,
       params: { ttlMs: 3000, replicas: 3, preVote: false },
     };
     const broken = [...found(store(forgets, slow), forgetful).values()]

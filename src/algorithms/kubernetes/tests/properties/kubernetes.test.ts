@@ -14,7 +14,12 @@ const IDS = ['K1', 'K2', 'K4', 'K5', 'K6', 'K7'];
 
 function three(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
-    ...{ v: 2, algorithm: 'kubernetes', nodes: 3, seed: '7', commands, untilMs: 9000 },
+    v: 2,
+    algorithm: 'kubernetes',
+    nodes: 3,
+    seed: '7',
+    commands,
+    untilMs: 9000,
     params: { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 },
     ...more,
   };

@@ -3,7 +3,7 @@
  * `i` is the node itself, T the lease duration, and M the wait of a restarted acceptor.
  */
 import type { Json, Step, Values } from '../../../../engine/protocol';
-import { shown } from '../../../../sdk/guards';
+import { shown } from '../../../../sdk/conditions';
 import { pseudocodeOf } from '../../../../sdk/ruleTable';
 import type { Condition, Rules, Told } from '../../../../sdk/ruleTable';
 import { appliesRule } from '../../../shared/deviations';

@@ -3,7 +3,7 @@
  * `i` is the node itself: proposer, acceptor and learner in one.
  */
 import type { Json, Step, Values } from '../../../../engine/protocol';
-import { shown } from '../../../../sdk/guards';
+import { shown } from '../../../../sdk/conditions';
 import { pseudocodeOf } from '../../../../sdk/ruleTable';
 import type { Rules } from '../../../../sdk/ruleTable';
 import type { MultiParams, MultiState, NumberedSlot } from '../../protocol/types';

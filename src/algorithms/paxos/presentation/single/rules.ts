@@ -2,7 +2,7 @@
  * The rules of single-decree Paxos by ID: pseudocode, conditions and sentences. The handlers decide them.
  * `i` is the node itself: proposer, acceptor and learner in one. A value is a node ID.
  */
-import { waitsForDisk } from '../../../../sdk/guards';
+import { waitsForDisk } from '../../../../sdk/conditions';
 import { pseudocodeOf } from '../../../../sdk/ruleTable';
 import type { Rules } from '../../../../sdk/ruleTable';
 import type { SingleParams, SingleState } from '../../protocol/types';

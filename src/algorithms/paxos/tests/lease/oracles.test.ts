@@ -69,11 +69,18 @@ describe('O-P8: acquisition with a constant delay d', () => {
 describe('O-P11: the timer is started on acceptance instead of before Propose', () => {
   // n3 accepts at once, and its answer takes 300 ms; then n1 is cut off and n3 is asked by n2.
   const scenario: Scenario = {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed: '7', untilMs: 4000 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed: '7',
+    untilMs: 4000,
     network: { delayMs: 10, links: { 'n3>n1': { delayMs: 300 } } },
     params: {
-      ...{ variant: 'lease', leaseMs: 2000, retryMs: 1000 },
-      ...{ proposers: ['n1', 'n2'], proposeAtMs: [0, 2335] },
+      variant: 'lease',
+      leaseMs: 2000,
+      retryMs: 1000,
+      proposers: ['n1', 'n2'],
+      proposeAtMs: [0, 2335],
     },
     commands: [
       { atMs: 0, do: 'cut', from: 'n1', to: 'n2' },
@@ -99,7 +106,11 @@ describe('O-P11: the timer is started on acceptance instead of before Propose', 
 describe('O-P12: the naive majority lease', () => {
   // Each proposer reaches the acceptor beside it first: of three acceptors everybody has one.
   const scenario: Scenario = {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed: '7', untilMs: 9000 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed: '7',
+    untilMs: 9000,
     network: { delayMs: 10 },
     params: { variant: 'lease', leaseMs: 2000, retryMs: 2500 },
   };

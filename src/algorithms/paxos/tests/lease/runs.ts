@@ -89,7 +89,10 @@ export function leasePreset(id: string): Played {
 export function leaseOf(given: Given): Played {
   const { nodes = 3, params, network, clocks, seed = '7', leader, commands } = given;
   const document = {
-    ...{ v: 2, algorithm: 'paxos', nodes, seed },
+    v: 2,
+    algorithm: 'paxos',
+    nodes,
+    seed,
     network: { delayMs: 10, ...network },
     params: { variant: 'lease', retryMs: 2000, ...params },
     ...(clocks !== undefined && { clocks }),

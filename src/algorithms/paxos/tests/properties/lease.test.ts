@@ -24,7 +24,11 @@ function preset(id: string): Scenario {
 
 function undisturbed(seed: string, params: { readonly [name: string]: Json } = {}): Scenario {
   return {
-    ...{ v: 2, algorithm: 'paxos', nodes: 5, seed, untilMs: 9000 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 5,
+    seed,
+    untilMs: 9000,
     network: { delayMs: [1, 30] },
     params: { variant: 'lease', ...params },
   };
@@ -82,11 +86,18 @@ describe('each way to fail', () => {
 describe('O-P11: the timer is started on acceptance', () => {
   // n3 accepts at once, and its answer takes 300 ms; then n1 is cut off and n2 asks n3.
   const scenario: Scenario = {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed: '7', untilMs: 4000 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed: '7',
+    untilMs: 4000,
     network: { delayMs: 10, links: { 'n3>n1': { delayMs: 300 } } },
     params: {
-      ...{ variant: 'lease', leaseMs: 2000, retryMs: 1000 },
-      ...{ proposers: ['n1', 'n2'], proposeAtMs: [0, 2335] },
+      variant: 'lease',
+      leaseMs: 2000,
+      retryMs: 1000,
+      proposers: ['n1', 'n2'],
+      proposeAtMs: [0, 2335],
     },
     commands: [
       { atMs: 0, do: 'cut', from: 'n1', to: 'n2' },
@@ -106,11 +117,18 @@ describe('O-P11: the timer is started on acceptance', () => {
 describe('an acceptor that accepts a ballot without promising it', () => {
   // What n1 proposes at 20 ms reaches n2 at 2400, when n3 has held the lease for a while.
   const scenario: Scenario = {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed: '7', untilMs: 3000 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed: '7',
+    untilMs: 3000,
     network: { delayMs: 10 },
     params: {
-      ...{ variant: 'lease', leaseMs: 2000, retryMs: 5000 },
-      ...{ proposers: ['n1', 'n3'], proposeAtMs: [0, 2200] },
+      variant: 'lease',
+      leaseMs: 2000,
+      retryMs: 5000,
+      proposers: ['n1', 'n3'],
+      proposeAtMs: [0, 2200],
     },
     commands: [
       { atMs: 0, do: 'block', types: ['Propose'], from: 'n1', to: 'n3' },

@@ -16,7 +16,11 @@ type Given = Omit<Partial<Scenario>, 'params'> & { readonly params?: Scenario['p
 
 function paxos({ params, ...rest }: Given): Scenario {
   return {
-    ...{ v: 2, algorithm: 'paxos', nodes: 3, seed: '7', untilMs: 3000 },
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed: '7',
+    untilMs: 3000,
     network: { delayMs: 10 },
     ...rest,
     ...(params !== undefined && { params }),

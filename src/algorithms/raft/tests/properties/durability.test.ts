@@ -145,7 +145,11 @@ describe('an emptied disk', () => {
         { atMs: atMs + 150, do: 'restart', node: ['n1', 'n2', 'n3', 'n4', 'n5'] },
       ]);
       const scenario: Scenario = {
-        ...{ v: 2, algorithm: 'raft', nodes: 5, seed: String(seed), commands: wipes },
+        v: 2,
+        algorithm: 'raft',
+        nodes: 5,
+        seed: String(seed),
+        commands: wipes,
         disk: { writeMs: [0, 8] },
       };
       const all = broken(findings(scenario));

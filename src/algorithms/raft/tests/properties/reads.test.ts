@@ -7,14 +7,21 @@ import type { Command, Scenario } from '../../../../scenario/types';
 import { broken, mutant, put } from './mutants';
 
 const get = (atMs: number, node: string): Command => ({
-  ...{ atMs, do: 'request', node },
+  atMs,
+  do: 'request',
+  node,
   op: { get: 'x' },
 });
 
 /** The others have elected a leader and written when the old leader is asked. */
 function asked(params: NonNullable<Scenario['params']>): Scenario {
   return {
-    ...{ v: 2, algorithm: 'raft', nodes: 5, seed: '1', params, initial: { leader: 'n1' } },
+    v: 2,
+    algorithm: 'raft',
+    nodes: 5,
+    seed: '1',
+    params,
+    initial: { leader: 'n1' },
     commands: [
       put(200, 'n1', 'old'),
       { atMs: 400, do: 'partition', groups: [['n1', 'n2'], ['rest']] },

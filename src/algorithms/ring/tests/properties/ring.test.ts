@@ -13,7 +13,11 @@ const IDS = [3, 1, 4, 2, 5];
 
 function ring(params: { readonly [name: string]: Json }, seed = '7'): Scenario {
   return {
-    ...{ v: 2, algorithm: 'ring', seed, untilMs: 3000, params },
+    v: 2,
+    algorithm: 'ring',
+    seed,
+    untilMs: 3000,
+    params,
     nodes: IDS.map((priority, index) => ({ id: `n${index + 1}`, priority })),
     network: { delayMs: [1, 15], fifo: true },
   };

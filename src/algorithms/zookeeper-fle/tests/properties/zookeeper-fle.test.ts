@@ -22,7 +22,12 @@ const CRASHES: readonly Command[] = [
 
 function five(seed: string, commands: readonly Command[] = CRASHES): Scenario {
   return {
-    ...{ v: 2, algorithm: 'zookeeper-fle', nodes: 5, seed, untilMs: 5000, commands },
+    v: 2,
+    algorithm: 'zookeeper-fle',
+    nodes: 5,
+    seed,
+    untilMs: 5000,
+    commands,
     network: { delayMs: [1, 15] },
   };
 }
@@ -110,7 +115,10 @@ describe('each checker finds its mistake', () => {
   it('F12: a leader stays while the follower that makes its quorum is joining (swarm, seed 1856)', () => {
     // n1 believes at 40 ms, its ACK arrives at 50; in between a ping is due, and n2 counts who was heard.
     const run: Scenario = {
-      ...{ ...five('1', []), nodes: 2, params: { pingEveryMs: 45 }, network: { delayMs: 10 } },
+      ...five('1', []),
+      nodes: 2,
+      params: { pingEveryMs: 45 },
+      network: { delayMs: 10 },
       initial: { leader: 'n2', logs: { n2: [1] } },
     };
     expect(found(run).get('F12')).toMatchObject({ verdict: 'holds', assumed: true });

@@ -15,14 +15,22 @@ import { oneNode, oneQueue, oneWoken, risingTokens } from '../../properties/serv
 import { examplesOf } from '../../../../scenario/examples';
 
 const played = playDocument({
-  ...{ v: 2, algorithm: 'zookeeper', nodes: 3, seed: '7', network: { delayMs: 10 } },
+  v: 2,
+  algorithm: 'zookeeper',
+  nodes: 3,
+  seed: '7',
+  network: { delayMs: 10 },
   params: { careful: true },
   commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
 }).to(2500);
 
 const run: RunFacts = {
-  ...{ algorithm: 'zookeeper', candidates: ['n1', 'n2', 'n3'], params: played.kernel.view.params },
-  ...{ delayUs: { min: 10_000, max: 10_000 }, writeUsMax: 0, rank: () => 0 },
+  algorithm: 'zookeeper',
+  candidates: ['n1', 'n2', 'n3'],
+  params: played.kernel.view.params,
+  delayUs: { min: 10_000, max: 10_000 },
+  writeUsMax: 0,
+  rank: () => 0,
 };
 
 /** What a property says of steps, each as it was or as `spoil` makes it. */
