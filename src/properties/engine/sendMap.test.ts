@@ -1,3 +1,4 @@
+/** `SendMap` against a plain `Map` under random operations. */
 import { expect, it } from 'vitest';
 import { Stream } from '../../lib/random';
 import { SendMap } from './sendMap';

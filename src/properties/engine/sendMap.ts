@@ -1,3 +1,5 @@
+/** The storage behind the book of sends. */
+
 /** Above the number of messages that are in flight in most runs. */
 const WINDOW = 64;
 
