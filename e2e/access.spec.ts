@@ -1,6 +1,6 @@
 /**
- * For those who read, who need larger text, other colours or no motion: the cluster in words from start
- * to a new leader, text at twice its size, forced colours, reduced motion, the two themes.
+ * Tests accessibility: the text alternative for screen readers, 200% text size, forced colors,
+ * reduced motion and both themes.
  */
 import type { Page } from 'playwright/test';
 import { Conclave } from './support/conclave';
@@ -8,7 +8,7 @@ import { PHONE, readGeometry } from './support/geometry';
 import { stateOf } from './support/states';
 import { expect, SLOW, test } from './support/test';
 
-/** Text at twice its size, as a person sets it in the browser, from before the page is drawn. */
+/** Doubles the root font size before the first render, like the browser's text size setting. */
 async function largeText(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const enlarge = (): void => {
@@ -21,7 +21,7 @@ async function largeText(page: Page): Promise<void> {
 
 const twin = (page: Page) => page.getByRole('region', { name: 'Text description of the run' });
 
-test('a crashed leader and a new one, read from the words alone', async ({ page }) => {
+test("the text alternative describes a leader crash and the new election", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const words = twin(page);
@@ -51,7 +51,7 @@ test('a crashed leader and a new one, read from the words alone', async ({ page 
 });
 
 test(
-  'the words are never live, tell cuts and what is held, and agree with the names',
+  "the text alternative is not a live region, reports partitions and holds, and matches the node labels",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -91,7 +91,7 @@ for (const [how, prepare] of [
   ],
 ] as const) {
   test(
-    `with ${how} nothing is cut off or covered, and the main job can be done`,
+    `with ${how}, nothing is clipped or covered, and the leader can be crashed and replaced`,
     SLOW,
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -124,7 +124,7 @@ for (const [how, prepare] of [
   );
 }
 
-test('text at 200 % is drawn at twice the size, on the stage too', SLOW, async ({ page }) => {
+test("200% text size also enlarges the text in the cluster view", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   const sizes = async (): Promise<readonly number[]> => {
     const name = conclave.stage.getByText('n1', { exact: true }).first();
@@ -151,7 +151,7 @@ test('text at 200 % is drawn at twice the size, on the stage too', SLOW, async (
   after.forEach((px, index) => expect(px / (before[index] ?? 0)).toBeGreaterThan(1.6));
 });
 
-test('forced colours: what is chosen, what is focused and every mark can be told', async ({
+test("selection, focus and marks are distinguishable in forced colors", async ({
   page,
 }) => {
   await page.emulateMedia({ forcedColors: 'active' });
@@ -199,7 +199,7 @@ test('forced colours: what is chosen, what is focused and every mark can be told
 test.describe('reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  test('starts paused, and nodes step to their new seats', SLOW, async ({ page }) => {
+  test("starts paused and moves nodes without animation", SLOW, async ({ page }) => {
     const conclave = new Conclave(page);
     await conclave.open();
     await conclave.expectPlaying(false);
@@ -233,7 +233,7 @@ test.describe('reduced motion', () => {
   });
 });
 
-test('the colours follow the system until a person chooses, and can follow it again', async ({
+test("the theme follows the system until the user chooses one, and can follow it again", async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'light' });

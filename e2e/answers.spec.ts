@@ -1,4 +1,6 @@
-/** A learner hands in an answer, and a lecturer checks a whole class: the page says of each what the command says. */
+/**
+ * Tests submitting an answer and grading a class. The page must give the same results as the CLI.
+ */
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -10,7 +12,7 @@ import { expect, LONG, test } from './support/test';
 
 const start = promisify(execFile);
 
-/** The file that `sim grade --out` writes. */
+/** Returns the CSV that `sim grade --out` writes. */
 async function graded(answers: string | Buffer, base: string): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'conclave-'));
   try {
@@ -27,7 +29,7 @@ async function graded(answers: string | Buffer, base: string): Promise<string> {
 }
 
 test(
-  'an answer is copied, a class is checked, and a row opens its run',
+  "copies an answer, grades a class and opens a student's run",
   LONG,
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);

@@ -1,4 +1,4 @@
-/** Axe finds nothing to say about any view of the page, in both themes. */
+/** Runs axe accessibility checks on every view, in both themes. */
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
@@ -11,7 +11,7 @@ import { stateOf } from './support/states';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
-/** Every finding in one line: what is wrong and where. */
+/** Returns one string per violating element, with the rule and the reason. */
 async function findings(page: Page): Promise<readonly string[]> {
   const { violations } = await new AxeBuilder({ page }).withTags(TAGS).analyze();
   return violations.flatMap(({ id, impact, nodes }) =>
@@ -22,13 +22,13 @@ async function findings(page: Page): Promise<readonly string[]> {
 test.use({ tolerated: [INJECTED] });
 
 for (const theme of ['paper', 'night'] as const) {
-  // The contrast of all pairs of colours is computed in a unit test; by night the views are deep tests.
+  // A unit test already checks color contrast, so the dark theme runs only with the deep tests.
   test.describe(theme, { tag: theme === 'night' ? ['@deep'] : [] }, () => {
-    // Axe takes a second or two a view.
+    // Axe takes one or two seconds per view.
     test.slow();
     test.use({ colorScheme: theme === 'night' ? 'dark' : 'light' });
 
-    test(`the first view and two leaders, ${theme}`, async ({ page }) => {
+    test(`the initial view and two leaders have no violations, ${theme}`, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open();
       await conclave.pause();
@@ -37,7 +37,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'two leaders').toEqual([]);
     });
 
-    test(`clusters side by side, and what each promises, ${theme}`, SLOW, async ({ page }) => {
+    test(`the comparison view and the Guarantees dialog have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open();
       await page.keyboard.press('v');
@@ -51,7 +51,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'promises').toEqual([]);
     });
 
-    test(`a run in a frame, and the code for it, ${theme}`, SLOW, async ({ page }) => {
+    test(`the embed form and the embedded view have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);
       await page.keyboard.press('s');
@@ -64,7 +64,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page)).toEqual([]);
     });
 
-    test(`an election, a crash, and 25 nodes, ${theme}`, SLOW, async ({ page }) => {
+    test(`an election, a crash and 25 nodes have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       for (const state of ['election', 'crashed'] as const) {
         await conclave.openAfresh((await stateOf(state, 'raft', 5)).fragment);
@@ -74,7 +74,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), '25 nodes').toEqual([]);
     });
 
-    test(`a ring and two tiers, ${theme}`, SLOW, async ({ page }) => {
+    test(`the ring and two-tier layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       for (const algorithm of ['ring', 'chubby']) {
         await conclave.openAfresh((await stateOf('election', algorithm, 5)).fragment);
@@ -82,7 +82,7 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
-    test(`services and workloads, ${theme}`, SLOW, async ({ page }) => {
+    test(`services and workloads have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       for (const algorithm of SERVICES) {
         await conclave.openAfresh((await stateOf('election', algorithm, 5)).fragment);
@@ -98,7 +98,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'set-up').toEqual([]);
     });
 
-    test(`each panel and the node toolbar, ${theme}`, SLOW, async ({ page }) => {
+    test(`the panels and the node toolbar have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);
       await conclave.node('n2').click();
@@ -113,7 +113,7 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
-    test(`each dialog, ${theme}`, SLOW, async ({ page }) => {
+    test(`the main dialogs have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open();
       for (const name of ['Scenarios', 'Share', 'Shortcuts']) {
@@ -126,7 +126,7 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
-    test(`the answers of a class, ${theme}`, SLOW, async ({ page }) => {
+    test(`the grading dialog has no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open();
       await page.keyboard.press('Control+k');
@@ -140,7 +140,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page)).toEqual([]);
     });
 
-    test(`the seat, the menus, the palette and the sheets, ${theme}`, SLOW, async ({ page }) => {
+    test(`pending events, menus, the command palette and settings have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);
       await page.keyboard.press('2');
@@ -176,7 +176,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'set-up').toEqual([]);
     });
 
-    test(`a lesson that is written, ${theme}`, SLOW, async ({ page }) => {
+    test(`the lesson editor has no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);
       await page.keyboard.press('Shift+L');
@@ -193,7 +193,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'save and share').toEqual([]);
     });
 
-    test(`a broken link, ${theme}`, SLOW, async ({ page }) => {
+    test(`the error page for a broken link has no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       const [broken] = await brokenLinks();
       await page.goto(`./${broken?.fragment}`);
@@ -202,7 +202,7 @@ for (const theme of ['paper', 'night'] as const) {
     });
 
     test(
-      `present mode, the timeline, the words of the glossary, ${theme}`,
+      `presentation mode, the timeline and the glossary have no violations, ${theme}`,
       SLOW,
       async ({ page }) => {
         const conclave = new Conclave(page);
@@ -221,7 +221,7 @@ for (const theme of ['paper', 'night'] as const) {
       },
     );
 
-    test(`a lesson before a room, and its notes, ${theme}`, SLOW, async ({ page, context }) => {
+    test(`a presented lesson and its speaker notes have no violations, ${theme}`, SLOW, async ({ page, context }) => {
       await openLesson(page, 'ring');
       const notes = await openNotes(page, context);
       expect(await findings(notes), 'notes').toEqual([]);
@@ -233,7 +233,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'answer').toEqual([]);
     });
 
-    test(`what failed, ${theme}`, SLOW, async ({ page }) => {
+    test(`the error fallbacks have no violations, ${theme}`, SLOW, async ({ page }) => {
       await breakable(page);
       await brokenFromTheStart(page, { name: 'data-node', value: /./ });
       await page.goto('./');
@@ -246,7 +246,7 @@ for (const theme of ['paper', 'night'] as const) {
       expect(await findings(page), 'the page').toEqual([]);
     });
 
-    test(`320 px and a phone on its side, ${theme}`, SLOW, async ({ page }) => {
+    test(`the 320 px and landscape phone layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       for (const [width, height] of [
         [320, 640],
@@ -261,7 +261,7 @@ for (const theme of ['paper', 'night'] as const) {
       }
     });
 
-    test(`a phone, its set-up and its sheet, ${theme}`, SLOW, async ({ page }) => {
+    test(`the phone layout, its settings and its bottom sheet have no violations, ${theme}`, SLOW, async ({ page }) => {
       await page.setViewportSize({ width: 390, height: 844 });
       const conclave = new Conclave(page);
       await conclave.open((await stateOf('election', 'raft', 5)).fragment);

@@ -1,7 +1,7 @@
 /**
- * The picture is a function of the run and the instant alone: over random runs the stage, the strip and
- * the timeline is painted alike, attribute for attribute, whether one comes to an event from before it,
- * from after it, or at once.
+ * Tests that rendering depends only on the run and the time. In random runs, the cluster view,
+ * leader bar and timeline must be identical whether an event is reached by stepping forward,
+ * stepping back or jumping.
  */
 import type { Page } from 'playwright/test';
 import { Conclave } from './support/conclave';
@@ -13,7 +13,7 @@ import { pictureOf } from './support/truth/picture';
 import { SETTLED_MS, drawWalk, openWalk } from './support/truth/walk';
 
 const RUNS = 6;
-/** Events by which one goes away and comes back. */
+/** The number of events to step away and back. */
 const STEPS = 5;
 
 test.use({
@@ -27,7 +27,7 @@ async function press(page: Page, key: string, times: number): Promise<void> {
   await page.clock.runFor(SETTLED_MS);
 }
 
-/** The event by its number, from the start of the run. */
+/** Jumps from the start of the run to the given event. */
 async function jumpTo(page: Page, event: number): Promise<void> {
   await press(page, 'Home', 1);
   await page.keyboard.press('g');
@@ -40,7 +40,7 @@ async function jumpTo(page: Page, event: number): Promise<void> {
   await page.clock.runFor(SETTLED_MS);
 }
 
-test('forward, backward and at once the picture is the same', SLOW, async ({ page }) => {
+test("stepping forward, stepping back and jumping render the same frame", SLOW, async ({ page }) => {
   test.setTimeout(240_000);
   await page.clock.install();
   await rememberDrawing(page);
@@ -57,7 +57,7 @@ test('forward, backward and at once the picture is the same', SLOW, async ({ pag
     run += 1;
     await openWalk(conclave, walk);
     await page.keyboard.press('Escape');
-    // The whole run stands in the window, and what comes next is known, whichever way one comes.
+    // Show the whole run and simulate ahead, so that the same future is known from every direction.
     await timeline.button('Run').click();
     await press(page, '.', STEPS);
     await press(page, ',', STEPS);
@@ -80,6 +80,6 @@ test('forward, backward and at once the picture is the same', SLOW, async ({ pag
     const later = await pictureOf(page);
     if (later.stage.join() !== backward.stage.join()) different += 1;
   }
-  // The comparison can tell: two events later nearly every picture is another one.
+  // Checks that the comparison is sensitive: two events later, most frames must differ.
   expect(different).toBeGreaterThan(RUNS / 2);
 });

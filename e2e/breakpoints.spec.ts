@@ -1,4 +1,7 @@
-/** Breakpoints: play stops at the event that was asked for, at any pace, and the caption says why. */
+/**
+ * Tests that playback pauses exactly at a breakpoint at any speed, and that the caption gives the
+ * reason.
+ */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
@@ -14,7 +17,6 @@ const CRASH: Scenario = {
   commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
 };
 
-/** The sheet of breakpoints, opened by its key. */
 async function openStops(conclave: Conclave): Promise<Locator> {
   await conclave.page.keyboard.press('b');
   const sheet = conclave.page.getByRole('dialog', { name: 'Breakpoints and loop' });
@@ -22,14 +24,14 @@ async function openStops(conclave: Conclave): Promise<Locator> {
   return sheet;
 }
 
-/** At the start of a run, paused. */
+/** Opens the scenario paused after its first event. */
 async function openAtStart(conclave: Conclave, scenario: Scenario): Promise<void> {
   const { hash } = await momentOf(scenario, ({ events }) => events === 1);
   await conclave.open(await linkTo(scenario, { event: 1, hash }));
   await conclave.expectPlaying(false);
 }
 
-test('stops when a leader is seated, each time, at the fastest pace', async ({ page }) => {
+test("pauses each time a leader is established, at the highest speed", async ({ page }) => {
   const conclave = new Conclave(page);
   await openAtStart(conclave, CRASH);
   const sheet = await openStops(conclave);
@@ -62,7 +64,7 @@ test('stops when a leader is seated, each time, at the fastest pace', async ({ p
 });
 
 test(
-  'stops when a node votes, when a message is delivered, and no longer once taken away',
+  "pauses on a vote and on a message delivery, until the breakpoints are removed",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -108,7 +110,7 @@ test(
 );
 
 test(
-  'stops when a property breaks; in Bully nobody votes, so it is not offered',
+  "pauses on a property violation, and offers no vote breakpoint for Bully",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

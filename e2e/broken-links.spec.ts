@@ -1,9 +1,12 @@
-/** A link that is no good: a plain message, a way on, and nothing of one's own work lost. */
+/**
+ * Tests that an invalid link shows a clear error, offers a way to continue and does not lose the
+ * user's work.
+ */
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { brokenLinks } from './support/broken';
 
-/** robustness.md: said in so few characters. */
+/** The limit on the length of an error message. */
 const MOST_CHARACTERS = 300;
 
 const KINDS = [
@@ -27,7 +30,7 @@ const KINDS = [
 ] as const;
 
 for (const kind of KINDS) {
-  test(`a link with ${kind}`, SLOW, async ({ page }) => {
+  test(`shows an error for a broken link: ${kind}`, SLOW, async ({ page }) => {
     const conclave = new Conclave(page);
     const broken = (await brokenLinks()).find((one) => one.kind === kind);
     if (broken === undefined) throw new Error(`no broken link is called ${kind}`);
@@ -54,13 +57,13 @@ for (const kind of KINDS) {
   });
 }
 
-test('every kind of broken link is told in words of its own', async () => {
+test("every kind of broken link has a distinct fixture", async () => {
   const links = await brokenLinks();
   expect(links.map(({ kind }) => kind)).toEqual([...KINDS]);
   expect(new Set(links.map(({ fragment }) => fragment)).size).toBe(KINDS.length);
 });
 
-test('a broken link leaves the run that was there untouched, undo included', async ({ page }) => {
+test("a broken link preserves the current run and its undo history", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await page.keyboard.press('c');

@@ -1,6 +1,6 @@
 /**
- * What the caption says where it matters most: two believed leaders, and the ends from which there is one
- * way on. And that it is never cut off, whatever it says and however small the page.
+ * Tests captions for two leaders and for stuck runs, and that captions are never clipped on small
+ * screens.
  */
 import type { Locator, Page } from 'playwright/test';
 import { presets } from '../src/algorithms/bully/scenarios';
@@ -9,7 +9,7 @@ import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { believers, linkTo, momentOf } from './support/moments';
 
-/** What is read on the page; the status beside it is what is heard. */
+/** The visible caption, as opposed to the live region that screen readers announce. */
 const seen = (page: Page): Locator => page.locator('[data-caption]');
 
 const raftOf = (commands: readonly Command[], more: Partial<Scenario> = {}): Scenario => ({
@@ -30,7 +30,7 @@ function twoLeaders(): Scenario {
   return preset?.scenario as unknown as Scenario;
 }
 
-test('two leaders of a torn network: who leads, and what the other one has not heard of', async ({
+test("names the leader and the stale leader during a partition", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -46,10 +46,10 @@ test('two leaders of a torn network: who leads, and what the other one has not h
   await expect(conclave.caption).toContainText(why);
 });
 
-test.describe('at the pace of a person', () => {
+test.describe("at normal speed", () => {
   test.use({ hurry: 1 });
 
-  test('the same while it plays, from before the cut', SLOW, async ({ page }) => {
+  test("names the leader and the stale leader during playback", SLOW, async ({ page }) => {
     test.slow();
     const conclave = new Conclave(page);
     const { fragment } = await momentOf(TORN, ({ us }) => us > 990_000);
@@ -64,7 +64,7 @@ test.describe('at the pace of a person', () => {
   });
 });
 
-test('two leaders in Bully, torn and after healing', async ({ page }) => {
+test("reports split brain in Bully during and after a partition", async ({ page }) => {
   const conclave = new Conclave(page);
   const scenario = twoLeaders();
   const heal = scenario.commands?.find((command) => command.do === 'heal');
@@ -81,7 +81,7 @@ test('two leaders in Bully, torn and after healing', async ({ page }) => {
   );
 });
 
-test('the point of a scenario is told where next and previous beat stop', async ({ page }) => {
+test("shows the scenario's highlight when stepping through key events", async ({ page }) => {
   const conclave = new Conclave(page);
   const say = 'The partition has healed, but both leaders stay.';
   const scenario: Scenario = {
@@ -99,7 +99,7 @@ test('the point of a scenario is told where next and previous beat stop', async 
   await expect(seen(page)).not.toContainText(say);
 });
 
-test.describe('a dead end says so, and offers the one way on', () => {
+test.describe("a stuck run is explained and offers a remedy", () => {
   const ends: readonly {
     readonly name: string;
     readonly scenario: Scenario;
@@ -150,7 +150,7 @@ test.describe('a dead end says so, and offers the one way on', () => {
     });
   }
 
-  test('votes are split again and again: another seed', SLOW, async ({ page }) => {
+  test("repeated split votes offer a new seed", SLOW, async ({ page }) => {
     const conclave = new Conclave(page);
     const even = raftOf([], {
       nodes: 4,
@@ -163,7 +163,7 @@ test.describe('a dead end says so, and offers the one way on', () => {
     await expect(conclave.button('New seed').last()).toBeVisible();
   });
 
-  test('the scenario is over: replay', SLOW, async ({ page }) => {
+  test("an ended scenario offers a replay", SLOW, async ({ page }) => {
     const conclave = new Conclave(page);
     await conclave.open(await linkTo(raftOf([], { untilMs: 700 })));
     await page.keyboard.press('End');
@@ -178,7 +178,7 @@ for (const [width, height, lines] of [
   [390, 844, 3],
   [320, 640, 4],
 ] as const) {
-  test(`is never cut off at ${width}x${height}`, SLOW, async ({ page }) => {
+  test(`is never clipped at ${width}x${height}`, SLOW, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height });
     const conclave = new Conclave(page);
@@ -204,11 +204,11 @@ for (const [width, height, lines] of [
   });
 }
 
-test.describe('at the pace of a listener', () => {
+test.describe("screen reader announcements at normal speed", () => {
   test.use({ hurry: 1 });
 
   test(
-    'a screen reader hears a beat once, and not more than one in 4 s',
+    "each key event is announced once, at least 4 s apart",
     SLOW,
     async ({ page }) => {
       test.slow();

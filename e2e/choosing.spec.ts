@@ -1,4 +1,4 @@
-/** The scheduler's seat: time is held, and what happens next is chosen, by mouse and by keyboard. */
+/** Tests holding events and choosing which one happens next, by mouse and by keyboard. */
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
@@ -6,7 +6,6 @@ import { DESK, readGeometry } from './support/geometry';
 import { expectReplay } from './support/replay';
 import { stateOf } from './support/states';
 
-/** The list of what can happen next. */
 function listOf(page: Page): Locator {
   return page.getByRole('list', { name: 'Pending events, earliest first' });
 }
@@ -15,20 +14,20 @@ function linesOf(page: Page): Locator {
   return listOf(page).getByRole('button');
 }
 
-/** Opens a run in mid-election: votes are on their way. */
+/** Opens a run in which votes are in flight. */
 async function inElection(page: Page): Promise<Conclave> {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
   return conclave;
 }
 
-/** A line of that place, as a person reads it: without its digit and how long it has. */
+/** Returns an item's label without its shortcut digit and due time. */
 async function nameOf(line: Locator): Promise<string> {
   return line.evaluate((one) => one.querySelector('.choosing__what')?.textContent ?? '');
 }
 
 test(
-  'by mouse: hold, choose the last and the first, let go of one kind, let everything go',
+  "holds, chooses and releases events by mouse",
   SLOW,
   async ({ page }) => {
     const conclave = await inElection(page);
@@ -40,7 +39,7 @@ test(
     expect(count).toBeGreaterThan(4);
     const before = await conclave.ms();
 
-    // A message out of its turn: what is due before it waits, and is overdue then.
+    // Deliver a message early. Events that were due before it stay on hold and become overdue.
     const messages = lines.filter({ hasText: '→' });
     const late = messages.last();
     const name = await nameOf(late);
@@ -51,7 +50,7 @@ test(
     expect(name).not.toBe('');
     expect((await readGeometry(page, { ...DESK, clearOfPills: false })).faults).toEqual([]);
 
-    // What is overdue happens at this very instant.
+    // An overdue event runs without advancing the time.
     const overdue = await nameOf(lines.first());
     await lines.first().click();
     await expect.poll(() => nameOf(lines.first())).not.toBe(overdue);
@@ -72,7 +71,7 @@ test(
   },
 );
 
-test('by keyboard: W, arrows and Enter, a digit, and W again', SLOW, async ({ page }) => {
+test("holds, chooses and releases events by keyboard", SLOW, async ({ page }) => {
   const conclave = await inElection(page);
   await page.keyboard.press('w');
   const lines = linesOf(page);
@@ -99,7 +98,7 @@ test('by keyboard: W, arrows and Enter, a digit, and W again', SLOW, async ({ pa
 });
 
 test(
-  'a link opens in the middle of a hold, and shows that time is held',
+  "a link created during a hold opens with events still on hold",
   SLOW,
   async ({ page }) => {
     const conclave = await inElection(page);
@@ -118,7 +117,7 @@ test(
   },
 );
 
-test('on a phone: the list is a sheet below the stage', SLOW, async ({ page }) => {
+test("on a phone, the list is a bottom sheet below the cluster view", SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await inElection(page);
   await conclave.button('Settings and more').click();

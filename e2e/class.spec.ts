@@ -1,6 +1,6 @@
 /**
- * A whole class, as a lecturer prepares it and holds it: written from the empty page with few actions, then presented to
- * its last line by one key.
+ * Tests a teacher's whole workflow: writing a lesson from scratch in few actions, and presenting it
+ * to the end with a single key.
  */
 import type { Locator, Page } from 'playwright/test';
 import { countActions } from './support/actions';
@@ -9,24 +9,24 @@ import { answerOf, LESSON_END, openNotes, presentToEnd } from './support/lecture
 import { expect, SLOW, test } from './support/test';
 
 interface Wanted {
-  /** What is typed to find it, and its card. */
+  /** The search query that finds the scenario in the library. */
   readonly find: string;
   readonly title: string;
-  /** What it says under its title. */
+  /** The start of the subtitle on the scenario's card. */
   readonly of: string;
   readonly notes: string;
-  /** Chosen among the questions and tasks that the page proposes; the others come with one. */
+  /** A suggested question or task to select. Omitted for scenes that already have one. */
   readonly ask?: string;
-  /** What the class reads, where the scene comes without a text. */
+  /** The text for students, for scenes that do not have one. */
   readonly say?: string;
 }
 
-/** Set as a task in the last scene. */
+/** The task in the last scene. */
 const EXERCISE = 'Make two servers claim to be the leader at the same time for half a second.';
 
 /**
- * Seven topics: why a leader; Bully and its partition; a ring; Raft's election, a split vote and an old leader; the herd
- * against the successor; paid twice, then once; an exercise.
+ * Seven topics: why a leader is needed, Bully and a partition, a ring, Raft (election, split vote,
+ * stale leader), the herd effect, double charges and fencing, and an exercise.
  */
 const SCENES: readonly Wanted[] = [
   {
@@ -110,10 +110,10 @@ const SCENES: readonly Wanted[] = [
 
 const NAME = 'Who decides?';
 const SUMMARY = 'A majority elects one leader. Whoever does the work checks its term.';
-/** What preparing it takes; 45 would be too many. */
+/** The number of user actions needed to prepare the lesson. It must stay below 45. */
 const ACTIONS = 31;
 
-/** True if it asks the class, and sets no task. */
+/** True if the scene has a question rather than a task. */
 const hasAnswer = (wanted: Wanted | undefined): boolean =>
   wanted !== undefined && wanted.ask !== EXERCISE;
 
@@ -123,13 +123,13 @@ async function tabTo(page: Page, field: Locator): Promise<void> {
   while (!(await isThere())) await page.keyboard.press('Tab');
 }
 
-/** Types into a field that is reached by Tab. */
+/** Moves focus to the field with Tab, then types. */
 async function write(page: Page, field: Locator, text: string): Promise<void> {
   await tabTo(page, field);
   await page.keyboard.insertText(text);
 }
 
-/** From the empty page to a lesson with notes and a question for each topic, and a link to its exercise: returned. */
+/** Writes the lesson, with notes and a question for each topic. Returns a link to its exercise. */
 async function prepare(page: Page): Promise<string> {
   const { dialog } = new Conclave(page);
   const panel = page.getByRole('complementary', { name: 'Write a lesson' });
@@ -151,7 +151,7 @@ async function prepare(page: Page): Promise<string> {
     await scene.getByRole('button', { name: title }).last().click();
     const text = scene.getByRole('textbox', { name: 'Text for students' });
     if (say !== undefined) await write(page, text, say);
-    // Before those that came with the scene.
+    // Inserted before the scene's existing notes.
     await write(page, scene.getByRole('textbox', { name: 'Speaker notes' }), `${notes}\n`);
     if (ask !== undefined) await scene.getByRole('button', { name: ask }).click();
   }
@@ -161,7 +161,7 @@ async function prepare(page: Page): Promise<string> {
 }
 
 test(
-  `a class of seven topics takes ${ACTIONS} actions, and one key presents it to its end`,
+  `a lecture on seven topics takes ${ACTIONS} actions to prepare and one key to present`,
   SLOW,
   async ({ page, context }) => {
     test.setTimeout(240_000);
@@ -187,7 +187,7 @@ test(
     await page.keyboard.press('PageDown');
     await expect(room).toContainText(SUMMARY);
 
-    // A student opens the exercise: the task alone, without the notes.
+    // A student who opens the exercise sees only the task, without the notes.
     const student = await context.newPage();
     await student.goto(link);
     const lesson = student.getByRole('complementary', { name: 'Lesson' });

@@ -1,4 +1,7 @@
-/** Clusters side by side: asked for in one press, hit by the same faults, kept in the link, left as one found it. */
+/**
+ * Tests comparing clusters side by side: starting a comparison, applying the same faults, sharing
+ * it as a link and exiting it.
+ */
 import type { Locator, Page } from 'playwright/test';
 import { Conclave, idOf } from './support/conclave';
 import { expect, SLOW, test } from './support/test';
@@ -11,7 +14,6 @@ const clusterOf = (page: Page, name: string): Locator =>
 const leaderOf = (page: Page, name: string): Locator =>
   clusterOf(page, name).getByRole('button', { name: /is the leader/ });
 
-/** Puts Bully beside the Raft cluster that is open. */
 async function compare(page: Page): Promise<void> {
   await page.keyboard.press('v');
   await page.getByRole('button', { name: 'Compare Raft with Bully' }).click();
@@ -19,7 +21,7 @@ async function compare(page: Page): Promise<void> {
   await expect(leaderOf(page, 'Bully')).toHaveCount(1);
 }
 
-/** The figures of a row of the table, by their headings. */
+/** Returns a cluster's row in the metrics table, keyed by column heading. */
 async function figuresOf(page: Page, name: string): Promise<{ readonly [of: string]: string }> {
   const table = page.getByRole('table');
   const heads = await table.getByRole('columnheader').allTextContents();
@@ -30,7 +32,7 @@ async function figuresOf(page: Page, name: string): Promise<{ readonly [of: stri
 
 const number = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''));
 
-test('one crash hits both leaders; the faster one is marked; the link brings it all back', async ({
+test("one crash hits both leaders, the faster recovery is marked, and the link restores the comparison", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -49,7 +51,7 @@ test('one crash hits both leaders; the faster one is marked; the link brings it 
     clusterOf(page, 'Bully').getByRole('button', { name: `${bully}: crashed` }),
   ).toBeVisible();
 
-  // The next leader is Raft's; Bully's comes later.
+  // Raft elects its next leader before Bully does.
   await page.keyboard.press('n');
   await expect(clusterOf(page, 'Raft')).toContainText(/First to recover: \d+ ms/);
   await expect(clusterOf(page, 'Bully')).toContainText(/No leader for \d+ ms/);
@@ -65,7 +67,7 @@ test('one crash hits both leaders; the faster one is marked; the link brings it 
     expect(ofBully[without]).not.toContain('Best');
   }).toPass();
 
-  // What is done in one by name happens to its counterpart in the other.
+  // An action on a node in one cluster also applies to its counterpart in the other.
   await leaderOf(page, 'Bully').click();
   await clusterOf(page, 'Bully').getByRole('button', { name: 'Pause', exact: true }).click();
   const paused = (name: string) =>
@@ -93,12 +95,12 @@ test('one crash hits both leaders; the faster one is marked; the link brings it 
   await expect.poll(() => conclave.address()?.beside).toBeUndefined();
 });
 
-test('play rests once each has a leader again, and that is told once', SLOW, async ({ page }) => {
+test("playback pauses and announces the result once every cluster has recovered", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await compare(page);
   await page.keyboard.press('c');
-  // What is slow is worth seeing, but not here.
+  // Speed up playback to keep the test short.
   for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
   await conclave.button('Play').click();
   const told = page.getByRole('status', { name: 'Recovery status' });
@@ -113,7 +115,7 @@ test('play rests once each has a leader again, and that is told once', SLOW, asy
 });
 
 test(
-  'a comparison is taken into a lesson, tried out, presented and left',
+  "a comparison can be added to a lesson, previewed, presented and restored",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -152,7 +154,7 @@ for (const [name, viewport] of [
   test.describe(name, () => {
     test.use({ viewport });
 
-    test(`verdicts and names lie over nothing on ${name}`, SLOW, async ({ page }) => {
+    test(`the recovery status is not covered and does not shift the layout on ${name}`, SLOW, async ({ page }) => {
       const conclave = new Conclave(page);
       await conclave.open();
       await page.keyboard.press('v');
@@ -177,7 +179,7 @@ for (const [name, viewport] of [
         });
       });
       expect(hidden).toEqual([]);
-      // What is drawn around a node makes it a little larger.
+      // Allow a few pixels, because decorations change a node's bounding box.
       const moved = Math.abs((await middle()) - before);
       expect(moved, 'no stage moves when a leader is lost').toBeLessThan(4);
     });

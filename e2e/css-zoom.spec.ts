@@ -49,7 +49,7 @@ for (const engine of ['standard', 'WebKit']) {
   const isWebKit = engine === 'WebKit';
 
   test(
-    `the leader bar seeks to the clicked time in present mode (${engine} geometry)`,
+    `the leader bar seeks to the clicked time in presentation mode (${engine} geometry)`,
     slowUnless(isWebKit),
     async ({ page }) => {
       const { strip } = await openPresenting(page, isWebKit);
@@ -76,7 +76,7 @@ for (const engine of ['standard', 'WebKit']) {
   );
 
   test(
-    `the timeline divider and glossary follow the pointer in present mode (${engine} geometry)`,
+    `the timeline divider and glossary follow the pointer in presentation mode (${engine} geometry)`,
     SLOW,
     async ({ page }) => {
       await openPresenting(page, isWebKit);

@@ -1,9 +1,9 @@
-/** What was done by hand is listed, and can be given another time, taken away, or added to, in the same run. */
+/** Tests the "Your actions" panel, where actions can be rescheduled, removed and added. */
 import { expect, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
 
-test('an act gets another time, another is added, one goes, and undo takes each back', async ({
+test("reschedules, adds and removes actions, and undoes a removal", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -45,7 +45,7 @@ test('an act gets another time, another is added, one goes, and undo takes each 
   await expect.poll(actMs).toEqual([5, 10]);
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
 
-  // The link replays what is on the stage.
+  // The link reproduces the current state.
   const place = await conclave.expectPlace();
   const said = await conclave.said();
   await conclave.openAfresh(new URL(page.url()).hash);
@@ -60,7 +60,7 @@ test('an act gets another time, another is added, one goes, and undo takes each 
   await expect(list).toHaveCount(2);
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
 
-  // Anything done in the past can keep what came later.
+  // After acting in the past, the later actions can be reapplied.
   await conclave.strip.focus();
   await page.keyboard.press('Home');
   await expect.poll(() => conclave.ms()).toBe(0);

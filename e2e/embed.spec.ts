@@ -1,6 +1,6 @@
 /**
- * A run in a page of another site, as the code from Share puts it there: in a frame that may run scripts and nothing else,
- * from a host that allows no other site to read its files.
+ * Tests the embed code on a third-party site. The iframe's sandbox allows only scripts, and the
+ * host allows no cross-origin reads.
  */
 import type { FrameLocator, Page } from 'playwright/test';
 import { registry } from '../src/algorithms/registry';
@@ -11,10 +11,13 @@ import { linkTo, momentOf } from './support/moments';
 import { siteOfHtml, siteOfPage } from './support/site';
 import { expect, LONG, SLOW, test } from './support/test';
 
-/** Two sites are needed beside the page that every test has. */
+/** These tests start two more local servers on other ports. */
 test.use({ tolerated: [/^request left: http:\/\/127\.0\.0\.1:/] });
 
-/** Shows HTML as a site of somebody else; whatever memory of the browser a frame reaches for is noted. */
+/**
+ * Serves `html` as a third-party site, and records any access to browser storage. Returns a
+ * function that stops the server.
+ */
 async function visit(page: Page, html: string): Promise<() => Promise<void>> {
   await page.addInitScript(() => {
     const touched: string[] = [];
@@ -30,7 +33,6 @@ async function visit(page: Page, html: string): Promise<() => Promise<void>> {
   return other.close;
 }
 
-/** The run in words: of a frame, or of the page itself. */
 const toldBy = (of: FrameLocator | Page) =>
   of.getByRole('region', { name: 'Text description of the run' });
 
@@ -39,7 +41,7 @@ async function eventOf(of: FrameLocator | Page): Promise<string> {
   return /after event \d+\./.exec(words)?.[0] ?? words;
 }
 
-test('the code from Share shows the run in another site, at any width, and leads back to it', async ({
+test("the embed code shows the run on another site at any width, and links back to the app", async ({
   page,
   context,
 }) => {
@@ -86,7 +88,7 @@ test('the code from Share shows the run in another site, at any width, and leads
 });
 
 test(
-  'its address says which part is played, and how; what makes no sense is told',
+  "the embed URL sets the time range and options, and invalid values show an error",
   LONG,
   async ({ page }) => {
     const link = await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
@@ -99,7 +101,7 @@ test(
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'night');
     await page.keyboard.press('End');
     await expect(toldBy(page)).toContainText('At 600 ms');
-    // From its end it plays anew, and rests there again.
+    // Playing from the end restarts the range and pauses at its end again.
     await page.keyboard.press('Space');
     await expect(toldBy(page)).not.toContainText('At 600 ms');
     await expect(toldBy(page)).toContainText('At 600 ms');
@@ -122,7 +124,7 @@ test(
   },
 );
 
-test('every algorithm and every workload runs in it', SLOW, async ({ page }) => {
+test("every algorithm and workload runs in the embedded view", SLOW, async ({ page }) => {
   const site = await siteOfPage();
   const plain = registry.map(({ id }): Scenario => ({ v: 2, algorithm: id, nodes: 5, seed: '7' }));
   const loaded = workloadKinds.map((kind): Scenario => ({

@@ -1,7 +1,7 @@
 /**
- * Errors stay where they happen: each part of the page is broken in turn, says so, and comes back when
- * it is tried again, while everything else works. When the page as a whole fails, the run can be carried
- * away first. Parts that are gone from the server are fetched by one reload, and the work is kept.
+ * Tests error isolation. Each section is made to fail in turn, and must show an error and recover
+ * on retry while the rest keeps working. After a full crash, the run can still be saved. A missing
+ * chunk causes one reload that keeps the user's work.
  */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
@@ -19,11 +19,11 @@ const ofClass = (name: string): Break => ({ name: 'class', value: is(name) });
 interface PartOfPage {
   readonly called: string;
   readonly broken: Break;
-  /** Shows the part, if it does not stand on the page from the first. */
+  /** Opens the section, if it is not visible initially. */
   readonly open?: (conclave: Conclave) => Promise<void>;
-  /** What stands there when the part works. */
+  /** An element that is visible when the section works. */
   readonly whole: (conclave: Conclave) => Locator;
-  /** What is said in its place. */
+  /** The expected error message. */
   readonly says: RegExp;
 }
 
@@ -139,7 +139,9 @@ const PARTS: readonly PartOfPage[] = [
   },
 ];
 
-/** The run can be driven and looked at: by key, and read from whatever still says how it stands. */
+/**
+ * Checks that keyboard shortcuts still control the run, using the text alternative to observe it.
+ */
 async function expectAlive(page: Page): Promise<void> {
   const twin = page.getByRole('list', { name: 'Node states' });
   await expect(twin.first()).toContainText('is the leader');
@@ -154,14 +156,14 @@ async function expectAlive(page: Page): Promise<void> {
 }
 
 for (const part of PARTS) {
-  test(`${part.called} fails alone and comes back`, { tag: '@deep' }, async ({ page }) => {
+  test(`${part.called} fails in isolation and recovers on retry`, { tag: '@deep' }, async ({ page }) => {
     await breakable(page);
     const conclave = new Conclave(page);
     const { fragment } = await stateOf('rest', 'raft', 5);
     await conclave.open(fragment);
     const said = page.getByRole('alert').filter({ hasText: part.says });
     if (part.open === undefined) {
-      // It stands there already: it fails when it is drawn anew.
+      // The section is always visible, so reload the page to make it fail while rendering.
       await brokenFromTheStart(page, part.broken);
       await page.reload();
       await expect(said).toBeVisible();
@@ -182,7 +184,7 @@ for (const part of PARTS) {
 }
 
 test(
-  'where the picture cannot be drawn, the cluster stands there in words',
+  "shows the text alternative when the cluster view cannot be drawn",
   SLOW,
   async ({ page }) => {
     await breakable(page);
@@ -197,7 +199,7 @@ test(
   },
 );
 
-test('a page that fails as a whole: the run is carried away first, and one press brings it back', async ({
+test("after a full crash, the run can be saved and a retry restores the page", async ({
   page,
   context,
 }) => {
@@ -238,7 +240,7 @@ test('a page that fails as a whole: the run is carried away first, and one press
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
 });
 
-test('starting over is the last resort and works', SLOW, async ({ page }) => {
+test("starting over after a crash opens the default scenario", SLOW, async ({ page }) => {
   await breakable(page);
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('crashed', 'bully', 5)).fragment);
@@ -250,7 +252,10 @@ test('starting over is the last resort and works', SLOW, async ({ page }) => {
   await expect(conclave.leaders).toHaveCount(1);
 });
 
-/** Takes the panels from the server; `until`: for so many loads of the page. */
+/**
+ * Returns 404 for matching chunks during the first `until` page loads. Returns a function that
+ * counts the loads.
+ */
 async function deployWithout(page: Page, part: RegExp, until: number): Promise<() => number> {
   let loads = 0;
   page.on('load', () => {
@@ -263,7 +268,7 @@ async function deployWithout(page: Page, part: RegExp, until: number): Promise<(
   return () => loads;
 }
 
-test('a part that is gone after a deploy: one reload, and the work is kept', async ({ page }) => {
+test("a chunk missing after a deployment causes one reload that keeps the run", async ({ page }) => {
   const conclave = new Conclave(page);
   const loads = await deployWithout(page, /assets\/Panels-[\w-]+\.js/, 1);
   await conclave.open();
@@ -285,7 +290,7 @@ test('a part that is gone after a deploy: one reload, and the work is kept', asy
 });
 
 test(
-  'a part that stays gone: no second reload, it is said, and the rest works',
+  "a chunk that stays missing shows an error without a second reload",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

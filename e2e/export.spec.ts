@@ -1,4 +1,4 @@
-/** What is taken along is downloaded and opened again, by a page that knows nothing of ours. */
+/** Tests exports by downloading each file and opening it in a blank page. */
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import AxeBuilder from '@axe-core/playwright';
@@ -30,12 +30,12 @@ const bytesOf = async (download: Download): Promise<Buffer> => readFile(await do
 const addressOf = (type: string, bytes: Buffer): string =>
   `data:${type};base64,${bytes.toString('base64')}`;
 
-/** One of so many pixels is looked at. */
+/** Only every nth pixel is sampled. */
 const EACH = 7;
 
 /**
- * In a page of its own: shows a picture, gives its size, how many colours it has, and which share of it is unlike another
- * picture.
+ * Opens an image in a blank page. Returns its size, its number of colors and the fraction of pixels
+ * that differ from `other`.
  */
 async function shown(page: Page, one: string, other = one) {
   const blank = await page.context().newPage();
@@ -84,12 +84,12 @@ async function shown(page: Page, one: string, other = one) {
   }
 }
 
-test('pictures stand alone and look like the page; text says what happened', async ({ page }) => {
+test("exported images are self-contained and match the page, and text exports list the events", async ({ page }) => {
   const conclave = await openAt(page, 'crashed');
   await conclave.pause();
   const box = await conclave.stage.boundingBox();
   if (box === null) throw new Error('no stage');
-  // The panel’s place at the right is free: nothing of the picture stands there.
+  // Exclude the empty area on the right that is reserved for the panel.
   const clip = { ...box, width: box.width - 360 };
   const seen = addressOf('image/png', await page.screenshot({ clip }));
   await conclave.button('Share').click();
@@ -113,7 +113,7 @@ test('pictures stand alone and look like the page; text says what happened', asy
   expect((await saved(page, 'JSON Lines')).toString()).toMatch(/^\{"event":\d+,"atMs":/);
 });
 
-/** How a video plays in a page of its own. */
+/** Loads a video in a blank page and returns its size and duration. */
 async function played(page: Page, type: string, bytes: Buffer) {
   const blank = await page.context().newPage();
   try {
@@ -135,9 +135,9 @@ async function played(page: Page, type: string, bytes: Buffer) {
   }
 }
 
-test('a marked part becomes a GIF and a video while the page goes on', LONG, async ({ page }) => {
+test("exports the loop range as a GIF and a video", LONG, async ({ page }) => {
   const conclave = await openAt(page, 'election');
-  // At a pace of its own it is short.
+  // A higher speed keeps the animation short.
   for (let step = 0; step < 4; step++) await page.keyboard.press('+');
   await page.keyboard.press(']');
   for (let step = 0; step < 2; step++) await page.keyboard.press(',');
@@ -160,7 +160,7 @@ test('a marked part becomes a GIF and a video while the page goes on', LONG, asy
 });
 
 test(
-  'clusters side by side and charts become pictures; whoever cancels gets no animation',
+  "exports comparisons and charts as images, and cancels an animation export",
   SLOW,
   async ({ page }) => {
     test.slow();
@@ -199,7 +199,7 @@ test(
   },
 );
 
-test('the menu of the stage leads there, on a phone too', SLOW, async ({ page }) => {
+test("the Export dialog opens from the phone menu and the context menu", SLOW, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openAt(page, 'crashed');
   await conclave.button('Settings and more').click();
@@ -250,7 +250,10 @@ async function loadLibrary(): Promise<readonly LibraryEntry[]> {
   return module.entries;
 }
 
-/** Only `npm run test:deep` sweeps the library: so many tests would crowd the others out of the sample that CI runs. */
+/**
+ * Only `npm run test:deep` exports the whole library, because that many tests would dominate the
+ * sample that CI runs.
+ */
 const SWEPT = process.env['E2E_DEEP'] === 'matrix' ? await loadLibrary() : [];
 
 for (const entry of SWEPT) {
@@ -258,7 +261,7 @@ for (const entry of SWEPT) {
     const loaded = entry.load();
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     const { untilMs = 10_000 } = loaded.value.scenario;
-    // At this pace the whole run takes about six frames of video.
+    // At this speed, the whole run takes about six frames of video.
     const view = { at: 0, pace: Math.min(PACE_MAX, untilMs * 4) };
     const conclave = new Conclave(page);
     await conclave.open(await linkTo({ ...loaded.value.scenario, untilMs, view }));

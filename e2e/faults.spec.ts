@@ -1,6 +1,6 @@
 /**
- * Every fault once by mouse and once by keyboard: the page shows it, says it, and the link replays it
- * event for event.
+ * Applies every fault by mouse and by keyboard, and checks that the page shows it and that the
+ * share link replays it exactly.
  */
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
@@ -19,7 +19,7 @@ import { stateOf } from './support/states';
 
 type Deed = Readonly<Record<string, unknown>>;
 
-/** n3 leads this run. */
+/** The leader in this run. */
 const LEADER = 'n3';
 const NODE = 'n2';
 const OTHER = 'n4';
@@ -32,11 +32,11 @@ async function atRest(page: Page): Promise<Conclave> {
   return conclave;
 }
 
-/** A fault done through the menu of a node or of a link, and what is then seen. */
+/** A fault that is applied through a node or link menu, and its expected effect. */
 interface Fault {
   readonly path: readonly Entry[];
   readonly deed: Deed;
-  /** What the node is called then, or what the page says. */
+  /** The expected accessible name of the node, or the expected caption. */
   readonly seen: { readonly node: RegExp } | { readonly says: RegExp };
 }
 
@@ -128,10 +128,12 @@ const LINK_FAULTS: readonly Fault[] = [
 
 const WAYS = ['mouse', 'keyboard'] as const;
 
-// Many acts in a row, each waited for: a slow machine needs its time.
+// These tests perform many actions in sequence, which takes a while on a slow machine.
 test.slow();
 
-/** Each fault in its turn, through the menu that `open` opens; then the link is replayed. */
+/**
+ * Applies each fault through the menu that `open` opens, then checks that the link replays them.
+ */
 async function doAll(
   conclave: Conclave,
   faults: readonly Fault[],
@@ -157,18 +159,18 @@ for (const way of WAYS) {
   const [node, link, through] =
     way === 'mouse' ? [moreByMouse, linkByMouse, clickThrough] : [moreByKey, linkByKey, keyThrough];
 
-  test(`every fault of a node, by ${way}`, SLOW, async ({ page }) => {
+  test(`applies every node fault by ${way}`, SLOW, async ({ page }) => {
     const conclave = await atRest(page);
     await doAll(conclave, NODE_FAULTS, () => node(conclave, NODE), through);
   });
 
-  test(`every fault of a link, by ${way}`, SLOW, async ({ page }) => {
+  test(`applies every link fault by ${way}`, SLOW, async ({ page }) => {
     const conclave = await atRest(page);
     await doAll(conclave, LINK_FAULTS, () => link(conclave, NODE, OTHER), through);
   });
 }
 
-/** Acts on one message each: the button of its card, the deed, and what is then said. */
+/** Message faults: the button on the message card, the command and the expected caption. */
 const MESSAGE_FAULTS = [
   { button: 'Duplicate', deed: { do: 'duplicate' }, says: /is duplicated/ },
   { button: 'Delay by', deed: { do: 'delay', byMs: 50 }, says: /is delayed by 50 ms/ },
@@ -180,7 +182,7 @@ function cardOf(page: Page): Locator {
   return page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
 }
 
-test('every fault of a message, by mouse', SLOW, async ({ page }) => {
+test("applies every message fault by mouse", SLOW, async ({ page }) => {
   const conclave = await atRest(page);
   for (const [index, { button, says }] of MESSAGE_FAULTS.entries()) {
     const word = conclave.stage.getByText(/^(AppendEntries(Reply)?|AER?)$/).locator('visible=true');
@@ -197,7 +199,7 @@ test('every fault of a message, by mouse', SLOW, async ({ page }) => {
   );
 });
 
-test('every fault of a message, by keyboard', SLOW, async ({ page }) => {
+test("applies every message fault by keyboard", SLOW, async ({ page }) => {
   const conclave = await atRest(page);
   for (const { button, says } of MESSAGE_FAULTS) {
     await page.keyboard.press('e');
@@ -219,7 +221,7 @@ test('every fault of a message, by keyboard', SLOW, async ({ page }) => {
   );
 });
 
-/** Fills in the sheet of link rules and sets them. */
+/** Fills in and submits the Network settings dialog. */
 async function fillRules(conclave: Conclave): Promise<void> {
   const { dialog, page } = conclave;
   await dialog.getByRole('textbox', { name: 'Message loss in percent' }).fill('20');
@@ -231,7 +233,7 @@ async function fillRules(conclave: Conclave): Promise<void> {
 
 const ALL_LINKS = { do: 'set', network: { loss: 0.2, delayMs: [20, 40] } };
 
-test('rules of all links, by mouse', SLOW, async ({ page }) => {
+test("changes the settings of all links by mouse", SLOW, async ({ page }) => {
   const conclave = await atRest(page);
   await linkByMouse(conclave, NODE, OTHER);
   await page.getByRole('menuitem', { name: /^Network settings/ }).click();
@@ -240,7 +242,7 @@ test('rules of all links, by mouse', SLOW, async ({ page }) => {
   await expectReplay(conclave, [ALL_LINKS]);
 });
 
-test('rules of all links, by keyboard; what makes no sense is refused', async ({ page }) => {
+test("changes the settings of all links by keyboard, and rejects an invalid value", async ({ page }) => {
   const conclave = await atRest(page);
   await page.keyboard.press('a');
   const loss = conclave.dialog.getByRole('textbox', { name: 'Message loss in percent' });
@@ -251,7 +253,7 @@ test('rules of all links, by keyboard; what makes no sense is refused', async ({
   await expectReplay(conclave, [ALL_LINKS]);
 });
 
-test('T times a node out, and a paused run shows it at once', async ({ page }) => {
+test("T forces a timeout, and a paused run shows it immediately", async ({ page }) => {
   const conclave = await atRest(page);
   await page.keyboard.press('2');
   await page.keyboard.press('t');
@@ -259,8 +261,8 @@ test('T times a node out, and a paused run shows it at once', async ({ page }) =
   await expectReplay(conclave, [{ do: 'timeout', node: NODE }]);
 });
 
-test('the set-up: disks, clocks and what a crashed node loses', SLOW, async ({ page }) => {
-  // Nothing plays by itself then: the new run stands at its first reign.
+test("changes the disk, clock and crashed inbox settings", SLOW, async ({ page }) => {
+  // Reduced motion disables autoplay, so the new run stays paused at its first leader.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = await atRest(page);
   await conclave.button('Settings').click();

@@ -1,8 +1,11 @@
-/** The first ten seconds: what stands on the page, and from there to a crashed leader and a new one. */
+/**
+ * Tests the first ten seconds of a visit: the initial view, crashing the leader and electing a new
+ * one.
+ */
 import { expect, SLOW, slowUnless, test } from './support/test';
 import { Conclave } from './support/conclave';
 
-test('a leader stands in the first picture, playing, and nothing needs scrolling', async ({
+test("the first frame shows a playing cluster with a leader", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -25,7 +28,7 @@ for (const [width, height] of [
   [1920, 1080],
 ] as const) {
   test(
-    `the stage takes 60 % of the height at ${width}x${height}, and all is in sight`,
+    `the cluster view takes 60% of the height at ${width}x${height}, without scrolling`,
     slowUnless(width === 1280),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
@@ -42,7 +45,7 @@ for (const [width, height] of [
   );
 }
 
-test('one key crashes the leader, one jumps to the next reign', async ({ page }) => {
+test("one key crashes the leader and another skips to the next leader", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -56,7 +59,7 @@ test('one key crashes the leader, one jumps to the next reign', async ({ page })
   await expect(conclave.caption).toContainText(next);
 });
 
-test('two clicks crash the leader and one jumps to the next reign', SLOW, async ({ page }) => {
+test("two clicks crash the leader and one skips to the next leader", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -68,7 +71,7 @@ test('two clicks crash the leader and one jumps to the next reign', SLOW, async 
   expect(await conclave.leader()).not.toBe(old);
 });
 
-test('the invitation crashes the leader, and played out in Auto there is a new one', async ({
+test("the suggestion button crashes the leader, and playback at Auto speed elects a new one", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -82,7 +85,7 @@ test('the invitation crashes the leader, and played out in Auto there is a new o
   await expect(page.getByRole('button', { name: /^See why n\d won\.$/ })).toBeVisible();
 });
 
-test('a message that is clicked shows its fields', async ({ page }) => {
+test("clicking a message opens its card", async ({ page }) => {
   const conclave = new Conclave(page);
   const { stateOf } = await import('./support/states');
   const { fragment } = await stateOf('election', 'raft', 5);

@@ -1,4 +1,6 @@
-/** Acting in the past makes another future; undo and redo go between them. */
+/**
+ * Tests that acting in the past changes the future, and that undo and redo switch between the two.
+ */
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
@@ -7,7 +9,7 @@ function deeds(conclave: Conclave): readonly unknown[] {
   return conclave.deeds().map((deed) => deed['do']);
 }
 
-test('an act in the past drops later acts, says so, and undo brings them back', async ({
+test("acting in the past drops later actions with a notification, and undo restores them", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -60,7 +62,7 @@ test('an act in the past drops later acts, says so, and undo brings them back', 
   await expect.poll(() => deeds(conclave)).toEqual(['crash', 'crash']);
 });
 
-test('rewind, then play: the same future', SLOW, async ({ page }) => {
+test("rewinding and playing again gives the same run", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   const crashed = await stateOf('election', 'raft', 5);
   await conclave.open(crashed.fragment);
@@ -75,7 +77,7 @@ test('rewind, then play: the same future', SLOW, async ({ page }) => {
   await expect.poll(() => conclave.address()?.at).toEqual(place);
 });
 
-test('pause, resume, restart and a request through the toolbar', SLOW, async ({ page }) => {
+test("pauses, resumes, restarts and sends a request through the node toolbar", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const leader = await conclave.leader();
@@ -91,7 +93,7 @@ test('pause, resume, restart and a request through the toolbar', SLOW, async ({ 
   await expect(conclave.node(leader)).not.toHaveAccessibleName(/, paused$/);
   await does(leader, 'Crash');
   await does(leader, 'Restart');
-  // A paused run shows at once what an act causes at the same instant.
+  // A paused run shows an action's immediate effect.
   await expect(conclave.node(leader)).toHaveAccessibleName(/follower/);
   const follower = leader === 'n1' ? 'n2' : 'n1';
   await does(follower, 'Force timeout');

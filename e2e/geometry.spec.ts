@@ -1,6 +1,6 @@
 /**
- * What axe cannot see in an SVG stage: over the whole matrix no text is too small, nothing covers a
- * word, a node or a control, nothing is cut off, everything can be hit.
+ * Layout checks that axe cannot perform on SVG. For each screen size and cluster state, no text may
+ * be too small, nothing may overlap or be clipped, and every control must be clickable.
  */
 import type { Page } from 'playwright/test';
 import { expect, test } from './support/test';
@@ -17,7 +17,7 @@ const SIZES = [
   [1920, 1080],
   [390, 844],
 ] as const;
-/** The smallest phone, and a phone on its side. */
+/** The smallest phone, and a phone in landscape. */
 const SMALL = [
   [320, 640],
   [844, 390],
@@ -31,10 +31,10 @@ async function closeNotices(conclave: Conclave): Promise<void> {
   while ((await close.count()) > 0) await close.first().click();
 }
 
-/** Long sentences are set a little smaller on a phone. */
+/** Long captions use a slightly smaller font on phones. */
 const UPRIGHT = { ...PHONE, caption: 16 };
 const LANDSCAPE = { ...PHONE, caption: 15 };
-/** Four lines of it on a very small one. */
+/** On the smallest phones, the caption shrinks further and takes four lines. */
 const TINY = LANDSCAPE;
 const TINY_PX = 380;
 
@@ -49,7 +49,7 @@ async function expectClean(page: Page, where: string, phone: boolean): Promise<R
   return read;
 }
 
-/** Part of the matrix is read with every test, all of it with the deep ones. */
+/** The default test run covers only these sizes. The deep tests cover all of them. */
 function isQuick(nodes: number, width: number): boolean {
   return nodes === 5 && (width === 1280 || width === 390);
 }
@@ -57,7 +57,7 @@ function isQuick(nodes: number, width: number): boolean {
 for (const [width, height] of [...SIZES, ...SMALL]) {
   for (const nodes of width === 320 || height === 390 ? ([5] as const) : NODES) {
     const deep = isQuick(nodes, width) ? [] : ['@deep'];
-    test(`${nodes} nodes at ${width}x${height}`, { tag: deep }, async ({ page }) => {
+    test(`${nodes} nodes have no layout problems at ${width}x${height}`, { tag: deep }, async ({ page }) => {
       await page.setViewportSize({ width, height });
       const conclave = new Conclave(page);
       for (const state of STATES) {
@@ -73,7 +73,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
             const { names, pills } = await expectClean(page, where, small);
             if (nodes > 9) continue;
             expect(names, `${where}: names`).toBeGreaterThanOrEqual(nodes);
-            // A phone has no room for words between nine nodes.
+            // Small screens may not have space for message labels.
             if (state === 'election' && !small) {
               expect(pills, `${where}: messages`).toBeGreaterThan(1);
             }
@@ -82,7 +82,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
       }
     });
   }
-  test(`what opens over the stage at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
+  test(`toolbars and panels have no layout problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
     const sizes = height < 480 ? LANDSCAPE : width < 380 ? TINY : width < 600 ? UPRIGHT : DESK;
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -119,7 +119,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
   });
 }
 
-/** Nodes that stand otherwise than in a circle: one after another, in two tiers. */
+/** Layouts other than the default circle: a ring, and two tiers. */
 const LAYOUTS = [
   ['ring', 5],
   ['ring', 25],
@@ -127,11 +127,11 @@ const LAYOUTS = [
 ] as const;
 
 for (const [width, height] of [...SIZES, ...SMALL]) {
-  test(`a ring and two tiers at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
+  test(`the ring and two-tier layouts have no problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new Conclave(page);
-    // The smallest screens have room for few.
+    // Only five nodes fit on the smallest screens.
     const fitting = LAYOUTS.filter(([, nodes]) => nodes === 5 || width === 390 || width > 844);
     for (const [algorithm, nodes] of fitting) {
       for (const state of ['rest', 'election'] as const) {
@@ -146,7 +146,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
 }
 
 for (const [width, height] of [...SIZES, ...SMALL]) {
-  test(`services and workloads at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
+  test(`services and workloads have no layout problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new Conclave(page);
@@ -167,7 +167,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
   });
 }
 
-test('the reading itself finds what is wrong', async ({ page }) => {
+test("the layout check detects injected problems", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
   await closeNotices(conclave);
@@ -202,7 +202,7 @@ test('the reading itself finds what is wrong', async ({ page }) => {
 });
 
 for (const [width, height] of [...SIZES, ...SMALL]) {
-  test(`menu, timeline and sheet at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
+  test(`the menu, timeline and a dialog have no layout problems at ${width}x${height}`, { tag: '@deep' }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new Conclave(page);
@@ -210,7 +210,7 @@ for (const [width, height] of [...SIZES, ...SMALL]) {
     const phone = width < 600 || height < 480;
     const faultsNow = async (): Promise<readonly string[]> => {
       const { faults } = await readGeometry(page, phone ? { ...PHONE, caption: 15 } : DESK);
-      // What lies over the stage on purpose hides what is under it.
+      // Overlays are expected to cover nodes.
       return faults.filter((fault) => !/^covered: "n\d/.test(fault));
     };
     await page.keyboard.press('2');

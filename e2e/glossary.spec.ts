@@ -1,6 +1,6 @@
 /**
- * The field's words explained where they stand: underlined in the caption, opened by rest, focus, key,
- * click and tap, closed by Escape; and the list of all of them.
+ * Tests glossary terms in captions, which open on hover, focus, key press, click or tap and close
+ * on Escape, and the full glossary dialog.
  */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
@@ -8,7 +8,7 @@ import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { believers, momentOf } from './support/moments';
 
-/** Opens the page where two nodes believe they lead: the caption says so, in the field's words. */
+/** Opens a run with two leaders, whose caption contains glossary terms. */
 async function openTorn(
   page: Page,
 ): Promise<{ conclave: Conclave; term: Locator; entry: Locator }> {
@@ -31,7 +31,7 @@ async function openTorn(
 }
 
 test(
-  'a word opens its entry by rest, and lets go when the pointer leaves',
+  "hovering over a term opens its definition, and leaving closes it",
   SLOW,
   async ({ page }) => {
     const { term, entry } = await openTorn(page);
@@ -47,7 +47,7 @@ test(
   },
 );
 
-test('by key: focus shows it, Enter goes into it, Escape comes back', SLOW, async ({ page }) => {
+test("focus shows the definition, Enter moves into it and Escape returns", SLOW, async ({ page }) => {
   const { conclave, term, entry } = await openTorn(page);
   await term.focus();
   await page.keyboard.press('Shift+Tab');
@@ -69,7 +69,7 @@ test('by key: focus shows it, Enter goes into it, Escape comes back', SLOW, asyn
 });
 
 test(
-  'an entry that was pressed stays while the caption changes sixty times',
+  "a clicked definition stays open while the caption changes",
   SLOW,
   async ({ page }) => {
     const { term, entry } = await openTorn(page);
@@ -89,7 +89,7 @@ test(
   },
 );
 
-test('words are explained in the legend and in the panel too', SLOW, async ({ page }) => {
+test("terms are also linked in the legend and the details panel", SLOW, async ({ page }) => {
   const { conclave } = await openTorn(page);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
   await legend.getByRole('button', { name: 'majority' }).first().click();
@@ -103,7 +103,7 @@ test('words are explained in the legend and in the panel too', SLOW, async ({ pa
   await expect(page.getByRole('dialog', { name: 'leader', exact: true })).toBeVisible();
 });
 
-test('the list holds every word, finds one, and is opened by Shift G', async ({ page }) => {
+test("Shift+G opens the searchable glossary", async ({ page }) => {
   const { conclave } = await openTorn(page);
   await page.keyboard.press('Shift+G');
   const list = page.getByRole('dialog', { name: 'Glossary' });
@@ -122,7 +122,7 @@ test('the list holds every word, finds one, and is opened by Shift G', async ({ 
 
 for (const theme of ['light', 'dark'] as const) {
   test(
-    `axe has nothing to say about an open entry and the list, ${theme}`,
+    `an open definition and the glossary have no axe violations, ${theme}`,
     SLOW,
     async ({ page }) => {
       test.slow();
@@ -146,7 +146,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test(
-    'a tap opens an entry within the screen, a tap beside it closes it',
+    "a tap opens a definition within the screen, and a tap outside closes it",
     SLOW,
     async ({ page }) => {
       const { term, entry } = await openTorn(page);

@@ -1,10 +1,10 @@
-/** A long run: an hour is computed while the page says how far it is, is sought in, and fits in memory. */
+/** Tests a one-hour run: progress while simulating, seeking and memory use. */
 import { Conclave } from './support/conclave';
 import { heapMb, HOUR_MS, hourLink, seekTo, toTheEnd } from './support/hour';
 import { expect, SLOW, test } from './support/test';
 
 test(
-  'an hour of five nodes is computed, shown on the strip and sought in',
+  "simulates and seeks through one hour of five nodes within the heap budget",
   SLOW,
   async ({ page }) => {
     test.setTimeout(240_000);
@@ -25,7 +25,7 @@ test(
   },
 );
 
-test('a far seek is left where it is when something else is done', async ({ page }) => {
+test("another control cancels a long seek", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open(await hourLink());
   await conclave.pause();

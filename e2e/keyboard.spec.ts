@@ -1,4 +1,4 @@
-/** Everything by keyboard alone: from load to a new leader, every node, menus, dialogs, panels. */
+/** Tests keyboard-only use of nodes, menus, dialogs and panels. */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, slowUnless, test } from './support/test';
 import { Conclave, idOf } from './support/conclave';
@@ -7,7 +7,7 @@ import { stateOf } from './support/states';
 
 const FOCUSED = ':focus';
 
-/** Presses Tab until the focus is on what is wanted. */
+/** Presses Tab until the focused element's label matches `name`. */
 async function tabTo(page: Page, name: RegExp): Promise<void> {
   for (let presses = 0; presses < 60; presses += 1) {
     await page.keyboard.press('Tab');
@@ -21,7 +21,7 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
   throw new Error(`Tab never comes to ${name}`);
 }
 
-test('from load to a new leader by Tab, arrows and Enter', async ({ page }) => {
+test("crashes the leader and reaches a new one with Tab, arrows and Enter", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -44,7 +44,7 @@ test('from load to a new leader by Tab, arrows and Enter', async ({ page }) => {
 
 for (const nodes of [1, 5, 9, 25]) {
   test(
-    `every one of ${nodes} nodes is reached by key, and one of them by Tab`,
+    `arrow keys reach all ${nodes} nodes, which share one tab stop`,
     slowUnless(nodes === 5),
     async ({ page }) => {
       const conclave = new Conclave(page);
@@ -65,7 +65,7 @@ for (const nodes of [1, 5, 9, 25]) {
   );
 }
 
-test('digits select, letters act on what is selected, Esc lets go', async ({ page }) => {
+test("digits select a node, letters act on it and Esc deselects it", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await page.keyboard.press('2');
@@ -82,7 +82,7 @@ test('digits select, letters act on what is selected, Esc lets go', async ({ pag
   await expect(conclave.node('n2')).toHaveAttribute('aria-pressed', 'false');
 });
 
-test('keys rest in fields, and single letters can be switched off', SLOW, async ({ page }) => {
+test("shortcuts are ignored in fields, and single-key shortcuts can be disabled", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await page.getByRole('textbox', { name: 'Seed' }).press('c');
@@ -102,7 +102,7 @@ test('keys rest in fields, and single letters can be switched off', SLOW, async 
   await expect(conclave.leaders, 'a letter does nothing, an arrow does').toHaveCount(1);
 });
 
-test('a dialog keeps the focus inside and gives it back', async ({ page }) => {
+test("a dialog traps focus and restores it on close", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await conclave.button('Scenarios').focus();
@@ -117,7 +117,7 @@ test('a dialog keeps the focus inside and gives it back', async ({ page }) => {
   await expect(conclave.button('Scenarios')).toBeFocused();
 });
 
-test('the tabs of the details by arrow keys', SLOW, async ({ page }) => {
+test("arrow keys switch between the tabs of the details panel", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
   await conclave.button('Why').focus();

@@ -1,6 +1,6 @@
 /**
- * The whole table of keys: every line of it does what the sheet says. A line that is added without a check
- * here fails the first test. Keys of the timeline act while the timeline has the focus.
+ * Tests that every shortcut does what the Shortcuts dialog says. Adding a shortcut without a check
+ * here fails the first test. Timeline shortcuts apply only while the timeline has focus.
  */
 import type { Page } from 'playwright/test';
 import { pageActs } from '../src/ui/state/actions/pageActs';
@@ -14,7 +14,7 @@ type Check = (conclave: Conclave, page: Page) => Promise<void>;
 
 const press = (page: Page, key: string): Promise<void> => page.keyboard.press(key);
 
-/** The playhead moves by a key: on, or back. */
+/** Checks that the key moves the playhead in the given direction. */
 function moves(key: string, way: 1 | -1): Check {
   return async (conclave, page) => {
     const before = await conclave.ms();
@@ -25,7 +25,7 @@ function moves(key: string, way: 1 | -1): Check {
   };
 }
 
-/** One event on or back: virtual time may stand still, the number of events does not. */
+/** Checks the event count rather than the time, which may not change between events. */
 function steps(key: string, way: 1 | -1): Check {
   return async (_conclave, page) => {
     const words = page.getByRole('region', { name: 'Text description of the run' });
@@ -63,7 +63,7 @@ const TIME: Readonly<Record<string, Check>> = {
     await conclave.expectPlaying(false);
   },
   storyForward: async (conclave, page) => {
-    // Back into the first election: from a calm cluster there is nothing to go on to.
+    // Go back into the first election, because a steady cluster has no event to step forward to.
     for (const key of ['PageUp', 'PageUp', 'PageUp']) await moves(key, -1)(conclave, page);
     await moves('ArrowRight', 1)(conclave, page);
   },
@@ -304,14 +304,14 @@ const PAGE: Readonly<Record<string, Check>> = {
   },
 };
 
-/** What other specs go through: the sheets of time, a lesson that is written. */
+/** Other specs cover the time dialogs and the lesson editor. */
 const ELSEWHERE = /^(goTo|stops|loop|addToLesson)/;
 
-test('every line of the table has its check', () => {
+test("every shortcut has a check", () => {
   const checked = new Set([TIME, NODES, NETWORK, PAGE].flatMap((group) => Object.keys(group)));
   const lines = pageActs
     .filter(({ id, keys }) => keys.length > 0 && !ELSEWHERE.test(id))
-    // A digit for each of the five nodes of these runs.
+    // These runs have five nodes, so five digits are checked.
     .flatMap(({ id }) => (/^(select|gather)$/.test(id) ? [1, 2, 3, 4, 5].map((n) => id + n) : id));
   expect(lines.filter((id) => !checked.has(id))).toEqual([]);
   expect([...checked].filter((id) => !lines.includes(id))).toEqual([]);
@@ -323,7 +323,7 @@ for (const [name, group] of [
   ['network', NETWORK],
   ['page', PAGE],
 ] as const) {
-  test(`the keys of ${name}`, async ({ page }) => {
+  test(`the ${name} shortcuts work`, async ({ page }) => {
     test.slow();
     const conclave = new Conclave(page);
     await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
@@ -333,7 +333,7 @@ for (const [name, group] of [
   });
 }
 
-test('the sheet shows every key, those of the timeline and the ways of the hand too', async ({
+test("the Shortcuts dialog lists all page and timeline shortcuts, and the mouse and touch gestures", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -356,7 +356,7 @@ test('the sheet shows every key, those of the timeline and the ways of the hand 
   expect(unnamed.filter((words) => words.trim() === '' || words.includes('.'))).toEqual([]);
 });
 
-test('keys rest where a person types or chooses: fields, lists, menus, sliders', async ({
+test("shortcuts are ignored in fields, menus and sliders", async ({
   page,
 }) => {
   const conclave = new Conclave(page);

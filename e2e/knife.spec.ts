@@ -1,10 +1,10 @@
-/** The knife, by mouse and by keyboard; the tear it leaves; and how it heals. */
+/** Tests creating a partition with the Partition tool by mouse and keyboard, and healing it. */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
 
-/** Draws a stroke that parts this node from all others: around it, between it and the middle. */
+/** Drags a line between the node and the cluster's center. Leaves the mouse button pressed. */
 async function strokeAround(page: Page, conclave: Conclave, id: string): Promise<void> {
   const all = await Promise.all(
     (await conclave.said()).map((said) => conclave.middleOf(said.split(':')[0] ?? '')),
@@ -14,7 +14,8 @@ async function strokeAround(page: Page, conclave: Conclave, id: string): Promise
     y: all.reduce((sum, { y }) => sum + y, 0) / all.length,
   };
   const node = await conclave.middleOf(id);
-  // Halfway to the middle, square to the way there, wide enough for every link of the node.
+  // The line is halfway to the center, perpendicular to the radius, and long enough to cross all of
+  // the node's links.
   const half = { x: (node.x + centre.x) / 2, y: (node.y + centre.y) / 2 };
   const away = { x: -(node.y - centre.y) * 1.5, y: (node.x - centre.x) * 1.5 };
   await page.mouse.move(half.x - away.x, half.y - away.y);
@@ -23,7 +24,7 @@ async function strokeAround(page: Page, conclave: Conclave, id: string): Promise
   await page.mouse.move(half.x + away.x, half.y + away.y, { steps: 8 });
 }
 
-test('a stroke tells what it will cut, cuts the leader off, and two nodes come to lead', async ({
+test("a drag previews the cut and isolates the leader, which becomes stale", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -53,7 +54,7 @@ test('a stroke tells what it will cut, cuts the leader off, and two nodes come t
   );
 });
 
-test('Esc lets go of a stroke and of the knife without a cut', SLOW, async ({ page }) => {
+test("Esc cancels a drag and the Partition tool without cutting", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -67,7 +68,7 @@ test('Esc lets go of a stroke and of the knife without a cut', SLOW, async ({ pa
   await expect(conclave.button('Heal')).toHaveCount(0);
 });
 
-test('by keyboard: Shift and digits gather, K and Enter cut, H heals', async ({ page }) => {
+test("Shift+digits select a group, K and Enter partition it, and H heals", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -91,7 +92,7 @@ test('by keyboard: Shift and digits gather, K and Enter cut, H heals', async ({ 
   await expect.poll(() => conclave.deeds()).toMatchObject([{ do: 'partition' }, { do: 'heal' }]);
 });
 
-test('Alt and a drag cut without taking the knife first', SLOW, async ({ page }) => {
+test("Alt-drag cuts links without selecting the Partition tool", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -103,7 +104,7 @@ test('Alt and a drag cut without taking the knife first', SLOW, async ({ page })
   await expect(conclave.button('Heal')).toBeVisible();
 });
 
-test('a dragged node stays where it is put and cuts nothing', async ({ page }) => {
+test("dragging a node moves it and cuts nothing", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const before = await conclave.middleOf('n1');
@@ -119,7 +120,7 @@ test('a dragged node stays where it is put and cuts nothing', async ({ page }) =
 });
 
 test(
-  'a selected node is cut off by K and Enter, and its toolbar does not stay behind',
+  "K and Enter isolate the selected node and close its toolbar",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

@@ -1,6 +1,6 @@
 /**
- * The ladder of invitations: one at a time, each leads to what it promises, gone once done or dismissed;
- * by mouse, by key and by touch. And where a run comes to a dead end, the one way on.
+ * Tests the sequence of suggestions by mouse, keyboard and touch. They appear one at a time and
+ * disappear once followed or dismissed. Also tests the remedy offered for a stuck run.
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
@@ -8,7 +8,6 @@ import { Conclave } from './support/conclave';
 
 const STEP_BACK = /^See why n\d won\.$/;
 
-/** The invitations that stand on the page now. */
 async function standing(page: Page): Promise<readonly string[]> {
   const all = page.getByRole('button', {
     name: /^(Start here|Crash the leader|Crash n\d|See why|Isolate n\d|Restart n\d|Share this run)/,
@@ -16,7 +15,7 @@ async function standing(page: Page): Promise<readonly string[]> {
   return all.allTextContents();
 }
 
-/** Climbs from the first rung to the last; `press` is a click, a key or a tap. */
+/** `press` activates a button by click, key or tap. */
 async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promise<void> {
   const conclave = new Conclave(page);
   await conclave.open();
@@ -27,7 +26,7 @@ async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promis
 
   await press(/^Crash the leader\.$/);
   await expect(conclave.node(first)).toHaveAccessibleName(`${first}: crashed`);
-  // The run plays on by itself to a new leader, and then, not before, asks why.
+  // The "See why" suggestion appears only after playback has elected a new leader.
   await expect(conclave.leaders).toHaveCount(1, { timeout: 20_000 });
   await expect(page.getByRole('button', { name: STEP_BACK })).toBeVisible();
   const second = await conclave.leader();
@@ -40,7 +39,7 @@ async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promis
   await expect(conclave.caption).toContainText(second);
   await page.keyboard.press('Escape');
   await expect(conclave.details).toHaveCount(0);
-  // One stands before there was a leader: the way on is offered first.
+  // If the playhead is before the election, "Skip to the next leader" is offered first.
   const next = page.locator('.next').getByRole('button', { name: 'Skip to the next leader' });
   if (await next.isVisible()) await press(/^Skip to the next leader$/);
   expect(await standing(page)).toEqual([`Isolate ${second} from the other nodes.`]);
@@ -64,14 +63,14 @@ async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promis
   expect(await standing(page)).toEqual([]);
 }
 
-// Two elections are played at Auto's own pace.
+// Each test plays two elections at Auto speed.
 test.describe.configure({ timeout: 90_000 });
 
-test('the whole ladder by mouse', SLOW, async ({ page }) => {
+test("follows all suggestions by mouse", SLOW, async ({ page }) => {
   await climb(page, (name) => page.getByRole('button', { name }).first().click());
 });
 
-test('the whole ladder by key', SLOW, async ({ page }) => {
+test("follows all suggestions by keyboard", SLOW, async ({ page }) => {
   await climb(page, async (name) => {
     const rung = page.getByRole('button', { name }).first();
     for (let presses = 0; presses < 80; presses += 1) {
@@ -86,13 +85,13 @@ test('the whole ladder by key', SLOW, async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the whole ladder by touch', SLOW, async ({ page }) => {
+  test("follows all suggestions by touch", SLOW, async ({ page }) => {
     await climb(page, (name) => page.getByRole('button', { name }).first().tap());
   });
 });
 
 test(
-  'an invitation that is put away makes room for the next; whoever opens the page anew gets them all',
+  "dismissing a suggestion shows the next one, and a reload resets them",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -113,7 +112,7 @@ test(
   },
 );
 
-test('done by one’s own hand it is gone as well', async ({ page }) => {
+test("a suggestion disappears when the user performs its action directly", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await conclave.button('Not now').click();
@@ -122,7 +121,7 @@ test('done by one’s own hand it is gone as well', async ({ page }) => {
 });
 
 test(
-  'all down is no dead end: the caption says so, and one press brings a node back',
+  "when all nodes are down, the caption says so and a button restarts one",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

@@ -1,6 +1,6 @@
 /**
- * A lesson is presented: one key leads to its end and never shows an answer before it is asked for, another leads back,
- * and the lecturer's own window keeps in step, whichever of the two is loaded anew.
+ * Tests presenting a lesson. One key advances without revealing answers early, another goes back,
+ * and the speaker notes window stays in sync across reloads of either window.
  */
 import {
   answerOf,
@@ -14,7 +14,7 @@ import {
 import { expect, LONG, SLOW, test } from './support/test';
 
 test(
-  'one key presents a lesson, another goes back, and two windows keep in step',
+  "Page Down and Page Up drive a lesson, and the speaker notes stay in sync",
   LONG,
   async ({ page, context }) => {
     await openLesson(page, 'ring');
@@ -26,7 +26,7 @@ test(
     expect(seen.filter((one) => seen.includes(answerOf(one)))).toHaveLength(3);
     await expect(room).toContainText(LESSON_END);
 
-    // Back from the other window: the end of the scene before, then whatever was shown in it.
+    // Go back from the notes window. Each earlier scene reopens at its end.
     const isFirst = notes.getByText('Scene 1 of 4');
     for (let presses = 0; presses < PRESSES_MAX; presses++) {
       await nextPress(notes);
@@ -62,7 +62,7 @@ for (const [width, height, colorScheme] of [
   [1280, 720, 'light'],
   [1920, 1080, 'light'],
 ] as const) {
-  test(`nothing of a lesson is cut off at ${width}x${height}`, SLOW, async ({ page, context }) => {
+  test(`no lesson text is clipped at ${width}x${height}`, SLOW, async ({ page, context }) => {
     test.setTimeout(120_000);
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });

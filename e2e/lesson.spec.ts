@@ -1,12 +1,12 @@
 /**
- * A lesson is played: asked first and shown then, never past the end of a scene, done by hand where there is a task; by
- * keys alone and by touch on a phone. What was open before is there again afterwards.
+ * Tests taking a lesson by keyboard and by touch. Questions come before playback, playback stops at
+ * the end of each scene, and the user's previous run is restored afterward.
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 
-/** Nobody watches: both scenes are played fast. */
+/** A high speed keeps the test short. */
 const show = { pace: 1000 };
 
 const LESSON = {
@@ -62,7 +62,7 @@ async function openFile(page: Page, document: unknown): Promise<void> {
     .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
 }
 
-/** Drops it onto the page, as from a folder. */
+/** Simulates dragging a file onto the page. */
 async function dropFile(page: Page, document: unknown): Promise<void> {
   const data = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();
@@ -72,7 +72,7 @@ async function dropFile(page: Page, document: unknown): Promise<void> {
   await page.dispatchEvent('main', 'drop', { dataTransfer: data });
 }
 
-test('by keys: a question, its answer, a task, and back to one’s own run', async ({ page }) => {
+test("answers a question, solves a task and returns to the user's run by keyboard", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const crashed = await conclave.leader();
@@ -90,7 +90,7 @@ test('by keys: a question, its answer, a task, and back to one’s own run', asy
   await expect(lesson).toContainText('n1 is on the smaller side');
   await expect(lesson.getByRole('button', { name: 'The side with three' })).toBeFocused();
   await conclave.expectMs(350_000);
-  // Nothing of what is asked is shown before it is answered.
+  // The run cannot advance until the question is answered.
   for (const key of ['.', 'n', 'Shift+ArrowRight']) await page.keyboard.press(key);
   await conclave.expectMs(350_000);
   await page.keyboard.press('2');
@@ -108,7 +108,7 @@ test('by keys: a question, its answer, a task, and back to one’s own run', asy
   await expect(lesson).toContainText('Actions used: 0 of 1');
   for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k', 'Enter']) await page.keyboard.press(key);
   await expect(lesson).toContainText('Actions used: 1 of 1');
-  // What was done plays on by itself.
+  // Playback resumes automatically after the action.
   await expect(lesson).toContainText('Done.', { timeout: 20_000 });
   await expect(lesson).toContainText('For 500 ms there were two.');
   await expect(conclave.leaders).toHaveCount(2);
@@ -127,7 +127,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 320, height: 640 }, hasTouch: true, isMobile: true });
 
   test(
-    'by touch: the sheet leaves the stage in sight, and the way back is kept',
+    "the lesson sheet leaves the cluster visible, and links back to the question",
     SLOW,
     async ({ page }) => {
       const conclave = new Conclave(page);
@@ -157,14 +157,14 @@ test.describe('on a phone', () => {
   );
 });
 
-test('who left a lesson of the page is offered to go on where it was', SLOW, async ({ page }) => {
+test("offers to continue an unfinished built-in lesson", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await conclave.button('Start here').click();
   const lesson = page.getByRole('complementary', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'Skip' }).click();
   await expect(lesson).toContainText(/2 of \d/);
-  // Another run takes the stage; the place in the lesson is kept.
+  // Opening another run closes the lesson but keeps its progress.
   await conclave.button('New seed').click();
   await expect(lesson).toHaveCount(0);
   await page.reload();

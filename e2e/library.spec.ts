@@ -1,10 +1,13 @@
-/** Finding a scenario, by its words, by the question it answers, from the palette; and what is said of what is open. */
+/**
+ * Tests finding scenarios by category, by search and from the command palette, and showing their
+ * descriptions.
+ */
 import type { Scenario } from '../src/scenario/types';
 import { expect, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { linkTo } from './support/moments';
 
-test('a scenario is found by its question, by a word, and by the palette; its name stands on page and tab', async ({
+test("finds a scenario by category, search and command palette, and shows its name in the header and tab", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -14,7 +17,7 @@ test('a scenario is found by its question, by a word, and by the palette; its na
   await conclave.open();
   await expect(page).toHaveTitle('Raft – Conclave');
   await conclave.button('Scenarios').click();
-  // A few of each question, those of the algorithm that runs first.
+  // Each category shows a few scenarios, starting with those of the current algorithm.
   const crashes = dialog.getByRole('region', { name: 'What if a node crashes?' });
   await expect(crashes.getByRole('listitem')).toHaveCount(4);
   await expect(crashes.getByRole('listitem').first()).toContainText('Raft, beginner');
@@ -36,12 +39,12 @@ test('a scenario is found by its question, by a word, and by the palette; its na
   await dialog.getByRole('combobox').fill('fencing');
   await dialog.getByRole('option', { name: /^Scenario: Fencing at the bank/ }).click();
   await expect(name).toHaveText('Fencing at the bank');
-  // Other nodes are another run: the name was that of the old one.
+  // Changing the node count creates a different run, so the scenario's name is removed.
   await page.getByRole('combobox', { name: 'Nodes' }).selectOption('4');
   await expect(name).toHaveText('Conclave');
 });
 
-test('after a choice in a list or a sheet, keys mean the page again', async ({ page }) => {
+test("shortcuts work again after choosing from a dialog or a dropdown", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
@@ -53,7 +56,7 @@ test('after a choice in a list or a sheet, keys mean the page again', async ({ p
   await conclave.expectPlaying(false);
   await expect(conclave.dialog).toHaveCount(0);
 
-  // By key: the list keeps the focus, and gives the letters back.
+  // The dropdown keeps focus, but letter keys go to the page.
   const algorithm = page.getByRole('combobox', { name: 'Algorithm' });
   await algorithm.focus();
   await page.keyboard.press('ArrowDown');
@@ -67,7 +70,7 @@ test('after a choice in a list or a sheet, keys mean the page again', async ({ p
   await expect(algorithm).toHaveValue('bully');
 });
 
-test('a document says what it is about, and what to watch at its beats', async ({ page }) => {
+test("a scenario shows its description and its notes for key events", async ({ page }) => {
   const told: Scenario = {
     v: 2,
     algorithm: 'raft',

@@ -1,4 +1,7 @@
-/** One link shows anyone the same run, event for event; the address bar always holds it. */
+/**
+ * Tests that a share link reproduces a run exactly, and that the URL always contains the current
+ * run.
+ */
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -14,7 +17,7 @@ import { stateOf } from './support/states';
 
 const start = promisify(execFile);
 
-/** What the headless command prints. */
+/** Runs the CLI and parses its JSON output. */
 async function sim(...args: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
   const { stdout } = await start(process.execPath, ['scripts/sim.mjs', ...args], {
     maxBuffer: 1 << 26,
@@ -22,7 +25,7 @@ async function sim(...args: readonly string[]): Promise<Readonly<Record<string, 
   return JSON.parse(stdout) as Readonly<Record<string, unknown>>;
 }
 
-test('a copied link opens at the same event with the same hash, and says that it does', async ({
+test("a copied link opens at the same event with the same hash, and confirms it", async ({
   page,
   context,
 }) => {
@@ -57,7 +60,7 @@ test('a copied link opens at the same event with the same hash, and says that it
   await expect.poll(() => theirs.address()?.at).toEqual(place);
 });
 
-test('a link is made of a run that stands still, at the instant it will open at; then the run goes on', async ({
+test("the Share dialog pauses the run at the linked time, and closing it resumes playback", async ({
   page,
   context,
 }) => {
@@ -78,7 +81,7 @@ test('a link is made of a run that stands still, at the instant it will open at;
   await theirs.expectMs(ms * 1000);
 });
 
-test('a link whose run differs says so and stays usable', async ({ page }) => {
+test("a link whose run diverges shows a warning and stays usable", async ({ page }) => {
   const conclave = new Conclave(page);
   const { scenario, event } = await stateOf('rest', 'raft', 5);
   await conclave.open(await linkTo(scenario, { event, hash: '0'.repeat(32) }));
@@ -90,7 +93,7 @@ test('a link whose run differs says so and stays usable', async ({ page }) => {
 });
 
 test(
-  'a link made by another version says whether its run came out the same',
+  "a link from another version reports whether the run was reproduced",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -104,7 +107,7 @@ test(
     await expect(conclave.notices).toContainText(
       `differs from the shared run at event ${event} because the link was created by a different version`,
     );
-    // It stays usable.
+    // The diverged run is still usable.
     await page.keyboard.press('c');
     await expect(conclave.leaders).toHaveCount(0);
   },
@@ -148,7 +151,7 @@ test(
 );
 
 for (const algorithm of ['raft', 'bully', 'ring']) {
-  test(`the browser and the command line compute the same ${algorithm}`, SLOW, async ({ page }) => {
+  test(`the browser and the CLI compute the same ${algorithm} run`, SLOW, async ({ page }) => {
     const scenario = {
       v: 2,
       algorithm,
@@ -184,7 +187,7 @@ for (const algorithm of ['raft', 'bully', 'ring']) {
   });
 }
 
-test('the address bar holds the run, and a reload keeps it', async ({ page }) => {
+test("the URL contains the run, and a reload restores it", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -201,7 +204,7 @@ test('the address bar holds the run, and a reload keeps it', async ({ page }) =>
   await expect.poll(() => conclave.address()?.at).toEqual(place);
 });
 
-test('a reload in the middle of play comes back to where it was, paused', async ({ page }) => {
+test("a reload during playback restores the position, paused", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -215,11 +218,12 @@ test('a reload in the middle of play comes back to where it was, paused', async 
   await page.reload();
   await expect(conclave.nodes.first()).toBeVisible();
   await conclave.expectPlaying(false);
-  // A link names an event: what had passed since that event, less than a heartbeat, is not kept.
+  // A link refers to an event, so the time since that event (less than a heartbeat interval) is
+  // lost.
   expect(await conclave.ms()).toBeGreaterThan(before - 60);
 });
 
-test('another scenario is an entry of its own: Back returns to the run before', async ({
+test("changing the scenario adds a history entry, and Back restores the previous run", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -236,7 +240,7 @@ test('another scenario is an entry of its own: Back returns to the run before', 
   await expect(conclave.nodes).toHaveCount(7);
 });
 
-test('a link opens from the address of an open page and from a text, whatever hangs on it', async ({
+test("a link opens from the URL, a file or pasted text, despite trailing characters", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -284,7 +288,7 @@ test('a run saved as a file opens again from the file', async ({ page }) => {
   expect(conclave.deeds()).toMatchObject([{ do: 'crash', node: 'leader' }]);
 });
 
-test('scenarios show the same in the page as in Node at every state', SLOW, async ({ page }) => {
+test("node states in the browser match the simulation in Node", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   for (const state of ['election', 'two-leaders'] as const) {
     const { fragment, us, event, scenario } = await stateOf(state, 'bully', 5);
@@ -315,7 +319,7 @@ test('scenarios show the same in the page as in Node at every state', SLOW, asyn
 });
 
 test(
-  'a run too long for a link stays in the address of its own, over a reload and Back',
+  "a run too large for a share link survives a reload and Back",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -351,7 +355,7 @@ test(
 );
 
 test(
-  'a file is read as Windows saves it and people copy it, or its cause is named',
+  "reads UTF-16, code fences and lenient JSON, and explains an invalid encoding",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

@@ -1,10 +1,12 @@
-/** The loop: two marks by key, by mouse and by buttons; play goes round between them and nothing changes. */
+/**
+ * Tests setting the loop by keyboard, mouse and buttons, and that looping does not change the run.
+ */
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
 import { Timeline } from './support/timeline';
 
-/** How often play came back, and how far it went, over a while. */
+/** Waits for `laps` repetitions and returns the earliest and latest time seen. */
 async function watchLoop(conclave: Conclave, laps: number): Promise<{ from: number; to: number }> {
   let [from, to, turns, last] = [Infinity, 0, 0, -1];
   await expect(async () => {
@@ -19,7 +21,7 @@ async function watchLoop(conclave: Conclave, laps: number): Promise<{ from: numb
 }
 
 test(
-  'by key: play goes round between A and B, Esc lets go, the run is untouched',
+  "keys set the loop, playback repeats it, and Esc clears it without changing the run",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -42,7 +44,7 @@ test(
     await expect(page.locator('[data-loop]')).toHaveCount(0);
     await expect.poll(() => conclave.ms()).toBeGreaterThan(us / 1000 + 5);
     await conclave.pause();
-    // Nothing of it is in the run: no act, and the same event has the same hash.
+    // The run has no new actions, and the same event still has the same hash.
     expect(conclave.acts()).toEqual([]);
     await conclave.clock.click();
     await page.getByRole('textbox', { name: 'Event' }).fill(String(place.event));
@@ -52,7 +54,7 @@ test(
 );
 
 test(
-  'by mouse: Shift and a drag set it, its letters move, the sheet clears it',
+  "Shift-drag sets the loop, its handles move it and the dialog clears it",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -96,7 +98,7 @@ test(
   },
 );
 
-test('the timeline shows the loop; another run has none', SLOW, async ({ page }) => {
+test("the timeline shows the loop, and a new run clears it", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await page.keyboard.press('b');

@@ -1,4 +1,4 @@
-/** The run on the page, made many times: by mouse, by key, with one thing changed, and the page stays quick. */
+/** Tests the "Run many times" dialog: results, parameter sweeps, stopping and export. */
 import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
@@ -17,7 +17,7 @@ async function openMany(page: Page): Promise<Conclave> {
   return conclave;
 }
 
-test('a hundred runs are a hundred dots, and the longest opens by key', async ({ page }) => {
+test("100 runs plot 100 dots, and the slowest run opens by keyboard", async ({ page }) => {
   const conclave = await openMany(page);
   const { dialog } = conclave;
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
@@ -36,7 +36,7 @@ test('a hundred runs are a hundred dots, and the longest opens by key', async ({
   await expect(dots).toHaveAttribute('aria-valuemax', '100');
 });
 
-test('one thing is changed step by step, beside the curve of the paper', SLOW, async ({ page }) => {
+test("a parameter sweep is plotted next to the published curve", SLOW, async ({ page }) => {
   test.slow();
   const { dialog } = await openMany(page);
   await dialog.getByLabel('Parameter sweep').selectOption('electionTimeoutMs');
@@ -57,7 +57,7 @@ test('one thing is changed step by step, beside the curve of the paper', SLOW, a
   );
 });
 
-test('whoever stops it keeps what is known, as a table too', SLOW, async ({ page }) => {
+test("stopping early keeps the results so far, which can be saved as CSV", SLOW, async ({ page }) => {
   const { dialog } = await openMany(page);
   await dialog.getByLabel('Runs').selectOption('10000');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();

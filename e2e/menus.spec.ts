@@ -1,6 +1,6 @@
 /**
- * Toolbars, menus and cards stand right beside what they belong to, over neither it nor its words, inside
- * the window, at every size; they stay where they are; and the menu of a node is complete.
+ * Tests that toolbars, menus and cards appear next to their anchor without covering it or leaving
+ * the window, and that the node menu is complete.
  */
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, slowUnless, test } from './support/test';
@@ -15,7 +15,7 @@ interface Box {
   readonly height: number;
 }
 
-/** Further away than this nobody sees what it belongs to, px. */
+/** The largest distance at which a popover still looks attached to its anchor. */
 const BESIDE = 40;
 
 async function boxOf(locator: Locator): Promise<Box> {
@@ -24,7 +24,7 @@ async function boxOf(locator: Locator): Promise<Box> {
   return box;
 }
 
-/** A node's disc and the words beside it, as drawn. */
+/** Returns the bounding boxes of a node's disc and its visible labels. */
 async function partsOf(conclave: Conclave, id: string): Promise<readonly Box[]> {
   const words = conclave.stage.locator(`[data-label="${id}"] text`);
   const all = [conclave.node(id).locator('.node-disc'), ...(await words.all())];
@@ -77,7 +77,7 @@ const SIZES = [
 for (const size of SIZES) {
   for (const nodes of [5, 9]) {
     test(
-      `toolbars and menus of ${nodes} nodes at ${size.width}x${size.height}`,
+      `toolbars and menus are placed correctly for ${nodes} nodes at ${size.width}x${size.height}`,
       slowUnless(nodes === 5 && size.width === 1280),
       async ({ page }) => {
         await page.setViewportSize(size);
@@ -95,7 +95,7 @@ for (const size of SIZES) {
           const menu = page.getByRole('menu', { name: id, exact: true });
           await expect(menu).toBeVisible();
           const box = await boxOf(menu.locator('xpath=..'));
-          // On a phone it is a sheet at the foot.
+          // On a phone, the menu is a bottom sheet and need not be near the node.
           found.push(...faults(`menu of ${id}`, box, parts, page, size.width >= 640));
           await page.keyboard.press('Escape');
           await expect(menu).toHaveCount(0);
@@ -107,7 +107,7 @@ for (const size of SIZES) {
 }
 
 test(
-  'going into a choice and back moves neither the menu nor the nodes',
+  "opening a submenu and going back moves neither the menu nor the nodes",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -126,7 +126,7 @@ test(
   },
 );
 
-test('the menu of a node holds everything that can be done to it', async ({ page }) => {
+test("the node menu lists every applicable action", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const names = async (id: string): Promise<readonly string[]> => {
@@ -166,7 +166,7 @@ test('the menu of a node holds everything that can be done to it', async ({ page
   expect(down).not.toContain('Crash');
 });
 
-test('what happens at one node is held and chosen from its menu', SLOW, async ({ page }) => {
+test("the node menu can hold that node's events", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
   await conclave.node('n2').click({ button: 'right' });
@@ -177,7 +177,7 @@ test('what happens at one node is held and chosen from its menu', SLOW, async ({
 });
 
 test(
-  'the menu of a link opens where it was asked for and leaves its ends free',
+  "the link menu opens near the pointer and does not cover the link's nodes",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -207,7 +207,7 @@ test(
 );
 
 test(
-  'the card of a message leaves its sender, its receiver and their words free, and stays',
+  "the message card stays in place and does not cover the sender or receiver",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

@@ -1,4 +1,6 @@
-/** Less motion where it is asked for; no catching up after a hidden tab; React stays out of the frames. */
+/**
+ * Tests node animation with and without reduced motion, and which regions screen readers announce.
+ */
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
@@ -7,7 +9,7 @@ test.describe('with reduced motion', () => {
   test.use({ reducedMotion: 'reduce' });
 
   test(
-    'the page waits paused, with a leader, and the invitation still works',
+    "the page starts paused with a leader, and shortcuts still work",
     SLOW,
     async ({ page }) => {
       const conclave = new Conclave(page);
@@ -23,7 +25,7 @@ test.describe('with reduced motion', () => {
     },
   );
 
-  test('a tear steps to its seats instead of gliding', SLOW, async ({ page }) => {
+  test("a partition moves nodes without animation", SLOW, async ({ page }) => {
     const conclave = new Conclave(page);
     await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
     const before = await conclave.middleOf('n2');
@@ -47,10 +49,10 @@ test.describe('with reduced motion', () => {
   });
 });
 
-test.describe('without it', () => {
+test.describe("without reduced motion", () => {
   test.use({ hurry: 1 });
 
-  test('nodes glide to their seats', async ({ page }) => {
+  test("a partition animates nodes to their new positions", async ({ page }) => {
     const conclave = new Conclave(page);
     await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
     await page.keyboard.press('Shift+Digit1');
@@ -73,7 +75,7 @@ test.describe('without it', () => {
   });
 });
 
-test('nothing but words is announced: one polite region, and the stage is a group', async ({
+test("only the caption and notifications are live regions", async ({
   page,
 }) => {
   const conclave = new Conclave(page);

@@ -1,6 +1,6 @@
 /**
- * After one visit the page needs no network: its server is stopped for good. A newer version waits until somebody takes
- * it, and no page is ever made of two.
+ * Tests that the page works offline after one visit, that an update waits until the user accepts
+ * it, and that a page never mixes files from two versions.
  */
 import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,22 +10,22 @@ import type { Site } from './support/site';
 import { siteOfPage } from './support/site';
 import { expect, LONG, SLOW, test } from './support/test';
 
-/** The page stands at an address of its own; what looks there for a newer version gets no answer once it is gone. */
+/** These tests use their own origin, and update checks fail once its server has stopped. */
 const TOLERATED = [
   /^request left: http:\/\/site\.localhost|^console: .*(ERR_CONNECTION_REFUSED|ERR_FAILED|404|410|503)/,
 ];
 
-// What is kept belongs to the browser's context.
+// Caches belong to the browser context, so each test needs its own.
 test.use({ alone: true, tolerated: TOLERATED, hurry: 6 });
 
-/** Not this machine's plain address: of a page from there nothing is kept. */
+/** Uses a subdomain, because the page does not cache itself on plain localhost. */
 const addressOf = ({ port }: Site): string => `http://site.localhost:${port}/`;
 
-/** It begins when the page has come to rest, and fetches all files: a busy machine takes its time. */
+/** Caching starts once the page is idle and fetches every file, which is slow on a busy machine. */
 const KEEPING_MS = 40_000;
 test.beforeEach(() => test.slow());
 
-/** Opens the page and waits until all of it is kept. */
+/** Opens the page and waits until the service worker has cached it. */
 async function visit(page: Page, site: Site, query = ''): Promise<Conclave> {
   const conclave = new Conclave(page);
   await page.goto(addressOf(site) + query);
@@ -38,7 +38,7 @@ async function visit(page: Page, site: Site, query = ''): Promise<Conclave> {
   return conclave;
 }
 
-/** Deploys another version: as after a change, all its files have other names, wherever they are named. */
+/** Simulates a new build by renaming every asset and all references to it. */
 function deploy({ folder }: Site): void {
   const assets = readdirSync(join(folder, 'assets'));
   const renamed = (name: string): string => name.replace(/\.(?=\w+$)/, '-new.');
@@ -58,12 +58,12 @@ function deploy({ folder }: Site): void {
   }
 }
 
-/** A lesson that lies beside the page, asked for as the page does it. */
+/** Fetches a hosted lesson in the same way as the page does. */
 const courseOf = (page: Page): Promise<string> =>
   page.evaluate(async () => (await fetch('course.json', { mode: 'same-origin' })).text());
 
 test(
-  'a new version waits to be taken; then the server goes, and two versions work on without it',
+  "an update waits until accepted, and both versions keep working offline",
   LONG,
   async ({ page, context }) => {
     const site = await siteOfPage();
@@ -92,11 +92,11 @@ test(
     expect(conclave.acts()).toHaveLength(1);
     await site.close();
 
-    // The first page was asked nothing: it still finds parts of its own that it never used.
+    // The first tab did not update, and can still load chunks of the old version.
     expect(await isNew(page)).toBe(false);
     await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
     await expect(old.node('c1')).toBeVisible();
-    // It would go on playing, on the same thread as the other.
+    // Close the first tab, because its playback would compete for the same thread.
     await page.close();
 
     await second.goto('about:blank');

@@ -1,8 +1,8 @@
 /**
- * One truth: at random instants of random runs everything the page says of roles, leaders, terms,
- * liveness and messages is read from what is painted, and is so in the run that the kernel plays in Node.
- * The readers (support/truth) know what a person sees and no code of the page. That they would see a lie
- * on each surface is proved by the last tests, which tell them some forty (support/truth/falsified*).
+ * At random times in random runs, checks that everything the page shows about roles, leaders,
+ * terms, liveness and messages matches the same run simulated in Node. The readers use only what is
+ * rendered, not the page's code. The last tests inject about 40 errors to prove that mismatches are
+ * detected.
  */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
@@ -25,16 +25,16 @@ import { TrueRun } from './support/truth/truth';
 import type { Walk } from './support/truth/walk';
 import { INSTANTS, SETTLED_MS, drawWalk, openWalk, seekSomewhere } from './support/truth/walk';
 
-/** Pairs of a run and an instant in each test: a few every time, 1,000 in all with `test:deep -- matrix`. */
+/** Each sample is one run at one time. The `matrix` deep tests check 1,000 in total. */
 const USUAL = { matrix: 200, left: 55 }[process.env['E2E_DEEP'] ?? ''] ?? 25;
 const PAIRS = Number(process.env['ONE_TRUTH_PAIRS'] ?? USUAL);
 const SHARES = 5;
-/** The number of the first run: another one, other runs. */
+/** Change this to test different runs. */
 const FIRST = Number(process.env['ONE_TRUTH_FIRST'] ?? 0);
-/** Runs of different shares have numbers so far apart. */
+/** The gap between the run numbers of consecutive shards. */
 const APART = 1003;
 
-/** An old leader is cut off with one other; the rest elect a new one. */
+/** The leader and one other node are partitioned off, and the majority elects a new leader. */
 const TWO_LEADERS: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -44,7 +44,7 @@ const TWO_LEADERS: Scenario = {
   view: { messages: 'all' },
 };
 
-/** Its first leader crashes, and two ask for votes at once. */
+/** A narrow timeout range makes two candidates request votes at once. */
 const SPLIT_VOTE: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -60,7 +60,7 @@ test.use({
   contextOptions: { reducedMotion: 'reduce' },
 });
 
-/** The page with everything open that says something: the timeline, and the Node panel. */
+/** Opens the page with the timeline and the Node panel visible. */
 async function openAll(page: Page): Promise<Conclave> {
   await page.clock.install();
   await rememberDrawing(page);
@@ -72,7 +72,7 @@ async function openAll(page: Page): Promise<Conclave> {
   return conclave;
 }
 
-/** What is not so, once the page has had the time to tell everything; empty if all is. */
+/** Returns the mismatches that remain after the page has had time to update. */
 async function untruths(page: Page, walk: Walk, first: Painted): Promise<readonly string[]> {
   let painted = first;
   let found = lies(painted, walk.run.at(painted.us));
@@ -85,7 +85,7 @@ async function untruths(page: Page, walk: Walk, first: Painted): Promise<readonl
   return told(walk, painted, said);
 }
 
-/** The same while the run plays on for a moment from where it stands. */
+/** Plays for a moment and returns the mismatches seen during playback. */
 async function untruthsInPlay(page: Page, walk: Walk): Promise<readonly string[]> {
   const painted = await playOn(page);
   const said = liesInPlay(painted, walk.run, walk.sworn) ?? [];
@@ -112,7 +112,7 @@ for (let share = 0; share < SHARES; share += 1) {
     const wrong: string[] = [];
     const told = new Map<string, { pairs: number; claims: number }>();
     let pairs = 0;
-    // Every share goes through all algorithms, each from another one on.
+    // Each shard cycles through all algorithms, starting at a different one.
     for (let number = FIRST + share * APART; pairs < PAIRS; number += 1) {
       const walk = await drawWalk(number);
       if (walk === null) continue;
@@ -137,7 +137,7 @@ for (let share = 0; share < SHARES; share += 1) {
   });
 }
 
-/** Runs at whose instants there is something to lie about. */
+/** A scenario, the moment to open it at and the errors to inject there. */
 interface Liars {
   readonly scenario: Scenario;
   readonly seen: (instant: Instant) => boolean;
@@ -180,7 +180,7 @@ const LIARS: { readonly [what: string]: Liars } = {
 
 for (const [what, liars] of Object.entries(LIARS)) {
   test(
-    `whatever one part of the page says wrongly is seen: ${what}`,
+    `detects an error injected into any one part of the page: ${what}`,
     slowUnless(what === 'two leaders'),
     async ({ page }) => {
       test.setTimeout(120_000);
@@ -193,7 +193,7 @@ for (const [what, liars] of Object.entries(LIARS)) {
           return (await paintedOf(page)).us;
         })
         .toBe(moment.us);
-      // Back from the frontier, where the timeline know how each message goes on.
+      // Step ahead and back, so that the timeline knows each message's outcome.
       for (const key of ['.', ',']) {
         for (let step = 0; step < 20; step += 1) await conclave.page.keyboard.press(key);
       }

@@ -1,4 +1,4 @@
-/** The palette: type what you want done, by keyboard or by mouse. */
+/** Tests the command palette by keyboard and by mouse. */
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
@@ -9,7 +9,7 @@ function fieldOf({ dialog }: Conclave): Locator {
   return dialog.getByRole('combobox', { name: 'Command' });
 }
 
-test('by keyboard: pause n2, loss 35 %, crash leader', async ({ page }) => {
+test("runs typed commands by keyboard", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const leader = await conclave.leader();
@@ -34,7 +34,7 @@ test('by keyboard: pause n2, loss 35 %, crash leader', async ({ page }) => {
   ]);
 });
 
-test('by mouse: its button, a line, and what the page itself does', SLOW, async ({ page }) => {
+test("runs commands by mouse and finds page actions", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const open = async (text: string): Promise<void> => {
@@ -75,7 +75,7 @@ test('commands are found by common synonyms', async ({ page }) => {
   }
 });
 
-test('arrow keys move the mark, Escape does nothing', async ({ page }) => {
+test("arrow keys move the selection, and Escape closes without running anything", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');

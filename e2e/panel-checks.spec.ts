@@ -1,4 +1,7 @@
-/** Checks: what holds, what broke and where, what was not judged, and a word on two leaders at once. */
+/**
+ * Tests the Checks panel: properties that hold, violations and their location, and the note about
+ * two leaders.
+ */
 import type { Page } from 'playwright/test';
 import { presets } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
@@ -21,7 +24,7 @@ function section(page: Page, title: string | RegExp) {
   });
 }
 
-test('at rest every promise holds so far, each with what it rests on', SLOW, async ({ page }) => {
+test("lists every property as holding, with its assumptions, in a steady run", SLOW, async ({ page }) => {
   await openChecks(page, (await stateOf('rest', 'raft', 5)).fragment);
   const holds = section(page, 'Safety');
   await expect(holds).toContainText('Election Safety: at most one leader is elected in each term.');
@@ -33,7 +36,7 @@ test('at rest every promise holds so far, each with what it rests on', SLOW, asy
   await expect(page.getByRole('tabpanel')).toContainText('Checked after every event up to');
 });
 
-test('two leaders at once are spoken of before anything is called unbroken', async ({ page }) => {
+test("mentions a stale leader even though no property is violated", async ({ page }) => {
   await openChecks(page, (await stateOf('two-leaders', 'raft', 5)).fragment);
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText(/n\d believes it is still the leader/);
@@ -43,7 +46,7 @@ test('two leaders at once are spoken of before anything is called unbroken', asy
   );
 });
 
-test('what broke stands first, with why, and leads to the event that broke it', async ({
+test("lists violations first, with the reason and a link to the event", async ({
   page,
 }) => {
   const preset = presets.find(({ id }) => id === 'two-leaders');

@@ -1,4 +1,6 @@
-/** Events: the list by mouse and by keyboard, its filters, the long run, and that it steals no scroll. */
+/**
+ * Tests the Events panel: mouse and keyboard use, filters, long runs and scrolling during playback.
+ */
 import type { Locator, Page } from 'playwright/test';
 import { Conclave } from './support/conclave';
 import { hourLink, toTheEnd } from './support/hour';
@@ -31,13 +33,13 @@ async function inElection(page: Page): Promise<{ conclave: Conclave; event: numb
   return { conclave: await openEvents(page, fragment), event };
 }
 
-test('a click goes to the event; the current one is marked and in sight', async ({ page }) => {
+test("clicking an event seeks to it, and the current event is marked and visible", async ({ page }) => {
   const { conclave } = await inElection(page);
   await expect(current(page)).toBeInViewport();
   await lines(page).filter({ hasText: 'Crash n3' }).click();
   await conclave.expectMs(1_200_000);
   await expect(current(page)).toHaveText(/1,200 ms\s*Crash n3/);
-  // What follows stays listed: it is known, and has not happened yet here.
+  // Later events stay in the list, because they have already been simulated.
   await expect(
     lines(page)
       .filter({ hasText: /timer fires \(election timer\)/ })
@@ -45,7 +47,7 @@ test('a click goes to the event; the current one is marked and in sight', async 
   ).toBeVisible();
 });
 
-test('by keyboard: arrows, Home, End and Enter, without moving the run until Enter', async ({
+test("arrows, Home and End move the selection, and only Enter seeks", async ({
   page,
 }) => {
   const { conclave, event } = await inElection(page);
@@ -66,12 +68,12 @@ test('by keyboard: arrows, Home, End and Enter, without moving the run until Ent
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
   await expect.poll(() => conclave.address()?.at?.event).toBe(event);
-  // Space still belongs to the list: it does not play.
+  // Using the list does not start playback.
   await conclave.expectPlaying(false);
 });
 
 test(
-  'filters: by node with what was done to it, by kind, by type, by words, and their counts',
+  "filters by node, kind, message type and text, and shows the count",
   SLOW,
   async ({ page }) => {
     await inElection(page);
@@ -96,7 +98,7 @@ test(
   },
 );
 
-test('playing on does not take the list out of one’s hands', SLOW, async ({ page }) => {
+test("playback does not scroll the list after the user has scrolled it", SLOW, async ({ page }) => {
   const { conclave } = await inElection(page);
   await expect(current(page)).toBeInViewport();
   await list(page).hover();
@@ -111,7 +113,7 @@ test('playing on does not take the list out of one’s hands', SLOW, async ({ pa
   await expect(conclave.button('Jump to current event')).toHaveCount(0);
 });
 
-test('a long run is searched in slices while the page answers', SLOW, async ({ page }) => {
+test("searching a long run keeps the page responsive", SLOW, async ({ page }) => {
   test.setTimeout(300_000);
   const conclave = new Conclave(page);
   await conclave.open(await hourLink());
@@ -121,7 +123,7 @@ test('a long run is searched in slices while the page answers', SLOW, async ({ p
   await page.getByRole('tab', { name: 'Events' }).click();
   const body = page.getByRole('tabpanel');
   await expect(page.getByText(/^[\d,]{7,} events$/)).toBeVisible();
-  // How long the page was busy at a stretch while it searched.
+  // Record long tasks during the search.
   await page.evaluate(() => {
     const seen = window as unknown as { busyMs: number[] };
     seen.busyMs = [];
@@ -138,10 +140,10 @@ test('a long run is searched in slices while the page answers', SLOW, async ({ p
   expect(found).toBeGreaterThan(0);
   await expect(lines(page).filter({ hasText: 'Crash n4' })).toHaveCount(found);
   const busyMs = await page.evaluate(() => (window as unknown as { busyMs: number[] }).busyMs);
-  // A slice is 8 ms of work; how long that takes depends on who else wants the machine.
+  // A slice is 8 ms of work, but takes longer on a loaded machine.
   expect(Math.max(0, ...busyMs)).toBeLessThan(Math.max(50, searchedMs / 4));
 
-  // The last line of all can be reached and chosen.
+  // The first and last events can both be selected.
   await page.getByRole('searchbox', { name: 'Search events' }).fill('');
   await list(page).focus();
   await page.keyboard.press('Home');

@@ -1,4 +1,4 @@
-/** Node: variables and what changed in them, timers on the node's clock, the inbox, what comes next. */
+/** Tests the Node panel: variables and their changes, timers, the inbox and what happens next. */
 import type { Locator, Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { Conclave } from './support/conclave';
@@ -28,11 +28,11 @@ function variable(page: Page, name: string): Locator {
     .filter({ has: page.getByRole('button', { name, exact: true }) });
 }
 
-test('what the event changed: old and new, marked, named, and said', async ({ page }) => {
+test("shows and announces the old and new values that an event changed", async ({ page }) => {
   const asks = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'E1'));
   const node = asks.step.node ?? '';
   await openNode(page, asks.fragment);
-  // Nobody is selected and nobody leads: it shows the node that acted.
+  // With no selection and no leader, the panel shows the node that handled the event.
   await expect(page.getByRole('combobox', { name: 'Node', exact: true })).toHaveValue(node);
   const body = page.getByRole('tabpanel', { name: 'Node' });
   await expect(body).toContainText(
@@ -48,7 +48,7 @@ test('what the event changed: old and new, marked, named, and said', async ({ pa
     body.getByRole('rowheader', { name: 'Persistent state (survives a crash)' }),
   ).toBeVisible();
 
-  // Another node did nothing here: what it last did is an event away.
+  // A node that was not involved links to its own last event.
   await page
     .getByRole('combobox', { name: 'Node', exact: true })
     .selectOption(node === 'n1' ? 'n2' : 'n1');
@@ -57,7 +57,7 @@ test('what the event changed: old and new, marked, named, and said', async ({ pa
   await expect(body).toContainText(/This event did not change|Changed in this event/);
 });
 
-test('a variable explains itself, by keyboard', SLOW, async ({ page }) => {
+test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
   const asks = await stepAt(CRASH, (step) => applied(step, 'E1'));
   await openNode(page, asks.fragment);
   const name = variable(page, 'votedFor').getByRole('button');
@@ -69,7 +69,7 @@ test('a variable explains itself, by keyboard', SLOW, async ({ page }) => {
   await expect(page.getByText('The candidate this node voted for')).toHaveCount(0);
 });
 
-test('what it will do next comes true', async ({ page }) => {
+test("correctly predicts the node's next step", async ({ page }) => {
   const asks = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'E1'));
   const node = asks.step.node ?? '';
   const conclave = await openNode(page, asks.fragment);
@@ -81,7 +81,7 @@ test('what it will do next comes true', async ({ page }) => {
   await expect(next).toContainText(
     /The next timer \(election time(r|out)\) fires in [\d.]+ ms, unless/,
   );
-  // And by which rule.
+  // The prediction also names the rule.
   await expect(next).toContainText('E1');
   await expect(next).toContainText('become candidate');
   await conclave.button('Next event').click();
@@ -89,7 +89,7 @@ test('what it will do next comes true', async ({ page }) => {
 });
 
 test(
-  'timers run on the node’s own clock, and what waits in the inbox is named',
+  "shows timers on the node's local clock, and lists queued messages",
   SLOW,
   async ({ page }) => {
     const slow: Scenario = {
@@ -117,7 +117,7 @@ test(
   },
 );
 
-test('a node that is down shows what its disk holds', SLOW, async ({ page }) => {
+test("a crashed node shows its persistent state", SLOW, async ({ page }) => {
   const down = await stepAt(CRASH, ({ event }) => event.us > 1_300_000);
   await openNode(page, down.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n3');

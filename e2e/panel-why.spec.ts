@@ -1,4 +1,7 @@
-/** Why: the rule that was applied, the values of its conditions, what led to it, and rule by rule. */
+/**
+ * Tests the Why panel: the applied rule, the values of its conditions, the event's cause and
+ * stepping through rules.
+ */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
 import { Conclave } from './support/conclave';
@@ -12,7 +15,7 @@ const CRASH: Scenario = {
   seed: '3',
   commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
 };
-/** Two that stop waiting at the same instant: the second one is refused. */
+/** Two nodes time out simultaneously, so one of their vote requests is rejected. */
 const SPLIT: Scenario = {
   ...CRASH,
   commands: [
@@ -29,7 +32,6 @@ async function openWhy(page: Page, fragment: string): Promise<Conclave> {
   return conclave;
 }
 
-/** The rule that is looked at. */
 function shown(page: Page) {
   return page.getByRole('tabpanel').locator('[aria-current=step]');
 }
@@ -38,35 +40,35 @@ function conditions(page: Page, rule: string) {
   return page.getByRole('list', { name: `Conditions for ${rule}` });
 }
 
-test('a granted vote: the rule lights up with what made it true, the others say what failed', async ({
+test("highlights the rule that granted a vote, and shows which other conditions were false", async ({
   page,
 }) => {
   const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
   await openWhy(page, vote.fragment);
   await expect(shown(page)).toContainText('RV4');
   await expect(shown(page)).toBeInViewport();
-  // It is the "else": what stood before it did not hold.
+  // RV4 is the "else" branch, so it has no conditions of its own.
   await expect(conditions(page, 'RV4')).toHaveCount(0);
   await expect(conditions(page, 'RV2')).toHaveText(/^false: .* < .*: \(0, 0\) = \(0, 0\)$/);
   await expect(conditions(page, 'T1')).toHaveText('true: message.term > currentTerm: 2 > 1');
   await expect(conditions(page, 'RV1')).toHaveText('false: message.term < currentTerm: 2 = 2');
   await expect(conditions(page, 'RV3')).toHaveText('false: votedFor is another server: none');
-  // Rules that the event never came to say nothing.
+  // Rules that were never evaluated show no conditions.
   await expect(conditions(page, 'AE1')).toHaveCount(0);
   expect(await fontSizes(page)).toBeLessThanOrEqual(3);
 });
 
-test('a refused vote says why: who has the vote already', SLOW, async ({ page }) => {
+test("a rejected vote shows which node already has the vote", SLOW, async ({ page }) => {
   const refused = await stepAt(SPLIT, (step) => applied(step, 'RV3') && step.node !== 'n1');
   await openWhy(page, refused.fragment);
   await expect(shown(page)).toContainText('RV3');
   await expect(conditions(page, 'RV3')).toContainText(/true: votedFor is another server: n\d/);
-  // It never came to the others.
+  // The remaining rules were never evaluated.
   await expect(conditions(page, 'RV2')).toHaveCount(0);
   await expect(page.getByRole('tabpanel')).toContainText(/voted|vote/);
 });
 
-test('rule by rule, by keyboard: through the event, on to the next, and back', async ({ page }) => {
+test("steps through rules and across events by keyboard", async ({ page }) => {
   const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
   const conclave = await openWhy(page, vote.fragment);
   const steps = page.getByRole('group', { name: 'Step through the rules' });
@@ -90,7 +92,7 @@ test('rule by rule, by keyboard: through the event, on to the next, and back', a
 });
 
 test(
-  'what led to it: from a message to the event that sent it, from a timer to where it was set',
+  "links from a message to its send, and from a timer to where it was set",
   SLOW,
   async ({ page }) => {
     const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
@@ -101,12 +103,12 @@ test(
     await expect(shown(page)).toContainText('E1');
     await expect(body).toContainText('Triggered by a timer (election timer), set at');
     await body.getByRole('button', { name: /^set at / }).click();
-    // It was set when the node last heard from its leader.
+    // The timer was set when the node last heard from its leader.
     await expect(shown(page)).toContainText('AE3');
   },
 );
 
-test('while it plays the rules change at most four times a second', SLOW, async ({ page }) => {
+test("updates at most four times per second during playback", SLOW, async ({ page }) => {
   const conclave = await openWhy(page, '');
   const play = conclave.button('Play');
   if (await play.isVisible()) await play.click();
@@ -122,7 +124,7 @@ test('while it plays the rules change at most four times a second', SLOW, async 
   expect(changes).toBeLessThanOrEqual(9);
 });
 
-test('before the first event it says that nothing has happened', SLOW, async ({ page }) => {
+test("says that nothing has happened before the first event", SLOW, async ({ page }) => {
   const conclave = await openWhy(page, '');
   await conclave.pause();
   const back = conclave.button('Previous event');
@@ -135,7 +137,7 @@ test('before the first event it says that nothing has happened', SLOW, async ({ 
   await expect(shown(page)).toHaveCount(0);
 });
 
-/** Sizes of text in the panel's body. */
+/** Counts the distinct font sizes in the panel. */
 async function fontSizes(page: Page): Promise<number> {
   return page.getByRole('tabpanel').evaluate((body) => {
     const sizes = new Set<string>();

@@ -1,4 +1,4 @@
-/** The parameters of whatever runs, as a form: changed from here on, from the start, refused in words, undone. */
+/** Tests the parameter form: applying changes live or with a restart, validation and undo. */
 import type { Page } from 'playwright/test';
 import { registry } from '../src/algorithms/registry';
 import { Conclave } from './support/conclave';
@@ -14,7 +14,7 @@ async function openSetup(page: Page, state: 'rest' | 'election' = 'rest'): Promi
   return conclave;
 }
 
-test('what may change during a run changes from here on, and undo takes it back', async ({
+test("a live parameter applies at the playhead and can be undone", async ({
   page,
 }) => {
   const conclave = await openSetup(page);
@@ -37,7 +37,7 @@ test('what may change during a run changes from here on, and undo takes it back'
   await expect.poll(() => conclave.acts()).toMatchObject([]);
 });
 
-test('what may not starts the run anew; undo and the back button bring the old one back', async ({
+test("a fixed parameter restarts the run, and undo or Back restores the old run", async ({
   page,
 }) => {
   const conclave = await openSetup(page);
@@ -46,7 +46,7 @@ test('what may not starts the run anew; undo and the back button bring the old o
   await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeDisabled();
   await dialog.getByRole('checkbox', { name: 'noop' }).check();
   await expect(dialog.getByRole('button', { name: 'Apply', exact: true })).toHaveCount(0);
-  // Enter in a field does what the strong button does.
+  // Enter in a field triggers the primary button.
   await dialog.getByRole('textbox', { name: 'heartbeatMs' }).press('Enter');
   await expect(dialog).toHaveCount(0);
   await expect.poll(params).toEqual({ noop: true });
@@ -58,7 +58,7 @@ test('what may not starts the run anew; undo and the back button bring the old o
   await expect.poll(params).toBeUndefined();
 });
 
-test('what makes no sense is refused at its field, in words, and goes back by one press', async ({
+test("an invalid value shows an error at its field and can be reset", async ({
   page,
 }) => {
   const { dialog } = await openSetup(page);
@@ -81,7 +81,7 @@ test('what makes no sense is refused at its field, in words, and goes back by on
 });
 
 for (const { id, name } of registry) {
-  test(`${name}: each variant has its form and starts with it`, SLOW, async ({ page }) => {
+  test(`${name}: every variant has a form and can be started`, SLOW, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const conclave = new Conclave(page);
     await conclave.open();
@@ -111,7 +111,7 @@ for (const { id, name } of registry) {
 }
 
 test(
-  'on a phone and at 320 px nothing is cut off, and everything can be hit',
+  "nothing is clipped or too small to tap at 390 px and 320 px",
   SLOW,
   async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
@@ -139,7 +139,7 @@ test(
   },
 );
 
-test('in forced colours what is wrong is told by a line of its own', SLOW, async ({ page }) => {
+test("an invalid field gets an outline in forced colors", SLOW, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const { dialog } = await openSetup(page);
   const beat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
@@ -152,7 +152,7 @@ test('in forced colours what is wrong is told by a line of its own', SLOW, async
 });
 
 test(
-  'delays are read as the page writes them, and a comma that is unclear is asked about',
+  "delay fields accept thousands separators and report an ambiguous comma",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

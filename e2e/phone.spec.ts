@@ -1,11 +1,11 @@
-/** The main job on a phone, by touch alone. */
+/** Tests the main workflows on a phone, using only touch. */
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-test('tap the leader, crash it, go to the next leader', async ({ page }) => {
+test("crashes the leader and skips to the next one by touch", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const old = await conclave.leader();
@@ -16,7 +16,7 @@ test('tap the leader, crash it, go to the next leader', async ({ page }) => {
   expect(await conclave.leader()).not.toBe(old);
 });
 
-test('the knife by touch', async ({ page }) => {
+test("partitions the network by touch", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
@@ -41,7 +41,7 @@ test('the knife by touch', async ({ page }) => {
   await expect(conclave.button('Heal')).toBeVisible();
 });
 
-test('scrubbing by touch', async ({ page }) => {
+test("scrubs the leader bar by touch", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
   const at = await conclave.ms();
@@ -51,7 +51,7 @@ test('scrubbing by touch', async ({ page }) => {
   await expect.poll(() => conclave.ms()).toBeLessThan(at / 2);
 });
 
-test('the sheet at half height leaves the stage in sight; nothing scrolls sideways', async ({
+test("the half-open panel leaves the cluster visible, with no horizontal scrolling", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -70,7 +70,7 @@ test('the sheet at half height leaves the stage in sight; nothing scrolls sidewa
   expect(scrolls).toBe(false);
 });
 
-test('set-up, scenarios and share behind one button', async ({ page }) => {
+test("the More button gives access to settings and scenarios", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await conclave.button('Settings and more').tap();
@@ -81,7 +81,7 @@ test('set-up, scenarios and share behind one button', async ({ page }) => {
   await expect(conclave.nodes.first()).toBeVisible();
 });
 
-test('the legend cuts nothing off: what has no room is one tap away', SLOW, async ({ page }) => {
+test("the legend is never clipped, and a tap shows the hidden entries", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('election', 'raft', 5)).fragment);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
@@ -110,7 +110,7 @@ test('the legend cuts nothing off: what has no room is one tap away', SLOW, asyn
 });
 
 test(
-  'the sizes of a phone: title, stage, caption, strip and the row of time',
+  "the header, cluster view, caption, leader bar and playback row have the expected sizes",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -132,7 +132,7 @@ test(
   },
 );
 
-test('a longer caption moves nothing: three lines are reserved', SLOW, async ({ page }) => {
+test("a longer caption does not shift the layout", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const before = await conclave.middleOf('n1');
@@ -143,7 +143,7 @@ test('a longer caption moves nothing: three lines are reserved', SLOW, async ({ 
   }
 });
 
-test('the sheet: a peek, half and full; at half the stage has 240 px', SLOW, async ({ page }) => {
+test("the panel has three heights, and leaves 240 px for the cluster view when half open", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await conclave.button('Why').tap();
@@ -162,7 +162,7 @@ test('the sheet: a peek, half and full; at half the stage has 240 px', SLOW, asy
   await expect(conclave.details).toHaveCount(0);
 });
 
-test('while one chooses what happens next, the network can be read', SLOW, async ({ page }) => {
+test("the cluster stays readable while choosing the next event", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await conclave.button('Settings and more').tap();
@@ -187,10 +187,10 @@ test('while one chooses what happens next, the network can be read', SLOW, async
   }
 });
 
-test('what the page says covers no name, no tab and no button', SLOW, async ({ page }) => {
+test("a notification covers no label, tab or button", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-  // Nothing is cut: the page says so.
+  // Healing an intact network shows a notification.
   await page.keyboard.press('h');
   const notice = conclave.notices.getByText('All network links are already up.');
   await expect(notice).toBeVisible();
@@ -208,11 +208,11 @@ test('what the page says covers no name, no tab and no button', SLOW, async ({ p
   }
 });
 
-test.describe('on its side', () => {
+test.describe("in landscape", () => {
   test.use({ viewport: { width: 844, height: 390 } });
 
   test(
-    'the panel stands at the right, and covers neither the cluster nor time',
+    "the panel is on the right and covers neither the cluster nor the playback controls",
     SLOW,
     async ({ page }) => {
       const conclave = new Conclave(page);

@@ -1,14 +1,14 @@
 /**
- * The page ships with its policy and the policy is in force. What the other tests only rely on (any
- * refusal fails them, see support/test.ts) is provoked here on purpose.
+ * Tests that the Content Security Policy ships with the page and is enforced. Every other test
+ * fails on a violation, so these tests cause violations on purpose.
  */
 import { buildPagePolicy } from '../scripts/lib/csp.mjs';
 import { expect, test } from './support/test';
 
-test.describe('the policy', () => {
+test.describe("the Content Security Policy", () => {
   test.use({ tolerated: [/^(policy|console|uncaught): /] });
 
-  test('is in the page itself and in the header', async ({ page, request }) => {
+  test("is in both the meta tag and the response header", async ({ page, request }) => {
     const response = await request.get('./');
     expect(response.headers()['content-security-policy']).toContain(buildPagePolicy());
     await page.goto('./');
@@ -16,7 +16,7 @@ test.describe('the policy', () => {
     await expect(meta).toHaveAttribute('content', buildPagePolicy());
   });
 
-  test('refuses inline scripts, code from strings, markup from strings and other hosts', async ({
+  test("blocks inline scripts, HTML from strings, new Trusted Types policies and other hosts", async ({
     page,
     troubles,
   }) => {
@@ -57,7 +57,7 @@ test.describe('the policy', () => {
       policy: 'TypeError',
       elsewhere: 'refused',
     });
-    // The reports come from the page one by one.
+    // Violation reports arrive asynchronously.
     await expect
       .poll(() => troubles.filter((line) => line.startsWith('policy: ')).length)
       .toBeGreaterThan(2);

@@ -1,4 +1,6 @@
-/** Seats given by hand: dragged, moved by keys, taken back, kept by the link. */
+/**
+ * Tests moving nodes by drag and keyboard, undoing moves and keeping positions in the share link.
+ */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
@@ -30,7 +32,7 @@ async function opened(page: Page): Promise<Conclave> {
   return conclave;
 }
 
-test('a dragged node stays; undo puts it back, redo there again', async ({ page }) => {
+test("a dragged node keeps its position, and the move can be undone and redone", async ({ page }) => {
   const conclave = await opened(page);
   const home = await conclave.middleOf('n1');
   const there = { x: home.x - 60, y: home.y + 90 };
@@ -45,7 +47,7 @@ test('a dragged node stays; undo puts it back, redo there again', async ({ page 
 });
 
 test(
-  'undo takes back whichever came last: the act, then the seat, to where the run stood',
+  "undo reverts actions and moves in reverse order, and restores the playhead",
   SLOW,
   async ({ page }) => {
     const conclave = await opened(page);
@@ -71,7 +73,7 @@ test(
 );
 
 test(
-  'Esc during a drag puts the node back, and there is nothing to undo',
+  "Esc cancels a drag and leaves nothing to undo",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -87,7 +89,7 @@ test(
 );
 
 test(
-  'by keyboard: Move from the menu, arrows, Enter; Esc puts it back; Put back',
+  "moves a node by keyboard, cancels with Esc and resets its position",
   SLOW,
   async ({ page }) => {
     const conclave = await opened(page);
@@ -130,7 +132,7 @@ test(
   },
 );
 
-test('the link keeps the seats', SLOW, async ({ page }) => {
+test("the share link keeps node positions", SLOW, async ({ page }) => {
   const conclave = await opened(page);
   const home = await conclave.middleOf('n5');
   await drag(page, home, 40, 50);

@@ -1,4 +1,6 @@
-/** Present mode: what a room sees, how it is driven, and that it leaves no trace. */
+/**
+ * Tests presentation mode: what is shown, how it is controlled and that it does not affect the run.
+ */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, slowUnless, test } from './support/test';
 import { Conclave } from './support/conclave';
@@ -7,7 +9,7 @@ import { stateOf } from './support/states';
 
 const ROOM = { ...DESK, names: 28, pills: 22, caption: 36 };
 
-/** Stands in the title row, which has no place in present mode. */
+/** The picker is in the header, which presentation mode hides. */
 const algorithm = (page: Page) => page.getByRole('combobox', { name: 'Algorithm' });
 
 async function present(page: Page): Promise<void> {
@@ -20,7 +22,7 @@ for (const [width, height] of [
   [1920, 1080],
 ] as const) {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`sizes for the back row at ${width}x${height}, ${colorScheme}`, SLOW, async ({ page }) => {
+    test(`text is large enough for a classroom at ${width}x${height}, ${colorScheme}`, SLOW, async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       const conclave = new Conclave(page);
@@ -45,7 +47,6 @@ for (const [width, height] of [
   }
 }
 
-/** What is written on the messages that are drawn as pills. */
 const written = (page: Page) => page.locator('[data-mark="pill"]:visible text').allTextContents();
 
 /** Abbreviations such as RVR have at most three letters. */
@@ -56,7 +57,7 @@ for (const [width, height, nodes, least] of [
   [1920, 1080, 5, 1],
 ] as const) {
   test(
-    `messages bear words at ${width}x${height} with ${nodes} nodes`,
+    `messages have full labels at ${width}x${height} with ${nodes} nodes`,
     slowUnless(width === 1280),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
@@ -74,7 +75,7 @@ for (const [width, height, nodes, least] of [
 }
 
 test(
-  'with 9 nodes all messages are written in one way, and none is a dot',
+  "with 9 nodes, all messages use the same label style and none is a dot",
   SLOW,
   async ({ page }) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
@@ -88,7 +89,7 @@ test(
   },
 );
 
-test('stage, legend, caption and strip alone; Esc and F lead back to what was there', async ({
+test("shows only the cluster view, legend, caption and leader bar until Esc or F exits", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -117,7 +118,7 @@ test('stage, legend, caption and strip alone; Esc and F lead back to what was th
 });
 
 test(
-  'the whole screen where there is one, and without it the mode all the same',
+  "uses fullscreen if available, and works without it",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -137,7 +138,7 @@ test(
   },
 );
 
-test('a clicker drives it, and the keys of the run go on working', async ({ page }) => {
+test("works with a presentation remote, and keeps the other shortcuts", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await present(page);
@@ -167,7 +168,7 @@ test('a clicker drives it, and the keys of the run go on working', async ({ page
 });
 
 test(
-  'the pointer and its buttons go after a while and come back with a move',
+  "hides the cursor and toolbar when idle, and shows them on pointer movement",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -184,7 +185,7 @@ test(
 );
 
 test(
-  'a node is met where it is drawn, and its toolbar stands beside it',
+  "a node is clickable where it is drawn, and its toolbar opens next to it",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

@@ -1,11 +1,11 @@
-/** What comes out of the printer: the picture with its sentence, its name and its link, in light colours on one sheet. */
+/** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
 import { decodeLink } from '../src/scenario/link';
 import { Conclave } from './support/conclave';
 import { expect, test } from './support/test';
 
 test.use({ colorScheme: 'dark', rests: true });
 
-test('a printed page is one sheet with the picture, its sentence and its link', async ({
+test("prints the cluster, caption and link on one page", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -15,7 +15,7 @@ test('a printed page is one sheet with the picture, its sentence and its link', 
   const print = (when: 'before' | 'after') =>
     page.evaluate((name) => window.dispatchEvent(new Event(`${name}print`)), when);
   const link = page.getByRole('contentinfo').getByRole('link');
-  // What prepares it is fetched once the page has come to rest.
+  // The print module loads only once the page is idle.
   await expect.poll(async () => (await print('before'), link.count())).toBe(1);
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'paper');

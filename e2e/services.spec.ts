@@ -1,6 +1,6 @@
 /**
- * Services and workloads in a person's hands: an invoice charged twice and then once, by a fence set in the
- * form; and in etcd the difference between the store's leader and the candidate that leads.
+ * Tests services and workloads: preventing a double charge with fencing, and the difference between
+ * etcd's own leader and the elected candidate.
  */
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
@@ -10,12 +10,11 @@ import { moreOf } from './support/services';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** What stands on the label of a node. */
 function label(conclave: Conclave, id: string): Locator {
   return conclave.stage.locator('[data-mark=label]').filter({ hasText: id });
 }
 
-test('an invoice is charged twice; a fence at the bank, set in the form, and it is once', async ({
+test("an invoice is charged twice without fencing, and once with fencing at the bank", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -28,9 +27,9 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
   for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
   const workload = (): unknown => conclave.address()?.document['workload'];
   await expect.poll(workload).toEqual({ kind: 'payments', customers: 1 });
-  /** What the bank keeps at the end of the scenario, in the Node panel. */
+  /** Seeks to the end and returns the bank's `doubleCharges` row in the Node panel. */
   const atTheEnd = async (): Promise<Locator> => {
-    // To what is known, and from there to the end.
+    // End first seeks to the frontier, and then to the end of the run.
     await expect
       .poll(async () => {
         await page.keyboard.press('End');
@@ -73,7 +72,7 @@ test('an invoice is charged twice; a fence at the bank, set in the form, and it 
 });
 
 test(
-  'the service’s leader crashes and the leader leads on; the leader crashes and another leads',
+  "the elected leader survives a crash of the service's leader, and is replaced when it crashes itself",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -94,7 +93,7 @@ test(
     const stores = conclave.stage.getByRole('button', { name: /^s\d: Raft leader/ });
     await expect(stores).toHaveCount(0);
     await conclave.expectLeader(first);
-    // The store's own election is no event of the story: it is played.
+    // The service's own election is not a key event, so play through it.
     await page.keyboard.press('Space');
     await expect(stores).toHaveCount(1);
     await conclave.pause();

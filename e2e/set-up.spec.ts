@@ -1,13 +1,13 @@
-/** Choosing what runs: algorithm, number of nodes, seed, and every scenario of the library. */
+/** Tests choosing the algorithm, node count, seed and library scenarios. */
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { stateOf } from './support/states';
 
-test('Bully is one choice away, and its highest node leads', async ({ page }) => {
+test("selecting Bully elects the highest-ranked node", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption({ label: 'Bully' });
-  // n5 leads in the Raft run as well: only names without a term are those of Bully's nodes.
+  // n5 also leads the Raft run, so wait for labels without a term to be sure that Bully has loaded.
   for (const id of ['n1', 'n5']) {
     await expect(conclave.node(id)).not.toHaveAccessibleName(/term/);
   }
@@ -40,7 +40,7 @@ test('resizing the worst-case ring keeps its order and says what changed', async
     });
 });
 
-test('from 1 to 25 nodes, each with a leader', SLOW, async ({ page }) => {
+test("elects a leader with 1 to 25 nodes", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const picker = page.getByRole('combobox', { name: 'Nodes' });
@@ -62,7 +62,7 @@ test('from 1 to 25 nodes, each with a leader', SLOW, async ({ page }) => {
 });
 
 test(
-  '25 nodes of Bully come to rest, lose their leader and find the next',
+  "Bully with 25 nodes elects a leader and replaces it after a crash",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -79,7 +79,7 @@ test(
   },
 );
 
-test('the legend never speaks in the keys of the algorithm before', SLOW, async ({ page }) => {
+test("the legend never shows raw i18n keys while switching algorithms", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
@@ -104,7 +104,7 @@ test('the legend never speaks in the keys of the algorithm before', SLOW, async 
   expect(await seen.evaluate((keys) => [...keys])).toEqual([]);
 });
 
-test('a seed of one’s own, a new one by the die, and undo', async ({ page }) => {
+test("sets a custom seed, generates a new one and undoes both", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const seed = page.getByRole('textbox', { name: 'Seed' });
@@ -121,7 +121,7 @@ test('a seed of one’s own, a new one by the die, and undo', async ({ page }) =
   await expect(seed).toHaveValue(first);
 });
 
-test('scenarios of the library open and run, and say what to watch', SLOW, async ({ page }) => {
+test("library scenarios open, run and show their description", SLOW, async ({ page }) => {
   test.setTimeout(600_000);
   const conclave = new Conclave(page);
   await conclave.open();
@@ -140,7 +140,7 @@ test('scenarios of the library open and run, and say what to watch', SLOW, async
   };
   const count = await (await library()).count();
   expect(count).toBeGreaterThanOrEqual(8);
-  // Each takes two seconds; all of them are played in Node.
+  // Sample every fifth scenario, because each takes two seconds. The Node tests run all of them.
   for (let index = 0; index < count; index += 5) {
     if ((await conclave.dialog.count()) === 0) await library();
     const entry = entries.nth(index);
@@ -150,11 +150,11 @@ test('scenarios of the library open and run, and say what to watch', SLOW, async
     const title = words.split('\n').find(Boolean) ?? '';
     await entry.click();
     await expect(conclave.dialog).toHaveCount(0);
-    // Told once the run stands open.
+    // The title and description appear once the run has opened.
     await expect(page.getByRole('heading', { level: 1 })).toContainText(title);
     await expect(conclave.notices.getByText(/\w/).last()).toBeVisible();
     await conclave.pause();
-    // The first beats may lie at the very beginning.
+    // The first key events may be at time zero.
     await expect
       .poll(async () => {
         await page.keyboard.press('Shift+ArrowRight');
@@ -180,7 +180,7 @@ test('the theme follows the system, can be chosen and is remembered', async ({ p
   await expect(conclave.button('Dark mode')).toBeVisible();
 });
 
-test('opening the details moves no node and hides none', SLOW, async ({ page }) => {
+test("opening the details panel neither moves nor covers any node", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
   const places = () =>
@@ -205,7 +205,7 @@ test('opening the details moves no node and hides none', SLOW, async ({ page }) 
   expect(await places()).toEqual(before);
 });
 
-test('the details tell of the event at hand', SLOW, async ({ page }) => {
+test("the details panel describes the current event", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   const election = await stateOf('election', 'raft', 5);
   await conclave.open(election.fragment);

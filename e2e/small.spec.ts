@@ -1,13 +1,15 @@
-/** Small screens: what is pressed is large enough and says what it does, and nothing covers anything else. */
+/**
+ * Tests that on small screens, controls are large enough and labeled, and that nothing overlaps.
+ */
 import type { Page } from 'playwright/test';
 import { expect, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { linkTo } from './support/moments';
 
-/** What can be pressed now; words in running text are as high as their line. */
+/** Excludes glossary terms in running text, which are only one line high. */
 const PRESSED = 'button, select, input, [role=tab], [role=menuitem]';
 
-/** What is lower than a finger needs, or not wholly on the screen. */
+/** Lists the controls that are shorter than `minHeightPx` or partly off screen. */
 function tooSmall(page: Page, leastPx: number): Promise<readonly string[]> {
   return page.locator(PRESSED).evaluateAll(
     (all, least) =>
@@ -22,7 +24,7 @@ function tooSmall(page: Page, leastPx: number): Promise<readonly string[]> {
   );
 }
 
-/** Buttons, words of the legend and the caption in whose middle something else lies. */
+/** Lists the controls, legend entries and captions whose center is covered by another element. */
 function covered(page: Page): Promise<readonly string[]> {
   return page.locator(`${PRESSED}, .legend li, [data-caption]`).evaluateAll((all) =>
     all.flatMap((one) => {
@@ -45,7 +47,7 @@ const told = {
 test.describe('a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('icons have words, a finger hits what it means, and no note lies over caption or legend', async ({
+  test("icons have labels, touch targets are large enough, and notifications cover nothing", async ({
     page,
   }) => {
     const conclave = new Conclave(page);
@@ -63,7 +65,7 @@ test.describe('a phone', () => {
       expect(await tooSmall(page, 44)).toEqual([]);
       await expect(conclave.button('Undo').getByText('Undo')).toBeVisible();
 
-      // Beside the disc, where messages fly: the node is what one meant.
+      // A tap just outside the disc, where messages pass, must still select the node.
       const { x, y } = await conclave.middleOf('n1');
       await page.touchscreen.tap(x, y + 25);
       const crash = conclave.toolbar('n1').getByRole('button', { name: 'Crash' });
@@ -77,7 +79,7 @@ test.describe('a phone', () => {
   });
 });
 
-test.describe('a tablet on its side', () => {
+test.describe("a tablet in landscape", () => {
   test.use({ viewport: { width: 1024, height: 768 } });
 
   test('nothing is off the screen or covered', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** Two stages on one page: what is done to one leaves the other as it was. */
+/** Tests that two cluster views on one page are independent. */
 import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
@@ -25,7 +25,7 @@ test.beforeAll(async () => {
   });
 });
 
-/** Opens the page of the two, which is built for this test only. */
+/** Opens the two-cluster page that is built only for this test. */
 async function open(page: Page): Promise<void> {
   await page.route('**/stages/**', async (route) => {
     const { pathname } = new URL(route.request().url());
@@ -35,7 +35,7 @@ async function open(page: Page): Promise<void> {
   await page.goto('./stages/index.html');
 }
 
-/** One of the two, named after its algorithm. */
+/** Each side's region is named after its algorithm. */
 const sideOf = (page: Page, name: string): Locator => page.getByRole('region', { name });
 
 const nodesOf = (side: Locator): Locator =>
@@ -53,7 +53,7 @@ async function middleOf(node: Locator): Promise<{ readonly x: number; readonly y
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Everything that a side shows, once it stands still. */
+/** Returns a side's markup once it has stopped changing. */
 async function shownBy(side: Locator): Promise<string> {
   let last = '';
   const isStill = async (): Promise<boolean> => {
@@ -65,7 +65,7 @@ async function shownBy(side: Locator): Promise<string> {
   return last;
 }
 
-/** What a person does to one of them, each until its own side shows it. */
+/** Each interaction waits until its own side shows the effect. */
 const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<void> } = {
   'a click': async (_, side) => {
     await nodeOf(side, 'n2').click();
@@ -86,7 +86,7 @@ const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<v
     await expect(nodeOf(side, 'n3')).toBeFocused();
     await page.keyboard.press('Shift+ArrowRight');
     await page.keyboard.press('Enter');
-    // Its ring and its labels move with it, and may stand a pixel otherwise.
+    // The node's ring and labels can shift its bounding box by a pixel.
     await expect
       .poll(async () => Math.abs((await middleOf(nodeOf(side, 'n3'))).x - x - 48))
       .toBeLessThan(2);
@@ -111,7 +111,7 @@ const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<v
   },
 };
 
-/** Each draws as leader whoever leads its own run. */
+/** Checks that each side draws the leader of its own run. */
 async function expectOwnLeaders(page: Page): Promise<void> {
   const drawn = async (name: string): Promise<string> => {
     const leaders = sideOf(page, name).getByRole('button', { name: /is the leader/ });
@@ -124,7 +124,7 @@ async function expectOwnLeaders(page: Page): Promise<void> {
   }).toPass();
 }
 
-test('two stages on one page keep to themselves', SLOW, async ({ page }) => {
+test("interacting with one cluster view does not affect the other", SLOW, async ({ page }) => {
   await open(page);
   await expect(nodesOf(sideOf(page, 'raft'))).toHaveCount(5);
   await expect(nodesOf(sideOf(page, 'bully'))).toHaveCount(4);

@@ -1,11 +1,11 @@
-/** Time: play and pause, one event either way, beats, and the strip as a scrubber. */
+/** Tests playback: play and pause, stepping, key events and scrubbing the leader bar. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { momentOf } from './support/moments';
 import { stateOf } from './support/states';
 
-test('Space plays and pauses, and the clock goes and stands', async ({ page }) => {
+test("Space starts and stops the clock", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const from = await conclave.ms();
@@ -20,7 +20,7 @@ test('Space plays and pauses, and the clock goes and stands', async ({ page }) =
   expect(place.event).toBeGreaterThan(0);
 });
 
-test('one event back and on again is the same event, told in the same words', async ({ page }) => {
+test("stepping back and forward returns to the same event and caption", async ({ page }) => {
   const conclave = new Conclave(page);
   const election = await stateOf('election', 'raft', 5);
   await conclave.open(election.fragment);
@@ -40,7 +40,7 @@ test('one event back and on again is the same event, told in the same words', as
   await expect.poll(() => conclave.address()?.at?.hash).toBe(election.hash);
 });
 
-test('beats lead through the story of a crash, and back', async ({ page }) => {
+test("steps forward and back through the key events after a crash", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -57,7 +57,7 @@ test('beats lead through the story of a crash, and back', async ({ page }) => {
   await expect.poll(() => conclave.ms()).toBeLessThan(beat);
 });
 
-test('the strip scrubs by mouse and by key, back to the start and on again', async ({ page }) => {
+test("scrubs the leader bar by mouse and by keyboard", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await page.keyboard.press('c');
@@ -94,7 +94,7 @@ test('the strip scrubs by mouse and by key, back to the start and on again', asy
   await conclave.expectLeader(leader);
 });
 
-test('the pace is shown, can be set and goes back to Auto', async ({ page }) => {
+test("the speed can be set manually and reset to Auto", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const auto = conclave.button('Auto');
@@ -107,7 +107,7 @@ test('the pace is shown, can be set and goes back to Auto', async ({ page }) => 
 });
 
 test(
-  'paused, the bar says what Auto would run at; why it is slow only while it plays',
+  "shows the Auto speed while paused, and its reason only during playback",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -122,7 +122,7 @@ test(
   },
 );
 
-test('All shows what Focus keeps quiet', SLOW, async ({ page }) => {
+test("All shows the messages that Focus de-emphasizes", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   const rest = await stateOf('rest', 'raft', 5);
   await conclave.open(rest.fragment);
@@ -131,7 +131,7 @@ test('All shows what Focus keeps quiet', SLOW, async ({ page }) => {
   await expect(page.getByText(/^in flight: \d+ large$/)).toBeVisible();
 });
 
-test('both clocks are shown, and a number typed into either goes there', async ({ page }) => {
+test("shows the time and event count, and jumps to a typed event or time", async ({ page }) => {
   const conclave = new Conclave(page);
   const election = await stateOf('election', 'raft', 5);
   await conclave.open(election.fragment);
@@ -160,7 +160,7 @@ test('both clocks are shown, and a number typed into either goes there', async (
   await conclave.expectMs(2_500_000);
 });
 
-test('the key of the strip names its marks, and gives the focus back', SLOW, async ({ page }) => {
+test("the leader bar legend explains its markers and restores focus on close", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   const opener = conclave.button('Leader bar legend');
@@ -175,7 +175,7 @@ test('the key of the strip names its marks, and gives the focus back', SLOW, asy
   await expect(opener).toBeFocused();
 });
 
-test('beside a paused old leader the strip tells a screen reader who alone can decide', async ({
+test("the leader bar's accessible text distinguishes the leader from a paused stale leader", async ({
   page,
 }) => {
   const { fragment } = await momentOf(

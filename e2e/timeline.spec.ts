@@ -1,4 +1,7 @@
-/** The timeline (a space-time diagram): by keyboard, by mouse, by touch, and what a screen reader hears. */
+/**
+ * Tests the timeline (a space-time diagram) by keyboard, mouse and touch, and its screen reader
+ * output.
+ */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
@@ -6,19 +9,19 @@ import { DESK, PHONE, readGeometry } from './support/geometry';
 import { stateOf } from './support/states';
 import { Timeline } from './support/timeline';
 
-/** The instant in "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */
+/** Extracts the time from a text such as "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */
 function msIn(words: string): number {
   const figure = /([\d,.]+) ms/.exec(words)?.[1];
   if (figure === undefined) throw new Error(`no instant in "${words}"`);
   return Number(figure.replaceAll(',', ''));
 }
 
-/** How the run is looked at, as the address holds it. */
+/** Returns the view hints in the URL. */
 function viewOf(conclave: Conclave): Readonly<Record<string, unknown>> | undefined {
   return conclave.address()?.document['view'] as Readonly<Record<string, unknown>> | undefined;
 }
 
-test('opens behind its tab, changes its window, and closes', async ({ page }) => {
+test("opens from its tab, changes its time range and closes", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
   const timeline = new Timeline(conclave);
@@ -49,7 +52,7 @@ test('opens behind its tab, changes its window, and closes', async ({ page }) =>
 });
 
 test(
-  'the bracket on the strip moves the window and makes it wider; a link holds the window',
+  "the bracket on the leader bar moves and resizes the range, and the link keeps it",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -71,7 +74,7 @@ test(
     const msOf = (px: number): number => (px / (strip?.width ?? 1)) * spanMs;
     const at = await conclave.ms();
     const before = await timeline.window();
-    /** How far an end of the window lies from where it should, ms; it is told four times a second. */
+    /** The range label updates only four times per second, so callers poll this. */
     const off = async (end: 'fromMs' | 'toMs', wanted: number): Promise<number> =>
       Math.abs((await timeline.window())[end] - wanted);
     await drag('whole', -200);
@@ -92,7 +95,7 @@ test(
   },
 );
 
-test('by keyboard: from event to event, from node to node, a message, its kinds', async ({
+test("navigates events and nodes, selects a message and filters by keyboard", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -143,7 +146,7 @@ test('by keyboard: from event to event, from node to node, a message, its kinds'
 });
 
 test(
-  'by mouse: click an event, drag the window, zoom by wheel, drag the divider',
+  "selects an event, pans, zooms and resizes by mouse",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -197,7 +200,7 @@ test(
   },
 );
 
-test('another future lets go of what it no longer has', SLOW, async ({ page }) => {
+test("clears the selection when an action in the past removes the event", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('crashed', 'raft', 5)).fragment);
   const timeline = new Timeline(conclave);
@@ -217,7 +220,7 @@ test('another future lets go of what it no longer has', SLOW, async ({ page }) =
 });
 
 test(
-  'the list names what is in the window; the playhead rides while it plays',
+  "lists the events in the range, and follows the playhead during playback",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -251,7 +254,7 @@ test(
 );
 
 for (const theme of ['light', 'dark'] as const) {
-  test(`axe finds nothing, ${theme}; forced colours draw it too`, SLOW, async ({ page }) => {
+  test(`has no axe violations in the ${theme} theme, and draws in forced colors`, SLOW, async ({ page }) => {
     await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
     const conclave = new Conclave(page);
     await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
@@ -273,7 +276,7 @@ test.describe('a phone', () => {
   test.use({ viewport: { width: 320, height: 640 }, hasTouch: true, isMobile: true });
 
   test(
-    'opens the timeline by touch, nothing scrolls sideways, one sheet at a time',
+    "opens by touch without horizontal scrolling, and only one sheet is open at a time",
     SLOW,
     async ({ page }) => {
       const conclave = new Conclave(page);

@@ -1,6 +1,6 @@
 /**
- * A timing fault that anybody can reach: Bully with a wait for an answer that is shorter than a question
- * and its answer take. The page shows two announcements and says why.
+ * Tests Bully with an answer timeout shorter than a round trip. The page must show that two nodes
+ * announce themselves, and explain why.
  */
 import { presets } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
@@ -12,7 +12,7 @@ const PRESET = presets.find(({ id }) => id === 'short-wait');
 const scenario = PRESET?.scenario as unknown as Scenario;
 const TITLE = 'Timeout shorter than a round trip';
 
-test('the library has it and says what to watch', SLOW, async ({ page }) => {
+test("the scenario is in the library and shows its description", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
@@ -22,7 +22,7 @@ test('the library has it and says what to watch', SLOW, async ({ page }) => {
   await expect.poll(() => conclave.address()?.document['name']).toBe(TITLE);
 });
 
-test('both lead for a while, and the checks say which wait was too short', async ({ page }) => {
+test("two nodes lead briefly, and the Checks panel blames the short timeout", async ({ page }) => {
   const conclave = new Conclave(page);
   const over = await momentOf(scenario, ({ us, world }) => {
     return us >= 600_000 && world.seats.some(({ node }) => node === 'n4');
@@ -40,7 +40,7 @@ test('both lead for a while, and the checks say which wait was too short', async
 });
 
 test(
-  'the caption tells how late the answer came, and why two announce themselves',
+  "the caption says how late the reply was and why two nodes announce themselves",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

@@ -1,4 +1,6 @@
-/** Fingers on the stage: tap, long press, pinch, two fingers that shift, and a crowd that comes closer. */
+/**
+ * Tests touch gestures in the cluster view: tap, long press, pinch, two-finger pan and tap to zoom.
+ */
 import type { CDPSession, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
@@ -12,7 +14,7 @@ interface At {
   readonly y: number;
 }
 
-/** Real touches, as the browser gets them from a screen. */
+/** Sends real touch events through the Chrome DevTools Protocol. */
 class Fingers {
   private constructor(private readonly cdp: CDPSession) {}
 
@@ -31,7 +33,7 @@ class Fingers {
     }
   }
 
-  /** In ten steps. */
+  /** Moves the touches in ten steps. */
   async move(from: readonly At[], to: readonly At[]): Promise<void> {
     for (let step = 1; step <= 10; step += 1) {
       const at = from.map(({ x, y }, index) => ({
@@ -42,14 +44,14 @@ class Fingers {
     }
   }
 
-  /** A hand is not back at once: the browser takes what follows within a few ms for the same touch. */
+  /** Waits after lifting, because the browser treats a touch within a few ms as the same one. */
   async lift(): Promise<void> {
     await this.send('touchEnd', []);
     await new Promise((done) => setTimeout(done, 150));
   }
 }
 
-test('a tap opens the toolbar, a finger that rests the menu, and that menu does what it says', async ({
+test("a tap opens the toolbar, and a long press opens a working menu", async ({
   page,
 }) => {
   const conclave = new Conclave(page);
@@ -68,7 +70,7 @@ test('a tap opens the toolbar, a finger that rests the menu, and that menu does 
   await expect(conclave.node('n4')).toHaveAccessibleName('n4: crashed');
 });
 
-test('two fingers pinch and shift, and neither selects nor drags', SLOW, async ({ page }) => {
+test("two fingers zoom and pan without selecting or dragging a node", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const [a, b] = [await conclave.middleOf('n1'), await conclave.middleOf('n3')];
@@ -99,7 +101,7 @@ test('two fingers pinch and shift, and neither selects nor drags', SLOW, async (
   await expect.poll(apart).toBeCloseTo(wide, 0);
 });
 
-test('in a crowd the first tap looks closer, the second selects', SLOW, async ({ page }) => {
+test("in a large cluster, the first tap zooms in and the second selects", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open(
     await linkTo({ v: 2, algorithm: 'raft', nodes: 25, seed: '3', initial: { leader: 'n1' } }),
@@ -114,7 +116,7 @@ test('in a crowd the first tap looks closer, the second selects', SLOW, async ({
   await expect(conclave.toolbar('n7')).toBeVisible();
 });
 
-test('a drag by one finger moves a node', SLOW, async ({ page }) => {
+test("a one-finger drag moves a node", SLOW, async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   const home = await conclave.middleOf('n3');

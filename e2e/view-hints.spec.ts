@@ -1,4 +1,7 @@
-/** How a run was looked at travels with it: place, pace, messages, selection, timeline, seats. */
+/**
+ * Tests that a link keeps the view settings: position, speed, message mode, selection, timeline
+ * range and node positions.
+ */
 import { expect, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { linkTo } from './support/moments';
@@ -14,7 +17,7 @@ const VIEW: ViewHints = {
   seats: { n2: [0.2, 0.7] },
 };
 
-test('a link shows the run as it was looked at, and hands the same on', async ({ page }) => {
+test("a link restores the view settings and passes them on", async ({ page }) => {
   const conclave = new Conclave(page);
   const timeline = new Timeline(conclave);
   await conclave.open(await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '7', view: VIEW }));

@@ -1,4 +1,4 @@
-/** A lesson that is written on the page is kept while it is typed, played, saved and opened again. */
+/** Tests the lesson editor: autosave, preview, saving as a file and opening hosted lessons. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import { expect, LONG, SLOW, test } from './support/test';
@@ -8,7 +8,7 @@ const panelOf = (page: Page): Locator =>
   page.getByRole('complementary', { name: 'Write a lesson' });
 
 test(
-  'what is written is there after the tab was killed, in another tab, and where nothing can be kept',
+  "a draft survives a closed tab, syncs between tabs and can be saved when storage is full",
   LONG,
   async ({ page, context }) => {
     const conclave = new Conclave(page);
@@ -66,7 +66,7 @@ test(
 );
 
 test(
-  'scenes are taken from a lesson, moved, tried out, cut to length and taken away',
+  "scenes can be copied, reordered, trimmed, previewed and deleted",
   SLOW,
   async ({ page }) => {
     test.setTimeout(90_000);
@@ -116,11 +116,11 @@ test(
   },
 );
 
-test.describe('beside the page', () => {
+test.describe("hosted lessons", () => {
   test.use({ tolerated: [/404/] });
 
   test(
-    'a lesson lies beside the page, and its address stays while it is played',
+    "a hosted lesson opens by URL and keeps that URL while it plays",
     SLOW,
     async ({ page }) => {
       const scene = { title: 'One', scenario: 'raft/old-leader', say: 'Look at n1.' };
@@ -151,7 +151,7 @@ test.describe('beside the page', () => {
 });
 
 test(
-  'the editor reports cut text, lays out Arabic right to left, and asks for a file',
+  "the editor reports truncated text, lays out Arabic right to left, and prompts to save a file",
   LONG,
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);

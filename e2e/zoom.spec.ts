@@ -1,11 +1,11 @@
-/** A closer look: by wheel, by key, by drag; how much room it gives, and that it changes nothing else. */
+/** Tests zooming and panning by wheel, keyboard and drag, and that they do not affect the run. */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
 import { Conclave } from './support/conclave';
 import { linkTo } from './support/moments';
 import { stateOf } from './support/states';
 
-/** The smallest text on the stage, CSS px on the screen. */
+/** Returns the smallest rendered font size in the cluster view, in CSS px. */
 function smallestText(conclave: Conclave): Promise<number> {
   return conclave.stage.evaluate((svg) => {
     const sizes = [...svg.querySelectorAll('text')]
@@ -28,7 +28,7 @@ async function wheelAt(page: Page, at: { x: number; y: number }, by: number): Pr
   await page.mouse.wheel(0, by);
 }
 
-test('the wheel looks closer about the pointer, within its bounds, and back', async ({ page }) => {
+test("the wheel zooms around the pointer within its limits", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
   await expect(conclave.button('Reset zoom')).toHaveCount(0);
@@ -49,7 +49,7 @@ test('the wheel looks closer about the pointer, within its bounds, and back', as
 });
 
 test(
-  'a drag of the ground shifts a closer look, cuts nothing, and the button leads back',
+  "dragging the background pans without cutting links, and the button resets the zoom",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -80,7 +80,7 @@ test(
 );
 
 test(
-  'Z looks closer at what is selected, the focus stays in sight, Z again leads back',
+  "Z zooms to the selection, keeps the focused node visible and resets on a second press",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);
@@ -111,7 +111,7 @@ test(
 );
 
 test(
-  'a closer look gives every node of a crowd its name, and is in no link',
+  "zooming in shows node names in a large cluster, and is not stored in the link",
   SLOW,
   async ({ page }) => {
     const conclave = new Conclave(page);

@@ -1,6 +1,6 @@
 /**
- * The composition root: the only file that knows everything. It makes the session, the loop, the
- * controls and the ways in and out, opens what the address says, and mounts the page.
+ * The entry point and composition root. Creates the session, frame loop, controls and run I/O,
+ * opens the run in the URL and mounts the page.
  */
 import '@fontsource-variable/atkinson-hyperlegible-next/wght.css';
 import '@fontsource-variable/atkinson-hyperlegible-mono/wght.css';

@@ -1,6 +1,6 @@
 /**
- * The least React page there is, of the same React and the same build as ours, to be measured beside it.
- * Made anew for each run, in the folder of the results.
+ * A minimal React page, built with the same React version and bundler, that serves as the baseline
+ * for load time. It is rebuilt in the results folder on every run.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ const HTML = `<!doctype html>
 </html>
 `;
 
-/** A button that says how often it was pressed. */
+/** A button whose label changes from Pause to Play when pressed. */
 const SCRIPT = `import { createElement, StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 
@@ -34,7 +34,7 @@ createRoot(document.getElementById('root')).render(
 );
 `;
 
-/** Builds it; returns the folder that a preview serves its `dist` from. */
+/** Returns the project root, whose `dist` folder the preview server serves. */
 export async function buildBarePage(folder: string): Promise<string> {
   const root = join(folder, 'bare');
   mkdirSync(root, { recursive: true });

@@ -1,16 +1,19 @@
-/** What two and three clusters side by side cost per frame, measured by one alone, and whether two fit a frame. */
+/**
+ * Measures the frame cost of two and three compared clusters relative to a single one, and whether
+ * two fit in one frame.
+ */
 import { Conclave } from '../support/conclave';
 import { linkTo } from '../support/moments';
 import { expect, test } from '../support/test';
 import type { Frames } from './frames';
 import { best, tell, timeFrames } from './frames';
 
-/** Wall ms of a frame at 60 a second. */
+/** The frame budget at 60 fps. */
 const FRAME_MS = 1000 / 60;
-/** A cluster costs no more beside others than alone; the rest is room for what they share. */
+/** A compared cluster must cost no more than a single one. The limits also allow for shared UI. */
 const TIMES_MOST = { 2: 2, 3: 2.5 } as const;
 
-test('two clusters side by side hold sixty frames a second', async ({ page }) => {
+test("two compared clusters run at 60 fps", async ({ page }) => {
   test.slow();
   await timeFrames(page);
   const conclave = new Conclave(page);

@@ -1,17 +1,17 @@
 /**
- * Counts what a frame of the page costs: the script inside the one frame loop, the whole task of the
- * main thread around it, and the frames a second that come of it. Figures and goals, not tests of truth.
+ * Measures the cost of a frame: script time in the frame loop, total main-thread time and the
+ * resulting frame rate.
  */
 import { appendFileSync, mkdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
 
-/** What was measured over one stretch of play. */
+/** The measurements for one period of playback. */
 export interface Frames {
   readonly frames: number;
   readonly fps: number;
-  /** Script of one frame, wall ms. */
+  /** Wall-clock script time per frame. */
   readonly scriptMs: { readonly median: number; readonly p95: number };
-  /** All the main thread did for one frame: script, style, layout, paint; wall ms on average. */
+  /** The average main-thread time per frame, including script, style, layout and paint. */
   readonly taskMs: number;
 }
 
@@ -20,7 +20,7 @@ interface Counted {
   readonly at: number[];
 }
 
-/** To be called before the page is opened: from then on every frame is timed. */
+/** Times every animation frame. Call before opening the page. */
 export async function timeFrames(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const counted: Counted = { took: [], at: [] };
@@ -45,7 +45,7 @@ async function taskSeconds(page: Page): Promise<() => Promise<number>> {
   };
 }
 
-/** Lets the page play for so many frames and says what they cost. */
+/** Measures `frames` frames of playback after a warm-up. */
 export async function measureFrames(page: Page, frames: number): Promise<Frames> {
   const task = await taskSeconds(page);
   const passed = (): Promise<number> =>
@@ -79,10 +79,12 @@ export async function measureFrames(page: Page, frames: number): Promise<Frames>
   };
 }
 
-/** Frames of one stretch. */
 const FRAMES = 300;
 
-/** The best of three stretches: whatever else the machine does only ever takes time away. */
+/**
+ * Takes the best value of each metric, because other load on the machine can only make results
+ * worse.
+ */
 export async function best(page: Page): Promise<Frames> {
   const rounds: Frames[] = [];
   for (let round = 0; round < 3; round += 1) rounds.push(await measureFrames(page, FRAMES));
@@ -98,10 +100,10 @@ export async function best(page: Page): Promise<Frames> {
   };
 }
 
-/** Where the runner collects the figures of all benchmarks for its one table. */
+/** The benchmark runner builds its summary table from this file. */
 const FIGURES = '.bench/page.ndjson';
 
-/** Prints a figure with its goal, and keeps it for the table. */
+/** Prints a result with its goal, and appends it to the results file. */
 export function tell(
   id: string,
   value: number,

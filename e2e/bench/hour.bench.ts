@@ -1,11 +1,14 @@
-/** One simulated hour of five nodes on the page: computed while the page answers, sought, and its heap. */
+/**
+ * Measures responsiveness and heap size while the page simulates and seeks through one hour of a
+ * five-node run.
+ */
 import type { Page } from 'playwright/test';
 import { Conclave } from '../support/conclave';
 import { heapMb, hourLink, seekTo, toTheEnd } from '../support/hour';
 import { expect, test } from '../support/test';
 import { tell } from './frames';
 
-/** From now on tasks of more than 50 ms are noted. */
+/** Starts recording tasks longer than 50 ms. */
 async function noteLongTasks(page: Page): Promise<void> {
   await page.evaluate(() => {
     const tasks: number[] = [];
@@ -16,7 +19,7 @@ async function noteLongTasks(page: Page): Promise<void> {
   });
 }
 
-/** The longest task since the last call; 0 if none was longer than 50 ms. */
+/** Returns the longest task since the last call, or 0 if none exceeded 50 ms. */
 async function longestTask(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { tasks } = window as unknown as { readonly tasks: number[] };
@@ -24,7 +27,7 @@ async function longestTask(page: Page): Promise<number> {
   });
 }
 
-test('a simulated hour', async ({ page }) => {
+test("a one-hour run stays responsive and within the heap budget", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open(await hourLink());
   await conclave.pause();

@@ -1,6 +1,6 @@
 /**
- * What loading costs: bytes of the first load, the time until the page does what one asks it, beside the
- * least React page there is, and that nothing moves once it stands.
+ * Measures page load: the initial download size, the time to interactive relative to a minimal
+ * React page, and layout shifts.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -18,7 +18,9 @@ const KB_MOST = 320;
 const MAX_LAYOUT_SHIFT = 0.001;
 const TIMES_MOST = 5;
 
-/** Runs in the page before anything else: presses its button until that is heard, and notes when. */
+/**
+ * Injected before the page's scripts. Clicks Pause until the page responds, and records the time.
+ */
 function noteFirstAnswer(): void {
   const press = (): void => {
     const { body } = document;
@@ -34,7 +36,7 @@ function noteFirstAnswer(): void {
   };
   const next = new MessageChannel();
   next.port1.onmessage = press;
-  // Not as fast as can be: what is measured needs the processor more.
+  // Wait for the button instead of polling, which would take CPU time from the page being measured.
   new MutationObserver((_, watch) => {
     if (document.querySelector('button[aria-label="Pause"]') === null) return;
     watch.disconnect();
@@ -42,7 +44,10 @@ function noteFirstAnswer(): void {
   }).observe(document, { childList: true, subtree: true });
 }
 
-/** Wall ms from the beginning of a load, with nothing cached, to the first frame after an answer. */
+/**
+ * Returns the time from the start of an uncached load to the first frame after the page responds to
+ * a click.
+ */
 async function answerMs(browser: Browser, url: string): Promise<number> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   try {
@@ -60,7 +65,7 @@ async function answerMs(browser: Browser, url: string): Promise<number> {
 const median = (values: readonly number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
 
-/** A server of its own for the page in this folder, the same for both. */
+/** Starts a preview server, so that both pages are served in the same way. */
 async function serve(root: string): Promise<{ readonly url: string; close(): Promise<void> }> {
   const server = await preview({
     root,
@@ -73,12 +78,12 @@ async function serve(root: string): Promise<{ readonly url: string; close(): Pro
   return { url: `http://127.0.0.1:${port}/`, close: () => server.close() };
 }
 
-test('interactive, beside a bare React page', async ({ browser }, info) => {
+test("time to interactive stays within budget relative to a minimal React page", async ({ browser }, info) => {
   const bare = await serve(await buildBarePage(info.outputPath()));
   const ours = await serve(process.cwd());
   try {
     const times = { bare: [] as number[], ours: [] as number[] };
-    // The first of each warms the disk.
+    // The first load of each page only warms the disk cache.
     for (let load = -1; load < LOADS; load += 1) {
       const [one, other] = [await answerMs(browser, bare.url), await answerMs(browser, ours.url)];
       if (load >= 0) {
@@ -97,7 +102,7 @@ test('interactive, beside a bare React page', async ({ browser }, info) => {
   }
 });
 
-test('bytes of the first load', async () => {
+test("the initial download stays within the size budget", async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [
     'scripts/checkBundleSize.mjs',
   ]).catch((failed: { stdout: string }) => failed);
@@ -109,11 +114,11 @@ test('bytes of the first load', async () => {
 interface Shift {
   readonly value: number;
   readonly asked: boolean;
-  /** What moved, by its classes. */
+  /** The class names of the elements that moved. */
   readonly what: string;
 }
 
-/** Notes every shift of the layout from the beginning on. */
+/** Records every layout shift from page load onward. */
 async function noteShifts(page: Page): Promise<() => Promise<readonly Shift[]>> {
   await page.addInitScript(() => {
     const shifts: Shift[] = [];
@@ -128,7 +133,7 @@ async function noteShifts(page: Page): Promise<() => Promise<readonly Shift[]>> 
         const around = sources.map(({ node }) =>
           node instanceof Element ? node : node?.parentElement,
         );
-        // What only a screen reader hears takes no room that could be missed.
+        // Shifts of visually hidden elements cannot be seen.
         if (around.every((element) => element?.closest('.visually-hidden'))) continue;
         const names = around.map((element) => element?.getAttribute('class') || element?.tagName);
         shifts.push({ value, asked: hadRecentInput, what: names.join(', ') });
@@ -148,7 +153,7 @@ function tellShifts(id: string, shifts: readonly Shift[]): boolean {
   return isStill;
 }
 
-/** Lets everything that was asked for be drawn. */
+/** Waits for pending requests and two more frames. */
 async function settle(page: Page): Promise<void> {
   await page.waitForLoadState('networkidle');
   await page.evaluate(
@@ -156,7 +161,7 @@ async function settle(page: Page): Promise<void> {
   );
 }
 
-test('nothing moves once the page stands', async ({ page }) => {
+test("the layout does not shift after loading", async ({ page }) => {
   const shifts = await noteShifts(page);
   const conclave = new Conclave(page);
   await conclave.open();

@@ -1,4 +1,4 @@
-/** How long the page is deaf at most while a thousand runs are made and drawn. */
+/** Measures the longest main-thread block while 1,000 runs are simulated and plotted. */
 import { Conclave } from '../support/conclave';
 import { linkTo } from '../support/moments';
 import { expect, test } from '../support/test';
@@ -7,7 +7,7 @@ import { tell } from './frames';
 const BLOCKED_MS_MOST = 50;
 const ROUNDS = 5;
 
-/** In the page: keeps the longest time between two turns of a timer that is always due. */
+/** Runs in the page. Tracks the longest gap between two ticks of a zero-delay interval. */
 function watchTurns(): { longestMs: number } {
   const seen = { longestMs: 0 };
   let last = performance.now();
@@ -19,7 +19,7 @@ function watchTurns(): { longestMs: number } {
   return seen;
 }
 
-test('a thousand runs leave the page quick', async ({ page }) => {
+test("the page stays responsive during 1,000 runs", async ({ page }) => {
   const conclave = new Conclave(page);
   const commands = [{ atMs: 1000, do: 'crash', node: 'leader' }] as const;
   const link = await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '3', commands });
@@ -31,11 +31,11 @@ test('a thousand runs leave the page quick', async ({ page }) => {
     await conclave.dialog.getByRole('combobox').fill('many runs');
     await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
     await conclave.button('Run').focus();
-    // Until the page has fetched its other parts.
+    // Wait for the page to prefetch its lazy modules.
     await page.waitForTimeout(3000);
     const turns = await page.evaluateHandle(watchTurns);
     await page.keyboard.press('Enter');
-    // Not by its role: looking for roles would block the page itself.
+    // Use a CSS selector, because role queries would block the page themselves.
     await page.locator('[aria-valuemax="1000"]').waitFor();
     await page.waitForTimeout(300);
     longest.push((await turns.jsonValue()).longestMs);

@@ -1,4 +1,7 @@
-/** What the stage costs per frame: five nodes live, services, and fifty nodes with five hundred messages. */
+/**
+ * Measures the frame cost of the cluster view with five nodes, with services, and with 50 nodes and
+ * 500 messages.
+ */
 import type { Scenario } from '../../src/scenario/types';
 import { Conclave } from '../support/conclave';
 import { linkTo, momentOf } from '../support/moments';
@@ -7,7 +10,7 @@ import { expect, test } from '../support/test';
 import type { Frames } from './frames';
 import { best, tell, timeFrames } from './frames';
 
-/** Prints all figures before any of them fails. */
+/** Reports all results before asserting any of them. */
 function judge(
   name: string,
   figures: Frames,
@@ -33,7 +36,7 @@ function judge(
   expect(isSmooth, `${name}: frame rate`).toBe(true);
 }
 
-test('five nodes live', async ({ page }) => {
+test("five nodes stay within the frame budget", async ({ page }) => {
   await timeFrames(page);
   const conclave = new Conclave(page);
   await conclave.open();
@@ -42,7 +45,7 @@ test('five nodes live', async ({ page }) => {
 });
 
 for (const algorithm of SERVICES) {
-  test(`${algorithm}: a service of three and five candidates`, async ({ page }) => {
+  test(`${algorithm}: three replicas and five candidates stay within the frame budget`, async ({ page }) => {
     await timeFrames(page);
     const conclave = new Conclave(page);
     await conclave.open(
@@ -53,8 +56,8 @@ for (const algorithm of SERVICES) {
   });
 }
 
-test('fifty nodes with five hundred messages', async ({ page }) => {
-  // Heartbeats every 50 ms to 49 followers, each a quarter of a second on its way, and as many answers.
+test("50 nodes with 500 messages stay within the frame budget", async ({ page }) => {
+  // Heartbeats go to 49 followers every 50 ms and take about 250 ms, as do the replies.
   const scenario: Scenario = {
     v: 2,
     algorithm: 'raft',
@@ -80,12 +83,12 @@ test('fifty nodes with five hundred messages', async ({ page }) => {
   judge('stage/raft-50-messages-500', await best(page), { scriptMs: 2, fps: 57 });
 });
 
-test('two seconds of play commit nothing of React’s on the stage', async ({ page }) => {
+test("two seconds of playback cause no React commits in the cluster view", async ({ page }) => {
   const conclave = new Conclave(page);
   await conclave.open(await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }));
   await conclave.expectPlaying(true);
   const commits = await conclave.stage.evaluate(async (svg) => {
-    // React hangs the props of the last commit on each of its elements.
+    // React stores the props of the last commit on each DOM element.
     const props = (): unknown => {
       const key = Object.keys(svg).find((name) => name.startsWith('__reactProps$'));
       if (key === undefined) throw new Error('React did not render the stage');

@@ -1,4 +1,7 @@
-/** What the timeline cost per frame over a run of a hundred thousand events: as bands, and as lines. */
+/**
+ * Measures the timeline's frame cost for a run of 100,000 events, both as bars and as individual
+ * lines.
+ */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import { Conclave } from '../support/conclave';
@@ -11,7 +14,7 @@ import { measureFrames, tell, timeFrames } from './frames';
 const FRAMES = 240;
 const EVENTS = 100_000;
 
-/** Heartbeats of nine nodes every 10 ms: about 3,400 events a second of virtual time. */
+/** Nine nodes with a 10 ms heartbeat produce about 3,400 events per simulated second. */
 const SCENARIO: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -24,7 +27,7 @@ const SCENARIO: Scenario = {
   ],
 };
 
-/** The better of two stretches: whatever else the machine does only ever takes time away. */
+/** Takes the better result, because other load on the machine can only make results worse. */
 async function best(page: Page): Promise<Frames> {
   const one = await measureFrames(page, FRAMES);
   const other = await measureFrames(page, FRAMES);
@@ -39,7 +42,7 @@ function judge(name: string, { fps, scriptMs, taskMs }: Frames): boolean {
   return fps >= 55;
 }
 
-test('the timeline over a hundred thousand events', async ({ page }) => {
+test("the timeline keeps 55 fps with 100,000 events", async ({ page }) => {
   await timeFrames(page);
   const conclave = new Conclave(page);
   const { fragment, event } = await momentOf(SCENARIO, ({ events }) => events >= EVENTS);

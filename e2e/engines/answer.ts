@@ -4,12 +4,15 @@
  */
 import { goldenQuarters, goldenRecord } from '../../src/tests/golden/goldenRuns';
 
-/** All hashes (with the events each run should have, by place), or one run event by event. */
+/**
+ * Requests either the hashes of all golden runs, given each run's expected event count, or one run
+ * event by event.
+ */
 export type Question =
   | { readonly ask: 'quarters'; readonly expected: readonly number[] }
   | { readonly ask: 'record'; readonly name: string };
 
-/** Answers in whatever engine this is executed in: plain data. */
+/** Runs the request in the current engine and returns serializable data. */
 export function answer(question: Question): Promise<unknown> {
   return question.ask === 'quarters'
     ? goldenQuarters(question.expected)

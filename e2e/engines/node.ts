@@ -1,4 +1,7 @@
-/** Node's side of the comparison: imported by the script, and started by it as a worker thread. */
+/**
+ * The Node side of the cross-engine comparison. The script imports this module and also starts it
+ * as a worker thread.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Question } from './answer';
 import { answer } from './answer';
@@ -7,7 +10,7 @@ export { answer };
 export { differenceOf } from '../../src/tests/golden/quarters';
 export { comparedRecord, divergenceText, firstDivergence } from '../../src/session/divergence';
 
-/** What the script starts its thread with. */
+/** The `workerData` value that identifies the script's worker thread. */
 const WORKER_DATA = 'conclave:engines';
 
 if (workerData === WORKER_DATA) {

@@ -1,4 +1,7 @@
-/** The page of the comparison: answers on its own thread and in a worker of its own. */
+/**
+ * The browser side of the cross-engine comparison. It handles requests on the main thread and in a
+ * web worker.
+ */
 import type { Question } from './answer';
 import { answer } from './answer';
 
@@ -20,6 +23,6 @@ function inWorker(question: Question): Promise<unknown> {
   return answered.finally(() => worker.terminate());
 }
 
-/** What the script calls. */
+/** `scripts/engines.mjs` calls these through `window.engines`. */
 const engines = { page: answer, worker: inWorker };
 Object.assign(window, { engines });

@@ -1,4 +1,4 @@
-/** The web worker of the comparison. */
+/** The web worker for the cross-engine comparison. */
 import type { Question } from './answer';
 import { answer } from './answer';
 

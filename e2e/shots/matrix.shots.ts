@@ -1,4 +1,4 @@
-/** The matrix of pictures that look.md asks for: every state in every size, both themes. */
+/** Takes screenshots of every algorithm and state at every screen size, in both themes. */
 import { test } from '../support/test';
 import {
   ALGORITHMS,

@@ -1,4 +1,7 @@
-/** One picture of the page at a chosen state, and where it is kept. Shared by the matrix and the README. */
+/**
+ * Helpers that open the page in a given state and name its screenshot file. Shared by the
+ * screenshot matrix and the docs images.
+ */
 import type { Page } from 'playwright/test';
 import { expect } from '../support/test';
 import { Conclave } from '../support/conclave';
@@ -9,7 +12,7 @@ import { registry } from '../../src/algorithms/registry';
 
 export const FOLDER = 'shots';
 
-/** Every algorithm there is, in its first variant. */
+/** Every algorithm, in its default variant. */
 export const ALGORITHMS: readonly string[] = registry.map(({ id }) => id);
 export const STATES = ['rest', 'election', 'partitioned', 'two-leaders'] as const;
 export const NODES = [5, 9, 25] as const;
@@ -38,7 +41,7 @@ export function fileOf(
   return `${FOLDER}/${algorithm}/${state}-${nodes}-${sizeName(size)}-${theme}.png`;
 }
 
-/** Opens the page at that moment, at rest, with nothing of the page's own talk over it. */
+/** Opens the page paused at the given moment and closes its notification. */
 export async function showMoment(page: Page, { fragment, us }: Moment): Promise<void> {
   const conclave = new Conclave(page);
   await conclave.openAfresh(fragment);
@@ -58,7 +61,10 @@ export async function showState(
   await showMoment(page, await stateOf(state, algorithm, nodes));
 }
 
-/** The same, if runs of this algorithm come to it: not all of them can have two leaders. */
+/**
+ * Returns false if the algorithm never reaches the state. For example, not every algorithm can have
+ * two leaders.
+ */
 export async function showIfAny(
   page: Page,
   algorithm: string,

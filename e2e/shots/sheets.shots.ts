@@ -1,6 +1,6 @@
 /**
- * Contact sheets of the matrix, in colour and as a greyscale print would show them: one for each
- * algorithm, size and theme; states go down, numbers of nodes across.
+ * Combines the screenshots into contact sheets, in color and grayscale. There is one sheet per
+ * algorithm, size and theme, with states as rows and node counts as columns.
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -10,11 +10,10 @@ import { ALGORITHMS, fileOf, FOLDER, NODES, SIZES, sizeName, STATES, THEMES } fr
 
 interface Cell {
   readonly title: string;
-  /** The picture as a data address. */
+  /** The image as a data URL. */
   readonly source: string;
 }
 
-/** One clear pixel. */
 const NOTHING = 'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
 
 async function cellsOf(algorithm: string, size: Size, theme: Theme): Promise<readonly Cell[]> {
@@ -26,7 +25,7 @@ async function cellsOf(algorithm: string, size: Size, theme: Theme): Promise<rea
   );
   return Promise.all(
     cells.map(async ({ title, file }) => {
-      // A state that runs of an algorithm never come to has no picture; every one has an election.
+      // An unreachable state has no screenshot. Every algorithm must reach an election.
       if (!existsSync(file)) {
         expect(title, `${file} was made before`).not.toContain('election');
         return { title: `${title}: does not happen`, source: NOTHING };
@@ -39,7 +38,7 @@ async function cellsOf(algorithm: string, size: Size, theme: Theme): Promise<rea
 for (const algorithm of ALGORITHMS) {
   for (const size of SIZES) {
     for (const theme of THEMES) {
-      test(`sheet of ${algorithm}, ${sizeName(size)}, ${theme}`, async ({ page }) => {
+      test(`contact sheet for ${algorithm}, ${sizeName(size)}, ${theme}`, async ({ page }) => {
         const cells = await cellsOf(algorithm, size, theme);
         const wide = size.width < 600 ? 390 : 860;
         await page.setViewportSize({ width: NODES.length * (wide + 16) + 16, height: 1000 });

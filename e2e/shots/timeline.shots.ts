@@ -1,4 +1,7 @@
-/** The timeline in the matrix of pictures: what they show at rest, in an election, torn, small and large. */
+/**
+ * Takes screenshots of the timeline in a steady state, an election and a partition, at several
+ * sizes.
+ */
 import { Conclave } from '../support/conclave';
 import { Timeline } from '../support/timeline';
 import { test } from '../support/test';

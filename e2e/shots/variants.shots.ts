@@ -1,4 +1,7 @@
-/** Every further variant of an algorithm in mid-election: another protocol has another picture. */
+/**
+ * Takes a mid-election screenshot of every non-default variant, because each protocol looks
+ * different.
+ */
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import { stateOf } from '../support/states';
 import { test } from '../support/test';

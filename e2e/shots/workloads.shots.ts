@@ -1,4 +1,7 @@
-/** Every workload at rest and while its cluster elects: the nodes it brings, their marks and their messages. */
+/**
+ * Takes screenshots of every workload, with its extra nodes and messages, in a steady state and
+ * during an election.
+ */
 import { WORKLOADS } from '../support/services';
 import { stateOf } from '../support/states';
 import { test } from '../support/test';

@@ -1,4 +1,4 @@
-/** Two stages on one page, each with a run, a strip and a transport of its own. */
+/** A test page with two cluster views, each with its own run, leader bar and playback controls. */
 import '../../src/styles/theme.css';
 import '../../src/ui/app/chrome.css';
 import '../../src/styles/strip.css';
@@ -22,7 +22,7 @@ const SCENARIOS: readonly Scenario[] = [
   { v: 2, algorithm: 'bully', nodes: 4, seed: '3' },
 ];
 
-/** A run at its first leader, with all that looks at it. */
+/** Creates an app for the scenario, positioned at its first leader. */
 async function opened(scenario: Scenario): Promise<App> {
   const algorithm = await loadWhole(scenario.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
@@ -50,7 +50,7 @@ async function show(): Promise<void> {
   const apps = await Promise.all(SCENARIOS.map(opened));
   const sides = apps.map((app) => <Side key={app.session.algorithm.id} app={app} />);
   createRoot(document.querySelector('#root')!).render(sides);
-  // What the test compares with what is drawn.
+  // The test compares these leaders with the ones that are drawn.
   const leaders = (): readonly string[] =>
     apps.map(({ session }) => session.world.seats.map(({ node }) => node).join(' '));
   Object.assign(window, { leaders });

@@ -1,10 +1,10 @@
 /**
- * Counts what a person does at a page: each click, and each key that neither types nor is Tab. The page itself counts
- * what reaches it, so nothing that a test does to it by pointer or keys goes uncounted.
+ * Counts user actions: every click, and every key press other than typing and Tab. Events are
+ * counted in the page, so no pointer or keyboard input from a test is missed.
  */
 import type { Page } from 'playwright/test';
 
-/** From now on, through every reload. Returns what asks for the number. */
+/** Starts counting, across reloads. Returns a function that reads the count. */
 export async function countActions(page: Page): Promise<() => Promise<number>> {
   let actions = 0;
   await page.exposeFunction('tellAction', () => {
@@ -12,13 +12,13 @@ export async function countActions(page: Page): Promise<() => Promise<number>> {
   });
   await page.addInitScript(watchActions);
   return async () => {
-    // What the page has told before its answer is counted.
+    // A round trip to the page ensures that earlier actions have been counted.
     await page.evaluate(() => undefined);
     return actions;
   };
 }
 
-/** In the page. */
+/** Runs in the page. */
 function watchActions(): void {
   const tell = (window as unknown as { readonly tellAction: () => void }).tellAction;
   const held = ['Shift', 'Control', 'Alt', 'Meta'];
@@ -38,7 +38,7 @@ function watchActions(): void {
     },
     listen,
   );
-  // A click that no pointer and no key has made, and a choice in a list.
+  // Also count scripted clicks and dropdown selections.
   window.addEventListener(
     'click',
     (event) => {

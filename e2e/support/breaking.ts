@@ -1,16 +1,16 @@
 /**
- * Breaks one part of the page at a time, from outside: while a mark is set, every attempt to give an
- * element of the page a certain attribute throws. Nothing in the product knows of it.
+ * Makes one section of the page fail by throwing whenever a given attribute is set. It needs no
+ * support in the product code.
  */
 import type { Page } from 'playwright/test';
 
-/** What throws: setting this attribute to something that this matches. */
+/** Setting the attribute `name` to a string that matches `value` throws. */
 export interface Break {
   readonly name: string;
   readonly value: RegExp;
 }
 
-/** What the tests of errors tolerate: the errors that they cause themselves. */
+/** Matches the errors that these tests cause on purpose. */
 export const INJECTED =
   /injected by a test|error occurred in|404|Failed to load resource|Failed to fetch dynamically/;
 
@@ -18,7 +18,7 @@ interface Window {
   broken: { readonly name: string; readonly value: RegExp } | null;
 }
 
-/** To be called before the page is opened. */
+/** Call before opening the page. */
 export async function breakable(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const here = window as unknown as Window;
@@ -40,7 +40,7 @@ export async function breakPart(page: Page, part: Break): Promise<void> {
   }, part);
 }
 
-/** The same for a part that stands on the page from the first; after `breakable`. */
+/** For sections that render on load. Call after `installErrorInjection`. */
 export async function brokenFromTheStart(page: Page, { name, value }: Break): Promise<void> {
   await page.addInitScript(
     ([called, source]) => {

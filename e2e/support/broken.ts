@@ -1,9 +1,9 @@
-/** Links that must be refused: one of each kind of harm, made in Node from a good one. */
+/** Builds one invalid share link for each kind of defect that the page must reject. */
 import { deflateSync } from 'fflate';
 import { toBase64url } from '../../src/lib/base64url';
 import { linkTo } from './moments';
 
-/** A broken link and what the page must say about it. */
+/** An invalid link and its expected error message. */
 export interface Broken {
   readonly kind: string;
   readonly fragment: string;
@@ -25,7 +25,7 @@ function scenario(change: object): string {
   return holding(JSON.stringify({ scenario: { ...GOOD, ...change }, made: MADE }));
 }
 
-/** Another character at this place, still of the alphabet. */
+/** Replaces the character at `at` with a different base64url character. */
 function flipped(fragment: string, at: number): string {
   const other = fragment[at] === 'A' ? 'B' : 'A';
   return fragment.slice(0, at) + other + fragment.slice(at + 1);

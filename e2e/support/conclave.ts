@@ -1,6 +1,6 @@
 /**
- * The page in a person's words: what they see, by role and name, and what they do. Knows nothing of
- * classes, of React or of the session; where the run stands it reads from the page and the address.
+ * The page object for the app. It finds elements by role and accessible name, and reads the run's
+ * state only from the page and the URL.
  */
 import type { Locator, Page } from 'playwright/test';
 import type { DecodedLink } from '../../src/scenario/link';
@@ -11,19 +11,19 @@ const FIGURE = /([\d,.]+) ms/;
 const SEATED = /is the leader/;
 
 export class Conclave {
-  /** The cluster: a group of buttons, one for each node. */
+  /** The cluster view, which contains one button per node. */
   readonly stage: Locator;
   readonly nodes: Locator;
-  /** The seated leaders. */
+  /** The established leaders. */
   readonly leaders: Locator;
-  /** The same as a plain list. */
+  /** The list of node states in the text alternative. */
   readonly twin: Locator;
-  /** The reign strip, which is the scrubber. */
+  /** The leader bar, which is also the seek slider. */
   readonly strip: Locator;
-  /** What a screen reader hears of what happens. */
+  /** The caption's live region, which screen readers announce. */
   readonly caption: Locator;
   readonly clock: Locator;
-  /** The clock that counts events. */
+  /** The event counter next to the clock. */
   readonly events: Locator;
   readonly details: Locator;
   readonly notices: Locator;
@@ -43,19 +43,19 @@ export class Conclave {
     this.dialog = page.getByRole('dialog');
   }
 
-  /** Opens the page, at a link if one is given, and waits until the cluster is drawn. */
+  /** Opens the page with an optional URL fragment, and waits until the cluster is drawn. */
   async open(fragment = ''): Promise<void> {
     await this.page.goto(`./${fragment}`);
     await expect(this.nodes.first()).toBeVisible();
   }
 
-  /** Opens a link in a page of its own run, not as a mere change of the fragment. */
+  /** Forces a full page load rather than only a fragment change. */
   async openAfresh(fragment = ''): Promise<void> {
     await this.page.goto('about:blank');
     await this.open(fragment);
   }
 
-  /** A button of the page by its whole name. */
+  /** Finds a button by its exact name. */
   button(name: string): Locator {
     return this.page.getByRole('button', { name, exact: true });
   }
@@ -68,18 +68,21 @@ export class Conclave {
     return this.page.getByRole('toolbar', { name: `Actions for ${id}` });
   }
 
-  /** The one seated leader's id. */
+  /** Waits for exactly one leader and returns its ID. */
   async leader(): Promise<string> {
     await expect(this.leaders).toHaveCount(1);
     return idOf(await this.leaders.getAttribute('aria-label'));
   }
 
-  /** Waits until no node is seated: a key press returns before the page has handled it. */
+  /** Needed because a key press returns before the page has handled it. */
   async expectNobody(): Promise<void> {
     await expect(this.leaders).toHaveCount(0);
   }
 
-  /** Waits until exactly this node is seated: another one may still lead the run being replaced. */
+  /**
+   * Waits until this node is the only leader. The previous run's leader may still be shown at
+   * first.
+   */
   async expectLeader(id: string): Promise<void> {
     await expect
       .poll(async () => {
@@ -91,7 +94,7 @@ export class Conclave {
       .toBe(id);
   }
 
-  /** What each node is, in words: `n1: follower, term 1, follows n3`. */
+  /** Returns each node's accessible name, such as `n1: follower, term 1, follows n3`. */
   async said(): Promise<readonly string[]> {
     return this.nodes.evaluateAll((all) =>
       all.map((node) => node.getAttribute('aria-label') ?? ''),
@@ -102,16 +105,16 @@ export class Conclave {
     await expect(this.button(playing ? 'Pause' : 'Play')).toBeVisible();
   }
 
-  /** Stops the run if it plays. */
+  /** Does nothing if the run is already paused. */
   async pause(): Promise<void> {
     const pause = this.button('Pause');
     if (await pause.isVisible()) await pause.click();
     await this.expectPlaying(false);
   }
 
-  /** Virtual ms at the playhead, as the clock shows them. */
+  /** Returns the simulated time shown on the clock. */
   async ms(): Promise<number> {
-    // It stands there before it has been told the time.
+    // The clock is rendered before it has a value.
     await expect(this.clock).toContainText(FIGURE);
     const text = (await this.clock.textContent()) ?? '';
     const figure = FIGURE.exec(text)?.[1];
@@ -119,35 +122,35 @@ export class Conclave {
     return Number(figure.replaceAll(',', ''));
   }
 
-  /** How many events have been handled, as the second clock shows. */
+  /** Returns the event count shown next to the clock. */
   async event(): Promise<number> {
     const text = (await this.events.textContent()) ?? '';
     return Number(text.replaceAll(/\D/g, ''));
   }
 
-  /** Waits until the clock shows this instant, to its tenth of a ms. */
+  /** Waits until the clock shows this time, to within 0.1 ms. */
   async expectMs(us: number): Promise<void> {
     await expect.poll(async () => Math.abs((await this.ms()) - us / 1000)).toBeLessThan(0.1);
   }
 
-  /** What has been done to the run, as the address holds it. */
+  /** Returns all commands of the run in the URL. */
   deeds(): readonly Readonly<Record<string, unknown>>[] {
     const commands = this.address()?.document['commands'];
     return Array.isArray(commands) ? (commands as Readonly<Record<string, unknown>>[]) : [];
   }
 
-  /** What a person has done to the run, without what its scenario does by itself. */
+  /** Returns only the user's commands, without the scenario's scripted ones. */
   acts(): readonly Readonly<Record<string, unknown>>[] {
     return this.deeds().filter(({ origin }) => origin === 'hand');
   }
 
-  /** What the address bar holds; null while it holds no run. */
+  /** Decodes the share link in the URL. Returns null if there is none. */
   address(): DecodedLink | null {
     const link = decodeLink(new URL(this.page.url()).hash);
     return link.ok ? link.value : null;
   }
 
-  /** Waits until the address bar says which event the run stands at: the one the clock shows. */
+  /** Waits until the URL refers to the event shown on the page, and returns that position. */
   async expectPlace(): Promise<{ readonly event: number; readonly hash: string }> {
     await expect
       .poll(async () => this.address()?.at?.event === (await this.event()), { timeout: 10_000 })
@@ -157,7 +160,7 @@ export class Conclave {
     return place;
   }
 
-  /** The middle of a node on the screen. */
+  /** Returns the node's center in viewport coordinates. */
   async middleOf(id: string): Promise<{ readonly x: number; readonly y: number }> {
     const box = await this.node(id).boundingBox();
     if (box === null) throw new Error(`${id} is not drawn`);
@@ -170,7 +173,7 @@ export class Conclave {
   }
 }
 
-/** `n3` of `n3: leader, term 1, ...`. */
+/** Extracts `n3` from an accessible name such as `n3: leader, term 1`. */
 export function idOf(name: string | null): string {
   const id = name?.split(':')[0];
   if (!id) throw new Error(`no node is called ${name}`);

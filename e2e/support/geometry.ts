@@ -1,18 +1,17 @@
 /**
- * Reads from the drawn page where every word, node and control stands, and says what is wrong with it:
- * words too small or cut off, words over words or nodes, controls too small or under something else.
- * Runs in the browser; an SVG stage tells axe nothing of this.
+ * Finds layout problems in the rendered page: text that is too small, clipped or overlapping, and
+ * controls that are too small or covered. Axe cannot detect these in SVG.
  */
 import type { Page } from 'playwright/test';
 
-/** look.md: the least size of any text, and of each kind on the stage, in CSS px. */
+/** The minimum size of any text, of each kind of text and of hit targets, in CSS px. */
 export interface Sizes {
   readonly least: number;
   readonly names: number;
   readonly pills: number;
   readonly caption: number;
   readonly hit: number;
-  /** Whether messages on their way keep clear of the names; a phone has no room for that. */
+  /** Whether messages must not overlap node names. Phones do not have enough space for that. */
   readonly clearOfPills: boolean;
 }
 
@@ -26,7 +25,7 @@ export const DESK: Sizes = {
 };
 export const PHONE: Sizes = { ...DESK, caption: 18, clearOfPills: false };
 
-/** What was read: the faults, and how much was looked at, so that an empty page cannot pass. */
+/** The problems found, and the number of elements checked, so that an empty page cannot pass. */
 export interface Read {
   readonly faults: readonly string[];
   readonly texts: number;
@@ -39,7 +38,7 @@ export function readGeometry(page: Page, sizes: Sizes): Promise<Read> {
   return page.evaluate(inspect, sizes);
 }
 
-/** The whole of it is handed to the browser, so everything it uses is inside. */
+/** Serialized and run in the browser, so it cannot refer to anything outside itself. */
 function inspect(sizes: Sizes): Read {
   interface Box {
     readonly left: number;
@@ -51,7 +50,7 @@ function inspect(sizes: Sizes): Read {
     readonly text: string;
     readonly px: number;
     readonly kind: 'label' | 'pill' | 'node' | 'page';
-    /** Words of one label or one pill do not cover each other by design of their one box. */
+    /** The label or pill that the text belongs to. */
     readonly of: Element;
   }
   const faults: string[] = [];
@@ -64,7 +63,7 @@ function inspect(sizes: Sizes): Read {
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > by;
   const shown = (element: Element): boolean =>
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-  /** Only for screen readers: one pixel and nothing of it drawn. */
+  /** True inside a visually hidden element, which is at most one pixel in size. */
   const unseen = (element: Element): boolean => {
     for (let one: Element | null = element; one !== null; one = one.parentElement) {
       const { width, height } = one.getBoundingClientRect();
@@ -72,7 +71,7 @@ function inspect(sizes: Sizes): Read {
     }
     return false;
   };
-  /** The box of an element as far as the boxes that scroll or cut around it let it be seen. */
+  /** Returns the element's box, clipped by its scrolling and clipping ancestors. */
   const seenIn = (element: Element, cutBy = /auto|scroll|hidden|clip/): Box => {
     let { left, top, right, bottom } = element.getBoundingClientRect();
     for (let one = element.parentElement; one !== null; one = one.parentElement) {
@@ -97,7 +96,7 @@ function inspect(sizes: Sizes): Read {
   for (const element of document.body.querySelectorAll('*')) {
     if (/^(SCRIPT|STYLE|OPTION|NOSCRIPT)$/i.test(element.tagName) || !isOwnText(element)) continue;
     if (!shown(element) || unseen(element)) continue;
-    // A button that is its picture alone for want of room: its words are its name, and not drawn.
+    // An icon-only button hides its label with a zero font size.
     if (getComputedStyle(element).fontSize === '0px') continue;
     const svg = element instanceof SVGGraphicsElement;
     const scale = svg ? Math.abs(element.getScreenCTM()?.d ?? 1) : 1;
@@ -145,7 +144,7 @@ function inspect(sizes: Sizes): Read {
     if (caption.scrollHeight > caption.clientHeight + 2) faults.push('cut off: the caption');
   }
 
-  // ------------------------------------------------------------------------------- the stage
+  // The cluster view.
   const nodes = [...document.querySelectorAll('[data-node]')].map((element) => {
     const at = (element as SVGGraphicsElement).getScreenCTM() ?? new DOMMatrix();
     const drawn = [...element.querySelectorAll('circle')].filter((circle) => {
@@ -160,12 +159,12 @@ function inspect(sizes: Sizes): Read {
   const labels = words.filter(({ kind }) => kind === 'label');
   const pills = words.filter(({ kind }) => kind === 'pill');
   const names = labels.filter(({ text }) => nodes.some(({ id }) => id === text));
-  // In a crowd the names of those that are not in the story are small by design.
+  // In a large cluster, uninvolved nodes have small names on purpose.
   const inCrowd = (name: Word): boolean => name.of.querySelector('.label-name.is-small') !== null;
   for (const { text, px } of names.filter(
     (name) => name.px < sizes.names - 0.05 && !inCrowd(name),
   )) {
-    // A belief flag may hold a name too: it is a badge, and has 14 px.
+    // A belief flag can also contain a node name, at the 14 px badge size.
     const isName = labels.find((one) => one.text === text && one.px >= sizes.names - 0.05);
     if (isName === undefined)
       faults.push(`too small: the name ${text} has ${px} px of ${sizes.names}`);
@@ -180,7 +179,7 @@ function inspect(sizes: Sizes): Read {
       faults.push(`out of sight: node ${id} at ${Math.round(x)} ${Math.round(y)}`);
     }
     for (const label of labels) {
-      // A box has corners where a disc has none: the nearest point of the box decides.
+      // Test the disc against the nearest point of the label's box.
       const dx = x - Math.min(Math.max(x, label.left), label.right);
       const dy = y - Math.min(Math.max(y, label.top + 3), label.bottom - 3);
       if (Math.hypot(dx, dy) < r - 1) faults.push(`over a node: "${label.text}" over ${id}`);
@@ -206,7 +205,7 @@ function inspect(sizes: Sizes): Read {
     if (nearest < sizes.hit) faults.push(`hard to hit: ${id} has ${Math.round(nearest)} px`);
   }
 
-  // ------------------------------------------------------------------------------- controls
+  // Controls.
   const isInDialog = document.querySelector('[role=dialog]');
   const controls = [
     ...document.querySelectorAll(
@@ -221,7 +220,7 @@ function inspect(sizes: Sizes): Read {
     const isNode = element.hasAttribute('data-node');
     const whole = element.getBoundingClientRect();
     const box = seenIn(element);
-    // A sliver at the edge of what scrolls.
+    // Skip controls that are almost entirely scrolled out of view.
     if (box.right - box.left < 8 || box.bottom - box.top < 8) continue;
     const name = (element.getAttribute('aria-label') ?? element.textContent ?? '')
       .trim()

@@ -1,4 +1,4 @@
-/** One simulated hour on the page: its link, the way to its end, and what it holds of memory. */
+/** Helpers for tests and benchmarks of a one-hour run. */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
 import type { Conclave } from './conclave';
@@ -7,7 +7,7 @@ import { expect } from './test';
 
 export const HOUR_MS = 3_600_000;
 
-/** A crash and a restart every half minute: reigns, elections and marks for the whole strip. */
+/** A crash and a restart every 30 s fill the leader bar with elections and markers. */
 const HOUR: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -24,7 +24,7 @@ export function hourLink(): Promise<string> {
   return linkTo(HOUR);
 }
 
-/** End: to the end of what is known, and again to the end of the run. */
+/** The first End seeks to the frontier, and the second to the end of the run. */
 export async function toTheEnd({ page, strip, clock }: Conclave): Promise<void> {
   await strip.focus();
   await page.keyboard.press('End');
@@ -32,12 +32,14 @@ export async function toTheEnd({ page, strip, clock }: Conclave): Promise<void> 
   await expect(clock).toContainText('3,600,000.0 ms', { timeout: 180_000 });
 }
 
-/** MB after a collection: objects, and all with the typed arrays that the trace is packed into. */
+/**
+ * Measures the heap after garbage collection. `all` includes the typed arrays that store the trace.
+ */
 export async function heapMb(
   page: Page,
 ): Promise<{ readonly objects: number; readonly all: number }> {
   const client = await page.context().newCDPSession(page);
-  // The second collects what the first set free.
+  // The second collection frees what the first one released.
   await client.send('HeapProfiler.collectGarbage');
   await client.send('HeapProfiler.collectGarbage');
   const usage: { readonly usedSize: number; readonly backingStorageSize?: number } =
@@ -47,7 +49,7 @@ export async function heapMb(
   return { objects, all: objects + (usage.backingStorageSize ?? 0) / 1e6 };
 }
 
-/** Clicks the strip at shares of its width; the playhead must stand there. Returns wall ms of each. */
+/** Clicks the leader bar at each fraction of its width, and returns how many ms each seek took. */
 export async function seekTo(conclave: Conclave, shares: readonly number[]): Promise<number[]> {
   const { page, strip } = conclave;
   const box = await strip.boundingBox();

@@ -1,9 +1,9 @@
-/** The ways into a lecture: a lesson, and the window with its notes. */
+/** Helpers for presenting a lesson and using the speaker notes window. */
 import type { BrowserContext, Page } from 'playwright/test';
 import { Conclave } from './conclave';
 import { expect } from './test';
 
-/** Opens a lesson that comes with the page, by words of its title. */
+/** Opens a built-in lesson by searching for words from its title. */
 export async function openLesson(page: Page, title: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const conclave = new Conclave(page);
@@ -16,30 +16,28 @@ export async function openLesson(page: Page, title: string): Promise<void> {
     .click();
 }
 
-/** Opens the lecturer's own window. */
 export async function openNotes(page: Page, context: BrowserContext): Promise<Page> {
   const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('o')]);
   await expect(notes.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
   return notes;
 }
 
-/** What the lecturer is told of the next press. */
+/** Returns the "Up next" text from the speaker notes, once the scene has loaded. */
 export async function nextPress(notes: Page): Promise<string> {
   const next = notes.getByRole('status').filter({ hasText: 'Up next' });
   await expect(next).not.toContainText('is loading');
   return (await next.textContent()) ?? '';
 }
 
-/** What stands above the last words of a lesson. */
 export const LESSON_END = 'Lesson complete';
-/** More presses than any lesson takes. */
+/** An upper bound on the key presses that any lesson needs. */
 export const PRESSES_MAX = 120;
 
 export const answerOf = (scene: string): string => `the answer of “${scene}”`;
 
 /**
- * Presses Page down until the lesson is over. Returns what the room has seen: each scene by its title, and each answer
- * that was said to be right. `look`: at a scene that has just opened.
+ * Presses Page Down until the lesson ends. Returns the scene titles and revealed answers in the
+ * order the audience saw them. Calls `onScene` when each scene opens.
  */
 export async function presentToEnd(
   page: Page,

@@ -1,6 +1,6 @@
 /**
- * Links that open at a chosen moment of a run: the tests run the kernel themselves, in Node, until what
- * they want to see is so, and hand the page the link to exactly that event.
+ * Creates links that open a run at a chosen event. The kernel runs in Node until a condition holds,
+ * and the link points to exactly that event.
  */
 import { Kernel } from '../../src/engine/kernel';
 import type { Algorithm, Flight, NodeId, WorldView } from '../../src/engine/protocol';
@@ -10,29 +10,29 @@ import { versionsNow } from '../../src/scenario/versions';
 import { loadWithWorkload } from '../../src/scenario/withWorkload';
 import type { Versions, Scenario } from '../../src/scenario/types';
 
-/** One event of a run. */
+/** A position in a run, with a link to it. */
 export interface Moment {
   readonly scenario: Scenario;
-  /** Events handled so far. */
+  /** The number of events handled so far. */
   readonly event: number;
   readonly us: number;
   readonly hash: string;
-  /** `#s=...`, opening right here. */
+  /** The share link (`#s=...`) that opens at this event. */
   readonly fragment: string;
 }
 
-/** What is asked after every event. */
+/** The state passed to a predicate after each event. */
 export interface Instant {
   readonly us: number;
   readonly events: number;
   readonly world: WorldView;
-  /** Computed when asked for. */
+  /** Computed on demand. */
   readonly flights: () => readonly Flight[];
-  /** Messages under way that are worth a word. */
+  /** The messages in flight, excluding routine traffic. */
   readonly story: () => readonly Flight[];
 }
 
-/** No moment of a test lies further into its run. */
+/** Bounds the search for a moment. */
 const MOST_EVENTS = 300_000;
 
 async function algorithmOf(scenario: Scenario): Promise<Algorithm> {
@@ -52,7 +52,10 @@ function instantOf(kernel: Kernel, algorithm: Algorithm): Instant {
   };
 }
 
-/** The link to a scenario, and to one of its events if `at` is given; `made`: by which versions. */
+/**
+ * Returns a share link to a scenario, and to one of its events if `at` is given. `made` overrides
+ * the recorded versions.
+ */
 export async function linkTo(
   scenario: Scenario,
   at?: { readonly event: number; readonly hash: string },
@@ -64,7 +67,7 @@ export async function linkTo(
   return link.value;
 }
 
-/** The first moment of the run at which `seen` is true. Throws if there is none. */
+/** Throws if the predicate never holds. */
 export async function momentOf(
   scenario: Scenario,
   seen: (instant: Instant) => boolean,
@@ -75,8 +78,8 @@ export async function momentOf(
 }
 
 /**
- * The first moment that scores `enough`; if there is none before `untilUs`, the first of those that score
- * most. Null if all score 0.
+ * Returns the first moment that reaches `targetScore`, or else the first with the highest score
+ * before `untilUs`. Returns null if all scores are 0.
  */
 export async function bestMoment(
   scenario: Scenario,
@@ -99,7 +102,7 @@ export async function bestMoment(
   return { scenario, event, us, hash, fragment: await linkTo(scenario, { event, hash }) };
 }
 
-/** Nodes that are up and believe that they lead. */
+/** Returns the running nodes that believe they are the leader. */
 export function believers(world: WorldView): readonly NodeId[] {
   return world.candidates.filter((id) => {
     const { up, belief } = world.node(id);

@@ -1,8 +1,7 @@
 /**
- * The proof that a link holds what was done: another page opens it at the same event with the same hash
- * and the same words, and both pages go on as the kernel in Node does. A page is read only once its
- * address and its clock say that it stands at the event it is read for: a key press returns before the
- * page has handled it.
+ * Checks that the URL reproduces a run: a second page must open it at the same event with the same
+ * hash and labels, and both pages must continue like the kernel in Node. Every read first waits for
+ * the expected event, because a key press returns before the page has handled it.
  */
 import type { Page } from 'playwright/test';
 import { loadAlgorithm } from '../../src/algorithms/registry';
@@ -13,17 +12,16 @@ import { openLink } from '../../src/scenario/link';
 import { Conclave } from './conclave';
 import { expect } from './test';
 
-/** Events both pages go on for after what was done. */
+/** The number of events that both pages step forward after the last action. */
 const ON = 6;
 
-/** Where a run stands. */
 interface Stand {
   readonly event: number;
   readonly hash: string;
   readonly us: number;
 }
 
-/** Where a run stands in Node after each of these numbers of events, which grow. */
+/** Returns the position after each event count. The counts must be ascending. */
 async function standsInNode(
   { scenario }: LinkContent,
   events: readonly number[],
@@ -38,7 +36,7 @@ async function standsInNode(
   });
 }
 
-/** Goes on by single events, and waits until it stands where the kernel in Node does. */
+/** Steps forward and waits until the page reaches the position computed in Node. */
 async function goOn(conclave: Conclave, { event, hash, us }: Stand): Promise<void> {
   await conclave.page.getByRole('heading', { level: 1 }).click();
   for (let step = 0; step < ON; step += 1) await conclave.page.keyboard.press('.');
@@ -49,8 +47,8 @@ async function goOn(conclave: Conclave, { event, hash, us }: Stand): Promise<voi
 }
 
 /**
- * Waits until the address holds these deeds, opens it in a page of its own and compares. The run must
- * stand still.
+ * Waits until the URL contains these commands, then opens it in a new page and compares the two.
+ * The run must be paused.
  */
 export async function expectReplay(
   conclave: Conclave,

@@ -1,13 +1,13 @@
 /**
- * The services and the workloads as the matrices of browser tests show them: three replicas below the
- * candidates, and leases short enough that one sees them run out. No test of anything by itself.
+ * Settings for services and workloads in the browser tests: three replicas, and leases short enough
+ * to expire during a test.
  */
 import type { Scenario } from '../../src/scenario/types';
 
-/** What a run of it is given, beside its nodes and its seed. */
+/** Scenario settings other than the nodes and the seed. */
 export type More = Pick<Scenario, 'params' | 'workload'>;
 
-/** By algorithm; one that is not named here is shown with its defaults. */
+/** Algorithms that are not listed use their defaults. */
 const GIVEN: { readonly [algorithm: string]: More } = {
   etcd: { params: { replicas: 3, ttlMs: 3000, keepAliveMs: 1000 } },
   consul: {
@@ -26,10 +26,10 @@ const GIVEN: { readonly [algorithm: string]: More } = {
   },
 };
 
-/** Services whose candidates lead with the consent of replicas behind them. */
+/** The algorithms whose candidates get leadership from a coordination service. */
 export const SERVICES: readonly string[] = Object.keys(GIVEN);
 
-/** Each workload on an algorithm. */
+/** The algorithm that each workload is tested with. */
 export const WORKLOADS = [
   ['payments', 'raft'],
   ['orchestrator', 'bully'],
@@ -40,7 +40,10 @@ export function moreOf(algorithm: string): More {
   return GIVEN[algorithm] ?? {};
 }
 
-/** When the first leader of a run leads, at the latest, ms: a replicated store elects its own leader first. */
+/**
+ * Returns the time by which a run has its first leader. Services take longer, because they first
+ * elect their own.
+ */
 export function restMs(algorithm: string): number {
   return SERVICES.includes(algorithm) ? 5000 : 1200;
 }

@@ -1,4 +1,4 @@
-/** The built page as a host serves it, at an address of its own, and a host that goes away. */
+/** Local servers that host the built app on its own origin, and that tests can modify or stop. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { RequestListener, Server } from 'node:http';
@@ -11,7 +11,7 @@ import { serve } from '../../scripts/lib/staticServer.mjs';
 const LOOPBACK = '127.0.0.1';
 
 export interface Site {
-  /** Where its files lie; they may be changed. */
+  /** The served folder. Tests may modify its files. */
   readonly folder: string;
   readonly port: number;
   /** Answers all requests whose path matches with this status, instead of the file. Replaces the previous rule. */
@@ -26,7 +26,7 @@ async function closed(server: Server): Promise<void> {
   await once(server, 'close');
 }
 
-/** Serves a copy of the page. */
+/** Serves a temporary copy of `dist`. */
 export async function siteOfPage(): Promise<Site> {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-site-'));
   cpSync(resolve('dist'), folder, { recursive: true });
@@ -50,7 +50,7 @@ export async function siteOfPage(): Promise<Site> {
   };
 }
 
-/** Serves one page of HTML: a site of somebody else. */
+/** Serves a single HTML page, to act as a third-party site. */
 export async function siteOfHtml(html: string): Promise<Pick<Site, 'port' | 'close'>> {
   const server = createServer((_, response) => {
     response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' }).end(html);

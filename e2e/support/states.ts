@@ -1,6 +1,6 @@
 /**
- * The states every picture and every check of geometry goes through, for any algorithm and number of
- * nodes: at rest, in mid-election, torn in two, with two leaders, with a leader down.
+ * The cluster states that screenshots and layout tests use, for any algorithm and size: steady,
+ * mid-election, partitioned, two leaders and crashed leader.
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import { variantFor } from '../../src/engine/variants';
@@ -17,7 +17,7 @@ export type State = (typeof STATES)[number];
 
 const crash = (atMs: number): Command => ({ atMs, do: 'crash', node: 'leader' });
 
-/** The leader ends up on the smaller side: alone of three, else with one or two others. */
+/** Puts the leader on the minority side, with up to two other nodes. */
 function tear(atMs: number, nodes: number): Command {
   const others = Math.min(2, Math.max(0, Math.floor(nodes / 2) - 1));
   const side = ['leader' as const, ...Array.from({ length: others }, () => 'any' as const)];
@@ -29,7 +29,7 @@ function commandsOf(state: State, atMs: number, nodes: number): readonly Command
   return [state === 'partitioned' || state === 'two-leaders' ? tear(atMs, nodes) : crash(atMs)];
 }
 
-/** How far a message is on its way, 0..1. */
+/** Returns how far a message has traveled, from 0 to 1. */
 function progress(
   us: number,
   { sentUs, arrivesUs }: { sentUs: number; arrivesUs: number },
@@ -37,10 +37,10 @@ function progress(
   return (us - sentUs) / Math.max(1, arrivesUs - sentUs);
 }
 
-/** How long a picture of an election is looked for: an algorithm may take its time to miss its leader. */
+/** Some algorithms take a long time to detect a failed leader. */
 const LOOK_US = 20_000_000;
 
-/** How well an instant shows a state, and how well it is to show it. */
+/** Scores how well a moment shows a state. The search stops at a score of `enough`. */
 interface Wish {
   readonly enough: number;
   score(instant: Instant): number;
@@ -50,7 +50,7 @@ function midway(us: number, list: readonly Flight[]): number {
   return list.filter((one) => progress(us, one) > 0.3 && progress(us, one) < 0.9).length;
 }
 
-/** As many messages of the election on their way as possible, up to three. */
+/** Prefers moments with up to three election messages in mid-flight. */
 function electing(nodes: number): Wish {
   return {
     enough: Math.max(1, Math.min(3, nodes - 2)),
@@ -76,7 +76,7 @@ function wishFor(state: State, nodes: number): Wish {
     case 'partitioned':
       return wish(({ us, world, flights }) => world.groups.length > 1 && midway(us, flights()) > 0);
     case 'two-leaders':
-      // The new one is seated, the old one has not heard of it.
+      // A new leader is established, and the old one does not know yet.
       return wish(
         ({ world }) =>
           world.groups.length > 1 && believers(world).length > 1 && world.seats.length > 0,
@@ -84,15 +84,14 @@ function wishFor(state: State, nodes: number): Wish {
   }
 }
 
-/** Whether a run of it may begin with a leader. */
 async function mayBeginSeated(id: string, params: Scenario['params']): Promise<boolean> {
   const algorithm = await loadAlgorithm(id);
   return algorithm !== null && canSeat(variantFor(algorithm, params));
 }
 
 /**
- * The first moment of that state, null if runs of this algorithm never come to it. `nodes` at least 3. An
- * algorithm that elects but once shows its first election.
+ * Returns the first moment in the given state, or null if the algorithm never reaches it. `nodes`
+ * must be at least 3. An algorithm that elects only once shows its first election.
  */
 export async function stateIfAny(
   state: State,
@@ -109,7 +108,7 @@ export async function stateIfAny(
     algorithm,
     nodes,
     seed: '3',
-    // A larger cluster starts with a leader: a fresh start of many at once is another story.
+    // Large clusters start with a leader, because a cold start of many nodes behaves differently.
     ...(nodes > 9 &&
       (await mayBeginSeated(algorithm, more.params)) && { initial: { leader: `n${nodes}` } }),
     ...(commands.length > 0 && { commands }),
@@ -122,7 +121,7 @@ export async function stateIfAny(
   return bestMoment(plain, score, enough, LOOK_US);
 }
 
-/** The same; throws if runs of this algorithm never come to it. */
+/** Like `findStateIfReachable`, but throws if the state is never reached. */
 export async function stateOf(
   state: State,
   algorithm: string,

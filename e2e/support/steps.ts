@@ -1,21 +1,21 @@
-/** Links to a step of a run by what happened in it: the session is run in Node until it has happened. */
+/** Creates a link to the first step that matches a predicate, by running a session in Node. */
 import { loadAlgorithm } from '../../src/algorithms/registry';
 import type { Step } from '../../src/engine/protocol';
 import type { Scenario } from '../../src/scenario/types';
 import { createSession } from '../../src/session/createSession';
 import { linkTo } from './moments';
 
-/** Events of one run that are looked at. */
+/** Bounds the search for a step. */
 const MOST_EVENTS = 20_000;
 
 export interface StepAt {
-  /** Number of the event; the page stands just after it. */
+  /** The event's number. The link opens just after this event. */
   readonly number: number;
   readonly step: Step;
   readonly fragment: string;
 }
 
-/** The first step of the run that is so. */
+/** Throws if no step matches. */
 export async function stepAt(scenario: Scenario, is: (step: Step) => boolean): Promise<StepAt> {
   const algorithm = await loadAlgorithm(scenario.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
@@ -30,7 +30,6 @@ export async function stepAt(scenario: Scenario, is: (step: Step) => boolean): P
   throw new Error('the run has no such step');
 }
 
-/** True if the step applied that rule. */
 export function applied(step: Step, rule: string): boolean {
   return step.effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 }

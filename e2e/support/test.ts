@@ -1,12 +1,12 @@
 /**
- * The `test` every browser test uses. A test fails when, anywhere in its browser context, the policy
- * was violated, an error was not caught, the console got an error, or a request left the origin.
- * A test that provokes one of these on purpose names it: `test.use({ tolerated: [/refused to/i] })`.
+ * The `test` and `expect` that all browser tests use. A test fails on any CSP violation, uncaught
+ * error, console error or cross-origin request in its browser context. List expected errors with
+ * `test.use({ tolerated: [/refused to/i] })`.
  */
 import type { Browser, BrowserContext, Page } from 'playwright/test';
 import { test as base, expect as slowly } from 'playwright/test';
 
-/** Most of what is waited for is there within a frame or two, so it is looked at more often than usual. */
+/** Most conditions become true within a frame or two, so poll faster than Playwright's default. */
 const LOOKS_MS = [10, 20, 40, 80, 160];
 
 export const expect = Object.assign(slowly.configure({}), {
@@ -17,43 +17,52 @@ export const expect = Object.assign(slowly.configure({}), {
     })) satisfies typeof slowly.poll as typeof slowly.poll,
 });
 
-/** Marks a test that `npm test` leaves to the deep ones. */
+/** Tags a test that only the deep test run includes. */
 export const SLOW = { tag: '@slow' };
 
-/** Marks one that takes too long for `npm test` and has no other in its stead: the slice runs it every time. */
+/**
+ * Tags a test that is too long for `npm test` but has no quicker equivalent, so `test:slice` always
+ * runs it.
+ */
 export const LONG = { tag: '@long' };
 
-/** Marks it as slow but for the one of several that stays behind. */
+/** Tags all but one variant of a parameterized test as slow. */
 export const slowUnless = (stays: boolean): { readonly tag?: string } => (stays ? {} : SLOW);
 
 export interface Guard {
   /**
-   * For a test that changes its context for good, as a clock of its own does: it gets one that no other test
-   * has.
+   * Gives the test its own browser context. Needed for permanent changes such as installing a fake
+   * clock.
    */
   readonly alone: boolean;
-  /** So many times faster than the wall the page plays and glides: nobody watches. */
+  /** Speeds up playback and animations by this factor. */
   readonly hurry: number;
-  /** False: the page is taken for busy, and fetches the parts that nobody asked for as late as it may. */
+  /**
+   * If false, idle callbacks run only at their timeout, which delays prefetching as long as
+   * possible.
+   */
   readonly rests: boolean;
-  /** Descriptions of troubles that this test provokes on purpose. */
+  /** Patterns for the errors that this test causes on purpose. */
   readonly tolerated: readonly RegExp[];
-  /** The troubles seen so far, one line each. */
+  /** The errors seen so far, one line each. */
   readonly troubles: readonly string[];
-  /** What a test can ask of its context: tests that ask for the same share one. */
+  /** A key made from the test's context options. Tests with the same key share a context. */
   readonly looks: string;
 }
 
-/** A context that outlives its tests, so that the browser need not start anew for each of them. */
+/** A browser context that is reused across tests to save startup time. */
 interface Kept {
   readonly context: BrowserContext;
-  /** Stands at our address all the time, which keeps the process of the pages alive; null: none is to be kept. */
+  /**
+   * A page that stays on the app's origin to keep the renderer process alive. Null for an isolated
+   * context.
+   */
   readonly keeper: Page | null;
-  /** Where troubles go: to the test that runs. */
+  /** The error list of the running test. */
   troubles: string[];
 }
 
-/** Schemes that reach no network. */
+/** URL schemes that do not use the network. */
 const LOCAL = /^(about|blob|data):/;
 
 export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
@@ -110,7 +119,7 @@ async function newContext(
   { hurry, rests }: Pick<Guard, 'hurry' | 'rests'>,
   outlives: boolean,
 ): Promise<Kept> {
-  // With all options of the test that asks for it.
+  // Playwright applies the current test's options to the new context.
   const context = await browser.newContext();
   const keeper = outlives ? await context.newPage() : null;
   await keeper?.goto(new URL('favicon.svg', baseURL).href);
@@ -121,7 +130,7 @@ async function newContext(
   return one;
 }
 
-/** The next test finds it as new. */
+/** Closes pages and clears storage and permissions for the next test. */
 async function leaveNothing({ context, keeper }: Kept): Promise<void> {
   for (const page of context.pages()) if (page !== keeper) await page.close();
   await keeper?.evaluate(() => localStorage.clear());
@@ -129,8 +138,8 @@ async function leaveNothing({ context, keeper }: Kept): Promise<void> {
 }
 
 /**
- * In the page: frames tell a clock that runs faster, and what waits a second or two comes sooner. Shorter
- * times are those of a hand, longer ones give a person time to read: they stay.
+ * Runs in the page. Speeds up frame timestamps and timeouts between 0.6 and 3 s. Shorter timeouts
+ * belong to gestures and longer ones give reading time, so both are unchanged.
  */
 function hurryPage(times: number): void {
   const frame = window.requestAnimationFrame.bind(window);
@@ -141,7 +150,7 @@ function hurryPage(times: number): void {
   window.setTimeout = sooner as typeof window.setTimeout;
 }
 
-/** In the page: what waits for an idle moment waits as long as it is willing to. */
+/** Runs in the page. Makes each idle callback wait for its full timeout. */
 function neverIdle(): void {
   const deadline = { didTimeout: true, timeRemaining: () => 0 };
   window.requestIdleCallback = (callback, options) =>

@@ -1,4 +1,4 @@
-/** The timeline in a person's words: opened by their tab, read by their rows, the line above and the list. */
+/** The page object for the timeline. */
 import type { Locator } from 'playwright/test';
 import { plotOf, xOf, yOf } from '../../src/scene/timeline/picture';
 import type { TimelineView } from '../../src/scene/timeline/types';
@@ -7,7 +7,7 @@ import { expect } from './test';
 
 export class Timeline {
   readonly region: Locator;
-  /** The rows of the nodes; takes the keyboard. */
+  /** The grid with one row per node. It receives keyboard input. */
   readonly grid: Locator;
   readonly divider: Locator;
   readonly list: Locator;
@@ -20,7 +20,7 @@ export class Timeline {
     this.list = this.region.getByRole('list', { name: 'Events in this time range' });
   }
 
-  /** Opens it and waits until it is drawn. */
+  /** Opens the timeline and waits until it is drawn. */
   async open(): Promise<void> {
     await this.conclave.button('Timeline').click();
     await expect(this.region.locator('canvas[data-lines]')).toBeAttached();
@@ -30,12 +30,12 @@ export class Timeline {
     return this.region.getByRole('button', { name, exact: true });
   }
 
-  /** How many messages are drawn as lines. */
+  /** Returns the number of messages drawn as lines. */
   async lines(): Promise<number> {
     return Number(await this.region.locator('canvas').getAttribute('data-lines'));
   }
 
-  /** Which marks of the loop are drawn in the window: `AB`. */
+  /** Returns the visible loop markers, such as `AB`. */
   async loop(): Promise<string> {
     return (await this.region.locator('canvas').getAttribute('data-loop-marks')) ?? '';
   }
@@ -48,14 +48,17 @@ export class Timeline {
     return { fromMs: Number(from.replaceAll(',', '')), toMs: Number(to.replaceAll(',', '')) };
   }
 
-  /** What the keyboard stands on, in words; empty before its first step. */
+  /**
+   * Returns the description of the event under the keyboard cursor, or an empty string if there is
+   * no cursor.
+   */
   async here(): Promise<string> {
     const id = await this.grid.getAttribute('aria-activedescendant');
     if (id === null) return '';
     return (await this.grid.locator(`#${id}`).textContent()) ?? '';
   }
 
-  /** Where an instant of a lane is drawn on the screen. */
+  /** Returns the viewport coordinates of a time on a lane. */
   async placeOf(ms: number, lane: number, lanes: number): Promise<{ x: number; y: number }> {
     const box = await this.grid.locator('canvas').boundingBox();
     if (box === null) throw new Error('no timeline');

@@ -1,6 +1,6 @@
 /**
- * What every algorithm owes the rest of the house, run on each line of the registry, and there on each variant
- * that a variant is: a line in the registry buys these tests. Its rules and their guards: `rules.test.ts`.
+ * Conformance tests that run on every distinct variant of every registered algorithm. Rules and
+ * their conditions have a separate suite.
  */
 import { describe, expect, it } from 'vitest';
 import type { AnyMessage, FieldKind, Part, PartState, Step } from '../engine/protocol';
@@ -17,7 +17,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
   const { face } = algorithm;
   const texts = face.texts.en;
 
-  it('gives one hash for one scenario, watched or not, and another for another seed', () => {
+  it("produces the same hash with or without an observer, and a different hash for another seed", () => {
     const hash = run(spec(one, 5, 'a'), null).hash();
     expect(run(spec(one, 5, 'a'), () => undefined).hash()).toBe(hash);
     expect(run(spec(one, 5, 'b'), null).hash()).not.toBe(hash);
@@ -28,7 +28,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     expect(categories.filter((category) => category !== 'simulator')).not.toEqual([]);
   });
 
-  it('never changes a past state or a message, and its states are JSON', () => {
+  it("never mutates past states or messages, and keeps its state JSON-serializable", () => {
     run(spec(one, 5, 'frozen', { disk: { loUs: 500, hiUs: 4000 } }), (step) => {
       freezeDeep(step.before);
       freezeDeep(step.message);
@@ -39,9 +39,9 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     });
   });
 
-  it('survives crashes and restarts with nothing but its durable state', () => {
+  it("restarts with only its durable state", () => {
     let restarts = 0;
-    // As the disks were before the step: a restart may write, too.
+    // Durable state before the step, because a restart may itself write to disk.
     const durable = new Map<string, object>();
     run(spec(one, 5, 'restart'), (step) => {
       const { event, world } = step;
@@ -54,14 +54,14 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     expect(restarts).toBeGreaterThanOrEqual(3);
   });
 
-  it('runs at every size from 1 to 25 and seats a leader while nothing is wrong', () => {
+  it("elects a leader in fault-free clusters of 1 to 25 nodes", () => {
     for (let nodes = 1; nodes <= 25; nodes++) {
       const kernel = run(calm(one, nodes), null);
       expect(kernel.view.seats, `${nodes} nodes`).toHaveLength(1);
     }
   });
 
-  it('declares every message it sends, every field of it, and speaks of every one', () => {
+  it("declares a schema and a label for every message it sends", () => {
     const seen = new Map<string, AnyMessage>();
     const note = (step: Step): void => {
       for (const effect of step.effects) {
@@ -71,13 +71,14 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     run(spec(one, 5, 'words'), note);
     run(calm(one, 5), note);
     for (const more of switched(one)) run(spec(more, 5, 'words'), note);
-    // Some are only sent because a person asks for something.
+    // Some messages are sent only in response to a user action.
     for (const document of presetsOf(one)) run(seated(one.whole, document), note);
-    // A type is declared by the kind of node that handles it.
+    // A message type is declared by the node kind that handles it.
     const kinds = Object.values(algorithm.kinds);
     const parts = kinds.map((kind) => kind.parts[kind.order[0] ?? '']);
     const own = Object.assign({}, ...parts.map((part) => part?.messages)) as Part['messages'];
-    // What embedded parts send bears their name; not all that they know need be sent here.
+    // Messages of embedded layers are prefixed with the layer name. Not all of them need to be sent
+    // here.
     const embedded = kinds.flatMap((kind) =>
       kind.order
         .slice(1)
@@ -104,7 +105,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     expect(outer.sort()).toEqual(Object.keys(own).sort());
   });
 
-  it('names every role, timer and parameter it has', () => {
+  it("has text for every role, timer and parameter", () => {
     const roles = new Set<string>();
     run(spec(one, 5, 'roles'), (step) => {
       for (const effect of step.effects) if (effect.do === 'becomes') roles.add(effect.role);
@@ -121,7 +122,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     for (const key of [...assumes, ...differs]) expect(texts[key], key).toBeTypeOf('string');
   });
 
-  it('names everything that a person can ask of a node', () => {
+  it("has a label for every node action", () => {
     const parts = Object.values(algorithm.kinds).flatMap((kind) => Object.values(kind.parts));
     for (const part of parts) {
       for (const action of Object.keys(part.actions ?? {})) {
@@ -130,13 +131,13 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     }
   });
 
-  it('says a sentence of its rules without leaving a value out', () => {
+  it("provides a value for every placeholder in its captions", () => {
     run(spec(one, 5, 'says'), (step) => {
       for (const effect of step.effects) {
         if (effect.do !== 'rule') continue;
         const phrase = face.sentences[effect.id]?.(step) ?? null;
         if (phrase === null) continue;
-        // A sentence that counts has its two plural forms in place of one.
+        // A caption with a count has two plural forms instead of a single key.
         const text = texts[phrase.key] ?? texts[`${phrase.key}_other`];
         if (texts[phrase.key] === undefined) {
           expect(texts[`${phrase.key}_one`], phrase.key).toBeTypeOf('string');
@@ -149,7 +150,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     });
   });
 
-  it('has presets that say what to watch', () => {
+  it("has scenarios with titles and descriptions", () => {
     const words = wordsWithExamples(algorithm);
     expect(examplesOf(algorithm).length).toBeGreaterThanOrEqual(isComplete(algorithm.id) ? 4 : 1);
     // The default scenarios carry their texts directly, not as keys.
@@ -161,7 +162,6 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
   });
 });
 
-/** A field that a message may leave out. */
 function isMaybe(kind: FieldKind | undefined): boolean {
   return typeof kind === 'object' && 'maybe' in kind;
 }

@@ -1,20 +1,22 @@
 /**
- * Every algorithm there is: one line each. Loaded lazily, awaited once before a run, in page, worker
- * and command alike. No other room ever asks which algorithm it is.
+ * The registry of all algorithms. Each is loaded lazily and awaited once before a run, in the page,
+ * workers and the CLI alike. No other module branches on the algorithm ID.
  */
 import type { Algorithm } from '../engine/protocol';
 
-/** What the index of an algorithm's folder gives. */
+/** The exports of an algorithm's index file. */
 export interface Loaded {
   readonly algorithm: Algorithm;
 }
 
-/** One line of the registry. */
 export interface Entry {
   readonly id: string;
-  /** Its name as the page shows it. */
+  /** The display name. */
   readonly name: string;
-  /** Its sources assume FIFO channels, so a scenario that is started on the page gets them. */
+  /**
+   * True if the algorithm's sources assume FIFO channels, so that scenarios created in the UI
+   * enable them.
+   */
   readonly fifo?: true;
   readonly load: () => Promise<Loaded>;
 }
@@ -36,7 +38,7 @@ export function assumesFifo(id: string): boolean {
   return registry.some((line) => line.id === id && line.fifo === true);
 }
 
-/** Loads an algorithm by id; null if there is none of that name. */
+/** Loads an algorithm by ID; returns null if the ID is unknown. */
 export async function loadAlgorithm(id: string): Promise<Algorithm | null> {
   const entry = registry.find((line) => line.id === id);
   if (entry === undefined) return null;

@@ -1,6 +1,6 @@
 /**
- * The conformance suite for rules: each one that is written down is applied in some run of its algorithm, and
- * its guards are all true exactly where it was.
+ * Conformance tests for rules: every documented rule is applied in some run, and its conditions all
+ * hold exactly when it is applied.
  */
 import { describe, expect, it } from 'vitest';
 import type { Guard, Guards, Step } from '../engine/protocol';
@@ -10,17 +10,22 @@ import { isComplete } from './testing/complete';
 import type { One } from './testing/variants';
 import { everyRule, variants, run, spec } from './testing/variants';
 
-/** Each rule's question by the rule's id. */
+/** Pairs of a rule ID and the function that evaluates its conditions. */
 type Asked = readonly (readonly [string, Guards[string]])[];
 
 interface Tally {
   steps: number;
-  /** Rules that were applied, and rules that were come to and passed by. */
+  /**
+   * `held` lists the rules that were applied, and `failed` those that were reached but not applied.
+   */
   readonly held: Set<string>;
   readonly failed: Set<string>;
 }
 
-/** A condition that is written as one comparison (`its term <= currentTerm`) is held against its values (`2 = 2`). */
+/**
+ * Checks a condition written as one comparison (`its term <= currentTerm`) against its displayed
+ * values (`2 = 2`).
+ */
 function isTrue({ text, value, holds }: Guard): boolean {
   const signs = [...text.matchAll(/ (<=|>=|<|=|>) /g)].map(([, sign]) => sign ?? '');
   const found = /^-?\d+ ([<=>]) -?\d+$/.exec(value)?.[1];
@@ -28,7 +33,7 @@ function isTrue({ text, value, holds }: Guard): boolean {
   return (signs[0] ?? '').includes(found) === holds;
 }
 
-/** Guards against what was really applied, rule by rule. */
+/** Throws unless each rule's conditions agree with whether the step applied it. */
 function agree(guards: Asked, step: Step, tally: Tally): void {
   const applied = new Set<string>();
   for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
@@ -50,11 +55,11 @@ function agree(guards: Asked, step: Step, tally: Tally): void {
   tally.steps += 1;
 }
 
-/** What the runs that come to every rule have shown. */
+/** The results of the runs that exercise every rule. */
 interface Judgement {
   readonly applied: ReadonlySet<string>;
   readonly tally: Tally;
-  /** The first step in which a guard was wrong. */
+  /** The error from the first step with a wrong condition. */
   readonly wrong: Error | null;
 }
 
@@ -80,7 +85,7 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
   let judgement: Judgement | null = null;
   const judged = (): Judgement => (judgement ??= judge(one));
 
-  it('applies every numbered rule in some run, and none that is not written down', () => {
+  it("applies every documented rule in some run, and no undocumented rule", () => {
     const { applied } = judged();
     const written = algorithm.rules.map((rule) => rule.id);
     expect(new Set(written).size).toBe(written.length);
@@ -89,8 +94,8 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     for (const id of written) expect([...applied], `rule ${id} is never applied`).toContain(id);
   }, 60_000);
 
-  it('gives every rule its guards, which all hold exactly where it was applied', () => {
-    // Of the rules of every variant that has its own.
+  it("has conditions for every rule, which all hold exactly when the rule is applied", () => {
+    // Include the rules of every variant that defines its own.
     const all = [whole, algorithm, ...Object.values(whole.variants ?? {})];
     const ids = new Set(all.flatMap(({ rules = [] }) => rules.map(({ id }) => id)));
     expect(Object.keys(guards).sort()).toEqual([...ids].sort());
@@ -105,7 +110,8 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     for (const { id } of algorithm.rules)
       expect([...tally.held], `${id} never holds`).toContain(id);
     if (!isComplete(algorithm.id)) return;
-    // A guard that cannot fail explains nothing: some rule of each handler must have been passed by.
+    // A condition that cannot fail explains nothing, so a fair share of the rules must also have
+    // been rejected.
     expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);
   }, 60_000);
 });

@@ -29,21 +29,21 @@ function parseNumber(name: string, text: string): number {
   throw usage(`--${name} ${text} is ambiguous. Write either ${one} or ${other}.`);
 }
 
-/** Throws `Ended` unless the value is a number within the bounds. */
+/** Throws `CliError` unless the value is a number within the bounds. */
 export function numberOption(name: string, text: string, min: number, max: number): number {
   const value = parseNumber(name, text);
   if (value >= min && value <= max) return value;
   throw usage(`--${name} must be a number from ${min} to ${max}, not '${text}'.`);
 }
 
-/** Throws `Ended` unless the value is an integer within the bounds. */
+/** Throws `CliError` unless the value is an integer within the bounds. */
 export function wholeOption(name: string, text: string, min: number, max: number): number {
   const value = parseNumber(name, text);
   if (Number.isInteger(value) && value >= min && value <= max) return value;
   throw usage(`--${name} must be an integer from ${min} to ${max}, not '${text}'.`);
 }
 
-/** Throws `Ended` unless the value is one of the choices. */
+/** Throws `CliError` unless the value is one of the choices. */
 export function parseChoice<T extends string>(
   name: string,
   text: string,

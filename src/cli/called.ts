@@ -1,17 +1,19 @@
-/** What a person types before the verb: another word in the project than where the package is installed. */
+/**
+ * The program name shown in help and messages. It differs between a source checkout and the
+ * installed package.
+ */
 
-/** The command of the installed package. */
 export const INSTALLED = 'conclave';
 
-/** In the project, and what the lab writes into its reports. */
+/** Starts the CLI in a source checkout. Fuzzing reports always use this prefix. */
 const IN_PROJECT = 'npm run -s sim --';
 
-/** `program`: the file that Node was started with. */
+/** `program` is the path of the script that Node.js was started with. */
 export function calledAs(program: string = process.argv[1] ?? ''): string {
   return /(^|[\\/])conclave(\.mjs)?$/.test(program) ? INSTALLED : IN_PROJECT;
 }
 
-/** A command from a report, as it is typed here. */
+/** Rewrites a command line from a report to use the name that the CLI was started with. */
 export function typedHere(command: string, program?: string): string {
   return command.replace(IN_PROJECT, calledAs(program));
 }

@@ -1,6 +1,6 @@
 /**
- * `check` from its arguments to its exit code, in this thread: what it prints, what it says of a trial
- * that goes wrong, and how it ends for each way in which one can.
+ * Tests the `check` subcommand in the current thread: its output, its failure reports and its exit
+ * codes.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { registry } from '../algorithms/registry';
@@ -43,8 +43,8 @@ afterEach(() => {
 });
 
 describe('check', () => {
-  it('runs the swarm of every algorithm and reports it', async () => {
-    // Few trials: this is about the command. `npm run test:deep` runs two thousand of each.
+  it("fuzzes every algorithm and prints a report for each", async () => {
+    // One run is enough to test the subcommand. `npm run test:deep` runs 2,000 per algorithm.
     const { code, reports, said } = await check('--runs', '1', '--jobs', '1');
     expect(code).toBe(0);
     expect(reports.map(({ algorithm }) => algorithm)).toEqual(registry.map(({ id }) => id));
@@ -55,7 +55,7 @@ describe('check', () => {
     expect(said).toContain('raft: 1 run, 0 failed');
   });
 
-  it('runs one algorithm from one seed on, the same each time', async () => {
+  it("gives the same report for the same algorithm and first seed", async () => {
     const order = ['--runs', '3', '--algorithm', 'bully', '--first-seed', '40', '--jobs', '1'];
     const { code, reports } = await check(...order);
     expect(code).toBe(0);
@@ -70,7 +70,7 @@ describe('check', () => {
     ['nondeterminism', 13],
     ['budget', 15],
   ])(
-    'ends after a trial with %s with code %d, and says how to see it again',
+    "reports a %s failure with exit code %d and a command that reproduces it",
     async (verdict, code) => {
       const failure = {
         seed: '17',
@@ -101,7 +101,7 @@ describe('check', () => {
     },
   );
 
-  it('calls a swarm weak that has not seen what it should', async () => {
+  it("exits 14 if the swarm has a coverage gap", async () => {
     const batch = {
       hashes: Array.from({ length: 200 }, String),
       events: 9,
@@ -118,7 +118,7 @@ describe('check', () => {
     expect(outcome.reports[0]?.unseen).not.toContain('do:crash');
   });
 
-  it('calls it no progress where leaders are found too late', async () => {
+  it("exits 12 if too many runs recover slowly", async () => {
     const settled = [
       ...Array.from({ length: 190 }, () => 1),
       ...Array.from({ length: 10 }, () => 20),
@@ -136,7 +136,7 @@ describe('check', () => {
     expect((await check('--algorithm', 'raft')).code).toBe(12);
   });
 
-  it('tells what a fault should do and does not, and ends with 14', async () => {
+  it("reports a fault experiment without its expected effect and exits 14", async () => {
     const batch = {
       hashes: ['0'],
       events: 9,
@@ -210,7 +210,7 @@ describe('check', () => {
     [['--algorithm', 'tao'], /Unknown algorithm 'tao'\. Choose from: raft, bully, ring\b/],
     [['--jobs', 'x'], /--jobs must be an integer/],
     [['raft'], /Too many arguments for 'check'/],
-  ])('refuses %j', async (argv, words) => {
+  ])("rejects %j", async (argv, words) => {
     const { code, said } = await check(...argv);
     expect(code).toBe(1);
     expect(said).toMatch(words);

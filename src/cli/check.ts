@@ -1,6 +1,6 @@
 /**
- * `check`: the swarm. Random trials of every algorithm on worker threads; what went wrong is told with
- * one command and one link that show it again.
+ * The `check` subcommand: fuzzes every algorithm on worker threads. Each failure is reported with a
+ * command line and a share link that reproduce it.
  */
 import { availableParallelism } from 'node:os';
 import type { Algorithm } from '../engine/protocol';
@@ -33,16 +33,15 @@ const RUNS_USUAL = 200;
 const RUNS_MAX = 1_000_000;
 const FIRST_SEED_MAX = 1_000_000_000;
 const JOBS_MAX = 64;
-/** Seeds in one job. */
 const JOB_RUNS = 25;
-/** Most seeds a side for what must be seen and taught. */
+/** The maximum number of seeds for each coverage goal and for each side of a fault experiment. */
 const SEEDS_MAX = 500;
-/** From so many runs on, their spread is judged. */
+/** With fewer runs, the 99th percentile of the recovery time is not checked. */
 const ENOUGH_RUNS = 200;
 /** Some rules apply in less than 1% of random runs, so a smaller swarm can miss them by chance. */
 const COVERAGE_RUNS = 2000;
 
-/** The exit code of each way a trial can go wrong, the gravest first. */
+/** The exit code for each kind of trial failure, most severe first. */
 const CODES: readonly (readonly [TrialVerdict, ExitCode])[] = [
   ['crash', EXIT.crash],
   ['nondeterminism', EXIT.nondeterminism],
@@ -83,12 +82,15 @@ async function swarmOf(
   return { ...report, failures };
 }
 
-/** True if too many runs took longer to find a leader than they may. */
+/** True if the 99th percentile of the recovery time exceeds the limit. */
 function isSlow({ runs, settled }: SwarmReport): boolean {
   return runs >= ENOUGH_RUNS && settled.p99 > SWIFT;
 }
 
-/** Faults and commands are drawn often. Everything else that a swarm must reach may be rare. */
+/**
+ * Fault classes and commands are generated often, so they must always be covered. Other goals may
+ * be rare, and count only in large swarms.
+ */
 function hasCoverageGap({ runs, unseen }: SwarmReport): boolean {
   return unseen.some((name) => runs >= COVERAGE_RUNS || /^(class|do):/.test(name));
 }
@@ -217,7 +219,8 @@ export async function check(args: Args, io: Io): Promise<ExitCode> {
     log(formatSwarm(report));
     for (const code of listExitCodes(report)) codes.add(code);
   }
-  // Who asks for a few trials wants to see those again.
+  // A very small `--runs` is meant to reproduce specific trials, so the coverage checks are
+  // skipped.
   const seedsASide = Math.min(runs, SEEDS_MAX);
   const teach = runs < SEEDS_MIN ? [] : await runCoverage(algorithms, seedsASide, workers, io);
   log(teach.flatMap(formatCoverage));

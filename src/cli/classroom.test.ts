@@ -1,4 +1,7 @@
-/** How a class gets to the page: which address it is told, the picture of it, and what opens there. */
+/**
+ * Tests classroom serving: the choice of LAN address, the QR code, and the content that opens at
+ * startup.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,14 +20,14 @@ function file(name: string, document: object): string {
 
 const io = processIo(process.cwd());
 
-describe('the address for a class', () => {
+describe("classroom URL", () => {
   const at = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4') => ({
     address,
     family,
     internal: address.startsWith('127.'),
   });
 
-  it('is one that a room can reach, the likeliest first', () => {
+  it("lists reachable addresses, most likely first", () => {
     const interfaces = {
       lo: [at('127.0.0.1')],
       docker0: [at('172.17.0.1')],
@@ -38,7 +41,7 @@ describe('the address for a class', () => {
     expect(addressesIn({ lo: [at('127.0.0.1')], gone: undefined })).toEqual([]);
   });
 
-  it('is a picture with the three marks by which phones find it', () => {
+  it("renders as a QR code with three finder patterns", () => {
     const rows = pictureOf('http://192.168.1.5:4173/').flatMap((line) => {
       const cells = [...line.matchAll(/\[(\d+);(\d+)m▀/g)];
       const draw = (half: 1 | 2, dark: string) =>
@@ -54,8 +57,8 @@ describe('the address for a class', () => {
   });
 });
 
-describe('what a class opens with', () => {
-  it('is a scenario of the library, of a file or of a link', async () => {
+describe("startup content", () => {
+  it("accepts a scenario from the library, a file or a share link", async () => {
     const ready = await openingOf('raft/split-vote', io);
     const read = await loadLink(ready.address);
     expect(read.ok && read.value.scenario.name).toBe('Split vote');
@@ -65,7 +68,7 @@ describe('what a class opens with', () => {
     expect(opened.ok && opened.value.scenario.nodes).toBe(4);
   });
 
-  it('is a lesson, without the notes of whoever teaches', async () => {
+  it("accepts a lesson and hides the teacher's notes from the class", async () => {
     const scenario = { v: 2, algorithm: 'bully', nodes: 3, notes: 'Ask first.' };
     const scenes = [{ title: 'One', scenario, say: 'Look.', notes: 'Wait.' }];
     const own = file('lesson.json', { v: 1, title: 'Mine', scenes });
@@ -76,7 +79,7 @@ describe('what a class opens with', () => {
     expect((await openingOf('raft', io)).lesson?.forClass).toContain('"scenes"');
   });
 
-  it('is refused in words', async () => {
+  it("explains why an unknown name or an invalid lesson is rejected", async () => {
     await expect(openingOf('nix', io)).rejects.toThrow(/scenario or lesson is named 'nix'.*list/s);
     const broken = file('broken.json', { v: 1, title: 'Mine', scenes: [] });
     await expect(openingOf(broken, io)).rejects.toThrow(/scenes/);

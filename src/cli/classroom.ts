@@ -1,6 +1,6 @@
 /**
- * What a class needs to get to a page that is served to it: the address of this machine in the room's network, as
- * text and as a picture for phones, and what the page opens with.
+ * Helpers for serving the app to a class: the machine's LAN addresses, a QR code of the URL, and
+ * the scenario or lesson to open at startup.
  */
 import type { NetworkInterfaceInfo } from 'node:os';
 import { encode } from 'uqr';
@@ -23,23 +23,26 @@ type Interfaces = NodeJS.Dict<
   readonly Pick<NetworkInterfaceInfo, 'address' | 'family' | 'internal'>[]
 >;
 
-/** Networks that live inside a machine, or lead somewhere else than into the room. */
+/** Container, virtual machine and VPN interfaces, which students are unlikely to reach. */
 const ELSEWHERE = /^(docker|veth|br-|virbr|vbox|vmnet|vethernet|tun|tap|utun|wg|tailscale|zt)/i;
 
-/** How likely a class reaches an address: the networks of homes and schools first. */
+/**
+ * A lower rank means that students are more likely to reach the address. Private home and school
+ * networks come first.
+ */
 function rankOf(name: string, address: string): number {
   if (ELSEWHERE.test(name)) return 3;
   if (address.startsWith('192.168.')) return 0;
   return /^(10|172\.(1[6-9]|2\d|3[01]))\./.test(address) ? 1 : 2;
 }
 
-/** The addresses of this machine at which others may reach it, the likeliest first. */
+/** Returns this machine's external IPv4 addresses, most likely reachable first. */
 export function addressesIn(interfaces: Interfaces): readonly string[] {
   return (
     Object.entries(interfaces)
       .flatMap(([name, all = []]) => all.map((one) => ({ ...one, name })))
       .filter(({ family, internal }) => family === 'IPv4' && !internal)
-      // An address that a machine gave itself because nobody else did.
+      // Skip link-local addresses, which a machine assigns itself when DHCP fails.
       .filter(({ address }) => !address.startsWith('169.254.'))
       .map(({ name, address }) => ({ address, rank: rankOf(name, address) }))
       .sort((a, b) => a.rank - b.rank)
@@ -47,10 +50,13 @@ export function addressesIn(interfaces: Interfaces): readonly string[] {
   );
 }
 
-/** Light and dark as colours of their own, so that a terminal of any colours shows the same. */
+/**
+ * Explicit foreground and background colors, so that the QR code looks the same in any terminal
+ * theme.
+ */
 const COLOURS = { light: ['97', '107'], dark: ['30', '40'] } as const;
 
-/** A text as a picture for phones, two rows of it in one line. */
+/** Renders a QR code for the terminal, with two rows of modules per line of text. */
 export function pictureOf(text: string): readonly string[] {
   const { data } = encode(text, { border: 2 });
   return data.flatMap((row, y) => {
@@ -65,15 +71,17 @@ export function pictureOf(text: string): readonly string[] {
   });
 }
 
-/** What the page opens with. */
+/** The scenario or lesson that the app opens at startup. */
 export interface Opening {
-  /** Behind the address of the page. */
+  /** The query string or fragment to append to the app's URL. */
   readonly address: string;
-  /** The lesson that the address names, for the class and, with the notes, for whoever teaches. */
+  /**
+   * The lesson as JSON: without the teacher's notes for the class, and with them for the teacher.
+   */
   readonly lesson?: { readonly forClass: string; readonly forTeacher: string };
 }
 
-/** The file that the page asks for beside itself. */
+/** The app fetches the lesson under this name, relative to its own URL. */
 export const LESSON_FILE = 'lesson.json';
 
 function ofLesson({ lesson }: LoadedLesson): Opening {
@@ -98,15 +106,15 @@ function linkOf(run: {
   return encodeLink({ scenario: run.scenario, made: versionsNow(run.algorithm) });
 }
 
-/** True for a document with scenes, whatever else is wrong with it. */
+/** True for any JSON object with a `scenes` key, even if it is not a valid lesson. */
 function isLesson(text: string): boolean {
   const document = parseFile(text);
   return document.ok && typeof document.value === 'object' && 'scenes' in (document.value ?? {});
 }
 
 /**
- * Finds what a person named: a ready scenario (`raft/split-vote`), a lesson of the page (`course/1-why`, `raft`), a
- * file or a link. Throws `Ended` where it is none of them.
+ * Resolves a built-in scenario (`raft/split-vote`), a built-in lesson (`course/1-why`, `raft`), a
+ * file or a share link. Throws `CliError` if the name is none of these.
  */
 export async function openingOf(name: string, io: Io): Promise<Opening> {
   if (looksLikeLessonLink(name)) return ofLesson(await openLesson(name, io));

@@ -1,6 +1,6 @@
 /**
- * The headless command from its arguments to its exit code, with streams and files in memory: JSON
- * alone on stdout, one clear sentence on stderr for everything that goes wrong.
+ * Tests the CLI with in-memory streams and files. Stdout must contain only the result, and every
+ * error must give a clear message on stderr.
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
@@ -12,13 +12,13 @@ interface Outcome {
   readonly code: number;
   readonly out: string;
   readonly said: string;
-  /** Lines of files that were written, by name. */
+  /** The lines of each output file, by file name. */
   readonly files: ReadonlyMap<string, string[]>;
 }
 
 type Files = { readonly [name: string]: string | Uint8Array };
 
-/** Runs the command with these files; `-` is stdin. */
+/** Runs the CLI with these input files. The file `-` is stdin. */
 async function sim(argv: readonly string[], files: Files = {}): Promise<Outcome> {
   const out: string[] = [];
   const said: string[] = [];
@@ -84,7 +84,7 @@ interface Summary {
 const summaryOf = ({ out }: Outcome): Summary => JSON.parse(out) as Summary;
 
 describe('picture and events', () => {
-  it('writes an SVG to stdout, the same for the file and its link', async () => {
+  it("writes the same SVG to stdout for a file and for its share link", async () => {
     const first = await sim(['picture', 'raft.json', '--at', '1,160'], FILES);
     expect(first).toMatchObject({ code: 0, said: '' });
     expect(first.out).toMatch(/^<svg [\s\S]*<\/svg>\n$/);
@@ -92,7 +92,7 @@ describe('picture and events', () => {
     expect((await sim(['picture', link, '--at', '1160'])).out).toBe(first.out);
   });
 
-  it('writes files, and takes the format of events from their names', async () => {
+  it("writes output files and infers the event format from the extension", async () => {
     const svg = await sim(['picture', 'raft.json', '--what', 'strip', '--out', 'a.svg'], FILES);
     expect(svg).toMatchObject({ code: 0, out: '' });
     expect(svg.files.get('a.svg')?.join('\n')).toMatch(/^<svg .*<\/svg>$/s);
@@ -119,7 +119,7 @@ describe('picture and events', () => {
       /--format must be mermaid, shiviz, ndjson or text/,
     ],
     [['picture', 'raft.json', '--out', '/nowhere/a.svg'], /^Cannot write .*: no such folder/],
-  ])('says what is wrong with %j', async (argv, says) => {
+  ])("reports a usage error for %j", async (argv, says) => {
     const outcome = await sim(argv, FILES);
     expect(outcome).toMatchObject({ code: 1, out: '' });
     expect(outcome.said).toMatch(says);
@@ -127,7 +127,7 @@ describe('picture and events', () => {
 });
 
 describe('run', () => {
-  it('prints the summary of a crashed leader: two reigns, nothing broken, the same hash twice', async () => {
+  it("summarizes a leader crash with two leadership periods, no bugs and a stable hash", async () => {
     const first = await sim(['run', 'raft.json'], FILES);
     expect(first).toMatchObject({ code: 0, said: '' });
     const summary = summaryOf(first);
@@ -138,7 +138,7 @@ describe('run', () => {
     expect((await sim(['run', 'raft.json'], FILES)).out).toBe(first.out);
   });
 
-  it('gives the same run for the file, for stdin and for its link', async () => {
+  it("gives the same run from a file, stdin and a share link", async () => {
     const file = summaryOf(await sim(['run', 'raft.json'], FILES));
     const stdin = summaryOf(await sim(['run', '-'], { '-': FILES['raft.json'] }));
     const { link } = JSON.parse((await sim(['link', 'raft.json'], FILES)).out) as { link: string };
@@ -150,7 +150,7 @@ describe('run', () => {
     for (const other of [stdin, linked, inFile, inMail, inWords]) expect(other).toEqual(file);
   });
 
-  it('shows two leaders of Bully under a partition as a lesson, not as a bug', async () => {
+  it("reports split brain in partitioned Bully as an expected violation", async () => {
     const outcome = await sim(['run', 'bully.json'], FILES);
     expect(outcome.code).toBe(0);
     const { reigns, properties } = summaryOf(outcome);
@@ -162,7 +162,7 @@ describe('run', () => {
     expect(verdicts).not.toContain('bug');
   });
 
-  it('takes another seed and another end', async () => {
+  it("accepts --seed and --until", async () => {
     const usual = summaryOf(await sim(['run', 'raft.json'], FILES));
     const other = summaryOf(await sim(['run', 'raft.json', '--seed', '8'], FILES));
     expect(other.seed).toBe('8');
@@ -179,13 +179,13 @@ describe('run', () => {
     expect(summaryOf(await sim(['run', '--seed', '-x', '--', '-a.json'], files)).seed).toBe('-x');
   });
 
-  it('ends after 10 s where the scenario does not say', async () => {
+  it("stops after 10 s by default", async () => {
     const { untilMs: _, ...open } = RAFT;
     const outcome = await sim(['run', '-'], { '-': JSON.stringify(open) });
     expect(summaryOf(outcome).endMs).toBe(10_000);
   });
 
-  it('writes one line of JSON for each event', async () => {
+  it("writes one line of JSON per event with --trace", async () => {
     const outcome = await sim(['run', 'raft.json', '--trace', 'out.ndjson'], FILES);
     const lines = outcome.files.get('out.ndjson') ?? [];
     expect(lines).toHaveLength(summaryOf(outcome).events);
@@ -200,7 +200,7 @@ describe('run', () => {
     });
   });
 
-  it('leaves out of a file what is not known, and says so', async () => {
+  it("ignores an unknown key and prints a note", async () => {
     const outcome = await sim(['run', '-'], { '-': JSON.stringify({ ...RAFT, colour: 'red' }) });
     expect(outcome.code).toBe(0);
     expect(outcome.said).toBe(
@@ -210,7 +210,7 @@ describe('run', () => {
 });
 
 describe('link and open', () => {
-  it('give back the scenario that went in, with the versions of the link', async () => {
+  it("round-trip a scenario and record the link's versions", async () => {
     for (const [name, scenario] of [
       ['raft.json', RAFT],
       ['bully.json', BULLY],
@@ -228,7 +228,7 @@ describe('link and open', () => {
     }
   });
 
-  it('put an address before the fragment', async () => {
+  it("prefix the fragment with the --base URL", async () => {
     const base = 'https://example.org/conclave/?a=b#old';
     const outcome = await sim(['link', 'raft.json', '--base', base], FILES);
     const { link } = JSON.parse(outcome.out) as { link: string };
@@ -239,7 +239,7 @@ describe('link and open', () => {
 });
 
 describe('algorithms and describe', () => {
-  it('list what there is', async () => {
+  it("list the algorithms", async () => {
     const { code, out } = await sim(['algorithms']);
     expect(code).toBe(0);
     const list = JSON.parse(out) as { id: string; idea: string }[];
@@ -247,7 +247,7 @@ describe('algorithms and describe', () => {
     for (const { idea } of list) expect(idea).toMatch(/\S/);
   });
 
-  it.each(['raft', 'bully', 'payments', 'register'])('say everything about %s', async (id) => {
+  it.each(['raft', 'bully', 'payments', 'register'])("print the parameters, messages, rules and properties of %s", async (id) => {
     const { code, out } = await sim(['describe', id]);
     expect(code).toBe(0);
     const said = JSON.parse(out) as {
@@ -262,7 +262,7 @@ describe('algorithms and describe', () => {
     }
     for (const { name, source, help } of said.params) {
       expect(source, name).toMatch(/\S/);
-      // A key that has no text would be printed as it is.
+      // A missing translation would print its key, which has no spaces.
       expect(help, name).toMatch(/ /);
     }
     for (const { id: rule, source, lines } of said.rules) {
@@ -271,11 +271,11 @@ describe('algorithms and describe', () => {
     }
   });
 
-  it('take a name in another case', async () => {
+  it("ignore the case of the name", async () => {
     expect((await sim(['describe', 'Raft'])).out).toBe((await sim(['describe', 'raft'])).out);
   });
 
-  it('say of a workload what it adds to an algorithm, and nothing of one', async () => {
+  it("list only what a workload adds to the algorithm", async () => {
     const said = JSON.parse((await sim(['describe', 'payments'])).out) as {
       kinds: string[];
       rules: { id: string }[];
@@ -287,7 +287,7 @@ describe('algorithms and describe', () => {
     expect(ids).toEqual(['PAY1', 'PAY2', 'PAY3', 'PAY4', 'PAY5', 'PAY6']);
   });
 
-  it('say what can be done to it: every command, its actions, its live parameters', async () => {
+  it("list the commands, actions and live parameters", async () => {
     const said = JSON.parse((await sim(['describe', 'raft'])).out) as {
       commands: string[];
       actions: string[];
@@ -302,7 +302,7 @@ describe('algorithms and describe', () => {
     expect(said.live).toEqual(['electionTimeoutMs', 'heartbeatMs']);
   });
 
-  it('say what is of every variant that is another protocol', async () => {
+  it("describe each variant that is a separate protocol", async () => {
     const said = JSON.parse((await sim(['describe', 'paxos'])).out) as {
       params: { name: string; variants?: string[] }[];
       rules: { id: string }[];
@@ -321,7 +321,7 @@ describe('algorithms and describe', () => {
     for (const { rules } of said.forms) for (const rule of rules) expect(ids).toContain(rule);
   });
 
-  it('give bounds and shape of a parameter', async () => {
+  it("include the range and shape of a parameter", async () => {
     const { params } = JSON.parse((await sim(['describe', 'raft'])).out) as { params: object[] };
     expect(params).toContainEqual(
       expect.objectContaining({
@@ -336,7 +336,7 @@ describe('algorithms and describe', () => {
   });
 });
 
-describe('options that npm took for itself', () => {
+describe("options consumed by npm", () => {
   const answer = async (words: readonly string[], env: object): Promise<string> => {
     const said: string[] = [];
     const io = { say: (line: string) => said.push(line), out: () => undefined } as unknown as Io;
@@ -344,7 +344,7 @@ describe('options that npm took for itself', () => {
     return `${code} ${said.join(' ').replace(/^.* -- /, '')}`;
   };
 
-  it('are put back behind the --', async () => {
+  it("are restored after -- in the suggested command", async () => {
     const seed = { npm_config_seed: '3', npm_config_jobs: 'max' };
     expect(await answer(['run', 'x.json'], seed)).toBe('1 run x.json --seed 3');
     const left = { npm_config_seed: 'true' };
@@ -357,21 +357,21 @@ describe('options that npm took for itself', () => {
     );
   });
 
-  it('are suspected where only the value of --format is left', async () => {
+  it("trigger a hint when only the value of --format remains", async () => {
     const said: string[] = [];
     const io = { say: (line: string) => said.push(line) } as unknown as Io;
     expect(await command(['run', 'x.json', 'text'], io, { npm_lifecycle_event: 'sim' })).toBe(1);
     expect(said[1]).toContain("check that '--' follows 'sim'");
   });
 
-  it('are no matter where npm did not call, or took none of ours', async () => {
+  it("are ignored outside the sim script or if they are npm's own", async () => {
     const other = { npm_lifecycle_event: 'test', npm_config_seed: '3' };
     expect(await answer(['algorithms'], other)).toBe('0 ');
     expect(await answer(['algorithms'], { npm_config_jobs: 'max' })).toBe('0 ');
   });
 });
 
-describe('what goes wrong', () => {
+describe("error messages and exit codes", () => {
   it.each([
     [[], 1, /^Usage: /],
     [['fly'], 1, /^Unknown subcommand 'fly'\.\nRun '.* --help' for usage\.$/],
@@ -432,7 +432,7 @@ describe('what goes wrong', () => {
   });
 });
 
-it('run says when the real system would behave differently', async () => {
+it("run warns when the real system would behave differently", async () => {
   const scenario = { ...RAFT, commands: [{ atMs: 1000, do: 'wipe', node: 'n1' }] };
   const { code, out, said } = await sim(['run', '-'], { '-': JSON.stringify(scenario) });
   expect(code).toBe(0);

@@ -50,7 +50,7 @@ function createProgram(io: Io): Command {
       writeErr: (text) => io.say(text.trimEnd()),
       getOutHelpWidth: () => getWidth(io),
       getErrHelpWidth: () => getWidth(io),
-      // `command` reports the error, in the style of the other messages.
+      // `runCommandLine` reports the error, in the style of the other messages.
       outputError: () => undefined,
     })
     .configureHelp({ subcommandTerm: (subcommand) => subcommand.name() })

@@ -1,4 +1,4 @@
-/** `compare` and `sweep` from their arguments to their exit codes. */
+/** Tests the `compare` and `sweep` subcommands, from arguments to exit code. */
 import { describe, expect, it } from 'vitest';
 import type { Comparison } from '../lab/compare';
 import type { Measure } from '../lab/measures';
@@ -10,7 +10,7 @@ const CRASH = [{ atMs: 500, do: 'crash', node: 'leader' }];
 const FILES: { readonly [name: string]: object } = {
   'bully.json': { v: 2, algorithm: 'bully', nodes: 3, commands: CRASH },
   'raft.json': { v: 2, algorithm: 'raft', nodes: 3 },
-  // Its first leader comes after seconds.
+  // This cluster takes seconds to elect its first leader.
   'slow.json': { v: 2, algorithm: 'raft', nodes: 3, params: { electionTimeoutMs: [3000, 4000] } },
   'named.json': { v: 2, algorithm: 'raft', nodes: 4, commands: [{ ...CRASH[0], node: 'n4' }] },
   'raft-n1.json': {
@@ -59,7 +59,7 @@ async function compare(...argv: readonly string[]) {
 }
 
 describe('compare', () => {
-  it('hits every cluster at the same instant, once all have a leader; every row is a plain run', async () => {
+  it("injects the fault at the same time once all clusters have a leader, and links every row to its run", async () => {
     const { code, said, clusters } = await compare(
       'bully.json',
       'slow.json',
@@ -78,7 +78,7 @@ describe('compare', () => {
       expect([row.startMs, row.shiftMs, row.untilMs]).toEqual([startMs, shiftMs, untilMs]);
       expect(startMs).toBeCloseTo(shiftMs + 500, 3);
       expect(shiftMs).toBeGreaterThan(3000);
-      // What came before they were compared is in the whole run's figure alone.
+      // The time before the comparison starts counts only toward the whole-run total.
       expect(compared?.leaderlessMs).toBe(other?.perRun[index]?.downtimeMs);
     }
     for (const row of clusters.flatMap(({ perRun }) => perRun.slice(0, 2))) {
@@ -108,7 +108,7 @@ describe('compare', () => {
     }
   });
 
-  it('says who never recovers, and does not wait for ever', async () => {
+  it("stops waiting for a cluster that never recovers and reports it", async () => {
     const { clusters, said } = await compare('halves.json', 'halves.json', '--runs', '2');
     expect(clusters.map(({ neverRecovered }) => neverRecovered)).toEqual([2, 2]);
     expect(clusters[0]?.measures.compared?.splitBrainMs).toMatchObject({
@@ -131,7 +131,7 @@ describe('compare', () => {
       2,
       /^raft\.json cannot be run with the faults .*"n4"/s,
     ],
-  ])('refuses %j', async (argv, code, words) => {
+  ])("rejects %j", async (argv, code, words) => {
     const outcome = await sim('compare', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });
     expect(outcome.said).toMatch(words);
@@ -168,7 +168,7 @@ describe('sweep', () => {
     expect(said).toContain('loss=0: The cluster never recovered from split brain in 2 of 2 runs.');
   });
 
-  it('has percentiles at each value of nodes, loss or a parameter', async () => {
+  it("reports percentiles for each value of nodes, loss or a parameter", async () => {
     const nodes = await points('bully.json', '--over', 'nodes=3,6', '--until', '3000', '--vary');
     expect([nodes.code, nodes.points.map(({ value }) => value)]).toEqual([0, [3, 6]]);
     const [few, many] = nodes.points.map(({ measures }) => measures['messages']?.p50 ?? 0);
@@ -187,7 +187,7 @@ describe('sweep', () => {
     [['--over', 'nodes'], 1, /^--over must be a parameter name and a list of values/],
     [['--over', 'nodes=0'], 2, /^The scenario with nodes=0 .*too small/s],
     [['--over', 'colour=red'], 2, /^The scenario with colour="red" cannot be run/],
-  ])('refuses %j', async (argv, code, words) => {
+  ])("rejects %j", async (argv, code, words) => {
     const outcome = await sim('sweep', 'raft.json', '--runs', '2', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });
     expect(outcome.said).toMatch(words);

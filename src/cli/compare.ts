@@ -1,6 +1,6 @@
 /**
- * `compare`: two or three clusters under the faults of the first, seed by seed. Prints for each cluster what
- * `lab` prints for one, and with every row a link to its run.
+ * The `compare` subcommand: runs two or three clusters with the same seeds and the faults of the
+ * first. Prints a `lab` report for each cluster, with a share link in every row.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { CompareRow, ClusterReport, Comparison } from '../lab/compare';
@@ -23,7 +23,9 @@ import { formatOutcomes, formatShare, formatStopped, manyRuns, poolOf } from './
 import { printWithRows } from './rows';
 import { openSource } from './source';
 
-/** The scenario with the faults of the first; refused where they name what its cluster does not have. */
+/**
+ * Throws if the faults of the first scenario refer to something that this cluster does not have.
+ */
 function checked(scenario: Scenario, { algorithm }: Loaded, name: string): Scenario {
   const result = validate(scenario, algorithm, 'link');
   if (result.ok) return result.value;
@@ -46,7 +48,9 @@ function chooseStart(cluster: Loaded, first: Loaded, name: string, io: Io): Scen
   return scenario;
 }
 
-/** A row with the link to its run; a scenario that is too long for a link has none. */
+/**
+ * Returns a function that adds a share link to a row, unless the scenario is too large for a link.
+ */
 function withLink(scenario: Scenario, algorithm: Algorithm) {
   return (row: CompareRow): object => {
     const made = versionsNow(algorithm);

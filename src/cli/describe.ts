@@ -1,6 +1,6 @@
 /**
- * `algorithms` and `describe`: what there is, read from the descriptions the algorithms and workloads
- * themselves give. Nothing is said here that is not in them.
+ * The `algorithms` and `describe` subcommands. All output comes from the definitions of the
+ * algorithms and workloads.
  */
 import type { Algorithm, ParamSpec, Part, Preset } from '../engine/protocol';
 import { loadAlgorithm, registry } from '../algorithms/registry';
@@ -30,7 +30,7 @@ import { EXIT, usage } from './exit';
 
 type Texts = { readonly [key: string]: string };
 
-/** `algorithms`: prints id, name and idea of each. */
+/** `algorithms`: prints the ID, name and main idea of each algorithm. */
 export async function algorithms(args: Args, io: Io): Promise<ExitCode> {
   const list = await Promise.all(
     registry.map(async ({ id, name, load }) => ({ id, name, idea: (await load()).algorithm.idea })),
@@ -72,13 +72,16 @@ function describeMessages(algorithm: Algorithm): { [type: string]: object } {
   return messages;
 }
 
-/** The part of the candidates that elects. */
+/** Returns the protocol layer that runs the election on candidate nodes. */
 function electing({ kinds, candidates }: Algorithm): Part | undefined {
   const kind = kinds[candidates];
   return kind?.parts[kind.order[0] ?? ''];
 }
 
-/** The parameters of all variants by name, each as the first one has it; with whose they are, if not all's. */
+/**
+ * Lists each parameter once, as the first variant that has it defines it. A parameter that some
+ * variants lack lists the variants that have it.
+ */
 function describeParams(algorithm: Algorithm) {
   const variants = namedVariants(algorithm);
   if (algorithm.variants === undefined) {
@@ -102,7 +105,7 @@ function describeParams(algorithm: Algorithm) {
   });
 }
 
-/** The rules of all variants, each once. */
+/** Lists the rules of all variants, without duplicates. */
 function describeRules(algorithm: Algorithm): readonly object[] {
   const rules = [algorithm, ...namedVariants(algorithm).map(({ variant }) => variant)].flatMap(
     (one) => one.rules,
@@ -112,7 +115,7 @@ function describeRules(algorithm: Algorithm): readonly object[] {
     .map(({ id, source, group, lines }) => ({ id, source, group, lines }));
 }
 
-/** What a variant that is another protocol has of its own. */
+/** Describes a variant that is a separate protocol, with its own messages, timers and rules. */
 function describeVariant(name: string, variant: Algorithm): object {
   const { texts } = variant.face;
   return {
@@ -149,7 +152,7 @@ function describeScenarios(presets: readonly Preset[], texts: Texts) {
   }));
 }
 
-/** All that `describe` prints of an algorithm. */
+/** Builds the JSON that `describe` prints for an algorithm. */
 export function description(algorithm: Algorithm, properties: readonly Property[]) {
   return {
     id: algorithm.id,
@@ -175,12 +178,15 @@ export function description(algorithm: Algorithm, properties: readonly Property[
   };
 }
 
-/** All that `describe` prints of a workload: what it adds to whatever algorithm it stands on. */
+/**
+ * Builds the JSON that `describe` prints for a workload: only its additions to the underlying
+ * algorithm.
+ */
 async function describeWorkload(kind: string) {
   const { version, idea, params, app, kinds, rules, face, presets } = await loadWorkload(kind);
   const texts = face.texts.en;
   const parts = [app, ...Object.values(kinds).map((one) => one.parts[APP])];
-  // The claims of the algorithm beneath are listed with it.
+  // Exclude the properties of the underlying algorithm, which are listed with that algorithm.
   const beneath = new Set((await loadProperties('raft')).map(({ id }) => id));
   const properties = await loadProperties('raft', kind);
   return {

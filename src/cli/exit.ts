@@ -1,31 +1,34 @@
 /**
- * How the headless command ends: one number and, where it is not fine, one sentence on stderr.
+ * The exit codes of the CLI, and the errors that end a subcommand with a code and a message on
+ * stderr.
  */
 import type { Problem } from '../scenario/types';
 
-/** The exit codes, by what they mean. */
 export const EXIT = {
   fine: 0,
   usage: 1,
-  /** The scenario, link or file was refused. */
+  /** The scenario, share link or file is invalid. */
   refused: 2,
-  /** The simulator itself failed. */
+  /** An internal error occurred in the simulator. */
   crash: 10,
-  /** A property that must hold was broken. */
+  /** A safety property was violated. */
   safety: 11,
-  /** Nothing came of it although it should have. */
+  /** A liveness property was violated. */
   liveness: 12,
   /** The same scenario gave two different runs. */
   nondeterminism: 13,
-  /** Something that many runs should have shown was never seen. */
+  /** A coverage goal was never reached, or a lesson scene failed its checks. */
   weak: 14,
-  /** A run stopped at a guard: too many events or messages. */
+  /** A run reached the limit on events or messages. */
   budget: 15,
 } as const;
 
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
-/** Ends a verb early with a code and the words for it; caught in `command.ts` and nowhere else. */
+/**
+ * Ends a subcommand early with an exit code and a message. `runCommandLine` prints the message and
+ * returns the code.
+ */
 export class Ended extends Error {
   constructor(
     readonly code: ExitCode,
@@ -35,17 +38,19 @@ export class Ended extends Error {
   }
 }
 
-/** The command was called wrongly. */
 export function usage(sentence: string): Ended {
   return new Ended(EXIT.usage, [sentence]);
 }
 
-/** One problem in one line: `commands[2].node: There is no node "n9". The nodes are n1, n2 or n3.` */
+/**
+ * Formats a validation problem on one line: `commands[2].node: There is no node "n9". The nodes are
+ * n1, n2 or n3.`
+ */
 export function problemLine({ path, problem, hint }: Problem): string {
   return `${path === '' ? '' : `${path}: `}${problem} ${hint}`;
 }
 
-/** What was to be opened cannot be. */
+/** `action` completes the message "SOURCE cannot be ...". */
 export function refused(source: string, problems: readonly Problem[], what = 'opened'): Ended {
   const count = problems.length === 1 ? '' : ` (${problems.length} problems)`;
   return new Ended(EXIT.refused, [

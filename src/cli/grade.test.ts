@@ -1,4 +1,4 @@
-/** `grade` from its arguments to its exit code: a class from a file or from stdin, as JSON and as a table. */
+/** Tests the `grade` subcommand with answers from a file or stdin, and with JSON and CSV output. */
 import { beforeAll, expect, it } from 'vitest';
 import { CLASS_LESSON, classPile } from '../lessons/testing/answers';
 import type { Pile } from '../lessons/testing/answers';
@@ -34,7 +34,7 @@ async function sim(argv: readonly string[], answers: string | Uint8Array) {
   return { code, out: out.join(''), said: said.join('\n'), written: written.join('') };
 }
 
-it('prints what came of each answer, and how many there are', async () => {
+it("prints the result of each answer and the totals", async () => {
   const { code, out, said } = await sim(['lesson.json', 'answers.txt'], pile.text);
   expect(code).toBe(0);
   const { answers } = JSON.parse(out) as { answers: Readonly<Record<string, unknown>>[] };
@@ -50,7 +50,7 @@ it('prints what came of each answer, and how many there are', async () => {
   expect(said).toContain(`Answers: ${all}, solved: ${solved}, lines without a link: 15.`);
 });
 
-it('prints the same as a table, with links that can be clicked', async () => {
+it("prints CSV with clickable links", async () => {
   const [first = ''] = pile.text.split('\n');
   const base = 'https://example.org/conclave/';
   const { code, out } = await sim(['lesson.json', '-', '--csv', '--base', base], first);
@@ -62,7 +62,7 @@ it('prints the same as a table, with links that can be clicked', async () => {
   );
 });
 
-it('refuses what is no lesson, two things from stdin, and more than it reads', async () => {
+it("rejects an invalid lesson, two inputs from stdin and an oversized file", async () => {
   expect(await sim(['broken.json', 'answers.txt'], '')).toMatchObject({ code: 2, out: '' });
   expect(await sim(['-', '-'], '')).toMatchObject({ code: 1, out: '' });
   const huge = await sim(['lesson.json', '-'], 'x'.repeat((32 << 20) + 1));

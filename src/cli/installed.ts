@@ -1,6 +1,6 @@
 /**
- * What the package loads where it is installed: the engine, as its types declare it, and under a name of its own what
- * serving the page to a class needs.
+ * The entry point of the installed package: the public library API, plus the `classroom` helpers
+ * that the server uses.
  */
 export * from './library';
 export * as classroom from './classroom';

@@ -1,6 +1,6 @@
 /**
- * All that the headless command touches of the world: two streams and files. A value, so that tests
- * can run the command without any of them.
+ * The CLI's access to stdout, stderr and files. It is passed in as an object so that tests can
+ * replace it.
  */
 import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
@@ -14,7 +14,7 @@ export type { LineSink };
 export interface Io {
   /** Writes to stdout. */
   out(text: string): void;
-  /** Writes a line to stderr: words for a person. */
+  /** Writes a human-readable line to stderr. */
   say(line: string): void;
   /** Present only if stderr is a terminal. */
   readonly terminal?: {
@@ -22,7 +22,10 @@ export interface Io {
     /** Replaces the status line, which holds the progress bar. An empty string erases it. */
     readonly setStatus: (text: string) => void;
   };
-  /** The bytes of a file, or of stdin for `-`, at most `bytesMax` of them. Rejects with `code`. */
+  /**
+   * Reads at most `bytesMax` bytes from a file, or from stdin for `-`. Rejects with a Node.js error
+   * that has a `code`.
+   */
   read(path: string, bytesMax: number): Promise<Uint8Array>;
   /**
    * Opens a file to be written line by line; its old content stays until it is closed. Rejects if the file cannot be
@@ -34,7 +37,6 @@ export interface Io {
 const STDIN = 0;
 const STDOUT = 1;
 
-/** The first `bytesMax` bytes of stdin. */
 async function readStdin(bytesMax: number, guard: FileGuard): Promise<Uint8Array> {
   guard.addInput(STDIN, 'on stdin');
   const chunks: Uint8Array[] = [];
@@ -47,7 +49,7 @@ async function readStdin(bytesMax: number, guard: FileGuard): Promise<Uint8Array
   return Buffer.concat(chunks).subarray(0, bytesMax);
 }
 
-/** The first `bytesMax` bytes of a file, whatever its size. */
+/** Reads at most `bytesMax` bytes, however large the file is. */
 async function readFile(path: string, bytesMax: number, guard: FileGuard): Promise<Uint8Array> {
   const file = await open(path, 'r');
   try {
@@ -70,7 +72,9 @@ async function readFile(path: string, bytesMax: number, guard: FileGuard): Promi
 const isMissing = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === 'ENOENT';
 
-/** A file from where somebody stands; if there is none, from the folder of the project. */
+/**
+ * Resolves a relative path against the current directory first, and then against the project root.
+ */
 async function readNear(
   path: string,
   bytesMax: number,
@@ -92,7 +96,7 @@ async function readNear(
   }
 }
 
-/** The real streams and files. `root`: the folder of the project. */
+/** Uses the real streams and file system. `root` is the project directory. */
 export function processIo(root: string): Io {
   const guard = createFileGuard(STDOUT);
   // Some pseudo-terminals report a width of 0.

@@ -1,6 +1,6 @@
 /**
- * `lab` from its arguments to its exit code: the figures of many runs, each of which can be had again
- * with `run --seed`, and the same to the last byte with one worker thread or three, or in shards.
+ * Tests the `lab` subcommand. Each row must be reproducible with `run --seed`, and the report must
+ * be byte-identical across thread counts and shards.
  */
 import { execFile } from 'node:child_process';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -26,7 +26,7 @@ const CRASH = {
   untilMs: 2000,
 };
 
-/** Runs the command in this thread, on this scenario. */
+/** Runs the CLI in the current thread with this scenario as its input. */
 async function sim(argv: readonly string[], document: object = CRASH) {
   const out: string[] = [];
   const said: string[] = [];
@@ -53,7 +53,7 @@ async function lab(options: readonly string[], document: object = CRASH) {
 }
 
 describe('lab', () => {
-  it('reports every run, each as `run` with its seed would make it', async () => {
+  it("reports each run as `run` does with the same seed", async () => {
     const { code, said, report } = await lab(['--runs', '20', '--first-seed', '7']);
     expect([code, said]).toEqual([0, '']);
     expect(report.runs).toBe(20);
@@ -76,7 +76,7 @@ describe('lab', () => {
     expect(rounds.mean).toBeGreaterThanOrEqual(1);
   });
 
-  it('takes the election that is asked for, and says how many never ended', async () => {
+  it("measures the requested election and counts unfinished ones", async () => {
     const all = await lab(['--runs', '3', '--election', 'all']);
     expect(all.report.perRun).toHaveLength(6);
     const none = await lab(['--runs', '3', '--election', '3']);
@@ -88,7 +88,7 @@ describe('lab', () => {
     expect(short.report.perRun[0]?.startMs).toBe(1000);
   });
 
-  it('distinguishes a leader that survived from an election that nobody won', async () => {
+  it("distinguishes a surviving leader from an election without a winner", async () => {
     const crash = (node: readonly string[]) => ({
       ...CRASH,
       commands: [{ atMs: 1000, do: 'crash', node }],
@@ -130,7 +130,7 @@ describe('lab', () => {
     expect(await measureOn(broken)).toMatchObject({ p50: null, neverRecovered: 1 });
   });
 
-  it('takes the election after the first fault where there is one, or the one that is asked for', async () => {
+  it("defaults to the election after the first fault, unless --election is given", async () => {
     const twice = {
       ...CRASH,
       commands: [...CRASH.commands, { atMs: 1700, do: 'crash', node: 'leader' }],
@@ -147,7 +147,7 @@ describe('lab', () => {
     expect(await startsOf([], { ...CRASH, commands: [] })).toEqual(['last', 0]);
   });
 
-  it('sums up what the workload came to, in figures and in the table', async () => {
+  it("includes workload metrics in the statistics and the CSV", async () => {
     const paying = { ...CRASH, workload: { kind: 'payments' } };
     const { report, csv } = await lab(['--runs', '6', '--csv', 'out.csv'], paying);
     const { workload = {} } = report.measures;
@@ -164,7 +164,7 @@ describe('lab', () => {
     expect(lines.map((cells) => Number(cells[column]))).toEqual(charges);
   });
 
-  it('judges the runs if it is asked to, as `run` does, and says who broke what', async () => {
+  it("checks properties with --claims and agrees with `run` on the violations", async () => {
     const torn = {
       v: 2,
       algorithm: 'bully',
@@ -200,7 +200,7 @@ describe('lab', () => {
     }
   });
 
-  it('varies the instant of the fault over one routine period, each run as `run` makes it', async () => {
+  it("varies the fault time over one routine interval, reproducibly with `run`", async () => {
     const bully = { ...CRASH, algorithm: 'bully', nodes: 3, untilMs: 3000 };
     const { report, out } = await lab(['--runs', '12', '--vary'], bully);
     const { scenario } = JSON.parse(out) as { readonly scenario: Scenario };
@@ -214,7 +214,7 @@ describe('lab', () => {
     expect(meant.report.perRun.map(({ startMs }) => startMs)).toEqual([1000, 1000, 1000]);
   });
 
-  it('writes the rows as a table', async () => {
+  it("writes the rows as CSV", async () => {
     const { csv, report } = await lab(['--runs', '3', '--csv', 'out.csv']);
     expect(csv).toHaveLength(4);
     expect(csv[0]).toMatch(/^seed,traceHash,startMs,/);
@@ -239,20 +239,23 @@ describe('lab', () => {
       /^--shard 1\/4 requires at least 4 runs, but --runs is 3\.$/,
     ],
     [['--runs', '3', '--csv', '/nowhere/x'], /^Cannot write \/nowhere\/x: no such folder/],
-  ])('is called wrongly with %j', async (options, words) => {
+  ])("reports a usage error for %j", async (options, words) => {
     const { code, out, said } = await sim(['lab', '-', ...options]);
     expect([code, out]).toEqual([1, '']);
     expect(said).toMatch(words);
   });
 
-  it('refuses what `run` refuses', async () => {
+  it("rejects an invalid scenario", async () => {
     const { code, said } = await sim(['lab', '-', '--runs', '3'], { ...CRASH, nodes: 0 });
     expect(code).toBe(2);
     expect(said).toMatch(/nodes: 0 is too small/);
   });
 });
 
-/** A command that passes everything on, and kills itself at work the first time that it is given shard 2. */
+/**
+ * A wrapper script that forwards its arguments, but kills the CLI the first time that it runs shard
+ * 2.
+ */
 const killingOnce = (command: string): string => `#!/bin/sh
 ${command} "$@" & pid=$!
 case "$*" in *' 2/3') [ -e killed ] || { touch killed; kill -9 $pid; } ;; esac
@@ -273,16 +276,19 @@ describe('lab on threads', () => {
     return stdout;
   }
 
-  /** The undivided run, made once for all who compare with it. */
+  /** The unsharded report, computed once and shared by the tests. */
   let one: Promise<string> | undefined;
 
-  it('prints the same with one thread and with three', { timeout: 60_000 }, async () => {
+  it("prints the same report with one thread and with three", { timeout: 60_000 }, async () => {
     one ??= labOnThreads(1);
     expect((JSON.parse(await one) as LabReport).perRun).toHaveLength(90);
     expect(await labOnThreads(3)).toBe(await one);
   });
 
-  /** The lines of docs/experiments.md, with fewer runs, by a command of which shard 2 is killed the first time. */
+  /**
+   * Runs the commands from docs/experiments.md with fewer runs. Shard 2 is killed on its first
+   * attempt.
+   */
   const itShards = it.skipIf(findParallel() === null);
   const name =
     'prints the same in shards, one of which is killed and run again (needs GNU parallel)';

@@ -1,6 +1,6 @@
 /**
- * `lab`: one scenario under many seeds, on worker threads, and how its elections spread. The figures
- * are the same however many workers there are; only the time differs.
+ * The `lab` subcommand: runs one scenario with many seeds on worker threads and reports election
+ * statistics. The results do not depend on the number of workers.
  */
 import type { Stopped } from '../lab/batch';
 import type { LabFile } from '../lab/merge';
@@ -30,7 +30,9 @@ import { withOptions } from './run';
 import { openSource } from './source';
 import { openOutput } from './written';
 
-/** `--shard i/n`: the i-th of n ranges of the seeds, which differ by one run at most. */
+/**
+ * `--shard i/n` selects the i-th of n seed ranges. The ranges differ in size by at most one run.
+ */
 function shardOf(all: ManyRuns, text: string | undefined): ManyRuns {
   if (text === undefined) return all;
   const [, index = '', count = ''] = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text) ?? [];
@@ -79,7 +81,9 @@ export function printReport(
   return stopped.length > 0 ? EXIT.budget : EXIT.fine;
 }
 
-/** `lab FILE-or-LINK --runs N ...`: prints measures and one row for each election that was asked for. */
+/**
+ * `lab FILE-or-LINK --runs N ...`: prints the statistics and one row for each selected election.
+ */
 export async function lab(args: Args, io: Io): Promise<ExitCode> {
   const { given, options, flags } = args;
   const [source = ''] = given;

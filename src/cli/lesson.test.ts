@@ -1,4 +1,4 @@
-/** `lesson` from its arguments to its exit code: a lesson that holds, one that does not, and refusals. */
+/** Tests the `lesson` subcommand with a passing lesson, a failing lesson and invalid input. */
 import { expect, it } from 'vitest';
 import type { Io } from './io';
 import { lessonLink } from '../lessons/index';
@@ -46,7 +46,7 @@ async function sim(argv: readonly string[], files: { readonly [name: string]: un
   return { code, out: out.join(''), said: said.join('\n') };
 }
 
-it('prints instant and event of each scene, the right answer, and what the solution does', async () => {
+it("prints each scene's times and events, the correct answer and the solution's result", async () => {
   const files = { 'lesson.json': LESSON, 'solutions.json': SOLUTIONS };
   const { code, out, said } = await sim(['lesson.json', '--solutions', 'solutions.json'], files);
   expect([code, said]).toEqual([0, '']);
@@ -82,7 +82,7 @@ it('prints instant and event of each scene, the right answer, and what the solut
   });
 });
 
-it('ends with 14 and says what does not hold', async () => {
+it("exits 14 and describes the problem if a scene fails", async () => {
   const [first, second] = LESSON.scenes;
   const until = { when: 'crashes' };
   const lesson = { ...LESSON, scenes: [{ ...first, until }, second] };
@@ -94,7 +94,7 @@ it('ends with 14 and says what does not hold', async () => {
   expect(JSON.parse(out)).toMatchObject({ holds: false, scenes: [{ until: null }, {}] });
 });
 
-it('ends with 2 for what is no lesson, and for solutions of something else', async () => {
+it("exits 2 for an invalid lesson and for solutions that match no scene", async () => {
   const broken = await sim(['-'], { '-': { ...LESSON, scenes: [] } });
   expect(broken).toMatchObject({ code: 2, out: '' });
   expect(broken.said).toContain('The lesson on stdin cannot be opened');
@@ -104,7 +104,7 @@ it('ends with 2 for what is no lesson, and for solutions of something else', asy
   expect(other.said).toContain('No scene titled "Mine" contains a task.');
 });
 
-it('opens a link as it opens a file, and says what is wrong with one', async () => {
+it("opens a lesson from a share link and explains a truncated one", async () => {
   const made = lessonLink(LESSON as Lesson);
   const link = `https://example.org/conclave/${made.ok ? made.value : ''}`;
   const { code, out } = await sim([link], {});

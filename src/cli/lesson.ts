@@ -1,5 +1,6 @@
 /**
- * `lesson`: every scene of a lesson played without a page, and whether it is as its author meant it.
+ * The `lesson` subcommand: plays every scene of a lesson headlessly and checks that it behaves as
+ * its author intended.
  */
 import type { SceneReport } from '../lessons/report';
 import { reportScene } from '../lessons/report';

@@ -1,4 +1,7 @@
-/** The engine as a function: the same run as by the command, every event told, and what it refuses. */
+/**
+ * Tests the public library API: running a scenario, receiving its events and rejecting invalid
+ * input.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Scenario, TraceEvent } from './library';
 import { calledAs, typedHere } from './called';
@@ -14,7 +17,7 @@ const SCENARIO: Scenario = {
 };
 
 describe('run', () => {
-  it('takes a scenario or its text, and tells every event in order', async () => {
+  it("accepts a scenario object or JSON text and reports every event in order", async () => {
     const events: TraceEvent[] = [];
     const summary = await run(SCENARIO, { onEvent: (event) => events.push(event) });
     expect(summary.reigns.length).toBeGreaterThan(0);
@@ -23,13 +26,13 @@ describe('run', () => {
     expect((await run(JSON.stringify(SCENARIO))).traceHash).toBe(summary.traceHash);
   });
 
-  it('takes another seed and another end', async () => {
+  it("accepts a seed and an end time", async () => {
     const summary = await run(SCENARIO, { seed: '8', untilMs: 500 });
     expect([summary.seed, summary.endMs]).toEqual(['8', 500]);
     expect(summary.traceHash).not.toBe((await run(SCENARIO, { untilMs: 500 })).traceHash);
   });
 
-  it('refuses what is no scenario, and options out of bounds', async () => {
+  it("rejects invalid scenarios and out-of-range options", async () => {
     await expect(run('{}')).rejects.toThrow(Refused);
     await expect(run({ ...SCENARIO, nodes: 900 })).rejects.toThrow(/nodes/);
     await expect(run(SCENARIO, { untilMs: -1 })).rejects.toThrow(/untilMs/);
@@ -37,8 +40,8 @@ describe('run', () => {
   });
 });
 
-describe('the name of the command', () => {
-  it('is what a person typed', () => {
+describe("program name", () => {
+  it("matches how the CLI was started", () => {
     expect(calledAs('/a/node_modules/.bin/conclave')).toBe('conclave');
     expect(calledAs('C:\\a\\scripts\\conclave.mjs')).toBe('conclave');
     expect(calledAs('/conclave/dist-cli/main.js')).toBe('npm run -s sim --');

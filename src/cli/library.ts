@@ -1,5 +1,6 @@
 /**
- * What `import { run } from 'conclave'` gives: one run of a scenario as a value, without a command around it.
+ * The public library API. `import { run } from 'conclave'` runs a scenario and returns its summary,
+ * without the CLI.
  */
 import type { Problem, Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
@@ -15,15 +16,17 @@ import { eventsOf } from '../session/traceEvents';
 export type { Problem, Scenario, Summary, TraceEvent };
 
 export interface RunOptions {
-  /** Instead of the scenario's own. */
+  /** Overrides the scenario's seed. */
   readonly seed?: string;
-  /** Where the run ends, in virtual milliseconds; default: as the scenario says, else 10,000. */
+  /**
+   * The end of the run, in virtual milliseconds. Defaults to the scenario's value, or else 10,000.
+   */
   readonly untilMs?: number;
-  /** Is told every event of the run, in order. */
+  /** Called for every event of the run, in order. */
   readonly onEvent?: (event: TraceEvent) => void;
 }
 
-/** What was given is no scenario; `problems` says what is wrong where. */
+/** The input is not a valid scenario. `problems` gives the path and description of each error. */
 export class Refused extends Error {
   constructor(readonly problems: readonly Problem[]) {
     super(['The scenario is invalid:', ...problems.map(problemLine)].join('\n'));
@@ -37,9 +40,10 @@ function open(source: Scenario | string): ReturnType<typeof loadText> {
 }
 
 /**
- * Makes one run to its end: equal scenarios give the same `traceHash` everywhere.
- * @param source a scenario, its JSON, or a link
- * @returns what `conclave run` prints. Rejects with `Refused` where the source or an option is not valid
+ * Runs a scenario to its end. Equal scenarios give the same `traceHash` on every platform.
+ * @param source A scenario object, its JSON text, or a share link.
+ * @returns The summary that `conclave run` prints. Rejects with `Refused` if the source or an
+ * option is invalid.
  */
 export async function run(
   source: Scenario | string,

@@ -1,6 +1,4 @@
-/**
- * `link` and `open`: a scenario to a link and back. What comes back is the scenario that went in.
- */
+/** The `link` and `open` subcommands: convert a scenario to a share link and back, without loss. */
 import { encodeLink } from '../scenario/link';
 import { versionsNow, withVersions } from '../scenario/versions';
 import type { Args } from './args';
@@ -12,7 +10,7 @@ import { EXIT, problemLine, refused, usage } from './exit';
 import { compareWithLink } from './reproduced';
 import { openSource } from './source';
 
-/** An address without the fragment it may have. */
+/** Validates the `--base` URL and removes its fragment. */
 export function baseOf(text: string): string {
   if (!URL.canParse(text))
     throw usage(
@@ -23,7 +21,10 @@ export function baseOf(text: string): string {
   return url.href;
 }
 
-/** `link FILE [--base URL]`: prints `{"link": "#s=..."}`, with the address before it if one is given. */
+/**
+ * `link FILE [--base URL]`: prints `{"link": "#s=..."}`. The base URL, if given, precedes the
+ * fragment.
+ */
 export async function link(args: Args, io: Io): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
@@ -37,7 +38,10 @@ export async function link(args: Args, io: Io): Promise<ExitCode> {
   return EXIT.fine;
 }
 
-/** `open LINK`: prints its scenario as a file, with the link's versions; says whether its run comes out the same here. */
+/**
+ * `open LINK`: prints the link's scenario and versions as a file, and reports whether its run is
+ * reproduced.
+ */
 export async function open(args: Args, io: Io): Promise<ExitCode> {
   const [source = ''] = args.given;
   const loaded = await openSource(source, io);

@@ -1,4 +1,4 @@
-/** What all verbs that make many runs have in common: how many, from which seed on, on how many threads. */
+/** Options and messages shared by the subcommands that run a scenario with many seeds. */
 import { GUARD_TEXT } from '../session/runEnd';
 import { availableParallelism } from 'node:os';
 import type { RunJobs, Seeds } from '../lab/lab';
@@ -17,7 +17,7 @@ const RUNS_MAX = 200_000;
 const FIRST_SEED_MAX = 1_000_000_000;
 const JOBS_MAX = 64;
 const ELECTION_MAX = 10_000;
-/** Runs that a guard stopped are named, so many of them at most. */
+/** The maximum number of runs to list by seed when runs reach a resource limit. */
 const STOPPED_NAMED_MAX = 5;
 
 export interface ManyRuns {
@@ -26,7 +26,7 @@ export interface ManyRuns {
   readonly workers: number;
 }
 
-/** `--runs`, `--first-seed` and `--jobs`. */
+/** Parses `--runs`, `--first-seed` and `--jobs`. */
 export function manyRuns(verb: string, options: Args['options']): ManyRuns {
   if (options['runs'] === undefined) {
     throw usage(`'${verb}' requires --runs <n>, the number of runs. For example: --runs 1000`);
@@ -38,7 +38,7 @@ export function manyRuns(verb: string, options: Args['options']): ManyRuns {
   return { runs, firstSeed, workers };
 }
 
-/** `--election`; null where nobody says which. */
+/** Parses `--election`. Returns null if the option is absent. */
 export function electionOption(text: string | undefined): Selection | null {
   if (text === undefined) return null;
   if (text === 'fault' || text === 'first' || text === 'last' || text === 'all') return text;
@@ -58,7 +58,7 @@ export function poolOf(workers: number, totalRuns: number, io: Io): RunJobs {
     });
 }
 
-/** `3 of 1,000 runs`. */
+/** For example, `3 of 1,000 runs`. */
 export function formatShare(count: number, runs: number): string {
   return `${formatNumber(count)} of ${formatCount(runs, 'run')}`;
 }

@@ -1,4 +1,7 @@
-/** `merge`: the reports of all shards of a lab to the report of the undivided run, to the last byte. */
+/**
+ * The `merge` subcommand: combines the reports of `lab` shards. The result is byte-identical to the
+ * report of an unsharded run.
+ */
 import type { LabFile } from '../lab/merge';
 import { merge as merged } from '../lab/merge';
 import type { Args } from './args';
@@ -8,10 +11,10 @@ import { usage } from './exit';
 import { printReport } from './lab';
 import { readText } from './source';
 
-/** Two hundred thousand runs with a long row each. */
+/** Large enough for 200,000 runs with a long row each. */
 const REPORT_BYTES_MAX = 256 * 1024 * 1024;
 
-/** True if this is a report as `lab` prints it: only what is needed to put it together with others. */
+/** Checks only the fields of a `lab` report that merging needs. */
 function isReport(value: unknown): value is LabFile {
   if (typeof value !== 'object' || value === null) return false;
   const { runs, election, scenario, perRun } = value as { readonly [key: string]: unknown };
@@ -40,7 +43,7 @@ async function reportIn(name: string, io: Io): Promise<LabFile> {
   return value;
 }
 
-/** `merge REPORT ...`: prints one report of all. */
+/** `merge REPORT ...`: prints the combined report. */
 export async function merge(args: Args, io: Io): Promise<ExitCode> {
   const shards = [];
   for (const name of args.given) shards.push({ name, file: await reportIn(name, io) });

@@ -1,24 +1,26 @@
 /**
- * Options that npm has taken for itself: `npm run sim run x.json --seed 3` lacks the `--` after which npm hands on what
- * it is given, and would make another run than was asked for. What npm took stands in the environment.
+ * Detects options that npm consumed. Without `--`, as in `npm run sim run x.json --seed 3`, npm
+ * keeps `--seed` for itself and the CLI would silently do a different run. npm leaves such options
+ * in environment variables.
  */
 import type { Command } from 'commander';
 
 export type Environment = { readonly [name: string]: string | undefined };
 
-/** Also a setting of npm's own, which may stand in its files; and the output is the same without it. */
+/**
+ * `jobs` is also an npm setting that may come from `.npmrc`. Losing it does not change the output.
+ */
 const OF_NPM = 'jobs';
 
 const taken = (env: Environment, option: string): string | undefined =>
   env[`npm_config_${option.replaceAll('-', '_')}`];
 
-/** As it has to be typed in a shell. */
 const typed = (word: string): string =>
   /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 /**
- * The line that was meant, without what stands before the verb; null if npm took nothing. Some versions of npm take
- * the value of an option along, others leave it among the words.
+ * Returns the intended command line from the subcommand on, or null if npm consumed nothing. Some
+ * npm versions consume an option's value too, and others leave it among the arguments.
  */
 export function lineMeant(
   subcommand: Command,
@@ -35,7 +37,7 @@ export function lineMeant(
   const options = lost(true);
   const flags = lost(false);
   if (options.length + flags.length === 0) return null;
-  // A word behind a flag may have been taken for its value.
+  // npm may have taken the argument after a flag as the flag's value.
   const all = [...flags.flatMap(([, value]) => (value === 'true' ? [] : [value])), ...words];
   const without = options.filter(([, value]) => value === 'true');
   const left = all.slice(
@@ -43,7 +45,7 @@ export function lineMeant(
   );
   const valueOf = (name: string, value: string): string => {
     if (value !== 'true') return typed(value);
-    // Of several nobody knows any more which was whose.
+    // If several options lost their values, the values can no longer be matched to them.
     if (without.length === 1 && left[0] !== undefined) return typed(left[0]);
     const { flags: syntax = '' } = subcommand.options.find((one) => one.name() === name) ?? {};
     return syntax.replace(/.*<(.*)>/, '$1').toUpperCase();

@@ -1,4 +1,7 @@
-/** The readable side of the CLI: help, library IDs, summaries, the narrated log and the progress bar. */
+/**
+ * Tests the CLI's human-readable output: help, library IDs, summaries, the narrated log and the
+ * progress bar.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../session/summary';

@@ -1,14 +1,14 @@
 /**
- * The pool with real threads: answers in the order of the jobs, a thread that dies is replaced once,
- * and what fails says why. The threads run a few lines of their own, so that nothing has to be built.
+ * Tests the worker pool with real threads: result order, crash recovery and error reporting. The
+ * threads run inline code, so no build is needed.
  */
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it } from 'vitest';
 import { runJobs } from './pool';
 
 /**
- * A thread that answers `n * 10` after having held the job back for `rounds` turns of its loop, and
- * does worse where the job says so.
+ * A worker that responds with `n * 10` after `rounds` event loop turns, or crashes or fails if the
+ * job asks for it.
  */
 const THREAD = `
 const { parentPort, workerData } = require('node:worker_threads');
@@ -26,17 +26,17 @@ parentPort.on('message', async ({ kind, job }) => {
 
 interface Job {
   readonly n: number;
-  /** Turns of the thread's loop before the answer: later jobs are done first. */
+  /** Event loop turns before the response, so that later jobs finish first. */
   readonly rounds?: number;
-  /** How often the job takes its thread with it. */
+  /** The number of times that the job crashes its thread. */
   readonly dies?: number;
   readonly throws?: boolean;
   readonly fails?: boolean;
-  /** The thread dies after the answer, while it has nothing to do. */
+  /** The thread exits after responding, while it is idle. */
   readonly last?: boolean;
 }
 
-/** Runs jobs in threads of ours; also says how many were started. */
+/** Runs the jobs on test workers, and also returns the number of threads started. */
 async function pool(jobs: readonly Job[], workers: number) {
   const lives = new SharedArrayBuffer(4 * jobs.length);
   let started = 0;
@@ -57,28 +57,28 @@ const jobs: readonly Job[] = Array.from({ length: 12 }, (_, n) => ({
 }));
 const expected = jobs.map(({ n }) => `x${n * 10}`);
 
-describe('a pool of threads', () => {
-  it.each([1, 2, 3])('answers in the order of the jobs with %s of them', async (workers) => {
+describe("worker pool", () => {
+  it.each([1, 2, 3])("returns results in job order with %s threads", async (workers) => {
     const { answers, started, done } = await pool(jobs, workers);
     expect(answers).toEqual(expected);
     expect(started).toBe(workers);
     expect(done).toEqual(jobs.map((_, index) => index + 1));
   });
 
-  it('does a job again whose thread has died', async () => {
+  it("retries a job whose thread crashed", async () => {
     const mortal = jobs.map((job) => (job.n === 4 ? { ...job, dies: 1 } : job));
     const { answers, started } = await pool(mortal, 2);
     expect(answers).toEqual(expected);
     expect(started).toBe(3);
   });
 
-  it('goes on where a thread dies between two jobs', async () => {
+  it("continues if a thread exits between two jobs", async () => {
     const tired = jobs.map((job) => (job.n === 3 || job.n === 7 ? { ...job, last: true } : job));
     expect((await pool(tired, 1)).answers).toEqual(expected);
     expect((await pool(tired, 2)).answers).toEqual(expected);
   });
 
-  it('gives up where a thread dies twice, and says at what', async () => {
+  it("fails and names the job if it crashes two threads", async () => {
     const deadly = jobs.map((job) => (job.n === 4 ? { ...job, dies: 9 } : job));
     await expect(pool(deadly, 2)).rejects.toThrow(
       'A worker thread crashed twice on job 5 of 12: exit code 3',
@@ -87,7 +87,7 @@ describe('a pool of threads', () => {
     await expect(pool(throwing, 2)).rejects.toThrow(/crashed twice.*out of the blue/);
   });
 
-  it('passes on what a job itself fails with, without trying again', async () => {
+  it("propagates a job's own error without retrying", async () => {
     const failing = jobs.map((job) => (job.n === 2 ? { ...job, fails: true } : job));
     await expect(pool(failing, 2)).rejects.toMatchObject({
       message: 'no such luck',
@@ -95,7 +95,7 @@ describe('a pool of threads', () => {
     });
   });
 
-  it('knows its kinds', async () => {
+  it("rejects an unknown job type", async () => {
     await expect(runJobs('tea', [{}], 1)).rejects.toThrow("Unknown job type 'tea'");
   });
 });

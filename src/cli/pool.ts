@@ -1,28 +1,33 @@
 /**
- * A pool of worker threads: takes a list of jobs, gives back the list of answers. The answers come in
- * the order of the jobs, whichever thread did them and whichever was done first.
+ * A pool of worker threads that runs a list of jobs. Results are returned in job order, regardless
+ * of which thread finishes first.
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import type { Answered, Asked } from './worker';
 import { WORKER_DATA, perform } from './worker';
 
-/** How often a job may take its thread down with it before the pool gives up. */
+/** The pool fails once the same job has crashed this many threads. */
 const DEATHS_MAX = 2;
 
 export interface PoolOptions {
   /** Called whenever a job finishes. `job` is its index. */
   readonly onDone?: (done: number, of: number, job: number) => void;
-  /** Starts a thread; default: this very bundle, whose `main.ts` sees that it is a worker. */
+  /**
+   * Starts a thread. By default, the thread loads the CLI bundle, whose entry point detects that it
+   * runs as a worker.
+   */
   readonly start?: () => Worker;
 }
 
-/** Starts a thread of this bundle; it ends with the process or when it is terminated. */
+/**
+ * Starts a worker thread from the CLI bundle. It runs until it is terminated or the process exits.
+ */
 export function startWorker(): Worker {
   return new Worker(fileURLToPath(import.meta.url), { workerData: WORKER_DATA });
 }
 
-/** The jobs that are still to be done, and what has come of the others. */
+/** Tracks pending jobs and the results of finished ones. */
 class Board<T> {
   private readonly answers: T[] = [];
   private readonly deaths = new Map<number, number>();
@@ -35,7 +40,7 @@ class Board<T> {
     private readonly onDone: PoolOptions['onDone'],
   ) {}
 
-  /** The number of a job that nobody does yet; null if there is none. */
+  /** Returns the index of the next unassigned job, or null if there is none. */
   take(): number | null {
     return this.again.shift() ?? (this.next < this.jobs.length ? this.next++ : null);
   }
@@ -46,7 +51,7 @@ class Board<T> {
     this.onDone?.(this.done, this.jobs.length, job);
   }
 
-  /** A thread died with this job: another one tries it once more. Throws if that was the other. */
+  /** Requeues a job whose thread crashed. Throws on the job's second crash. */
   died(job: number, why: string): void {
     const deaths = (this.deaths.get(job) ?? 0) + 1;
     if (deaths >= DEATHS_MAX) {
@@ -62,7 +67,7 @@ class Board<T> {
   }
 }
 
-/** A thread ended before it had answered. */
+/** A worker thread exited before it responded. */
 class Died extends Error {}
 
 interface Waiting {
@@ -70,7 +75,9 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** One thread, asked one thing at a time. It may die at any moment, idle ones too. */
+/**
+ * A worker thread that handles one request at a time. It may crash at any moment, even while idle.
+ */
 class Thread {
   private waiting: Waiting | null = null;
   private deadOf: string | null = null;
@@ -82,7 +89,10 @@ class Thread {
     worker.on('exit', (code) => this.die(`exit code ${code}`));
   }
 
-  /** Resolves to the answer. Rejects with `Died` if the thread is dead or dies of it. */
+  /**
+   * Resolves to the job's result. Rejects with `WorkerCrashError` if the thread has crashed or
+   * crashes on this job.
+   */
   ask(asked: Asked): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.waiting = { resolve, reject };
@@ -109,7 +119,7 @@ class Thread {
   }
 }
 
-/** One place in the pool: does jobs until none is left, in a new thread where the old one died. */
+/** Runs jobs on one thread until none are left, replacing the thread if it crashes. */
 async function workThrough<T>(
   kind: string,
   board: Board<T>,
@@ -134,7 +144,7 @@ async function workThrough<T>(
   }
 }
 
-/** Without threads: for one worker, and for a single job. */
+/** Used when there is only one worker or one job. */
 async function inThisThread<T>(kind: string, board: Board<T>): Promise<T[]> {
   for (let job = board.take(); job !== null; job = board.take()) {
     board.put(job, (await perform(kind, board.jobs[job] as object)) as T);
@@ -143,11 +153,10 @@ async function inThisThread<T>(kind: string, board: Board<T>): Promise<T[]> {
 }
 
 /**
- * Does all jobs of a kind and resolves to their answers, in the order of the jobs. One worker, or one
- * job, needs no thread. A thread that dies is replaced and its job done again, once; the second time,
- * and where a job fails by itself, it rejects and all threads end.
- * @param kind a kind of `worker.ts`
- * @param workers threads at most, from 1
+ * Runs the jobs on at most `workers` threads (1 or more) and resolves to their results in job
+ * order. `kind` selects the worker's job handler. A single worker or job runs in the current
+ * thread. If a thread crashes, it is replaced and its job is retried once. After a second crash, or
+ * if a job throws, all threads are terminated and the promise rejects.
  */
 export async function runJobs<T>(
   kind: string,
@@ -164,7 +173,7 @@ export async function runJobs<T>(
       over = true;
       throw error;
     });
-  // All threads have ended before anybody hears how it went.
+  // Wait for all threads to exit before reporting success or failure.
   const ends = await Promise.allSettled(Array.from({ length: threads }, place));
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
   return board.all;

@@ -1,6 +1,6 @@
 /**
- * What `open` and `run` say of a link that was copied at an event: reproduced, differing because other
- * versions made it, or differing although it must not.
+ * Tests what `open` and `run` report for a share link copied at an event: reproduced, different
+ * because of other versions, or different despite equal versions.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -29,7 +29,7 @@ function hashAt(events: number): string {
   return kernel.hash();
 }
 
-/** Runs a verb on a link to the scenario; what it says and its exit code. */
+/** Runs a subcommand on a share link to the scenario, and returns its output and exit code. */
 async function sim(
   verb: 'open' | 'run',
   content: Partial<LinkContent>,
@@ -50,7 +50,7 @@ async function sim(
 }
 
 describe.each(['open', 'run'] as const)('%s', (verb) => {
-  it('says that a link is reproduced', async () => {
+  it("reports that the link's run is reproduced", async () => {
     const { code, said } = await sim(verb, { at: { event: EVENT, hash: hashAt(EVENT) } });
     expect({ code, said }).toEqual({
       code: 0,
@@ -58,29 +58,29 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
     });
   });
 
-  it('says nothing of a link without a place', async () => {
+  it("reports nothing for a link without an event position", async () => {
     const { code, said } = await sim(verb, {});
     expect({ code, said }).toEqual({ code: 0, said: '' });
   });
 
-  it('ends with 13 where the same versions give another hash', async () => {
+  it("exits 13 if the hash differs although the versions match", async () => {
     const { code, said, out } = await sim(verb, { at: { event: EVENT, hash: WRONG } });
     expect(code).toBe(13);
     expect(said).toMatch(
       /diverges from the shared run before event 150, although the versions match/,
     );
     expect(said).toMatch(/Two local runs gave identical results/);
-    // What was asked for is printed all the same.
+    // The normal output is still printed.
     expect(JSON.parse(out)).toBeTypeOf('object');
   });
 
-  it('ends with 13 where the run has not so many events', async () => {
+  it("exits 13 if the run ends before the linked event", async () => {
     const { code, said } = await sim(verb, { at: { event: 99_999, hash: WRONG } });
     expect(code).toBe(13);
     expect(said).toMatch(/points to event 99999, but the run ends before/);
   });
 
-  it('takes a difference of other versions for what it is', async () => {
+  it("reports a divergence but succeeds if the versions differ", async () => {
     const { code, said } = await sim(verb, { made: OLDER, at: { event: EVENT, hash: WRONG } });
     expect(code).toBe(0);
     expect(said).toMatch(
@@ -89,7 +89,7 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
     expect(said).toMatch(/^The run diverges from the shared run before event 150\.$/m);
   });
 
-  it('says so where other versions made the same run', async () => {
+  it("reports that a link from other versions is reproduced", async () => {
     const at = { event: EVENT, hash: hashAt(EVENT) };
     const { code, said } = await sim(verb, { made: OLDER, at });
     expect(code).toBe(0);
@@ -100,7 +100,7 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
 });
 
 describe('run', () => {
-  it('compares the run of the link, whatever end the options give', async () => {
+  it("verifies the link's run regardless of --until", async () => {
     const at = { event: EVENT, hash: hashAt(EVENT) };
     const { code, said } = await sim('run', { at }, '--until', '50');
     expect({ code, said }).toEqual({
@@ -109,7 +109,7 @@ describe('run', () => {
     });
   });
 
-  it('compares nothing where another seed is asked for', async () => {
+  it("skips the verification if --seed is given", async () => {
     const { code, said } = await sim('run', { at: { event: EVENT, hash: WRONG } }, '--seed', '8');
     expect({ code, said }).toEqual({ code: 0, said: '' });
   });

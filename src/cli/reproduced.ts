@@ -1,6 +1,6 @@
 /**
- * What `run` and `open` say of a link that was copied at an event: whether its run comes out here as it
- * did there. Other versions may compute another run; the same versions may not.
+ * Checks for `run` and `open` that a share link copied at an event reproduces the same run. A
+ * difference is allowed only if the link was created by other versions.
  */
 import type { Loaded } from '../scenario/load';
 import type { Versions } from '../scenario/types';
@@ -10,7 +10,7 @@ import { comparedRecord, divergenceText, firstDivergence, recordRun } from '../s
 import { reproduce } from '../session/reproduce';
 import type { Io } from './io';
 
-/** Runs of more events are not written down twice to be compared. */
+/** Longer runs are too expensive to record twice for comparison. */
 const RECORDED_MAX = 200_000;
 
 function versions({ engine, algorithm, workload }: Versions): string {
@@ -18,7 +18,10 @@ function versions({ engine, algorithm, workload }: Versions): string {
   return `engine ${engine}, algorithm ${algorithm}${on}`;
 }
 
-/** Two runs of it made here, compared: where the simulator itself is not sure, it is said. */
+/**
+ * Runs the scenario twice to distinguish a nondeterministic simulator from an edited link, and
+ * reports which it is.
+ */
 function sayWhere({ scenario, algorithm }: Loaded, events: number, io: Io): void {
   if (events > RECORDED_MAX) return;
   const again = () => comparedRecord(recordRun(assemble(scenario, algorithm), events));
@@ -30,7 +33,10 @@ function sayWhere({ scenario, algorithm }: Loaded, events: number, io: Io): void
   );
 }
 
-/** Says whether a link's run is reproduced; false if it is not although it was made by these versions. */
+/**
+ * Reports whether the link's run is reproduced. Returns false only if the run differs although the
+ * versions match.
+ */
 export function compareWithLink(loaded: Loaded, io: Io): boolean {
   const { scenario, algorithm, at, made } = loaded;
   if (at === undefined || made === null) return true;

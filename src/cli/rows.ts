@@ -1,13 +1,13 @@
 /**
- * The reports of many runs as JSON on stdout, with a line for each row: ten thousand runs stay readable, and
- * can be searched line by line.
+ * Prints batch reports as JSON with one line per row, so that reports of thousands of runs stay
+ * readable and can be searched with grep.
  */
 import type { Io } from './io';
 
-/** Rows that are made into text at a time: all of them could be more than one string can hold. */
+/** Rows are serialized in chunks, because all of them could exceed the maximum string length. */
 const ROWS_AT_ONCE = 1000;
 
-/** Prints `head` with the rows under its last key. `margin`: what stands before each of its lines. */
+/** Prints `head` with `rows` appended under `key`. `margin` indents every line. */
 export function printWithRows(
   head: object,
   key: string,

@@ -1,6 +1,4 @@
-/**
- * `run`: one run of a scenario or a link to its end, and what came of it.
- */
+/** The `run` subcommand: runs a scenario or share link to its end and prints the summary. */
 import type { Scenario } from '../scenario/types';
 import type { Loaded } from '../scenario/load';
 import type { Summary } from '../session/summary';
@@ -23,7 +21,7 @@ import { compareWithLink } from './reproduced';
 import { openSource } from './source';
 import { writeLines } from './written';
 
-/** The scenario with the seed and the end that the options say. */
+/** Applies `--seed` and `--until` to the scenario. */
 export function withOptions({ scenario, algorithm }: Loaded, options: Args['options']): Scenario {
   const { seed, until } = options;
   const changed = {

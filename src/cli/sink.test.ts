@@ -1,4 +1,7 @@
-/** A file that is written keeps what was there until it is whole, and leaves nothing beside it. */
+/**
+ * An output file keeps its old content until the new content is complete, and no temporary file
+ * remains.
+ */
 import { chmodSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), 'sink-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
-it('replaces a file only when the new one is whole', async () => {
+it("replaces a file only when the new one is complete", async () => {
   writeFileSync(join(folder, 'old.csv'), 'old');
   chmodSync(join(folder, 'old.csv'), 0o640);
   symlinkSync('old.csv', join(folder, 'link.csv'));
@@ -26,7 +29,7 @@ it('replaces a file only when the new one is whole', async () => {
   expect(readdirSync(folder).sort()).toEqual(['link.csv', 'old.csv']);
 });
 
-it('makes a new file, an empty one too, and writes to a device as it is', async () => {
+it("creates an empty file and writes directly to a device", async () => {
   await (await openSink(join(folder, 'empty.csv'))).close();
   expect(read('empty.csv')).toBe('');
   const device = await openSink('/dev/null');
@@ -35,7 +38,7 @@ it('makes a new file, an empty one too, and writes to a device as it is', async 
   expect(statSync('/dev/null').isFile()).toBe(false);
 });
 
-it('says before the work that a file cannot be written', async () => {
+it("rejects an unwritable path when it is opened", async () => {
   await expect(openSink(join(folder, 'none', 'x.csv'))).rejects.toMatchObject({ code: 'ENOENT' });
   await expect(openSink(folder)).rejects.toMatchObject({ code: 'EISDIR' });
 });

@@ -1,23 +1,22 @@
 /**
- * A file that is written line by line beside the one whose name it will have, and moved into its place when it is whole:
- * whoever stops the command keeps what was there.
+ * Writes lines to a temporary file and renames it on close, so that interrupting the CLI leaves an
+ * existing file intact.
  */
 import type { WriteStream } from 'node:fs';
 import { createWriteStream, rmSync } from 'node:fs';
 import { access, constants, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { once } from 'node:events';
 
-/** Where lines of a file go. */
 export interface LineSink {
-  /** Writes a line; resolves when more may be written. */
+  /** Writes a line, and resolves when the stream can accept more. */
   line(text: string): Promise<void>;
   close(): Promise<void>;
 }
 
-/** How one stops a command; the numbers are what a shell expects for it. */
+/** The signals that interrupt the CLI, with the exit codes that shells expect. */
 const SIGNALS = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
-/** Removes a file if the command ends before the returned function is called. */
+/** Deletes the file if the process exits before the returned function is called. */
 function removeUnless(path: string): () => void {
   const remove = (): void => rmSync(path, { force: true });
   const stops = Object.entries(SIGNALS).map(([signal, code]) => {
@@ -33,16 +32,16 @@ function removeUnless(path: string): () => void {
 }
 
 interface Place {
-  /** Where it is written, and where it belongs in the end. */
+  /** The file is written here, and renamed to `path` when it is complete. */
   readonly beside: string;
   readonly path: string;
   readonly mode: number;
 }
 
-/** Where a file is written before it is whole; null: in its place. */
+/** Returns null if the destination has to be written directly, without a temporary file. */
 async function placeOf(path: string): Promise<Place | null> {
   const old = await stat(path).catch(() => null);
-  // A device or a pipe.
+  // Devices and pipes cannot be replaced by renaming.
   if (old !== null && !old.isFile()) return null;
   if (old !== null) await access(path, constants.W_OK);
   const real = old === null ? path : await realpath(path);
@@ -51,7 +50,7 @@ async function placeOf(path: string): Promise<Place | null> {
     await writeFile(beside, '');
     await rm(beside);
   } catch {
-    // The folder is closed to us; the file in it may be open.
+    // The directory is not writable, but the file in it may be.
     return null;
   }
   return { beside, path: real, mode: old?.mode ?? 0o666 };
@@ -64,8 +63,8 @@ async function streamTo(path: string, mode?: number): Promise<WriteStream> {
 }
 
 /**
- * Opens a file to be written. Rejects with `code` if it cannot be. Nothing is made until the first line comes, so that
- * the work before it can be stopped like any other.
+ * Rejects with a Node.js error if the file is not writable. The temporary file is created only for
+ * the first line, so an earlier interruption needs no cleanup.
  */
 export async function openSink(path: string): Promise<LineSink> {
   const place = await placeOf(path);

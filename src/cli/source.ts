@@ -1,5 +1,6 @@
 /**
- * What a verb is given to open: a file, a library ID, `-` for stdin, or a link; a file may hold a link too, in whatever text.
+ * Loads the input of a subcommand from a file, a library ID, stdin (`-`) or a share link. A file
+ * may also contain a share link within other text.
  */
 import type { LoadedLesson } from '../lessons/index';
 import { readLessonLink, readLessonText, shelf } from '../lessons/index';
@@ -16,7 +17,7 @@ import type { Io } from './io';
 import { calledAs } from './called';
 import { EXIT, Ended, problemLine, refused, usage } from './exit';
 
-/** How a source is called in sentences. */
+/** Returns the name that messages use for a source. */
 function nameOf(source: string): string {
   if (looksLikeLink(source) || looksLikeLessonLink(source)) return 'The link';
   return source === '-' ? 'The input on stdin' : source;
@@ -36,7 +37,7 @@ function toReadError(source: string, error: unknown): Ended {
   return usage(`Cannot read ${source}: ${error instanceof Error ? error.message : String(error)}.`);
 }
 
-/** The bytes of a file or of stdin, at most so many. A file that cannot be read is the caller's mistake. */
+/** Reads at most `bytesMax` bytes from a file or stdin. An unreadable file is a usage error. */
 export async function bytesOf(source: string, bytesMax: number, io: Io): Promise<Uint8Array> {
   try {
     return await io.read(source, bytesMax);
@@ -45,19 +46,26 @@ export async function bytesOf(source: string, bytesMax: number, io: Io): Promise
   }
 }
 
-/** The text of a file that this command wrote itself: what is no text in it will be no JSON either. */
+/**
+ * Reads a file that the CLI wrote. The encoding is not validated, because invalid text fails JSON
+ * parsing anyway.
+ */
 export async function readText(source: string, bytesMax: number, io: Io): Promise<string> {
   return new TextDecoder().decode(await bytesOf(source, bytesMax, io));
 }
 
-/** The text of a file or of stdin. One byte more than allowed is read, so that its size is refused. */
+/**
+ * Reads and decodes a file or stdin. Reads one byte past the limit, so that the parser can reject
+ * oversized input.
+ */
 export async function textOf(
   source: string,
   io: Io,
   bytesMax: number = FILE_BYTES_MAX,
 ): Promise<string> {
   const bytes = await bytesOf(source, bytesMax + 1, io);
-  // Cut inside a character, a file that is too large would be called broken instead.
+  // An oversized file may be truncated inside a character. Return spaces, so that it is reported as
+  // too large rather than as corrupt.
   if (bytes.length > bytesMax) return ' '.repeat(bytes.length);
   const text = textIn(bytes);
   if (text.ok) return text.value;
@@ -116,7 +124,7 @@ async function loadLesson(source: string, io: Io): Promise<Result<LoadedLesson>>
   return { ok: true, value: await entry.load() };
 }
 
-/** Like `openSource`, for a lesson. */
+/** Loads a lesson and prints its notes to stderr. Throws `CliError` if it cannot be loaded. */
 export async function openLesson(source: string, io: Io): Promise<LoadedLesson> {
   const loaded = await loadLesson(source, io);
   if (!loaded.ok)
@@ -125,7 +133,7 @@ export async function openLesson(source: string, io: Io): Promise<LoadedLesson> 
   return loaded.value;
 }
 
-/** Opens a source. Notes go to stderr; throws `Ended` where it cannot be opened. */
+/** Loads a scenario and prints its notes to stderr. Throws `CliError` if it cannot be loaded. */
 export async function openSource(source: string, io: Io): Promise<Loaded> {
   const loaded = await load(source, io);
   if (!loaded.ok) throw refused(nameOf(source), loaded.problems);

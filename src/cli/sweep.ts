@@ -1,4 +1,7 @@
-/** `sweep`: a scenario many times for each value of one parameter, of the number of nodes or of the loss. */
+/**
+ * The `sweep` subcommand: runs a scenario with many seeds for each value of an algorithm parameter,
+ * the node count or the loss rate.
+ */
 import type { Json } from '../engine/protocol';
 import type { Loaded } from '../scenario/load';
 import type { Scenario } from '../scenario/types';
@@ -19,10 +22,10 @@ import { EXIT, refused, usage } from './exit';
 import { electionOption, formatOutcomes, formatStopped, manyRuns, poolOf } from './manyRuns';
 import { openSource } from './source';
 
-/** More would be read by nobody, and each is a lab of its own. */
+/** Each value is a full batch of runs, and a longer report would be unreadable. */
 const VALUES_MAX = 100;
 
-/** `--over NAME=a,b,c`. */
+/** Parses `--over NAME=a,b,c`. */
 function overOption(text: string | undefined): { name: string; values: readonly Json[] } {
   const example = 'For example: --over nodes=3,5,7';
   if (text === undefined) throw usage(`'sweep' requires --over <name=a,b,c>. ${example}`);
@@ -34,14 +37,14 @@ function overOption(text: string | undefined): { name: string; values: readonly 
   return { name, values };
 }
 
-/** The scenario for one value; refused where it may not stand there. */
+/** Throws if the swept value makes the scenario invalid. */
 function valid(document: object, { algorithm }: Loaded, what: string): Scenario {
   const result = validate(document, algorithm, 'link');
   if (result.ok) return result.value;
   throw refused(`The scenario with ${what}`, result.problems, 'run');
 }
 
-/** `sweep FILE-or-LINK --over NAME=a,b,c --runs N ...`: prints measures for each value. */
+/** `sweep FILE-or-LINK --over NAME=a,b,c --runs N ...`: prints the statistics for each value. */
 export async function sweep(args: Args, io: Io): Promise<ExitCode> {
   const { given, options, flags } = args;
   const [source = ''] = given;
@@ -58,7 +61,7 @@ export async function sweep(args: Args, io: Io): Promise<ExitCode> {
       `${name}=${JSON.stringify(value)}`,
     ),
   );
-  // One shift for all values, so that they differ in nothing else.
+  // All values share one fault offset range, so that the runs differ only in the swept value.
   const periods = scenarios.map((one) => periodsMs(one, loaded.algorithm).routineMs);
   const election = asked ?? usualSelection(loaded.scenario);
   const points = [];

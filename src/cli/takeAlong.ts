@@ -1,6 +1,6 @@
 /**
- * `picture` and `events`: what is taken along from a run, for slides, papers and other programs. The same run gives the same
- * bytes.
+ * The `picture` and `events` subcommands: export a run for slides, papers and other programs. The
+ * same run always gives identical bytes.
  */
 import type { Format, Range } from '../export/events';
 import { FORMATS, eventLines, usualRange } from '../export/events';
@@ -27,7 +27,10 @@ import { writeLines } from './written';
 
 type Options = Args['options'];
 
-/** An instant given as an option, us; absent: null. It must lie in the run. */
+/**
+ * Converts a time option to microseconds, or returns null if it is absent. The time must be within
+ * the run.
+ */
 function instantOption(name: string, options: Options, { frontier }: Session): number | null {
   const text = options[name];
   if (text === undefined) return null;
@@ -38,7 +41,10 @@ function instantOption(name: string, options: Options, { frontier }: Session): n
   );
 }
 
-/** Where the run is looked at if nobody says: where its link was copied, its scenario's point, its end. */
+/**
+ * Seeks to `--at`. Without it, seeks to the position saved in the link or scenario, then to the
+ * highlight, and otherwise stays at the end.
+ */
 function lookAt(session: Session, { at, scenario }: Loaded, options: Options): void {
   const us = instantOption('at', options, session);
   if (us !== null) return session.seekUs(us);
@@ -49,11 +55,11 @@ function lookAt(session: Session, { at, scenario }: Loaded, options: Options): v
 
 interface Opened {
   readonly session: Session;
-  /** Its link's run is the same here. */
+  /** Signals nondeterminism if the share link's run was not reproduced. */
   readonly code: ExitCode;
 }
 
-/** The whole run, its playhead where it is looked at. */
+/** Runs the scenario to its end and moves the playhead to the position to export. */
 async function openRun({ given, options }: Args, io: Io): Promise<Opened> {
   const [source = ''] = given;
   const loaded = await openSource(source, io);
@@ -82,7 +88,7 @@ function rangeOf(session: Session, options: Options, fallback = usualRange(sessi
   throw usage(`--from (${fromUs / 1000} ms) must be earlier than --to (${toUs / 1000} ms).`);
 }
 
-/** Pictures that are made of px, and what to do for one. */
+/** Rejects output formats other than SVG, and explains how to convert the file. */
 function refusePixels(out: string): void {
   if (!/\.(png|jpe?g|gif|webp|webm|mp4|pdf)$/i.test(out)) return;
   const svg = out.replace(/\.\w+$/, '.svg');
@@ -91,7 +97,7 @@ function refusePixels(out: string): void {
   );
 }
 
-/** `picture FILE-or-LINK`: an SVG that stands alone, to `--out` or stdout. */
+/** `picture FILE-or-LINK`: writes a standalone SVG to `--out` or stdout. */
 export async function picture(args: Args, io: Io): Promise<ExitCode> {
   const { options, flags } = args;
   const { out } = options;
@@ -114,7 +120,7 @@ export async function picture(args: Args, io: Io): Promise<ExitCode> {
   return code;
 }
 
-/** The format that is asked for, or that the name of the file says. */
+/** Uses `--format`, or else infers the format from the extension of `--out`. */
 function formatOf(options: Options): Format | 'text' {
   const all = Object.keys(FORMATS) as readonly Format[];
   const named = all.find((format) => options['out']?.endsWith(`.${FORMATS[format]}`));
@@ -130,7 +136,7 @@ function narrate(session: Session, { options, flags }: Args): readonly string[] 
   return formatNarratedLog(session, range, flags.has('all')).map(stripControls);
 }
 
-/** `events FILE-or-LINK`: the events of a stretch of the run as text, to `--out` or stdout. */
+/** `events FILE-or-LINK`: writes the events of a time range as text to `--out` or stdout. */
 export async function events(args: Args, io: Io): Promise<ExitCode> {
   const { options, flags } = args;
   const format = formatOf(options);

@@ -1,7 +1,6 @@
 /**
- * What a worker thread can be asked to do: kinds of jobs by name. A job and its answer are plain data,
- * and an answer depends on its job alone, so it makes no difference which thread does it or when. How
- * threads are started and fed is `pool.ts`.
+ * The jobs that a worker thread can run, by kind. Jobs and results are plain data, and a result
+ * depends only on its job, so it does not matter which thread runs it or when.
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Perform } from '../lab/jobs';
@@ -24,24 +23,24 @@ async function teach({ algorithm: id, workload, seedsASide }: TeachJob): Promise
   return reachAndTeach(algorithm, await loadProperties(id, workload), seedsASide);
 }
 
-/** What must be seen and taught of one algorithm. */
+/** Runs the coverage goals and fault experiments of one algorithm. */
 export interface TeachJob {
   readonly algorithm: string;
-  /** Of the workload on top instead; absent: none. */
+  /** If set, the checks of this workload are run instead, on top of the algorithm. */
   readonly workload?: string;
   readonly seedsASide: number;
 }
 
 const KINDS: { readonly [kind: string]: Perform } = { ...LAB_JOBS, swarm, teach };
 
-/** Does one job in this thread. Rejects where the job itself fails. */
+/** Runs one job in the current thread. Rejects if the job throws. */
 export async function perform(kind: string, job: object): Promise<unknown> {
   const does = KINDS[kind];
   if (does === undefined) throw new Error(`Unknown job type '${kind}'`);
   return does(job as never);
 }
 
-/** What a thread of ours is started with, so that it knows itself from any other. */
+/** Passed as `workerData`, so that a thread can recognize that the pool started it. */
 export const WORKER_DATA = 'conclave:jobs';
 
 /** True in a thread that the pool started. */
@@ -49,18 +48,21 @@ export function isWorker(): boolean {
   return parentPort !== null && workerData === WORKER_DATA;
 }
 
-/** A job on its way to a thread. */
+/** The message that sends a job to a worker thread. */
 export interface Asked {
   readonly kind: string;
   readonly job: object;
 }
 
-/** What comes back: the answer, or the words and the stack of what went wrong. */
+/** A worker's reply: the job's result, or the message and stack of its error. */
 export type Answered =
   | { readonly answer: unknown }
   | { readonly failed: string; readonly stack: string };
 
-/** Answers jobs for as long as the pool asks; a failing job ends neither thread nor pool by itself. */
+/**
+ * Handles job requests from the pool. A job that throws is reported back and does not end the
+ * thread.
+ */
 export function serve(): void {
   parentPort?.on('message', ({ kind, job }: Asked) => {
     perform(kind, job).then(

@@ -1,6 +1,6 @@
 /**
- * What the kernel keeps of one simulated actor: its parts with their states and timers, whether it is
- * up, its clock, its inbox and the disk write it may be waiting for. No behaviour of the protocol.
+ * The kernel's record of one simulated node: its protocol layers with their states and timers, its
+ * clock, its inbox and any pending disk write. Contains no protocol behavior.
  */
 import { Stream } from '../lib/random';
 import type { StreamState } from '../lib/random';
@@ -22,25 +22,28 @@ import type {
 } from './protocol';
 import type { ActorSpec, DiskSpec, RunSpec } from './spec';
 
-/** A message type of a part, ready for sending and hashing. */
+/** A protocol layer's message type, precompiled for sending and hashing. */
 export interface MessageType {
-  /** The name that the part itself uses. */
+  /** The type name without a layer prefix. */
   readonly name: string;
-  /** Wire name: prefixed for embedded parts. */
+  /** The type name on the wire, which has a prefix for embedded layers. */
   readonly wire: string;
   readonly word: number;
   readonly schema: CompiledSchema;
-  /** The part that sends it, and what that one does when it gets one: most messages go to their like. */
+  /**
+   * The sending layer and its own handler for this type. Cached because most messages go to the
+   * same layer on another node.
+   */
   readonly part: Part;
   readonly handler: Part['on'][string] | undefined;
 }
 
-/** A message on its way. Never changed, so snapshots share it. */
+/** A message in flight with its routing and timing data. Immutable, so snapshots can share it. */
 export interface Flying {
   readonly sent: number;
   readonly from: number;
   readonly to: number;
-  /** Position of the part among the actor's parts. */
+  /** Index of the destination layer among the actor's layers. */
   readonly part: number;
   readonly type: MessageType;
   readonly message: AnyMessage;
@@ -48,34 +51,42 @@ export interface Flying {
   readonly copy: boolean;
   readonly sentUs: Micros;
   readonly arrivesUs: Micros;
-  /** The fate it is going to end with instead of arriving (`FATE.lost`, `FATE.byHand`); 0: none. */
+  /**
+   * `FATE.lost`, `FATE.byHand` or `FATE.crashed` if the message will be dropped instead of
+   * delivered; otherwise 0.
+   */
   readonly doom: number;
-  /** A person or a hold decided when it arrives or ends. */
+  /** True if the user or a hold determined when the message arrives or is dropped. */
   readonly byHand: boolean;
 }
 
-/** The one timer of (name, key). Re-arming to a later due leaves its queue entry alone. */
+/**
+ * The single timer for a (name, key) pair. Re-arming it for a later time leaves its queue entry in
+ * place.
+ */
 export interface TimerSlot {
   readonly part: number;
   readonly name: string;
-  /** The name as it enters the hash. */
+  /** Hash of the timer name. */
   readonly word: number;
   readonly key: string;
   armed: boolean;
   setUs: Micros;
   dueUs: Micros;
-  /** When it is due by the node's own clock: what stays when the clock's rate changes. */
+  /** Due time on the node's local clock. Stays fixed when the clock rate changes. */
   localUs: Micros;
-  /** A person or a hold decides when it rings. */
+  /** True if the user or a hold determines when the timer fires. */
   byHand: boolean;
-  /** Orders it among events of the same instant: taken when it was armed. */
+  /**
+   * Sequence number assigned when the timer was armed. Breaks ties between events at the same time.
+   */
   seq: number;
-  /** Its entry in the queue: time and sequence; -1 if it has none. */
+  /** Time and sequence number of the timer's queue entry; -1 if there is no entry. */
   entryUs: Micros;
   entrySeq: number;
 }
 
-/** A part as it runs in one actor. */
+/** A protocol layer instantiated on one actor. */
 export interface PartRuntime {
   readonly name: string;
   readonly part: Part;
@@ -84,24 +95,33 @@ export interface PartRuntime {
   readonly net: Stream;
   readonly own: Stream;
   state: PartState;
-  /** The last `stable` that a write made durable. */
+  /** The most recent copy of `stable` that reached the disk. */
   durable: object;
 }
 
-/** What the handler did after `persist()`, waiting for the write to end. */
+/**
+ * A disk write in progress, with the handler's state and effects that are deferred until it
+ * completes.
+ */
 export interface PendingWrite {
-  /** Infinite while the disk is stuck. */
+  /** Completion time. Infinite while the disk is stuck. */
   readonly untilUs: Micros;
-  /** Which end of a write in the queue is this one's: a disk that got stuck has put it off. */
+  /**
+   * Identifies this write's completion entry in the queue. A stuck disk makes earlier entries
+   * stale.
+   */
   readonly turn: number;
   readonly writeUs: Micros;
-  /** By part: the state after the step, and the `stable` being written. */
+  /** For each layer: the state after the step, and the `stable` being written. */
   readonly states: readonly PartState[];
   readonly durables: readonly object[];
   readonly effects: readonly Deferred[];
 }
 
-/** An effect that waits for the end of a write. `part` is the part that asked for it. */
+/**
+ * An effect that is deferred until a disk write completes. `part` is the index of the layer that
+ * requested it.
+ */
 export type Deferred =
   | {
       readonly do: 'send';
@@ -135,13 +155,13 @@ export type Deferred =
   | { readonly do: 'note'; readonly part: number; readonly text: string }
   | { readonly do: 'spawn'; readonly node: NodeId; readonly us: Micros };
 
-/** What a person or a workload asks of a node: a request, or an action by name. */
+/** A client request or named action that a user or a workload sends to a node. */
 export type Asked = {
-  /** Index of the command that asks. */
+  /** Index of the command that issued the request. */
   readonly command: number;
 } & ({ readonly op: Op } | { readonly action: string; readonly args: Json });
 
-/** What waits in the inbox of a busy or paused actor. */
+/** An item queued in the inbox of a busy or paused actor. */
 export type Inboxed =
   | { readonly what: 'message'; readonly flying: Flying }
   | { readonly what: 'timer'; readonly slot: number; readonly seq: number }
@@ -159,32 +179,35 @@ export interface Actor {
   readonly slots: TimerSlot[];
   clock: Clock;
   up: boolean;
-  /** Its last crash ended only the process: while it is down, its host refuses connections. */
+  /**
+   * True if the last crash killed only the process, so the host refuses connections while the actor
+   * is down.
+   */
   isHostUp: boolean;
-  /** `onStart` or `onRestart` has begun: before that it handles nothing. */
+  /** True once `onStart` or `onRestart` has begun. The actor handles no events before that. */
   started: boolean;
   paused: boolean;
-  /** What comes first when the pause ends. */
+  /** The kind of inbox item to handle first when a pause ends. */
   resumeFirst: 'timers' | 'messages';
-  /** Which pause: a `forMs` of an older pause must not end a newer one. */
+  /** Pause counter, which prevents the `forMs` of an earlier pause from ending a later one. */
   pauses: number;
   writing: PendingWrite | null;
-  /** How long its writes take. */
+  /** Disk write latency. */
   writeTime: DiskSpec;
-  /** No write ends. */
+  /** True while the disk is stuck and no write completes. */
   stuck: boolean;
-  /** How many ends of writes it has been given. */
+  /** Number of write completions scheduled so far. See `PendingWrite.turn`. */
   writeTurns: number;
   incarnation: number;
   role: string;
   leader: NodeId | null;
   attempt: Attempt | null;
   inbox: Inboxed[];
-  /** A queue entry to handle the next inbox item exists. */
+  /** True if the queue already has an entry to handle the next inbox item. */
   draining: boolean;
 }
 
-/** Everything of an actor that changes, as a value of its own. */
+/** A snapshot of an actor's mutable state. */
 export interface ActorState {
   readonly states: readonly PartState[];
   readonly durables: readonly object[];
@@ -212,7 +235,9 @@ export interface ActorState {
   readonly inbox: readonly Inboxed[];
 }
 
-/** A part's types, made ready once: a part is a constant of its algorithm. */
+/**
+ * Compiled message types by layer and prefix. Layers are constants, so each is compiled only once.
+ */
 const compiled = new WeakMap<Part, Map<string, readonly MessageType[]>>();
 
 function typesOf(part: Part, prefix: string): readonly MessageType[] {
@@ -225,7 +250,7 @@ function typesOf(part: Part, prefix: string): readonly MessageType[] {
 
 function compileTypes(part: Part, prefix: string): readonly MessageType[] {
   const types: MessageType[] = [];
-  // A lookup table: the order of its keys decides nothing.
+  // The result is only a lookup table, so key order cannot affect the run.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
   for (const [type, fields] of Object.entries({ ...part.messages, ...part.sends })) {
     const wire = prefix + type;
@@ -235,7 +260,7 @@ function compileTypes(part: Part, prefix: string): readonly MessageType[] {
   return types;
 }
 
-/** Who is who among the actors of a spec: the same for run after run of a batch. */
+/** Node IDs by kind, peers and ranks. Cached because every run in a batch has the same actors. */
 interface Roster {
   readonly all: ReadonlyMap<string, readonly NodeId[]>;
   readonly of: (kind: string) => readonly NodeId[];
@@ -265,7 +290,10 @@ function newRoster(actors: readonly ActorSpec[]): Roster {
   return roster;
 }
 
-/** A class and not a literal: a literal with a getter would get a shape of its own each time. */
+/**
+ * A class rather than an object literal, because each literal with a getter would get its own
+ * hidden class.
+ */
 class ActorEnv implements Env {
   readonly peers: readonly NodeId[];
   readonly all: readonly NodeId[];
@@ -289,7 +317,7 @@ class ActorEnv implements Env {
   }
 }
 
-/** Builds an actor in its state before `onStart`. `live` holds the parameters as they are now. */
+/** Creates an actor in its state before `onStart`. `live` holds the current parameters. */
 export function makeActor(
   spec: RunSpec,
   of: ActorSpec,
@@ -346,7 +374,10 @@ export function makeActor(
   };
 }
 
-/** A slot for each timer that a part names. Loops: this is done for every node of every run. */
+/**
+ * Creates a slot for each timer that the layers declare. Uses plain loops because it runs for every
+ * node of every run.
+ */
 function slotsOf(parts: readonly PartRuntime[]): TimerSlot[] {
   const slots: TimerSlot[] = [];
   for (let part = 0; part < parts.length; part++) {
@@ -356,9 +387,9 @@ function slotsOf(parts: readonly PartRuntime[]): TimerSlot[] {
   return slots;
 }
 
-/** A slot for a timer that is not armed. */
 export function unarmed(part: number, name: string, key: string): TimerSlot {
-  // One literal without a spread: timers are armed with nearly every event, and its shape is the fastest.
+  // A single literal without a spread gives the fastest object shape. Nearly every event arms a
+  // timer.
   return {
     part,
     name,
@@ -379,7 +410,7 @@ export function localNow(actor: Actor, us: Micros): Micros {
   return localTime(actor.clock, us);
 }
 
-/** True if the actor handles nothing at the moment. */
+/** True if the actor cannot handle events now: it is writing, paused or not yet started. */
 export function isBusy(actor: Actor): boolean {
   return actor.writing !== null || actor.paused || !actor.started;
 }

@@ -1,4 +1,4 @@
-/** Commands on one message that is on its way, on the toy algorithm. */
+/** Tests the commands that act on a single in-flight message, using the toy algorithm. */
 import { describe, expect, it } from 'vitest';
 import type { Deed } from '../scenario/types';
 import type { Fact, NodeId } from './protocol';
@@ -6,7 +6,10 @@ import { Driver } from './testing/driver';
 import { toy } from './testing/toy';
 import type { ToyState } from './testing/toy';
 
-/** Three nodes, constant delay 10 ms; n1 has just claimed, so that two claims are on their way. */
+/**
+ * Creates three nodes with a constant 10 ms delay. n1 has just claimed leadership, so two claims
+ * are in flight.
+ */
 function claiming(more: { writeUs?: number } = {}): Driver {
   return new Driver(toy, { nodes: 3, delayUs: 10_000, ...more }).hup('n1');
 }
@@ -27,7 +30,7 @@ function heard(driver: Driver, node: NodeId): number {
 }
 
 describe('drop', () => {
-  it('ends the message at once, by hand, and it is never delivered', () => {
+  it("drops the message immediately and never delivers it", () => {
     const driver = claiming();
     driver.advance(3000).do({ do: 'drop', message: 'n1>n2#1' });
     const sent = driver.trace.sent(0);
@@ -38,7 +41,7 @@ describe('drop', () => {
     expect([heard(driver, 'n2'), heard(driver, 'n3')]).toEqual([0, 1]);
   });
 
-  it('also takes a message out of the inbox of a paused node', () => {
+  it("removes a message from the inbox of a paused node", () => {
     const driver = claiming().do({ do: 'pause', node: 'n2' });
     driver.advance(20_000);
     expect(driver.kernel.view.node('n2').inbox).toBe(1);
@@ -50,7 +53,7 @@ describe('drop', () => {
 });
 
 describe('deliver', () => {
-  it('delivers at once, and the step says that it was by hand', () => {
+  it("delivers immediately and marks the step as manual", () => {
     const driver = claiming();
     const { us } = driver.kernel;
     driver.do({ do: 'deliver', message: 'n1>n3#1', type: 'Claim' });
@@ -59,7 +62,7 @@ describe('deliver', () => {
     expect([heard(driver, 'n2'), heard(driver, 'n3')]).toEqual([1, 1]);
   });
 
-  it('saves a message that was going to be lost', () => {
+  it("delivers a message that would have been lost", () => {
     const driver = new Driver(toy, { nodes: 3, delayUs: 10_000 });
     driver.do({ do: 'set', network: { loss: 1 } }, { loss: 1 }).hup('n1');
     driver.do({ do: 'deliver', message: 'n1>n2#1' }).settle();
@@ -68,7 +71,7 @@ describe('deliver', () => {
 });
 
 describe('delay', () => {
-  it('lets the message arrive exactly so much later', () => {
+  it("postpones the arrival by exactly the given time", () => {
     const driver = claiming();
     const arrives = driver.kernel.us + 10_000;
     driver.do({ do: 'delay', message: 'n1>n2#1', byMs: 25 }).settle();
@@ -78,7 +81,7 @@ describe('delay', () => {
     expect(other).toMatchObject({ byHand: false, event: { us: arrives } });
   });
 
-  it('is no way back for a message that has arrived at a busy node', () => {
+  it("is skipped for a message already queued in an inbox", () => {
     const driver = claiming().do({ do: 'pause', node: 'n2' });
     driver.advance(20_000);
     expect(why(driver, { do: 'delay', message: 'n1>n2#1', byMs: 5 })).toBe('waiting');
@@ -87,7 +90,7 @@ describe('delay', () => {
 });
 
 describe('duplicate', () => {
-  it('makes one copy with a name and a delay of its own', () => {
+  it("creates one copy with its own name and delay", () => {
     const driver = claiming();
     driver.advance(4000).do({ do: 'duplicate', message: 'n1>n2#1' });
     const names = driver.kernel.flights().map((flight) => flight.name);
@@ -96,15 +99,15 @@ describe('duplicate', () => {
     expect([heard(driver, 'n2'), heard(driver, 'n3')]).toEqual([2, 1]);
   });
 
-  it('makes no copy of a copy, and no second one', () => {
+  it("does not duplicate a copy or duplicate a message twice", () => {
     const driver = claiming().do({ do: 'duplicate', message: 'n1>n2#1' });
     expect(why(driver, { do: 'duplicate', message: 'n1>n2#1' })).toBe('alreadyCopied');
     expect(why(driver, { do: 'duplicate', message: 'n1>n2#1b' })).toBe('alreadyCopied');
   });
 });
 
-describe('a message that is not there', () => {
-  it('leaves the run as it is, with a reason', () => {
+describe("a message that is not in flight", () => {
+  it("skips the command with a reason", () => {
     const driver = claiming();
     expect(why(driver, { do: 'drop', message: 'n1>n2#2' })).toBe('notInFlight');
     expect(why(driver, { do: 'drop', message: 'n1>n2#1', type: 'Fine' })).toBe('otherType');
@@ -113,7 +116,7 @@ describe('a message that is not there', () => {
   });
 });
 
-it('a snapshot taken between a hand and its effect goes on the same way', () => {
+it("resumes identically from a snapshot taken between a manual command and its effect", () => {
   const driver = claiming().do({ do: 'delay', message: 'n1>n2#1', byMs: 25 });
   const snapshot = driver.kernel.snapshot();
   driver.settle();

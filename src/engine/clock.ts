@@ -1,19 +1,20 @@
 /**
- * A node's two clocks. The monotonic one never jumps: local = base + dt + floor(dt * ppm / 10^6), whole
- * microseconds throughout. It is rebased at each change of rate, so that the products stay below 2^53 for four
- * hours. The wall clock runs at the same rate, some way ahead, and can be set.
+ * A node's monotonic clock and wall clock. The monotonic clock never jumps: local = base + dt +
+ * floor(dt * ppm / 10^6), in whole microseconds. It is rebased at each rate change so that the
+ * products stay below 2^53 for four hours. The wall clock runs at the same rate with an offset that
+ * can be set.
  */
 import type { Micros } from './protocol';
 
 const MILLION = 1_000_000;
 
-/** Both clocks from the true instant `trueUs` on, at which the monotonic one shows `localUs`. */
+/** Clock state from the true time `trueUs` onward, when the monotonic clock reads `localUs`. */
 export interface Clock {
   readonly trueUs: Micros;
   readonly localUs: Micros;
-  /** How far the wall clock is ahead of the monotonic one; below 0: behind. */
+  /** Offset of the wall clock from the monotonic clock. Negative if the wall clock is behind. */
   readonly aheadUs: Micros;
-  /** Deviation of its rate in parts per million, at most 500,000 either way. */
+  /** Clock drift in parts per million, between -500,000 and 500,000. */
   readonly ppm: number;
 }
 
@@ -23,7 +24,9 @@ export function localTime(clock: Clock, trueUs: Micros): Micros {
   return clock.localUs + dt + Math.floor((dt * clock.ppm) / MILLION);
 }
 
-/** The first true instant, not before `nowUs`, at which the clock shows `localDue` or more. */
+/**
+ * Returns the earliest true time, not before `nowUs`, at which the clock reads at least `localDue`.
+ */
 export function trueDue(clock: Clock, localDue: Micros, nowUs: Micros): Micros {
   const wanted = localDue - clock.localUs;
   let due = clock.trueUs + wanted;

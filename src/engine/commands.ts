@@ -1,7 +1,7 @@
 /**
- * What each command does to the world. A command that finds nothing to do is missed, with a reason,
- * and changes nothing: scenarios stay valid whatever the seed makes of them. Commands on nodes are
- * here; those on links, single messages and what is held have files of their own.
+ * Executes commands. A command that does not apply is skipped with a reason and changes nothing, so
+ * a scenario stays valid under any seed. Node commands are implemented here; link, message and hold
+ * commands have their own files.
  */
 import type { Actor, TimerSlot } from './actor';
 import { localNow, unarmed } from './actor';
@@ -37,7 +37,7 @@ export class Commands {
     this.holds = new HoldCommands(world);
   }
 
-  /** Fires a command as one event. `index` is its place in the command list. */
+  /** Executes a command as one event. `index` is its position in the command list. */
   fire(spec: CommandSpec, index: number): void {
     const { world, stepper } = this;
     stepper.begin(KIND.command, null, index);
@@ -112,9 +112,8 @@ export class Commands {
     }
   }
 
-  // ------------------------------------------------------------------------ crash, restart
 
-  /** A process that dies is heard of by whoever is connected to it; a machine without power is silent. */
+  /** Connected peers are notified when a process crashes, but not when its machine loses power. */
   private crash(actor: Actor, how: DeedOf<'crash'>['how']): Missed | null {
     if (!actor.up) return 'alreadyDown';
     const { world } = this;
@@ -140,7 +139,7 @@ export class Commands {
     if (!kept) {
       for (const item of waiting) {
         if (item.what !== 'message') continue;
-        // A restart at this very instant does not bring them back.
+        // The messages are lost even if the node restarts at the same timestamp.
         world.messageReleased(actor, { ...item.flying, doom: FATE.crashed });
       }
     }
@@ -170,7 +169,7 @@ export class Commands {
     }
   }
 
-  /** An empty disk is that of the very first start, but for what was kept. */
+  /** Resets the disk to its contents at first start, except for the variables in `keep`. */
   private wipe(actor: Actor, keep: readonly string[]): Missed | null {
     const isKnown = (name: string): boolean =>
       actor.parts.some(({ durable }) => Object.hasOwn(durable, name));
@@ -192,7 +191,10 @@ export class Commands {
     return null;
   }
 
-  /** Another time for each write; a disk that gets stuck, or works again and ends what it had begun. */
+  /**
+   * Changes the write latency, or makes the disk stuck or unstuck. An unstuck disk completes its
+   * pending write.
+   */
   private setDisk(
     actor: Actor,
     { stuck = actor.stuck }: DiskChange,
@@ -204,7 +206,8 @@ export class Commands {
     if (stuck !== actor.stuck) {
       actor.stuck = stuck;
       if (writing !== null) {
-        // Its end is put off, also where that only waits for a pause to be over.
+        // Postpone the write's completion, even if it is already in the inbox waiting for a pause
+        // to end.
         actor.inbox = actor.inbox.filter(({ what }) => what !== 'written');
         actor.writeTurns++;
         const untilUs = stuck ? Infinity : world.us + writing.writeUs;
@@ -223,7 +226,6 @@ export class Commands {
     return null;
   }
 
-  // ------------------------------------------------------------------------- pause, clocks
 
   private pause(actor: Actor, deed: DeedOf<'pause'>, index: number): Missed | null {
     if (!actor.up) return 'down';
@@ -246,7 +248,7 @@ export class Commands {
     return null;
   }
 
-  /** A new rate moves the timers that are not yet due; a jump moves the reading of the wall clock only. */
+  /** A rate change reschedules timers that are not yet due. A jump changes only the wall clock. */
   private clock(actor: Actor, deed: DeedOf<'clock'>): Missed | null {
     const { world, stepper } = this;
     const { us } = world;
@@ -263,9 +265,8 @@ export class Commands {
     return null;
   }
 
-  // ------------------------------------------------------- timers, actions, parameters
 
-  /** Makes a timer ring now, armed or not; without a name the one that suspects the leader. */
+  /** Fires a timer now, whether or not it is armed. Defaults to the failure detection timer. */
   private timeout(actor: Actor, timer: string | undefined, key: string | undefined): Missed | null {
     if (!actor.up) return 'down';
     if (actor.paused) return 'paused';
@@ -292,7 +293,9 @@ export class Commands {
     return null;
   }
 
-  /** Handlers read the new values from their next step on; armed timers keep their due. */
+  /**
+   * Handlers see the new parameter values from their next step. Armed timers keep their due times.
+   */
   private setParams(change: { readonly [name: string]: Json }): Outcome {
     const { world } = this;
     world.given = changedParams(world.spec.algorithm, world.given, change);

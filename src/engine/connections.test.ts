@@ -1,4 +1,4 @@
-/** What breaks a connection, who hears of it, and what begins with a new one. */
+/** Tests when connections break, which nodes are notified, and how new connections are reported. */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Algorithm, Context, MessageContext, Part, PartState } from './protocol';
@@ -13,7 +13,7 @@ interface State extends PartState {
 type Messages = { Hello: object; Gone: object };
 type Ctx = MessageContext<Messages, 'hello'>;
 
-/** Says hello when its timer rings, and writes down what it hears of whom. */
+/** A layer that broadcasts `Hello` when its timer fires, and logs what it receives. */
 const part: Part<State, Messages, 'hello'> = {
   messages: { Hello: {}, Gone: {} },
   timers: ['hello'],
@@ -42,8 +42,8 @@ const talkers: Algorithm = {
 const heardBy = (driver: Driver, node: string): readonly string[] =>
   driver.state<State>(node).heard;
 
-describe('a process that dies', () => {
-  it('is heard of one delay later by those who are connected to it, and by nobody else', () => {
+describe("a process crash", () => {
+  it("notifies only connected nodes, after one network delay", () => {
     const driver = new Driver(talkers, { nodes: 3, delayUs: 1000 });
     driver.cut('n1', 'n3').fire('n1', 'hello').settle().heal();
     driver.do({ do: 'crash', node: 'n1' });
@@ -53,7 +53,7 @@ describe('a process that dies', () => {
     expect(heardBy(driver, 'n3')).toEqual([]);
   });
 
-  it('is silent if its machine lost power, its disk was emptied, or the link is cut', () => {
+  it("notifies no node after a power loss or disk wipe, or across a cut link", () => {
     for (const deed of [
       { do: 'crash', node: 'n1', how: 'power' } as const,
       { do: 'wipe', node: 'n1' } as const,
@@ -83,7 +83,7 @@ describe('a message to a crashed process', () => {
     expect(heardBy(driver, 'n2')).toEqual(['gone n1']);
   });
 
-  it('gets no reply after a power loss, across a cut, or from a part that does not refuse', () => {
+  it("gets no reply after a power loss, across a cut link, or from a layer without a refuse handler", () => {
     const crash = { do: 'crash', node: 'n1' } as const;
     for (const driver of [
       new Driver(algorithm, { nodes: 2 }).do({ ...crash, how: 'power' }),
@@ -96,7 +96,7 @@ describe('a message to a crashed process', () => {
 });
 
 describe('a new connection', () => {
-  it('is noticed by each end once, with the first message after one was lost', () => {
+  it("is reported once to each end, with the first message after a loss", () => {
     const driver = new Driver(talkers, { nodes: 2 });
     driver.fire('n1', 'hello').settle().cut('n1', 'n2').fire('n1', 'hello').settle().heal();
     driver.fire('n1', 'hello').settle().fire('n1', 'hello').settle().fire('n2', 'hello').settle();
@@ -104,14 +104,14 @@ describe('a new connection', () => {
     expect(heardBy(driver, 'n1')).toEqual(['new n2', 'hello n2']);
   });
 
-  it('follows a crash too, and what tells of the end still comes over the old one', () => {
+  it("follows a crash, while the close notification still uses the old connection", () => {
     const driver = new Driver(talkers, { nodes: 2 }).fire('n1', 'hello').settle();
     driver.do({ do: 'crash', node: 'n1' }).settle().do({ do: 'restart', node: 'n1' });
     driver.fire('n1', 'hello').settle();
     expect(heardBy(driver, 'n2')).toEqual(['hello n1', 'gone n1', 'new n1', 'hello n1']);
   });
 
-  it('is as new in a run that goes on from a snapshot', () => {
+  it("is still reported after restoring a snapshot", () => {
     const spec = {
       ...specOf(talkers, { nodes: 2 }),
       commands: commands([

@@ -1,6 +1,6 @@
 /**
- * What a handler holds as `ctx`: one object per part of an actor, made once. It only passes requests
- * on to the kernel's `Host`; what they mean is decided there.
+ * The `ctx` object passed to handlers, created once per layer of each actor. It only forwards calls
+ * to the kernel's `HandlerHost`.
  */
 import { localNow } from './actor';
 import type { Actor, PartRuntime } from './actor';
@@ -18,12 +18,14 @@ import type {
   Values,
 } from './protocol';
 
-/** A reason before the part is named that had it. */
+/** A rule decision before the kernel adds the name of its layer. */
 export type BareReason = Omit<Reason, 'part'>;
 
 const NO_VALUES: Values = {};
 
-/** What the kernel does for a handler. `part` is the position among the actor's parts. */
+/**
+ * The operations that the kernel provides to handlers. `part` is the index of the calling layer.
+ */
 export interface Host {
   readonly us: Micros;
   readonly params: object;
@@ -35,7 +37,10 @@ export interface Host {
   attempt(actor: Actor, part: number, key: Attempt): void;
   persist(actor: Actor): void;
   rule(actor: Actor, part: number, id: string): void;
-  /** True while somebody wants to know why: only then are conditions noted with their values. */
+  /**
+   * True while an observer records rule decisions. Conditions and their values are recorded only
+   * then.
+   */
   readonly wantsReasons: boolean;
   reason(actor: Actor, part: number, reason: BareReason): void;
   note(actor: Actor, part: number, text: string): void;
@@ -45,7 +50,7 @@ export interface Host {
   spawn(actor: Actor, node: NodeId, us: Micros): void;
 }
 
-/** The context of one part of one actor. */
+/** The handler context for one layer of one actor. */
 export class PartContext implements MessageContext {
   readonly self: NodeId;
   readonly peers: readonly NodeId[];
@@ -73,14 +78,14 @@ export class PartContext implements MessageContext {
   }
 
   get now(): Micros {
-    // Asked for in nearly every step: most parts never read the wall clock.
+    // Fast path: nearly every step reads the time, and most layers never use the wall clock.
     if (this.readsWall === undefined) return localNow(this.actor, this.host.us);
     return this.readsWall(this.host.params) ? this.wallTime : localNow(this.actor, this.host.us);
   }
   get wallTime(): Micros {
     return localNow(this.actor, this.host.us) + this.actor.clock.aheadUs;
   }
-  /** As they are now: `set` may have changed them since the last step. */
+  /** The current parameters, which a `set` command may have changed since the last step. */
   get params(): object {
     return this.host.params;
   }
@@ -116,7 +121,8 @@ export class PartContext implements MessageContext {
     if (this.host.wantsReasons) this.reason(id, 'rule', true, values);
     this.host.rule(this.actor, this.part, id);
   }
-  // Small enough to be put in place by the compiler: then values that nobody wants are never made.
+  // Kept small enough to be inlined, so that the compiler can skip allocating `values` when nothing
+  // records them.
   when(id: string, holds: boolean, values?: Values): boolean {
     if (this.host.wantsReasons) this.reason(id, 'when', holds, values);
     if (holds) this.host.rule(this.actor, this.part, id);

@@ -1,4 +1,4 @@
-/** Delay distributions: bounds, medians and percentiles of what is drawn. */
+/** Tests the bounds, medians and percentiles of the delay distributions. */
 import { expect, it } from 'vitest';
 import { Stream } from '../lib/random';
 import { delayBounds, delayOf } from './delay';
@@ -9,7 +9,7 @@ function drawn(spec: DelaySpec): number[] {
   return Array.from({ length: 20_000 }, () => delayOf(spec, stream.draw())).sort((a, b) => a - b);
 }
 
-it.each(['normal', 'longTail'] as const)('%s meets its median and 99th percentile', (dist) => {
+it.each(['normal', 'longTail'] as const)("%s matches its configured median and 99th percentile", (dist) => {
   const delays = drawn({ dist, p50Us: 10_000, p99Us: 40_000, minUs: 1000 });
   const median = delays[10_000] as number;
   const tail = delays[19_800] as number;
@@ -19,13 +19,13 @@ it.each(['normal', 'longTail'] as const)('%s meets its median and 99th percentil
   expect(delays.every((delay) => Number.isInteger(delay))).toBe(true);
 });
 
-it('a long tail is longer than a normal one beyond the 99th percentile', () => {
+it("gives longTail a higher maximum than normal for the same 99th percentile", () => {
   const worst = (dist: 'normal' | 'longTail'): number =>
     drawn({ dist, p50Us: 10_000, p99Us: 40_000, minUs: 1000 }).at(-1) as number;
   expect(worst('longTail')).toBeGreaterThan(worst('normal') * 1.3);
 });
 
-it('stays inside what delayBounds says', () => {
+it("samples only delays within the reported bounds", () => {
   const specs: DelaySpec[] = [
     { dist: 'fixed', us: 7 },
     { dist: 'uniform', loUs: 5, hiUs: 15 },

@@ -1,7 +1,8 @@
 /**
- * Drawing a one-way delay: every distribution is one draw through integer arithmetic, so that equal
- * seeds give equal delays in every browser. The shapes are tables of quantiles, not formulas, because
- * logarithms and exponentials differ in their last bits between engines.
+ * Samples one-way network delays. Each distribution uses one random draw and integer arithmetic, so
+ * the same seed gives the same delays in every browser. Distributions are quantile tables rather
+ * than formulas, because logarithms and exponentials differ in their last bits between JavaScript
+ * engines.
  */
 import type { Micros } from './protocol';
 import type { DelaySpec } from './spec';
@@ -34,7 +35,10 @@ const NORMAL: readonly number[] = [
   50987, 52475, 54127, 55988, 58132, 60677, 63842, 68106, 74937, 87254,
 ];
 
-/** The same for a log-normal distribution of sigma 1: a long tail to the right. */
+/**
+ * Quantiles of a log-normal distribution with sigma 1 (a long right tail), scaled like
+ * `NORMAL_QUANTILES`.
+ */
 // prettier-ignore
 const LONG_TAIL: readonly number[] = [
   -6772, -6596, -6460, -6357, -6269, -6192, -6120, -6054, -5991, -5931, -5874, -5819, -5765,
@@ -67,7 +71,7 @@ function quantile(table: readonly number[], fraction: number): number {
   return low + (high - low) * (place - index);
 }
 
-/** The delay in us for one draw in [0, 1). */
+/** Maps a random number in [0, 1) to a delay in microseconds. */
 export function delayOf(spec: DelaySpec, draw: number): Micros {
   switch (spec.dist) {
     case 'fixed':
@@ -83,7 +87,7 @@ export function delayOf(spec: DelaySpec, draw: number): Micros {
   }
 }
 
-/** Shortest, mean-like (median) and longest delay a link can draw, in us. */
+/** Returns the minimum, median (as `mean`) and maximum delay of a distribution, in microseconds. */
 export function delayBounds(spec: DelaySpec): { min: Micros; mean: Micros; max: Micros } {
   switch (spec.dist) {
     case 'fixed':

@@ -1,6 +1,7 @@
 /**
- * Whether what has fallen due is an event at all: a cancelled timer, an earlier incarnation, a message
- * moved by hand are not; what is held back or goes silently into an inbox is not yet.
+ * Decides whether a due queue item is an event. Canceled timers, items from an earlier incarnation
+ * and manually rescheduled messages are discarded. Items that are held or go straight into an inbox
+ * become events later.
  */
 import { isBusy } from './actor';
 import type { Actor, Flying, TimerSlot } from './actor';
@@ -10,9 +11,9 @@ export class DueCheck {
   constructor(private readonly world: World) {}
 
   /**
-   * True if handling the item is an event: then nothing has changed and it can be asked again. If
-   * not, it was void (a cancelled timer, an earlier incarnation) or went into an inbox without anybody
-   * noticing, and it must be dropped.
+   * True if handling the item is an event; in that case the check has no side effects and can be
+   * repeated. Otherwise the item was stale (a canceled timer, an earlier incarnation) or has been
+   * moved to an inbox or a hold, and the caller must remove it.
    */
   isLive(item: Item): boolean {
     const actor = this.world.actors[item.actor] as Actor;
@@ -48,7 +49,7 @@ export class DueCheck {
   private messageIsLive(item: Item, flying: Flying): boolean {
     const { voided, holding } = this.world;
     if (voided.size > 0 && voided.delete(item.seq)) return false;
-    // What a node sends itself is part of its step; a loss is the network's doing and waits for nobody.
+    // Holds apply neither to a node's messages to itself nor to messages that the network loses.
     if (flying.sent < 0 || flying.doom !== 0) return true;
     return !holding.keeps('messages', item);
   }
@@ -61,7 +62,7 @@ export class DueCheck {
       return false;
     }
     if (slot.seq !== item.seq) {
-      // It was re-armed for later: only now does it get an entry of its own.
+      // The timer was re-armed for a later time, and only now gets a new queue entry.
       slot.entryUs = slot.dueUs;
       slot.entrySeq = slot.seq;
       this.world.scheduleTimer(slot.dueUs, actor, item.slot, slot.seq);
@@ -79,7 +80,10 @@ export class DueCheck {
     return true;
   }
 
-  /** Drops void items from the front of the inbox; true if one is left and can be handled. */
+  /**
+   * Drops stale items from the front of the inbox. Returns true if a remaining item can be handled
+   * now.
+   */
   private inboxIsLive(actor: Actor): boolean {
     const stuck = actor.paused || (isBusy(actor) && actor.inbox[0]?.what !== 'written');
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * What a handler's requests do to the world: sends, timers, writes, roles and beliefs. After a
- * `persist()` with a write time everything is put off until the write ends.
+ * Applies the effects that handlers request: sends, timers, disk writes, roles and beliefs. After a
+ * `persist()` with nonzero latency, all further effects are deferred until the write completes.
  */
 import { localNow, unarmed } from './actor';
 import type {
@@ -21,7 +21,7 @@ import type { AnyMessage, Attempt, Json, Missed, NodeId, PartCall, Micros } from
 import { FATE } from './trace';
 import type { World } from './world';
 
-/** Words that open each kind of effect in the hash. Append only. */
+/** Tags that identify each kind of effect in the trace hash. Append only. */
 const HASH = {
   send: 101,
   timer: 102,
@@ -31,7 +31,7 @@ const HASH = {
   spawn: 106,
 } as const;
 
-/** A write that a handler has begun and not yet left. */
+/** A disk write started by the handler that is still running. */
 interface Begun {
   readonly untilUs: Micros;
   readonly writeUs: Micros;
@@ -40,7 +40,10 @@ interface Begun {
   readonly effects: Deferred[];
 }
 
-/** A literal in one place: one shape for all messages keeps the hot path fast. */
+/**
+ * Creating all envelopes from one literal gives them one object shape, which keeps the hot path
+ * fast.
+ */
 function flyingOf(
   sent: number,
   sender: Actor,
@@ -64,7 +67,7 @@ function typeOf({ types }: PartRuntime, name: string): MessageType | undefined {
   return undefined;
 }
 
-/** -1: there is none of that name. Among so few, looking at each is quicker than asking a map. */
+/** Returns -1 for an unknown ID. With so few actors, a linear search is faster than a map. */
 function positionOf(actors: readonly Actor[], id: NodeId): number {
   let at = actors.length - 1;
   while (at >= 0 && (actors[at] as Actor).id !== id) at--;
@@ -96,7 +99,10 @@ export class Effects implements Host {
     return (this.contexts[actor.index] as readonly PartContext[])[part] as PartContext;
   }
 
-  /** Before a handler runs: while observed, the states it may change become copies. */
+  /**
+   * Prepares for a handler call. While an observer is attached, the handler gets copies of the
+   * states.
+   */
   open(actor: Actor): void {
     this.begun = null;
     this.persisted = false;
@@ -106,7 +112,10 @@ export class Effects implements Host {
     for (const runtime of actor.parts) runtime.state = runtime.part.copyState(runtime.state);
   }
 
-  /** After a handler: if it began a write, what came after waits for it. */
+  /**
+   * Finishes a handler call. If the handler started a disk write, its later changes are deferred
+   * until the write completes.
+   */
   close(actor: Actor): void {
     const begun = this.begun;
     if (begun === null) return;
@@ -126,12 +135,12 @@ export class Effects implements Host {
     this.awaitWrite(actor, begun.untilUs);
   }
 
-  /** Puts the end of the present write into the queue; on a stuck disk there is none. */
+  /** Schedules the completion of the current write, unless the disk is stuck. */
   awaitWrite(actor: Actor, untilUs: Micros): void {
     if (!actor.stuck) this.world.schedule(untilUs, 'written', actor, actor.writeTurns);
   }
 
-  /** The write ended: its state and effects take effect now. */
+  /** Completes the pending write and applies its deferred state and effects. */
   release(actor: Actor): void {
     const writing = actor.writing as PendingWrite;
     actor.writing = null;
@@ -171,7 +180,6 @@ export class Effects implements Host {
     }
   }
 
-  // ----------------------------------------------------------------------------- messages
 
   send(actor: Actor, part: number, to: NodeId, bare: AnyMessage): void {
     if (this.begun !== null) {
@@ -185,7 +193,7 @@ export class Effects implements Host {
     if (type === undefined || target < 0) {
       throw new Error(`${actor.id} sent ${bare.type} to ${to}: no such message type or node`);
     }
-    // Whoever looks at a message of an embedded part sees its wire name.
+    // Messages of embedded layers carry their prefixed wire name as their type.
     const message = part === 0 ? bare : { ...bare, type: type.wire };
     const { hash, us } = world;
     hash.word(HASH.send);
@@ -203,7 +211,7 @@ export class Effects implements Host {
     this.travel(actor, runtime, target, this.partAt(target, part, runtime.name), type, message);
   }
 
-  /** Tells everybody who is connected to a process that it died. */
+  /** Notifies every node connected to a crashed process that the connection has closed. */
   closeConnections(dead: Actor): void {
     const { world } = this;
     for (const other of world.actors) {
@@ -237,7 +245,7 @@ export class Effects implements Host {
     this.send(dead, part, (this.world.actors[from] as Actor).id, reply);
   }
 
-  /** Sends a message on its link: `at` is the part of the receiver that it is for. */
+  /** Sends a message over its link. `at` is the index of the receiving layer. */
   private travel(
     actor: Actor,
     runtime: PartRuntime,
@@ -250,7 +258,8 @@ export class Effects implements Host {
     const { us } = world;
     const link = actor.index * world.actors.length + target;
     const rules = world.links.rulesOf(link);
-    // Always four draws, so that no rule of this link shifts the luck of a later send.
+    // Always draw four numbers, so that a link's settings never shift the random numbers of later
+    // sends.
     const { net } = runtime;
     const lossDraw = net.draw();
     const duplicateDraw = net.draw();
@@ -272,7 +281,7 @@ export class Effects implements Host {
     this.launch(flyingOf(copy, actor, target, at, type, message, number, true, us, copyDue, 0));
   }
 
-  /** Which part of the receiver it is for: the one of the same name, else the one in the same place. */
+  /** Finds the receiver's layer with the sender's layer name, falling back to the same index. */
   private partAt(target: number, part: number, name: string): number {
     const { parts } = this.world.actors[target] as Actor;
     if (parts[part]?.name === name) return part;
@@ -280,7 +289,10 @@ export class Effects implements Host {
     return named < 0 ? part : named;
   }
 
-  /** Puts a message on its way. A lost one ends half-way: that is when it can first be known. */
+  /**
+   * Schedules a message's arrival. A lost message is dropped halfway, which is when the loss
+   * becomes visible.
+   */
   launch(flying: Flying): void {
     const { world } = this;
     const { sentUs, arrivesUs, from, to, type, number, copy } = flying;
@@ -295,9 +307,8 @@ export class Effects implements Host {
     world.effects.push({ do: 'send', sent, to: receiver.id, message });
   }
 
-  // ------------------------------------------------------------------------------- timers
 
-  /** The slot of (part, name, key); made on first use. */
+  /** Returns the slot index for a (layer, name, key) timer, creating the slot on first use. */
   slotOf(actor: Actor, part: number, name: string, key: string): number {
     const { slots } = actor;
     for (let i = 0; i < slots.length; i++) {
@@ -338,8 +349,8 @@ export class Effects implements Host {
   }
 
   /**
-   * Arms a slot for `due` (true time) and `localDue` (the node's). An entry in the queue that is not
-   * later serves again.
+   * Arms a timer slot for `due` (true time) and `localDue` (local time). Reuses the existing queue
+   * entry unless that entry is later.
    */
   arm(actor: Actor, index: number, due: Micros, localDue: Micros): void {
     const { world } = this;
@@ -367,7 +378,6 @@ export class Effects implements Host {
     this.world.effects?.push({ do: 'cancelTimer', name, key });
   }
 
-  // -------------------------------------------------------------------- disk, role, belief
 
   persist(actor: Actor): void {
     if (this.persisted) throw new Error(`${actor.id} called persist() twice in one step`);
@@ -375,9 +385,9 @@ export class Effects implements Host {
     const { world } = this;
     const { loUs, hiUs } = actor.writeTime;
     const drawnUs = loUs === hiUs ? loUs : actor.disk.between(loUs, hiUs);
-    // A write of no time is one that is done within its step, which none is on a stuck disk.
+    // A zero-latency write completes within its step, which must not happen on a stuck disk.
     const writeUs = actor.stuck ? Math.max(1, drawnUs) : drawnUs;
-    // What a leader writes may change whose votes count.
+    // A leader's write may change the set of voters.
     if (actor.leader === actor.id && world.spec.algorithm.voters) world.seatsDirty = true;
     world.hash.word(HASH.persist);
     world.effects?.push({ do: 'persist', writeUs });
@@ -389,7 +399,8 @@ export class Effects implements Host {
     const shown = actor.parts.map((runtime) => runtime.part.copyState(runtime.state));
     const untilUs = actor.stuck ? Infinity : world.us + writeUs;
     this.begun = { untilUs, writeUs, shown, durables, effects: [] };
-    // Who watches when the write ends may not have watched when it began.
+    // Always record rule decisions from here on, because an observer may attach before the write
+    // completes.
     this.wantsReasons = true;
   }
 
@@ -440,7 +451,6 @@ export class Effects implements Host {
     this.world.fact({ fact: 'attempt', node: actor.id, key });
   }
 
-  // ------------------------------------------------------------------- words, other parts
 
   rule(actor: Actor, part: number, id: string): void {
     if (this.begun !== null) this.begun.effects.push({ do: 'rule', part, id });
@@ -464,7 +474,10 @@ export class Effects implements Host {
     else this.world.effects?.push({ do: 'note', text });
   }
 
-  /** An embedded part refuses the part above it, not the command. */
+  /**
+   * Only the outermost layer can refuse a command. An embedded layer's refusal concerns only the
+   * layer above it.
+   */
   refuse(actor: Actor, part: number, why: Missed): void {
     if (part !== 0 || this.command === null) return;
     this.world.fact({ fact: 'refused', index: this.command, node: actor.id, why });
@@ -481,7 +494,8 @@ export class Effects implements Host {
 
   up(actor: Actor, part: number, event: PartCall): void {
     const above = actor.parts[part - 1];
-    // Nobody above is no error: the outermost part says `applies` to whoever may listen.
+    // Having no layer above is not an error: the outermost layer emits `applies` whether or not
+    // anything listens.
     above?.part.ups?.[event.call]?.(above.state, event, this.contextOf(actor, part - 1));
   }
 
@@ -496,7 +510,8 @@ export class Effects implements Host {
     world.hash.word(HASH.spawn);
     world.hash.word(target.index);
     world.hash.number(us);
-    // Who is up is not started; should it go down meanwhile, somebody must notice that first.
+    // A running node is not respawned. If it goes down in the meantime, another node must detect
+    // that first.
     if (!target.up) world.schedule(world.us + us, 'spawn', target);
   }
 }

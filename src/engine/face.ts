@@ -1,7 +1,7 @@
 /**
- * How an algorithm looks and speaks: the closed vocabulary of its face. Types only; part of the
- * contract, imported through `protocol.ts`. Scene draws these, narration speaks them, and no other room
- * ever asks which algorithm it is.
+ * Types that describe how an algorithm is drawn and narrated, re-exported by the protocol module.
+ * The scene and the narration read only this data, so no other module needs to know which algorithm
+ * is running.
  */
 import type {
   AnyMessage,
@@ -15,87 +15,102 @@ import type {
 } from './protocol';
 
 /**
- * Marks that need no colour. `keeps`: in charge of something other than the lead that the run is about (the
- * leader of a store, the holder of a lock): the mark of its kind in a solid disc.
+ * Role symbols that are distinguishable without color. `keeps` marks a node in charge of something
+ * other than the elected leadership (a store's leader, a lock holder), and is drawn as its kind's
+ * symbol in a solid disc.
  */
 export type RoleGlyph = 'crown' | 'hand' | 'plain' | 'waiting' | 'electing' | 'keeps';
 
-/** Outline of a message: told apart without colour. */
+/** Message outlines that are distinguishable without color. */
 export type MessageShape = 'request' | 'grant' | 'refusal' | 'answer' | 'announce' | 'routine';
 
-/** Colour roles of the tokens; never a literal colour. */
+/** Semantic color names that map to design tokens. Algorithms never specify literal colors. */
 export type ColourRole = 'ask' | 'yes' | 'no' | 'lead' | 'quiet';
 
-/** How one message looks. A function where it depends on the fields (a vote granted or refused). */
+/**
+ * The appearance of one message. It can depend on the message's fields, such as whether a vote is
+ * granted.
+ */
 export interface MessageFace {
-  /** Key of the word on its pill. */
+  /** Text key of the label on the message's pill. */
   readonly word: string;
-  /** One or two letters for the degree of detail where words do not fit. */
+  /** One or two letters shown when there is no room for the label. */
   readonly initial: string;
   readonly shape: MessageShape;
   readonly colour: ColourRole;
   /**
-   * What it carries that the eye should follow: the id of a ring's token, a fencing token, a ballot.
-   * Written on the pill behind its word, and alone on the mark where words do not fit. At most 4
-   * characters are drawn.
+   * A payload value worth following, such as a ring token's ID, a fencing token or a ballot. Shown
+   * after the label, or alone when the label does not fit. At most 4 characters are drawn.
    */
   readonly carries?: number | string;
 }
 
 /**
- * What a node is, whatever its role: the mark inside its disc while its role is plain. `server` is a
- * candidate as every algorithm has them, `store` a replica of a service, `client` a program that uses
- * one, `person` a customer, `bank` what must not be done twice, `gateway` a server that answers people.
+ * The symbol for a node's kind, drawn inside its disc while its role glyph is `plain`. `server` is
+ * an ordinary candidate, `store` a replica of a service, `client` a program that uses a service,
+ * `person` a customer, `bank` a resource whose operations must not be repeated, and `gateway` a
+ * server that answers users.
  */
 export type KindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank' | 'gateway';
 
 /**
- * Where nodes of a kind stand. `main`: where the layout says (the ring, the circle, the lower tier).
- * `service`: the upper tier. `callers`: at the side (on a phone below): who asks the leader for
- * something. `resource`: at the other side (on a phone above): what the leader acts upon.
+ * Where nodes of a kind are placed. `main`: the layout's ring, circle or lower tier. `service`: the
+ * upper tier. `callers`: nodes that send requests to the leader, at one side (below on a phone).
+ * `resource`: nodes that the leader acts on, at the other side (above on a phone).
  */
 export type KindPlace = 'main' | 'service' | 'callers' | 'resource';
 
-/** How nodes of one kind look. Kinds without an entry are servers at the main place. */
+/**
+ * The appearance of one kind of node. Kinds without a style are drawn as servers in the `main`
+ * area.
+ */
 export interface KindFace {
   readonly glyph: KindGlyph;
-  /** Key of the word for one node of the kind (replica, client, bank). */
+  /** Text key of the name for one node of this kind (replica, client, bank). */
   readonly word: string;
   readonly place: KindPlace;
-  /** Instead of the face's own, whose state is of another type. */
+  /** Override the presentation's `badge` and `variables`, which expect a different state type. */
   readonly badge?: Face['badge'];
   readonly variables?: Face['variables'];
-  /** What embedded parts keep, by their name: listed after the node's own. */
+  /**
+   * Variables of embedded layers, by layer name. They are listed after the node's own variables.
+   */
   readonly parts?: { readonly [part: string]: Pick<Face, 'variables'> };
 }
 
 /**
- * An instant at which something runs out. Either the due of a timer that is armed now, or an instant
- * that a state holds, read on the clock of the node that holds it (a node's `ctx.now`).
+ * An expiry time: either the due time of an armed timer, or a timestamp stored in a state and read
+ * on the given node's clock (its `ctx.now`).
  */
 export type Until =
   | { readonly timer: string; readonly of: NodeId; readonly key?: string }
   | { readonly untilUs: Micros; readonly clock: NodeId };
 
 /**
- * The closed vocabulary of ornaments a state may wear; scene alone draws them. `label` is always a key
- * of the face's texts: the legend explains the mark with it.
+ * The decorations that the scene can draw on a node. `label` is always a key in the presentation's
+ * texts, and explains the decoration in the legend.
  */
 export type Ornament =
-  /** One segment per voter in the voters' positions; `notch` = how many win. */
+  /**
+   * One segment per voter, placed in the voter's direction. `notch` is the number of votes needed
+   * to win.
+   */
   | {
       readonly kind: 'voters';
-      /** True if its yes is a vote for this node to lead: how many it has is then told. */
+      /**
+       * True if a `yes` is a vote for this node as leader, in which case the vote count is
+       * reported.
+       */
       readonly areVotes?: boolean;
       readonly notch: number;
       readonly voters: readonly {
         readonly node: NodeId;
         readonly vote: 'yes' | 'no' | 'pending';
       }[];
-      /** What is counted, if not votes (promises, acceptances). */
+      /** Text key for the items counted, if they are not votes (promises, acceptances). */
       readonly label?: string;
     }
-  /** A window that runs out at the due of a timer of this node. Gone with the timer. */
+  /** A time window that ends when one of this node's timers fires. It disappears with the timer. */
   | {
       readonly kind: 'window';
       readonly timer: string;
@@ -103,8 +118,8 @@ export type Ornament =
       readonly label: string;
     }
   /**
-   * An arc that runs down to an instant, on whosever clock. `wholeUs`: what a full ring stands for.
-   * `danger`: what runs out is the last reprieve (jeopardy, grace).
+   * An arc that counts down to a deadline on any node's clock. `wholeUs` is the duration of a full
+   * circle. `danger` marks a final grace period, such as Chubby's jeopardy.
    */
   | {
       readonly kind: 'arc';
@@ -114,9 +129,9 @@ export type Ornament =
       readonly danger?: boolean;
     }
   /**
-   * A lease as two arcs of one ring: outside what the service will wait, inside what the holder still
-   * believes in, each on its own clock. Where the holder's reaches further than the service's, the
-   * difference is marked as danger. Null: that side has none (any more).
+   * A lease drawn as two concentric arcs, each on its own clock: the service's remaining time
+   * outside, the holder's inside. Any time by which the holder's arc exceeds the service's is
+   * marked as dangerous. Null means that side has no lease.
    */
   | {
       readonly kind: 'lease';
@@ -126,8 +141,8 @@ export type Ornament =
       readonly label: string;
     }
   /**
-   * Cells of a log: the term (or ballot) of each of the last entries, null for a slot that is still
-   * empty; the position of the first cell from 1; and up to which position entries are committed.
+   * The last entries of a log. `cells` holds each entry's term or ballot (null for an empty slot),
+   * `first` is the 1-based index of the first cell, and `committed` is the commit index.
    */
   | {
       readonly kind: 'log';
@@ -136,8 +151,8 @@ export type Ornament =
       readonly committed: number;
     }
   /**
-   * What this node holds: a ring's own id, the number of its lock. `swallowed`: what it last stopped.
-   * `spent`: whoever gave it has taken it back, and the node does not know yet.
+   * A value that the node holds, such as its ring ID or lock number. `swallowed` is the last value
+   * it discarded. `spent` means the value has been revoked but the node does not know yet.
    */
   | {
       readonly kind: 'token';
@@ -146,27 +161,36 @@ export type Ornament =
       readonly spent?: boolean;
       readonly label?: string;
     }
-  /** A line to the one node it watches. In a herd all lines go to the head. */
+  /**
+   * A line to the node that this node watches. With the herd effect, all lines point to the head of
+   * the queue.
+   */
   | { readonly kind: 'sight'; readonly to: NodeId; readonly label?: string }
-  /** The one it is connected to: a client's replica. */
+  /** A line to the node that this node is connected to, such as a client's replica. */
   | { readonly kind: 'tie'; readonly to: NodeId; readonly label?: string }
-  /** Its place in a queue, from 1; `number`: the sequence or revision that gives it this place. */
+  /**
+   * The node's 1-based position in a queue. `number` is the sequence number or revision that
+   * determines it.
+   */
   | {
       readonly kind: 'queue';
       readonly place: number;
       readonly number?: number;
       readonly label?: string;
     }
-  /** The highest token seen at a door, and the last that was turned away. Null: none yet. */
+  /** A fencing check: the highest token seen (null if none yet) and the last token rejected. */
   | {
       readonly kind: 'door';
       readonly number: number | string | null;
       readonly refused?: number | string;
       readonly label?: string;
     }
-  /** Whom it has given its voice while it knows no leader: a vote cast, a promise made. */
+  /** The node that this node has voted for or made a promise to, while it knows of no leader. */
   | { readonly kind: 'backs'; readonly node: NodeId; readonly label?: string }
-  /** A figure of a workload (charges, answers): a word, with its number if it has one; `alarm` where it must not be. */
+  /**
+   * A workload metric (charges, answers): a label with an optional value. `alarm` marks a value
+   * that indicates an error.
+   */
   | {
       readonly kind: 'count';
       readonly word: string;
@@ -174,50 +198,59 @@ export type Ornament =
       readonly alarm?: boolean;
     };
 
-/** A template and its values: what every sentence is before it is put into words. */
+/** A text template key and its values, before translation into a sentence. */
 export interface Phrase {
-  /** Key in the face's texts or in the page's catalogue. */
+  /** Key in the presentation's texts or in the UI's text catalog. */
   readonly key: string;
   readonly values?: { readonly [name: string]: string | number };
 }
 
-/** A ring: who sends to whom. Everything may be left out. */
+/** Describes which node sends to which in a ring layout. */
 export interface RingFace {
   /** The order around the ring, if it is not the order of `nodes`. */
   readonly order?: (world: WorldView) => readonly NodeId[];
-  /** Whom this node sends to now; left out: the next node in order that is up. */
+  /** Returns the node's current successor. Defaults to the next running node in ring order. */
   readonly next?: (state: PartState, world: WorldView, node: NodeId) => NodeId | null;
-  /** Messages run both ways around. */
+  /** Returns true if messages travel in both directions around the ring. */
   readonly bothWays?: (params: object) => boolean;
 }
 
-/** What must run out before anybody new may lead: a lease or a session of one that is gone. */
+/** A lease or session of a former leader that must expire before a new leader can take over. */
 export interface Held {
-  /** Key of its word: "lease". */
+  /** Text key of its name, such as "lease". */
   readonly what: string;
-  /** Whose it is; null: it is kept from everybody. */
+  /** The node that holds the lease; null if it blocks every node. */
   readonly of: NodeId | null;
-  /** True if not even that node can use it again: it has started anew or given it up since. */
+  /**
+   * True if even the holder cannot use the lease again, because it has since restarted or released
+   * it.
+   */
   readonly isOld?: boolean;
-  /** The type of message that ends it sooner: while one is on its way, nobody can say how long it lasts. */
+  /**
+   * The message type that ends the lease early. While such a message is in flight, the remaining
+   * time is unknown.
+   */
   readonly endedBy?: string;
   readonly until: Until;
   readonly wholeUs: Micros;
-  /** Key of what the legend says of its arc. */
+  /** Text key of the legend entry for the lease's arc. */
   readonly label: string;
 }
 
-/** Why nobody leads yet, in a sentence of the face. */
+/** An algorithm-specific sentence that explains why there is no leader yet. */
 export interface Awaited extends Phrase {
-  /** Until when, where that is known: `{{left}}` in the sentence. */
+  /** The end of the wait, if known. Fills `{{left}}` in the sentence. */
   readonly until?: Until;
 }
 
-/** Some that the only leader will never reach, or not again, by itself: why, and the one way on. */
+/**
+ * Describes nodes that the only leader will never reach without intervention, and the action that
+ * fixes it.
+ */
 export interface Stranded {
   readonly phrase: Phrase;
   readonly wayOn: 'restart' | 'timeout' | 'heal' | 'replay';
-  /** Whom to restart, or who shall begin an election. */
+  /** The node to restart, or the node that should start an election. */
   readonly node?: NodeId;
 }
 
@@ -227,32 +260,43 @@ export interface Deviation {
   readonly key: string;
   /** True if the difference takes effect in this step. `facts` are all facts of the run so far. */
   readonly appliesTo: (step: Step, facts: readonly Fact[]) => boolean;
-  /** It affects ordinary runs too, so the page lists it without showing a notice. */
+  /**
+   * True if the deviation also affects ordinary runs, so the UI lists it without showing a notice.
+   */
   readonly isRoutine?: true;
 }
 
-/** How an algorithm looks and speaks: data only, drawn and spoken by others. */
+/**
+ * Describes how an algorithm is drawn and narrated. The scene and the narration do the actual
+ * rendering.
+ */
 export interface Face {
   readonly roles: {
     readonly [role: string]: {
       readonly glyph: RoleGlyph;
       readonly word: string;
-      /** Key of what the legend says of its glyph, where the word alone does not say what such a node does. */
+      /** Text key of the legend entry for this role, if the role name alone does not explain it. */
       readonly does?: string;
-      /** Such a node does not belong to the cluster: nobody waits for it, and it need not know who leads. */
+      /**
+       * Nodes in this role are not cluster members: no node waits for them, and they need not know
+       * the leader.
+       */
       readonly outside?: true;
-      /** Such a node does not ask for the lead when its patience ends: no countdown is drawn. */
+      /** Nodes in this role do not start an election on timeout, so no countdown is drawn. */
       readonly passive?: true;
       /** A default role that the algorithm may never use, so the fuzzer is not required to reach it. */
       readonly isOptional?: true;
     };
   };
-  /** By name of the kind (`Algorithm.kinds` and those of workloads). */
+  /** Styles by node kind, covering `Algorithm.kinds` and the kinds that workloads add. */
   readonly kinds?: { readonly [kind: string]: KindFace };
   readonly messages: { readonly [type: string]: (message: AnyMessage) => MessageFace };
   /** True for traffic that recurs when nothing is wrong (heartbeats, pings). */
   readonly routine: (message: AnyMessage) => boolean;
-  /** Timers worth an arc. `detection`: its longest setting is how long a dead leader can go unnoticed. */
+  /**
+   * Timers to display. For a `detection` timer, the longest setting bounds how long a leader crash
+   * can go unnoticed.
+   */
   readonly waits: {
     readonly [timer: string]: {
       readonly word: string;
@@ -260,25 +304,31 @@ export interface Face {
       readonly detection?: boolean;
       /** The leader sends a round of heartbeats each time it sets this timer. */
       readonly heartbeat?: boolean;
-      /** Key of what the legend says of its arc: what the node does when it has run out. */
+      /**
+       * Text key of the legend entry for the timer's arc, which says what the node does on expiry.
+       */
       readonly until?: string;
     };
   };
-  /** One routine period and the longest detection timeout, in us, from resolved params. */
+  /**
+   * Returns the period of routine traffic and the longest detection timeout, in microseconds, from
+   * resolved parameters.
+   */
   readonly periods: (params: object) => {
     readonly routineUs: Micros;
     readonly detectionUs: Micros;
   };
-  /** Key of the word for one attempt, where attempts are not what badges count. */
+  /** Text key of the name for one attempt, if the badge counts something other than attempts. */
   readonly attemptWord?: string;
   /**
-   * Key of why whoever leads does ("it holds the lock"). Sentences then give this reason instead of the
-   * number of the attempt, which only machines compare.
+   * Text key of the reason a node is the leader ("it holds the lock"). Sentences then give this
+   * reason instead of the attempt number, which means little to readers.
    */
   readonly leadsBy?: string;
   /**
-   * The same where the number of the attempt stays ("a majority elected it", in term 2): a key for this leader. `began`:
-   * it has led since the run began; null: there is no more to say than that.
+   * Returns the text key of the reason this node is the leader, shown with the attempt number ("a
+   * majority elected it", in term 2), or null if there is nothing to add. `began` is true if the
+   * node has led since the run began.
    */
   readonly electedBy?: (leader: {
     readonly node: NodeId;
@@ -286,28 +336,45 @@ export interface Face {
     readonly params: object;
     readonly began: boolean;
   }) => string | null;
-  /** While nobody leads: what keeps others from it for a time; null: nothing. */
+  /** While there is no leader, returns the lease or session that blocks a takeover, or null. */
   readonly heldBy?: (world: WorldView) => Held | null;
-  /** While nobody leads: what is still missing, where only the algorithm knows; null: nothing of its own. */
+  /**
+   * While there is no leader, returns an algorithm-specific explanation of what is missing, or
+   * null.
+   */
   readonly awaits?: (world: WorldView) => Awaited | null;
-  /** While one node leads: what is out of the ordinary under it, said in place of why it leads; null: nothing. */
+  /**
+   * While there is one leader, describes anything unusual, or returns null. Replaces the usual
+   * reason for its leadership.
+   */
   readonly underLeader?: (world: WorldView, leader: NodeId) => Phrase | null;
-  /** Key of what a paused node that believes it leads will do when it wakes up, without asking; null: nothing. */
+  /**
+   * Returns the text key of what a paused node that believes it is the leader will do on resuming,
+   * without checking first; null if nothing.
+   */
   readonly onWaking?: (world: WorldView, node: NodeId) => string | null;
-  /** Asked while one node leads and nothing but routine is on its way; null: all is well, or mends itself. */
+  /**
+   * Called while there is one leader and only routine messages are in flight. Returns null if the
+   * cluster is healthy or will recover by itself.
+   */
   readonly stranded?: (world: WorldView, leader: NodeId) => Stranded | null;
   /**
-   * Actions that are asked of the leader about other nodes and take their ids (add to the cluster, remove from it):
-   * whether there is anything to do about this one now.
+   * Leader actions that take another node's ID, such as adding or removing a member. Each predicate
+   * says whether the action currently applies to that node.
    */
   readonly aboutNodes?: {
     readonly [action: string]: (world: WorldView, node: NodeId) => boolean;
   };
-  /** The badge of a node: word key and value (term 2), or null. */
+  /** Returns the text key and value of a node's badge (such as term 2), or null. */
   readonly badge: (state: PartState) => { readonly word: string; readonly value: number } | null;
-  /** Sentence of a step in which this rule was the telling one; null: the general sentence. */
+  /**
+   * Captions by rule ID, used when that rule is the most significant in a step. Null selects the
+   * generic caption.
+   */
   readonly sentences: { readonly [rule: string]: (step: Step) => Phrase | null };
-  /** The paper's variables for the Node panel, in order: name, value, on disk or not. */
+  /**
+   * Returns the variables to list in the Node panel, named as in the paper and in display order.
+   */
   readonly variables: (state: PartState) => readonly {
     readonly name: string;
     readonly value: Json;
@@ -315,13 +382,16 @@ export interface Face {
     readonly help?: string;
   }[];
   readonly ornaments: (state: PartState, world: WorldView, node: NodeId) => readonly Ornament[];
-  /** Keys of sentences for the page: what the algorithm assumes, and where this one differs from its source. */
+  /**
+   * Text keys for the algorithm's assumptions, and for the differences between this implementation
+   * and its source.
+   */
   readonly about: { readonly assumes: readonly string[]; readonly differs: readonly string[] };
   readonly deviations?: readonly Deviation[];
   /**
-   * `ring`: in order, neighbour to neighbour, closed up over a node that is down. `circle`: everyone
-   * talks to everyone. `tiers`: the `service` above, `main` below. Above 25 nodes at the main place
-   * the scene may choose a grid instead of a circle.
+   * `ring`: nodes in order, each linked to its neighbor and skipping nodes that are down. `circle`:
+   * every node talks to every other. `tiers`: `service` nodes above, `main` nodes below. With more
+   * than 25 `main` nodes, the scene may use a grid instead of a circle.
    */
   readonly layout: 'ring' | 'circle' | 'tiers';
   readonly ring?: RingFace;

@@ -1,6 +1,4 @@
-/**
- * What can be done to a cluster, on the toy algorithm: messages, links, crashes, disks, pauses.
- */
+/** Tests fault injection on the toy algorithm: messages, links, crashes, disks and pauses. */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Step } from './protocol';
@@ -11,7 +9,7 @@ import type { ToyState } from './testing/toy';
 import { Trace } from './trace';
 
 describe('messages', () => {
-  it('accounts for every send: delivered, dropped with a reason, or still on its way (E3)', () => {
+  it("accounts for every send as delivered, dropped with a reason, or in flight (E3)", () => {
     const { trace, kernel } = run(spec());
     const fates = new Map<string, number>();
     for (let sent = 0; sent < trace.sends; sent++) {
@@ -24,7 +22,7 @@ describe('messages', () => {
       expect(fates.get(fate)).toBeGreaterThan(0);
   });
 
-  it('ends a lost message half-way, and nothing tells before that', () => {
+  it("drops a lost message halfway to its arrival time", () => {
     const { trace } = run(spec({ link: { ...spec().link, loss: 0.5 } }));
     let lost = 0;
     for (let index = 0; index < trace.sends; index++) {
@@ -36,7 +34,7 @@ describe('messages', () => {
     expect(lost).toBeGreaterThan(20);
   });
 
-  it('decides cuts and crashes at delivery (E4)', () => {
+  it("applies cuts and crashes at delivery time (E4)", () => {
     const driver = new Driver(toy, { nodes: 3, delayUs: 1000 });
     driver.do({ do: 'timeout', node: 'n1' }).cut('n1', 'n2').settle();
     const fate = (to: string): string | undefined =>
@@ -47,13 +45,13 @@ describe('messages', () => {
     expect(fate('n3')).toBe('delivered');
   });
 
-  it('passes a message on a link cut and healed while it flew', () => {
+  it("delivers a message whose link was cut and restored while it was in flight", () => {
     const driver = new Driver(toy, { nodes: 3 });
     driver.hup('n1').cut('n1', 'n2').heal().settle();
     expect(driver.state<ToyState>('n2').leader).toBe('n1');
   });
 
-  it('blocks types until the block is lifted', () => {
+  it("blocks message types until they are unblocked", () => {
     const driver = new Driver(toy, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'], to: 'n3' })
@@ -68,7 +66,7 @@ describe('messages', () => {
     expect(driver.state<ToyState>('n3').leader).toBe('n1');
   });
 
-  it('lets through what is named, and goes on stopping the rest', () => {
+  it("unblocks only the named messages and keeps blocking the rest", () => {
     const driver = new Driver(toy, { nodes: 3 });
     const reached = (): readonly string[] =>
       ['n2', 'n3'].filter((id) => driver.state<ToyState>(id).leader === 'n1');
@@ -91,7 +89,7 @@ describe('messages', () => {
     expect(driver.facts.at(-1)).toMatchObject({ effect: 'missed', why: 'nothingBlocked' });
   });
 
-  it('heals what is stopped, too', () => {
+  it("removes message blocks on heal", () => {
     const driver = new Driver(toy, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'] })
@@ -101,7 +99,7 @@ describe('messages', () => {
     expect(driver.state<ToyState>('n3').leader).toBe('n1');
   });
 
-  it('loses what reaches a crashed node, or keeps it where the scenario says so', () => {
+  it("drops messages to a crashed node unless crashedInbox is kept", () => {
     for (const crashedInbox of ['lost', 'kept'] as const) {
       const base = { ...specOf(toy, { nodes: 3 }), crashedInbox };
       const kernel = new Kernel({
@@ -122,10 +120,10 @@ describe('messages', () => {
 
 describe('disks', () => {
   const claims = (driver: Driver): number => driver.state<ToyState>('n1').stable.claims;
-  // It takes itself for the leader once it has written that.
+  // n1 considers itself the leader only after its disk write completes.
   const leads = (driver: Driver): boolean => driver.state<ToyState>('n1').leader === 'n1';
 
-  it('a stuck one stops its node with the next write, and works through it when it goes again', () => {
+  it("blocks a node at its next write while the disk is stuck, and completes the write afterward", () => {
     const driver = new Driver(toy, { nodes: 3, writeUs: 700 });
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
     expect(driver.kernel.view.node('n1').writingUntilUs).toBeNull();
@@ -139,7 +137,7 @@ describe('disks', () => {
     expect(leads(driver)).toBe(true);
   });
 
-  it('gets stuck in the middle of a write, and no earlier end of it counts', () => {
+  it("ignores earlier scheduled completions when the disk gets stuck during a write", () => {
     const driver = new Driver(toy, { nodes: 3, writeUs: 700 });
     driver.hup('n1');
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
@@ -152,7 +150,7 @@ describe('disks', () => {
   it.each([
     ['a hold', { do: 'hold', kinds: ['writes'] }, { do: 'unhold' }],
     ['a pause', { do: 'pause', node: 'n1' }, { do: 'resume', node: 'n1' }],
-  ] as const)('gets stuck while the end of a write waits for %s to be over', (_, stop, goOn) => {
+  ] as const)("does not complete a write deferred by %s if the disk gets stuck meanwhile", (_, stop, goOn) => {
     const driver = new Driver(toy, { nodes: 3, writeUs: 700 });
     driver.hup('n1');
     driver.do(stop);
@@ -166,7 +164,7 @@ describe('disks', () => {
     expect(leads(driver)).toBe(true);
   });
 
-  it('takes another time for each write from now on', () => {
+  it("applies a new write latency to later writes", () => {
     const list = commands([
       { atMs: 1, do: 'set', disk: { node: 'n1', writeMs: 3 } },
       { atMs: 2, do: 'timeout', node: 'n1' },
@@ -177,7 +175,7 @@ describe('disks', () => {
     expect(kernel.view.node('n1').writingUntilUs).toBe(5000);
   });
 
-  it('loses all but what is named, and nothing where a name is wrong', () => {
+  it("wipes all but the kept variables, and is skipped for an unknown variable", () => {
     const driver = new Driver(toy, { nodes: 3 });
     driver.hup('n1').settle();
     driver.do({ do: 'wipe', node: 'n1', keep: ['claim'] });
@@ -191,7 +189,7 @@ describe('disks', () => {
 });
 
 describe('crash and restart', () => {
-  it('keeps what was written and nothing else, and no old timer rings (E5)', () => {
+  it("keeps only persisted state and cancels old timers (E5)", () => {
     const driver = new Driver(toy, { nodes: 3, timers: true });
     driver.hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
@@ -209,7 +207,7 @@ describe('crash and restart', () => {
     expect(driver.role('n1')).toBe('follower');
   });
 
-  it('misses a command that finds nothing to do, with the reason', () => {
+  it("skips an inapplicable command with a reason", () => {
     const driver = new Driver(toy, { nodes: 3 });
     driver.do({ do: 'restart', node: 'n1' }).do({ do: 'crash', node: 'leader' }).do({ do: 'heal' });
     const outcomes = driver.facts.filter((fact) => fact.fact === 'command');
@@ -218,7 +216,7 @@ describe('crash and restart', () => {
 });
 
 describe('disk writes', () => {
-  it('puts off what follows persist() until the write ends', () => {
+  it("defers everything after persist() until the write completes", () => {
     const driver = new Driver(toy, { nodes: 3, writeUs: 5000 });
     driver.hup('n1');
     expect(driver.role('n1')).toBe('follower');
@@ -235,7 +233,7 @@ describe('disk writes', () => {
     expect(driver.state<ToyState>('n1').stable.claims).toBe(0);
   });
 
-  it('handles nothing while writing: messages wait in the inbox in order', () => {
+  it("queues messages in the inbox while a write is in progress", () => {
     const driver = new Driver(toy, { nodes: 3, writeUs: 5000 });
     driver.hup('n1').hup('n2').settle();
     const arrives = driver.steps.filter((step) => step.event.kind === 'arrive');
@@ -249,7 +247,7 @@ describe('disk writes', () => {
 });
 
 describe('pause', () => {
-  it('holds timers and messages and hands them over on resume in the order asked for (E11)', () => {
+  it("queues timers and messages, and handles them in the requested order on resume (E11)", () => {
     const order = (resumeFirst: 'timers' | 'messages'): string[] => {
       const kernel = new Kernel({
         ...specOf(toy, { nodes: 3, timers: true, params: { waitMs: 50 } }),
@@ -273,7 +271,7 @@ describe('pause', () => {
 });
 
 describe('links', () => {
-  it('cuts one direction and joins it again', () => {
+  it("cuts and restores one direction of a link", () => {
     const driver = new Driver(toy, { nodes: 3 });
     driver.do({ do: 'cut', from: 'n1', to: ['n2', 'n3'], oneWay: true });
     expect(driver.kernel.view.linked('n1', 'n2')).toBe(false);
@@ -283,7 +281,7 @@ describe('links', () => {
     expect(driver.kernel.view.groups).toEqual([['n1', 'n2', 'n3']]);
   });
 
-  it('keeps nodes that no group names together, as one more group', () => {
+  it("puts nodes not named in a partition into one additional group", () => {
     const driver = new Driver(toy, { nodes: 5 });
     driver.do({ do: 'partition', groups: [['n2'], ['n4']] });
     expect(driver.kernel.view.groups).toEqual([['n1', 'n3', 'n5'], ['n2'], ['n4']]);

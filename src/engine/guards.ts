@@ -7,7 +7,7 @@ export const GUARD = {
   messagesInFlight: 50_000,
 } as const;
 
-/** Each limit as it is shown to users, by the reason with which it ends a run. */
+/** User-facing text for each limit, keyed by the end reason that it produces. */
 export const GUARD_TEXT = {
   guardInstant: '10,000 events at one instant',
   guardEvents: '5,000,000 events',

@@ -1,4 +1,4 @@
-/** Fields that a message may leave out enter the hash only where they are. */
+/** Tests that message hashing follows the schema order and ignores absent optional fields. */
 import { describe, expect, it } from 'vitest';
 import { Sink } from '../lib/hash';
 import { compileSchema, hashFields } from './hashing';
@@ -10,7 +10,7 @@ function hashOf(schema: Schema, message: object): string {
   return sink.digest();
 }
 
-it('hashes in the order of the schema, however a message is written', () => {
+it("hashes fields in schema order regardless of key order", () => {
   const schema: Schema = { term: 'int', round: { maybe: 'int' }, by: 'id', yes: 'bool' };
   const usual = hashOf(schema, { type: 'A', term: 3, by: 'n1', yes: true });
   expect(hashOf(schema, { yes: true, by: 'n1', term: 3, type: 'A' })).toBe(usual);
@@ -18,15 +18,15 @@ it('hashes in the order of the schema, however a message is written', () => {
   expect(hashOf(schema, { yes: false, by: 'n1', term: 3 })).not.toBe(usual);
 });
 
-describe('a field that may be left out', () => {
+describe("an optional field", () => {
   const plain: Schema = { term: 'int' };
   const more: Schema = { term: 'int', round: { maybe: 'int' }, transfer: { maybe: 'bool' } };
 
-  it('changes no hash where it is left out', () => {
+  it("does not change the hash when absent", () => {
     expect(hashOf(more, { term: 3 })).toBe(hashOf(plain, { term: 3 }));
   });
 
-  it('changes the hash where it is there, whatever its value', () => {
+  it("changes the hash when present, whatever its value", () => {
     const hashes = [{}, { round: 0 }, { round: 1 }, { round: null }, { transfer: true }].map(
       (rest) => hashOf(more, { term: 3, ...rest }),
     );

@@ -1,21 +1,24 @@
 /**
- * How messages enter the run's hash: by the fields of their schema, in declared order. Strings enter
- * by a 32-bit hash that is computed once per text.
+ * Adds messages to the trace hash, field by field in schema order. Each string contributes a 32-bit
+ * hash that is computed only once.
  */
 import { hashText } from '../lib/hash';
 import type { Sink } from '../lib/hash';
 import type { FieldKind, Schema } from './protocol';
 
-/** Words that no small number or flag produces. */
+/** Represents null in the hash. No small number or boolean produces this value. */
 const NULL_WORD = 0x6e756c6c;
 const texts = new Map<string, number>();
 
-/** The 32-bit hash of a text, remembered (names, types and ids recur millions of times). */
+/**
+ * Returns the 32-bit hash of a string. Cached because names, types and IDs recur millions of times.
+ */
 export function textWord(text: string): number {
   let word = texts.get(text);
   if (word === undefined) {
     word = hashText(text) | 0;
-    // Texts of requests come from people; the bound keeps a long session from growing for ever.
+    // Requests can contain arbitrary user text, so bound the cache to keep long sessions from
+    // growing forever.
     if (texts.size > 10_000) texts.clear();
     texts.set(text, word);
   }
@@ -24,11 +27,11 @@ export function textWord(text: string): number {
 
 type HashField = (sink: Sink, value: unknown) => void;
 
-/** A schema made ready: field names beside their hashing. */
+/** A precompiled message schema: field names with their hash functions. */
 export interface CompiledSchema {
   readonly fields: readonly string[];
   readonly hash: readonly HashField[];
-  /** After so many fields all may be missing. */
+  /** Number of leading fields up to the last required one. All later fields are optional. */
   readonly needed: number;
 }
 
@@ -58,7 +61,7 @@ function hashList(items: FieldKind | Schema): HashField {
   };
 }
 
-/** A field that may be missing: then it enters nothing. */
+/** An absent optional field contributes nothing to the hash. */
 function hashMaybe(kind: FieldKind): HashField {
   const present = hashAny(kind);
   return (sink, value) => {
@@ -93,9 +96,10 @@ function hashAny(kind: FieldKind | Schema): HashField {
 
 const isMaybe = (kind: FieldKind): boolean => typeof kind === 'object' && 'maybe' in kind;
 
-/** Compiles a schema; the order of its fields is the order in which it was written. */
+/** Compiles a message schema. Fields are hashed in the order in which they are declared. */
 export function compileSchema(schema: Schema): CompiledSchema {
-  // The one place where key order counts: a schema is a literal in the algorithm's source.
+  // Key order matters here, but is deterministic because a schema is a literal in the algorithm's
+  // source.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
   const entries = Object.entries(schema);
   return {
@@ -105,7 +109,10 @@ export function compileSchema(schema: Schema): CompiledSchema {
   };
 }
 
-/** The one word by which a flag, a text, null or an empty list enters; null for all else. */
+/**
+ * Returns the single hash word for a boolean, string, null or empty array; null for any other
+ * value.
+ */
 function plainWord(value: unknown): number | null {
   if (typeof value === 'boolean') return value ? 1 : 2;
   if (value === null) return NULL_WORD;
@@ -113,18 +120,19 @@ function plainWord(value: unknown): number | null {
   return Array.isArray(value) && value.length === 0 ? 0 : null;
 }
 
-/** Adds the fields of a message (or of an entry in a list) to the sink. */
+/** Adds the fields of a message, or of a list entry, to the hash. */
 export function hashFields(sink: Sink, schema: CompiledSchema, value: object): void {
   const record = value as Readonly<Record<string, unknown>>;
   const { fields, hash } = schema;
   let at = 0;
   let isPassedOver = false;
-  // Walking over an object is much quicker than asking it for names, and most are written as their schema is.
+  // Iterating over keys is much faster than looking them up by name, and most messages list their
+  // fields in schema order.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- a key out of its turn is passed over, and asked for below
   for (const name in record) {
     if (at < fields.length && name === fields[at]) {
       const field = record[name];
-      // Plain values are spared a call that V8 cannot see through.
+      // Handle simple values directly to avoid an indirect call that V8 cannot inline.
       const word = typeof field === 'number' ? null : plainWord(field);
       if (typeof field === 'number') sink.number(field);
       else if (word !== null) sink.word(word);

@@ -1,6 +1,6 @@
 /**
- * Choosing what happens next: hold what falls due, choose what happens next, let everything go. What is
- * chosen happens at the later of now and its due.
+ * The `hold`, `choose` and `unhold` commands, which let the user control the order of events. A
+ * chosen event happens now or at its due time, whichever is later.
  */
 import type { Actor, Flying, TimerSlot } from './actor';
 import { writeEntry } from './outlook';
@@ -17,7 +17,10 @@ const ALL_KINDS: readonly HeldKind[] = ['messages', 'timers', 'writes'];
 export class HoldCommands {
   constructor(private readonly world: World) {}
 
-  /** Holds from now on; a second hold replaces the first and lets go what it does not cover. */
+  /**
+   * Starts a hold. A second hold replaces the first and releases the events that it no longer
+   * covers.
+   */
   hold(deed: DeedOf<'hold'>, finder: TargetFinder): Outcome {
     const { world } = this;
     const found = deed.nodes === undefined ? null : finder.find(deed.nodes);
@@ -78,7 +81,7 @@ export class HoldCommands {
     return null;
   }
 
-  /** Lets one entry happen: at once if it is overdue, else when it is due. */
+  /** Releases one queue entry: immediately if it is overdue, otherwise at its due time. */
   private chooseEntry(item: Item | null): Missed | null {
     const { world } = this;
     if (item === null) return 'notPending';
@@ -91,8 +94,8 @@ export class HoldCommands {
   }
 
   /**
-   * Makes what was kept happen as the next event of this instant, or at its due if somebody who looked
-   * ahead found it before; false if it has become void.
+   * Makes a held item the next event, or requeues it if a lookahead put it on hold before its due
+   * time. Returns false if the item is stale.
    */
   private release(item: Item): boolean {
     const { world } = this;

@@ -1,11 +1,14 @@
-/** Choosing what happens next: what is held waits, what is chosen happens, what is let go keeps its order. */
+/**
+ * Tests the `hold`, `choose` and `unhold` commands: held events wait, chosen events happen, and
+ * released events keep their order.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Fact } from './protocol';
 import { Driver } from './testing/driver';
 import { toy } from './testing/toy';
 import type { ToyState } from './testing/toy';
 
-/** Everything is held, and n1's two claims are on their way (10 ms). */
+/** Creates a cluster with all events on hold and n1's two claims in flight (10 ms delay). */
 function held(more: { writeUs?: number; timers?: boolean } = {}): Driver {
   const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, ...more });
   return driver.do({ do: 'hold' }).hup('n1');
@@ -20,7 +23,7 @@ function lastCommand(driver: Driver): Extract<Fact, { fact: 'command' }> {
 const heard = (driver: Driver): number[] =>
   ['n1', 'n2', 'n3'].map((node) => driver.state<ToyState>(node).heard);
 
-/** What is pending, as words. */
+/** Formats each pending event as a short string. */
 const pending = (driver: Driver): string[] =>
   driver.kernel.pending().map((one) => {
     const what =
@@ -29,7 +32,7 @@ const pending = (driver: Driver): string[] =>
   });
 
 describe('hold', () => {
-  it('keeps what falls due from happening, and the run says why it stands still', () => {
+  it("stops due events from happening and reports the run as held", () => {
     const driver = held();
     expect(driver.kernel.view.holding).toEqual(['messages', 'timers', 'writes']);
     const { events } = driver.kernel;
@@ -52,14 +55,14 @@ describe('hold', () => {
     expect(heard(driver)).toEqual([1, 0, 1]);
   });
 
-  it('lets go what a second hold does not cover', () => {
+  it("releases events that a second hold does not cover", () => {
     const driver = held().advance(20_000);
     driver.do({ do: 'hold', nodes: ['n2'] });
     expect(heard(driver)).toEqual([0, 0, 1]);
     expect(pending(driver)).toContain('n1>n2#1@n2 held');
   });
 
-  it('holds timers that fall due, and those forced by hand ring all the same', () => {
+  it("holds due timers but still fires manually triggered ones", () => {
     const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold', kinds: ['timers'] }).advance(1_000_000);
     expect(driver.trace.sends).toBe(0);
@@ -69,7 +72,7 @@ describe('hold', () => {
 });
 
 describe('choose', () => {
-  it('makes an overdue message the next event, now', () => {
+  it("delivers an overdue message immediately", () => {
     const driver = held().advance(30_000);
     driver.do({ do: 'choose', message: 'n1>n3#1' });
     expect(driver.steps.at(-1)).toMatchObject({ node: 'n3', byHand: true, event: { us: 30_000 } });
@@ -77,7 +80,7 @@ describe('choose', () => {
     expect(lastCommand(driver).message).toBe(1);
   });
 
-  it('lets what is not yet due happen when it is due, and nothing else', () => {
+  it("releases only the chosen event, at its due time", () => {
     const driver = held();
     const due = driver.kernel.us + 10_000;
     driver.do({ do: 'choose', message: 'n1>n2#1' }).advance(100_000);
@@ -86,17 +89,17 @@ describe('choose', () => {
     expect(step).toMatchObject({ node: 'n2', byHand: false, event: { us: due } });
   });
 
-  it('rings a held timer, and not one that was cancelled meanwhile', () => {
+  it("fires a held timer, but not one that has since been canceled", () => {
     const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).advance(500_000);
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
     expect(driver.role('n3')).toBe('leader');
-    // n3 cancelled its own wait by claiming; its beat is armed and not yet due.
+    // Claiming canceled n3's `wait` timer. Its `beat` timer is armed but not yet due.
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
     expect(lastCommand(driver).why).toBe('notPending');
   });
 
-  it('ends a held disk write', () => {
+  it("completes a held disk write", () => {
     const driver = held({ writeUs: 2000 }).advance(20_000);
     expect(driver.kernel.view.node('n1').writingUntilUs).not.toBeNull();
     driver.do({ do: 'choose', node: 'n1', write: true });
@@ -104,7 +107,7 @@ describe('choose', () => {
     expect(driver.role('n1')).toBe('leader');
   });
 
-  it('is missed where there is nothing of the kind, or nothing is held', () => {
+  it("is skipped if the event is not pending or there is no hold", () => {
     const driver = held();
     driver.do({ do: 'choose', message: 'n1>n2#7' });
     expect(lastCommand(driver).why).toBe('notPending');
@@ -116,7 +119,7 @@ describe('choose', () => {
 });
 
 describe('unhold', () => {
-  it('lets everything go in the order in which it fell due', () => {
+  it("releases all events in the order in which they became due", () => {
     const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).hup('n1').advance(15_000);
     driver.hup('n2').advance(500_000);
@@ -130,7 +133,7 @@ describe('unhold', () => {
     expect(driver.kernel.ended).toBeNull();
   });
 
-  it('forgets timers and writes of a node that crashed meanwhile', () => {
+  it("discards the timers and writes of a node that crashed during the hold", () => {
     const driver = held({ writeUs: 2000 }).advance(20_000);
     driver.do({ do: 'crash', node: 'n1' });
     expect(pending(driver).filter((one) => !one.startsWith('wait'))).toEqual([
@@ -144,7 +147,7 @@ describe('unhold', () => {
   });
 });
 
-it('a hold, a choice and what is kept are part of a snapshot', () => {
+it("restores the hold and its held and chosen events from a snapshot", () => {
   const driver = held({ timers: true }).advance(30_000);
   driver.do({ do: 'choose', message: 'n1>n3#1' });
   const snapshot = driver.kernel.snapshot();

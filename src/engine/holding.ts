@@ -1,11 +1,11 @@
 /**
- * What a person holds back: deliveries, timers and disk writes that fall due and do not happen until
- * they are chosen or let go. Keeps the list only; what choosing means is in `holdCommands.ts`.
+ * Tracks the deliveries, timers and disk writes that are due but on hold until the user releases
+ * them. The hold commands decide what releasing does.
  */
 import type { HeldKind } from '../scenario/types';
 import type { Item } from './world';
 
-/** What a hold covers; `nodes` by actor index, null: all. */
+/** The events that a hold covers. `nodes` lists actor indices; null means all nodes. */
 export interface Hold {
   readonly kinds: readonly HeldKind[];
   readonly nodes: readonly number[] | null;
@@ -22,36 +22,39 @@ const NONE: ReadonlySet<number> = new Set();
 
 export class Holding {
   private hold: Hold | null = null;
-  /** Past their due and kept, in the order in which they fell due. */
+  /** Overdue items on hold, in the order in which they became due. */
   items: Item[] = [];
-  /** Sequence numbers that were let go: the hold does not cover them. */
+  /** Sequence numbers of released items, which are exempt from the hold. */
   private free = new Set<number>();
 
-  /** The kinds that are held now; empty: nothing is. */
+  /** The kinds of event currently on hold; empty if there is no hold. */
   get kinds(): readonly HeldKind[] {
     return this.hold?.kinds ?? NOTHING;
   }
 
-  /** True if the hold covers something of this kind at this actor, due under this number. */
+  /** True if the hold covers an item of this kind and sequence number at this actor. */
   covers(kind: HeldKind, actor: number, seq: number): boolean {
     const { hold } = this;
     if (hold === null || !hold.kinds.includes(kind) || this.free.has(seq)) return false;
     return hold.nodes === null || hold.nodes.includes(actor);
   }
 
-  /** Asked of what falls due: true if it is kept, and then it is no event. */
+  /**
+   * Puts a due item on hold if the hold covers it. Returns true if so, in which case the item is
+   * not an event yet.
+   */
   keeps(kind: HeldKind, item: Item): boolean {
     if (this.hold === null || !this.covers(kind, item.actor, item.seq)) return false;
     this.items.push(item);
     return true;
   }
 
-  /** What is due under this number happens, whatever is held. */
+  /** Exempts the item with this sequence number from the hold. */
   letGo(seq: number): void {
     if (this.hold !== null) this.free.add(seq);
   }
 
-  /** Begins to hold, or holds something else from now on (null: nothing); returns what was kept. */
+  /** Starts, replaces or (with null) ends the hold. Returns the items that were on hold. */
   change(hold: Hold | null): readonly Item[] {
     const kept = this.items;
     this.hold = hold;
@@ -60,17 +63,17 @@ export class Holding {
     return kept;
   }
 
-  /** Keeps again what a change of the hold gave back. */
+  /** Puts an item returned by `change` back on hold. */
   keepAgain(item: Item): void {
     this.items.push(item);
   }
 
-  /** Takes one thing out of what is kept. */
+  /** Removes one item from the hold. */
   take(item: Item): void {
     this.items = this.items.filter((other) => other !== item);
   }
 
-  /** A crash ends the timers and writes of an actor; messages to it stay. */
+  /** Discards a crashed actor's held timers and writes. Messages to the actor stay on hold. */
   forget(actor: number): void {
     if (this.items.length === 0) return;
     this.items = this.items.filter((item) => item.actor !== actor || item.due === 'message');

@@ -1,4 +1,7 @@
-/** The disk of a node that crashes at 0 ms, before its start handler has written the scenario's `initial.logs`. */
+/**
+ * Sets up the disk of a node that crashes at 0 ms, before its start handler has written the
+ * scenario's `initial.logs`.
+ */
 import type { Actor, PartRuntime } from './actor';
 import { PartContext } from './context';
 import type { Host } from './context';
@@ -6,7 +9,10 @@ import type { World } from './world';
 
 const ignore = (): null => null;
 
-/** Runs `onSeat` with all its effects discarded, and keeps only the durable state that it sets up. */
+/**
+ * Runs `onInitialState` with all its effects discarded, and keeps only the durable state that it
+ * sets up.
+ */
 export function writeInitialDisk(world: World, actor: Actor): void {
   const { seating } = world.spec.initial;
   const runtime = actor.parts[0] as PartRuntime;

@@ -1,6 +1,6 @@
 /**
- * Parts within parts: what an embedded part sends, rings and applies bears its name to everybody else, and
- * `inside` takes the name off again.
+ * Tests embedded layers: their messages, timers and rules carry the layer name, and
+ * `getEmbeddedStep` removes it again.
  */
 import { describe, expect, it } from 'vitest';
 import type { Embedding } from './inside';
@@ -15,7 +15,10 @@ interface Counting {
   count: number;
 }
 
-/** Says hello when told to, counts what it hears, and tells upward. */
+/**
+ * A layer that broadcasts `Hello` on a timer, counts the messages it receives, and notifies the
+ * layer above.
+ */
 const inner: Part = {
   messages: { Hello: { word: 'text' } },
   timers: ['wait'],
@@ -112,11 +115,11 @@ function commandsOf(deeds: readonly object[]) {
   }));
 }
 
-describe('an embedded part', () => {
+describe("an embedded layer", () => {
   const { steps, kernel } = played();
   const heard = steps.filter(({ message }) => message?.type === 'inner/Hello');
 
-  it('bears its name on messages and rules, and takes no role of its own', () => {
+  it("prefixes its messages and rules, and does not change the node's role or belief", () => {
     expect(heard).toHaveLength(2);
     const rules = heard[0]?.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []));
     expect(rules).toEqual(['inner:H1', 'O1']);
@@ -127,7 +130,7 @@ describe('an embedded part', () => {
     );
   });
 
-  it('is seen from inside under its own names, with its own states', () => {
+  it("is projected with unprefixed names and its own states", () => {
     const [step] = heard;
     if (step === undefined) throw new Error('nothing was heard');
     const seen = inside(step, embedding);
@@ -140,7 +143,7 @@ describe('an embedded part', () => {
     expect(worldInside(step.world, embedding).node('n1')).toMatchObject({ role: 'greeter' });
   });
 
-  it('rings when the outer part has nothing to suspect with, and its host can be meant', () => {
+  it("handles a timeout for store-leader if the outer layer has no failure detection timer", () => {
     const asked = played([{ do: 'timeout', node: 'store-leader' }]).steps;
     const rung = asked.filter(({ event }) => event.timer?.name === 'wait');
     expect(rung.map(({ node, event }) => [node, event.timer?.part, event.us])).toEqual([

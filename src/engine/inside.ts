@@ -1,7 +1,8 @@
 /**
- * A run as an embedded part sees it: its own states, messages, timers and rules, under the names it gave
- * them, among the nodes that host it. So an algorithm's checkers, guards and sentences work unchanged where
- * the algorithm is a part of another (part path `raft`). Pure; reads steps and ground truth, decides nothing.
+ * Projects a run onto an embedded protocol layer: its own states, messages, timers and rules,
+ * without name prefixes, on the nodes that host it. This lets an algorithm's checkers, rule
+ * conditions and captions work unchanged when it is embedded in another algorithm (as `raft` is).
+ * Read-only.
  */
 import type {
   AnyMessage,
@@ -15,25 +16,34 @@ import type {
   WorldView,
 } from './protocol';
 
-/** Where a part is embedded, and how its state says what the engine keeps of an outermost one. */
+/**
+ * Says where a layer is embedded, and how to derive its role and belief, which the engine tracks
+ * only for the outermost layer.
+ */
 export interface Embedding {
-  /** Kind of the nodes that host it. */
+  /** The kind of node that hosts the layer. */
   readonly kind: string;
-  /** Its name, and its place among the parts of that kind (outermost: 0). */
+  /** The layer's name, and its index among the host's layers (0 is the outermost). */
   readonly part: string;
   readonly place: number;
   readonly roleOf: (state: PartState) => string;
   readonly beliefOf: (state: PartState) => NodeView['belief'];
-  /** Rules that say: something was asked of it from above. Such a step is to it a request. */
+  /**
+   * IDs of the rules that handle a call from the layer above. A step that applies one counts as a
+   * request to this layer.
+   */
   readonly asked: readonly string[];
 }
 
-/** The nodes that host it, in list order. */
+/** Returns the nodes that host the embedded layer, in list order. */
 export function hostsOf(world: WorldView, { kind }: Embedding): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === kind);
 }
 
-/** A node with the part in place of its outermost one; live, so that only what is read costs anything. */
+/**
+ * A view of a host node that shows the embedded layer as its outermost one. Getters compute only
+ * what is read.
+ */
 class HostInside implements NodeView {
   readonly id: NodeId;
   readonly index: number;
@@ -93,7 +103,10 @@ class HostInside implements NodeView {
   }
 }
 
-/** Who leads among the hosts: more than half of them are up, linked with it both ways and follow it. */
+/**
+ * A host is an established leader if a majority of hosts are up, connected to it in both
+ * directions, and follow it.
+ */
 function seatsInside(world: WorldView, hosts: readonly NodeView[], is: Embedding): readonly Seat[] {
   return hosts.flatMap(({ id, up, state }) => {
     const { leader, attempt } = is.beliefOf(state);
@@ -108,7 +121,10 @@ function seatsInside(world: WorldView, hosts: readonly NodeView[], is: Embedding
   });
 }
 
-/** Ground truth as the part sees it, live: its hosts are the candidates, everybody else is another node. */
+/**
+ * A live view of the world from the embedded layer's perspective, in which only its hosts are
+ * candidates.
+ */
 class WorldInside implements WorldView {
   readonly ids: readonly NodeId[];
   readonly candidates: readonly NodeId[];
@@ -156,7 +172,10 @@ class WorldInside implements WorldView {
 
 const worlds = new WeakMap<WorldView, Map<Embedding, WorldView>>();
 
-/** The world as the part sees it; one for each run, since it shows what is. */
+/**
+ * Returns the world from the embedded layer's perspective. The view is live, so one is cached per
+ * run.
+ */
 export function worldInside(world: WorldView, embedding: Embedding): WorldView {
   let found = worlds.get(world);
   if (found === undefined) worlds.set(world, (found = new Map()));
@@ -165,7 +184,7 @@ export function worldInside(world: WorldView, embedding: Embedding): WorldView {
   return seen;
 }
 
-/** A copy, since what the kernel shows of a node are getters. */
+/** Copies field by field, because the kernel's node views use getters that a spread would miss. */
 function asOtherNode(node: NodeView): NodeView {
   return {
     id: node.id,
@@ -193,7 +212,10 @@ function bare(message: AnyMessage | null, { part }: Embedding): AnyMessage | nul
   return { ...message, type: message.type.slice(part.length + 1) };
 }
 
-/** What the part itself did; timers have no part's name, so those of all parts are kept. */
+/**
+ * Returns the embedded layer's own effects. Timer effects carry no layer name, so those of all
+ * layers are included.
+ */
 function effectsInside(effects: readonly Effect[], is: Embedding): readonly Effect[] {
   const kept: Effect[] = [];
   for (const effect of effects) {
@@ -209,18 +231,20 @@ function effectsInside(effects: readonly Effect[], is: Embedding): readonly Effe
   return kept;
 }
 
-/** What the part itself decided. */
 function reasonsInside(reasons: readonly Reason[], { part }: Embedding): readonly Reason[] {
   return reasons
     .filter((reason) => reason.part === part)
     .map((reason) => ({ ...reason, rule: reason.rule.slice(part.length + 1) }));
 }
 
-/** What the host says of itself. */
+/** Effects that describe the host node rather than the embedded layer. */
 const OF_HOST: readonly Effect['do'][] = ['becomes', 'believes', 'attempt'];
 const LIFE: readonly string[] = ['start', 'restart', 'written'];
 
-/** What kind of event it was to the part; null: it had no hand in it. */
+/**
+ * Returns the event kind from the embedded layer's perspective, or null if the layer was not
+ * involved.
+ */
 function kindInside(step: Step, is: Embedding, isMessage: boolean): Step['event']['kind'] | null {
   const { kind, timer } = step.event;
   if (isMessage || LIFE.includes(kind)) return kind;
@@ -234,12 +258,12 @@ function kindInside(step: Step, is: Embedding, isMessage: boolean): Step['event'
   return isAsked ? 'request' : null;
 }
 
-/** The step that was looked at last, by embedding: many checkers ask for the same one. */
+/** The last projected step for each embedding. Many checkers ask for the same step in a row. */
 const latest = new WeakMap<Embedding, { readonly step: Step; readonly seen: Step }>();
 
 /**
- * The step as the part took it. Where it had no hand in it, its states are null, as for a command. Kept
- * until another is asked for.
+ * Returns a step from the embedded layer's perspective. If the layer was not involved, its states
+ * are null, as for a command. The last result is cached.
  */
 export function inside(step: Step, embedding: Embedding): Step {
   const last = latest.get(embedding);

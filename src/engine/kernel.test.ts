@@ -1,5 +1,6 @@
 /**
- * The kernel by itself, driven by the toy algorithm: determinism, order, clocks, seats, guards.
+ * Tests the kernel with the toy algorithm: determinism, event order, clocks, leadership and run
+ * limits.
  */
 import { describe, expect, it } from 'vitest';
 import { GUARD } from './guards';
@@ -21,7 +22,7 @@ describe('determinism', () => {
     expect(run(spec({ seed: '8' })).kernel.hash()).not.toBe(seen.kernel.hash());
   });
 
-  it('continues from a snapshot of any event exactly as it did before', () => {
+  it("resumes identically from a snapshot taken at any event", () => {
     const whole = run(spec(), false).kernel;
     const writes = spec({ disk: { loUs: 1000, hiUs: 9000 } });
     for (const runSpec of [spec(), writes]) {
@@ -44,7 +45,7 @@ describe('determinism', () => {
     expect(whole.events).toBeGreaterThan(300);
   });
 
-  it('does not care about constant clock offsets', () => {
+  it("is unaffected by constant clock offsets", () => {
     const plain = run(spec(), false).kernel.hash();
     const clocks = new Map([
       ['n1', { ppm: 0, offsetUs: 123_456 }],
@@ -53,7 +54,7 @@ describe('determinism', () => {
     expect(run(spec({ clocks }), false).kernel.hash()).toBe(plain);
   });
 
-  it('keeps every stream apart: a further node shifts nobody else', () => {
+  it("does not change a node's random numbers when more nodes are added", () => {
     const first = (nodes: number): number => {
       const driver = new Driver(toy, { nodes, timers: true, seed: 'x' });
       return driver.kernel.view.node('n2').timers[0]?.dueUs ?? -1;
@@ -70,7 +71,7 @@ describe('order and time', () => {
     }
   });
 
-  it('fires a command before all events of its instant, or after as many as it says', () => {
+  it("executes a command first at its timestamp, or after the given number of events", () => {
     const at = (after: number): number => {
       const { steps } = run(
         spec({ commands: commands([{ atMs: 0, after, do: 'crash', node: 'n5' }]), untilUs: 1000 }),
@@ -82,7 +83,7 @@ describe('order and time', () => {
     expect(at(400)).toBe(5);
   });
 
-  it('draws the time of a command from its range, by its own stream', () => {
+  it("samples a command's time from its range using its own random stream", () => {
     const ranged = (key: string): number => {
       const command = {
         ...(commands([{ atMs: 0, do: 'heal' }])[0] as CommandSpec),
@@ -125,7 +126,7 @@ describe('order and time', () => {
 });
 
 describe('clocks', () => {
-  it('rings a timer when the local clock shows its due, not before', () => {
+  it("fires a timer exactly when the local clock reaches its due time", () => {
     for (const ppm of [0, 100_000, -100_000, 333_333, -1]) {
       const clocks = new Map([['n1', { ppm, offsetUs: 17 }]]);
       const kernel = new Kernel({
@@ -141,8 +142,8 @@ describe('clocks', () => {
   });
 });
 
-describe('how a run starts', () => {
-  it('draws every first timer evenly over its whole range where the scenario asks for it', () => {
+describe("initial state", () => {
+  it("spreads the first timers over their whole range when initial timers are random", () => {
     const dues = (timers: 'fresh' | 'random'): number[] => {
       const base = specOf(toy, { nodes: 50, timers: true, params: { waitMs: 100 } });
       const kernel = new Kernel({ ...base, initial: { timers, seating: null } });
@@ -155,15 +156,15 @@ describe('how a run starts', () => {
     expect(Math.max(...random)).toBeGreaterThan(90_000);
   });
 
-  it('seats a leader instead of starting, where the scenario names one', () => {
+  it("starts with the scenario's initial leader already established", () => {
     const kernel = new Kernel(specOf(toy, { nodes: 3, leader: 'n2' }));
     for (let start = 0; start < 3; start++) kernel.step();
     expect(kernel.view.seats).toEqual([{ node: 'n2', attempt: 0, sinceUs: 0 }]);
   });
 });
 
-describe('seats', () => {
-  it('seats a believed majority, unseats at the cut that takes it away', () => {
+describe("leadership", () => {
+  it("establishes a leader that a majority follows, until a partition removes the majority", () => {
     const driver = new Driver(toy, { nodes: 5 });
     driver.hup('n1').settle();
     expect(driver.kernel.view.seats.map((seat) => seat.node)).toEqual(['n1']);
@@ -174,8 +175,8 @@ describe('seats', () => {
   });
 });
 
-describe('guards', () => {
-  it('stops a storm at one instant by name', () => {
+describe("run limits", () => {
+  it("stops an endless loop of events at one timestamp and reports the limit", () => {
     const base = toy.kinds['node']?.parts['toy'] as Part;
     const storm: Part = {
       ...base,
@@ -195,14 +196,14 @@ describe('guards', () => {
     expect(kernel.events).toBe(GUARD.instantEvents);
   });
 
-  it('says why it went no further', () => {
+  it("reports why the run ended", () => {
     expect(run(spec({ untilUs: 100_000 })).kernel.ended?.reason).toBe('until');
     const driver = new Driver(toy, { nodes: 2 });
     expect(driver.kernel.ended?.reason).toBe('quiet');
   });
 });
 
-describe('golden text', () => {
+describe("golden trace format", () => {
   it('shows events, effects and facts', () => {
     const driver = new Driver(toy, { nodes: 2 });
     driver.hup('n2').settle();

@@ -1,6 +1,6 @@
 /**
- * The kernel: one run of one scenario, event by event. Start reading at `step`. It knows virtual time
- * only; who calls it, how often and why makes no difference to what happens.
+ * The simulation kernel, which runs one scenario event by event. Start reading at `step`. It uses
+ * only virtual time, so when and how often it is called has no effect on the run.
  */
 import { Commands } from './commands';
 import { DueCheck } from './due';
@@ -14,19 +14,19 @@ import { commandStream } from './targets';
 import { World } from './world';
 import type { Item, Observer, WorldState } from './world';
 
-/** Why no further event will be handled. */
+/** The reason and time at which the kernel stopped handling events. */
 export interface Ended {
   readonly reason: 'until' | GuardReason | 'quiet' | 'held';
   readonly us: Micros;
 }
 
-/** All of a kernel that changes, as a value: `restore` continues exactly from here. */
+/** All mutable state of a kernel. `restore` continues the run exactly from this point. */
 export interface Snapshot {
   readonly world: WorldState;
   readonly fired: number;
 }
 
-/** A command with its time drawn and its place in the list. */
+/** A command with its sampled time and its index in the command list. */
 interface Timed {
   readonly spec: CommandSpec;
   readonly index: number;
@@ -39,7 +39,7 @@ export class Kernel {
   private readonly due: DueCheck;
   private readonly commands: Commands;
   private timed: readonly Timed[] = [];
-  /** How many of `timed` have fired. */
+  /** Number of `scheduledCommands` that have been executed. */
   private fired = 0;
 
   constructor(readonly spec: RunSpec) {
@@ -60,12 +60,15 @@ export class Kernel {
   get events(): number {
     return this.world.events;
   }
-  /** Events handled at the instant `us`. */
+  /** Number of events handled at the current timestamp. */
   get instantCount(): number {
     return this.world.instantCount;
   }
 
-  /** Attaches an observer, or with null none: then handlers run on the live state, fastest. */
+  /**
+   * Attaches an observer, or detaches it with null. Without an observer, handlers mutate the live
+   * state, which is fastest.
+   */
   observe(observer: Observer | null): void {
     this.world.observer = observer;
   }
@@ -75,7 +78,6 @@ export class Kernel {
     return this.world.hash.digest();
   }
 
-  // ---------------------------------------------------------------------------------- steps
 
   /** Handles exactly one event; false if there is none (see `ended`), or none up to `limitUs`. */
   step(limitUs: Micros = Infinity): boolean {
@@ -98,8 +100,9 @@ export class Kernel {
   }
 
   /**
-   * Instant of the next event; null if there is none. Looking ahead settles what only waits (a timer
-   * that is due for a paused node): take snapshots, and change commands, before looking.
+   * Returns the time of the next event, or null if there is none. Looking ahead has side effects,
+   * such as moving a paused node's due timer into its inbox, so take snapshots and change commands
+   * first.
    */
   nextUs(): Micros | null {
     if (this.guard() !== null) return null;
@@ -108,7 +111,7 @@ export class Kernel {
     return us === null || this.isPast(us) ? null : us;
   }
 
-  /** Why `step` returns false, or null while it does not. */
+  /** The reason that `step` returns false; null while the run can continue. */
   get ended(): Ended | null {
     const guard = this.guard();
     if (guard !== null) return { reason: guard, us: this.world.us };
@@ -141,8 +144,8 @@ export class Kernel {
   }
 
   /**
-   * The first item that is an event; void ones before it are dropped for good. Nothing is decided
-   * about an item that a command comes before: the command may change what becomes of it.
+   * Returns the first item that is an event, permanently dropping stale items before it. An item
+   * that a command precedes is not checked yet, because the command may change its outcome.
    */
   private nextItem(): Item | null {
     const { immediate, queue } = this.world;
@@ -158,19 +161,15 @@ export class Kernel {
     }
   }
 
-  /** Removes what `nextItem` has found. */
+  /** Removes the item that `nextItem` returned. */
   private take(): void {
     const { immediate, queue } = this.world;
     if (immediate.length > 0) immediate.shift();
     else queue.pop();
   }
 
-  // ------------------------------------------------------------------------------- commands
 
-  /**
-   * Replaces the list of commands. Those that have fired must be the same as before: only the future
-   * may change.
-   */
+  /** Replaces the command list. Commands that have already been executed must stay the same. */
   setCommands(commands: readonly CommandSpec[]): void {
     const { seed } = this.spec;
     this.timed = commands
@@ -182,14 +181,14 @@ export class Kernel {
       .sort((a, b) => a.us - b.us || a.spec.after - b.spec.after || a.index - b.index);
   }
 
-  /** The drawn instant of each command, by index in the list. */
+  /** Returns the sampled time of each command, in list order. */
   commandTimes(): readonly Micros[] {
     const times = new Array<Micros>(this.timed.length).fill(0);
     for (const command of this.timed) times[command.index] = command.us;
     return times;
   }
 
-  /** The next command, if its turn comes before this item (null: there is none). */
+  /** Returns the next command if it is due before `item`; otherwise null. */
   private commandBefore(item: Item | null): Timed | null {
     if (this.fired >= this.timed.length) return null;
     const command = this.timed[this.fired] as Timed;
@@ -200,7 +199,6 @@ export class Kernel {
     return waits && item?.time === command.us ? null : command;
   }
 
-  // ------------------------------------------------------------------------------ snapshots
 
   snapshot(): Snapshot {
     return { world: this.world.save(), fired: this.fired };
@@ -211,17 +209,20 @@ export class Kernel {
     this.fired = snapshot.fired;
   }
 
-  /** Messages on their way or waiting in an inbox, in sending order. */
+  /** Returns the messages in flight or queued in an inbox, in sending order. */
   flights(): Flight[] {
     return flightsOf(this.world);
   }
 
-  /** What is about to happen, soonest first: what can be held and chosen. */
+  /** Returns the upcoming events that can be held and released, soonest first. */
   pending(): Pending[] {
     return pendingOf(this.world);
   }
 
-  /** When the oldest message that has not ended was sent; null if none is under way. */
+  /**
+   * Returns the send time of the oldest message not yet delivered or dropped, or null if there is
+   * none.
+   */
   oldestFlightUs(): Micros | null {
     return oldestFlightUs(this.world);
   }

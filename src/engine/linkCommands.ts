@@ -1,4 +1,4 @@
-/** Commands on links: groups, cuts, blocks, and new rules for some links or for all. */
+/** Commands that act on network links: partitions, cuts, message blocks and link settings. */
 import type { Actor } from './actor';
 import { delayBounds } from './delay';
 import type { Block } from './links';
@@ -8,7 +8,7 @@ import type { Outcome, TargetFinder } from './targets';
 import type { World } from './world';
 
 type DeedOf<W extends Deed['do']> = Extract<Deed, { do: W }>;
-/** A `set` of what links do. */
+/** A `set` command that changes network or link settings. */
 type RulesDeed = Exclude<DeedOf<'set'>, { params: object } | { disk: object }>;
 
 export class LinkCommands {
@@ -16,7 +16,8 @@ export class LinkCommands {
 
   partition(groups: DeedOf<'partition'>['groups'], finder: TargetFinder): Outcome {
     const { world } = this;
-    // Candidates that no group names stay together as one more; whoever else is not named reaches every group.
+    // Candidates not named in any group form one additional group. Other unnamed nodes can reach
+    // every group.
     const groupOf: (number | null)[] = world.actors.map(({ candidate }) => (candidate ? -1 : null));
     const touched: Actor[] = [];
     for (const [number, targets] of groups.entries()) {
@@ -59,7 +60,10 @@ export class LinkCommands {
     return { actors: ends.actors };
   }
 
-  /** The directed links from some nodes to others, and back unless `oneWay`. */
+  /**
+   * Resolves the directed links from `from` to `to`, including the reverse links unless `oneWay` is
+   * set.
+   */
   private linksBetween(
     { from: senders, to: receivers, oneWay }: Pick<LinkChange, 'from' | 'to' | 'oneWay'>,
     finder: TargetFinder,
@@ -102,7 +106,7 @@ export class LinkCommands {
     return { actors: [...new Set([...(from ?? []), ...(to ?? [])])] };
   }
 
-  /** New rules for what is sent from now on; messages on their way keep theirs. */
+  /** Changes link settings for future sends. Messages already in flight are unaffected. */
   set(deed: RulesDeed, spec: Partial<LinkSpec>, finder: TargetFinder): Outcome {
     const { world } = this;
     if ('network' in deed) {
@@ -122,7 +126,7 @@ export class LinkCommands {
     return { actors: ends.actors };
   }
 
-  /** `spec` are the same rules as the kernel reads them. */
+  /** `rules` and `spec` hold the same settings, in scenario format and kernel format. */
   private setRules(
     links: readonly number[] | null,
     rules: LinkRules,

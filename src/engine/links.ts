@@ -1,14 +1,15 @@
 /**
- * The links between all actors: their rules, what was sent on them, and which directions are cut or
- * blocked. A directed link is `from * n + to` by actor index. Cuts and blocks act at delivery.
+ * The network links between all actors: their settings, send counts, cuts and message blocks. A
+ * directed link is numbered `from * n + to` by actor index. Cuts and blocks take effect at delivery
+ * time.
  */
 import type { LinkSpec, RunSpec } from './spec';
 import type { Blocked, LinkName, NodeId, Micros } from './protocol';
 
-/** Actors by index; null: any. */
+/** Actor indices; null matches any actor. */
 type Ends = readonly number[] | null;
 
-/** Message types that end at their delivery, from some actors to others. */
+/** A filter that drops the given message types between the given actors at delivery time. */
 export interface Block {
   readonly types: readonly string[];
   readonly from: Ends;
@@ -25,14 +26,20 @@ export interface LinksState {
 }
 
 export class Links {
-  /** By directed link; replaced, never changed, so that snapshots share it. */
+  /**
+   * Settings by directed link. The array is replaced rather than mutated, so snapshots can share
+   * it.
+   */
   private rules: readonly LinkSpec[];
-  /** Sends so far, by link. */
+  /** Number of sends so far, by link. */
   private counts: number[];
-  /** Latest arrival planned, by link: what FIFO must not undercut. */
+  /** Latest scheduled arrival, by link. On a FIFO link, no new message may arrive earlier. */
   private lastDue: Micros[];
   private cuts: Uint8Array;
-  /** By directed link: its receiver has yet to hear of a new connection, the old one broke. */
+  /**
+   * By directed link: 1 if the connection broke and the receiver has not yet been notified of a new
+   * one.
+   */
   private broken: Uint8Array;
   private blocks: readonly Block[] = [];
   private readonly isCandidate: readonly boolean[];
@@ -58,21 +65,21 @@ export class Links {
     return this.rules[link] as LinkSpec;
   }
 
-  /** Changes the rules of some directed links (null: of all) from now on. */
+  /** Changes the settings of the given directed links, or of all links if `links` is null. */
   setRules(links: readonly number[] | null, change: Partial<LinkSpec>): void {
     this.rules = this.rules.map((rules, link) =>
       links === null || links.includes(link) ? { ...rules, ...change } : rules,
     );
   }
 
-  /** Counts one more send on the link and returns its number, from 1. */
+  /** Counts a send on the link and returns its 1-based number. */
   nextNumber(link: number): number {
     const number = (this.counts[link] as number) + 1;
     this.counts[link] = number;
     return number;
   }
 
-  /** The arrival at `us`, or later if the link keeps order. */
+  /** Returns the arrival time on a FIFO link: `us`, or later if needed to preserve order. */
   inOrder(link: number, us: Micros): Micros {
     const last = this.lastDue[link] as number;
     const due = us < last ? last : us;
@@ -80,7 +87,7 @@ export class Links {
     return due;
   }
 
-  /** Remembers an arrival on a link that keeps no order: it may have to from some instant on. */
+  /** Records an arrival time on an unordered link, in case the link is later switched to FIFO. */
   noteDue(link: number, us: Micros): Micros {
     if (us > (this.lastDue[link] as number)) this.lastDue[link] = us;
     return us;
@@ -100,19 +107,22 @@ export class Links {
     );
   }
 
-  /** A message was lost, or an end of it died: the connection between the two is gone. */
+  /** Marks the connection between two actors as broken, after a lost message or a crash. */
   breakConnection(a: number, b: number): void {
     const n = this.ids.length;
     this.broken[a * n + b] = 1;
     this.broken[b * n + a] = 1;
   }
 
-  /** The same for all connections of one actor. */
+  /** Marks all connections of an actor as broken. */
   breakAll(actor: number): void {
     for (let other = 0; other < this.ids.length; other++) this.breakConnection(actor, other);
   }
 
-  /** True if what arrives comes over a new connection; asked once for each. */
+  /**
+   * True if the arriving message is the first on a new connection. Clears the flag, so it is true
+   * once per connection.
+   */
   isNewConnection(from: number, to: number): boolean {
     const link = from * this.ids.length + to;
     const isNew = this.broken[link] === 1;
@@ -126,7 +136,10 @@ export class Links {
     this.cached = null;
   }
 
-  /** Cuts exactly the links between different groups; all others are joined. Null: in reach of every group. */
+  /**
+   * Cuts the links between different groups and restores all others. An actor whose group is null
+   * can reach every group.
+   */
   partition(groupOf: readonly (number | null)[]): void {
     const n = this.ids.length;
     for (let from = 0; from < n; from++) {
@@ -137,7 +150,7 @@ export class Links {
     }
   }
 
-  /** Joins every link and lets everything through. */
+  /** Restores every link and removes all message blocks. */
   heal(): void {
     this.cuts.fill(0);
     this.blocks = [];
@@ -148,7 +161,10 @@ export class Links {
     this.blocks = [...this.blocks, block];
   }
 
-  /** Lets messages of these types through between these ends; false if nothing stopped any of them. */
+  /**
+   * Unblocks the given message types between the given endpoints. Returns false if none of them was
+   * blocked.
+   */
   removeBlocks(lifted: Block): boolean {
     const kept = this.blocks.map((block) => this.without(block, lifted));
     const isLifted = kept.some((rest) => rest !== null);
@@ -156,7 +172,7 @@ export class Links {
     return isLifted;
   }
 
-  /** What is left of a block once some of it is lifted; null: it is none of its business. */
+  /** Returns what remains of `block` after removing `lifted`, or null if the two do not overlap. */
   private without(block: Block, lifted: Block): readonly Block[] | null {
     const types = block.types.filter((type) => lifted.types.includes(type));
     const from = this.shared(block.from, lifted.from);
@@ -170,21 +186,22 @@ export class Links {
     ].filter((rest) => rest.types.length > 0 && rest.from?.length !== 0 && rest.to?.length !== 0);
   }
 
-  /** Who is among both; null stands for everybody. */
+  /** Returns the actors in both sets. Null stands for all actors. */
   private shared(a: Ends, b: Ends): Ends {
     if (a === null || b === null) return a ?? b;
     return a.filter((actor) => b.includes(actor));
   }
 
-  /** Who of these is not among the others. */
+  /** Returns the actors in `of` that are not in `others`. */
   private rest(of: Ends, others: Ends): readonly number[] {
     if (others === null) return [];
     return (of ?? [...this.ids.keys()]).filter((actor) => !others.includes(actor));
   }
 
   /**
-   * Candidates connected by two-way links, with whoever else is in their reach, in list order. A server or a user
-   * that two groups reach is in both: it joins neither to the other.
+   * Returns the groups of candidates connected by two-way links, each with the non-candidates it
+   * can reach, in list order. A non-candidate that two groups can reach appears in both without
+   * merging them.
    */
   groups(): readonly (readonly NodeId[])[] {
     if (this.cached !== null) return this.cached;
@@ -206,14 +223,14 @@ export class Links {
     return this.cached;
   }
 
-  /** Sets of these that are connected by two-way links among themselves. */
+  /** Returns the connected components of the given actors, using only two-way links among them. */
   private connected(among: readonly number[]): number[][] {
     const left = new Set(among);
     const sets: number[][] = [];
     for (const start of among) {
       if (!left.delete(start)) continue;
       const set = [start];
-      // Grows while it is walked.
+      // Breadth-first search: the array grows during iteration.
       for (const a of set) {
         for (const b of left) if (this.isLinked(a, b) && left.delete(b)) set.push(b);
       }
@@ -230,7 +247,7 @@ export class Links {
     return group.some((member) => this.isLinked(member, index));
   }
 
-  /** All directed links that are cut. */
+  /** Returns the names of all directed links that are cut. */
   cutNames(): ReadonlySet<LinkName> {
     const names = new Set<LinkName>();
     this.cuts.forEach((cut, link) => {
@@ -244,7 +261,7 @@ export class Links {
     return `${this.ids[Math.floor(link / n)] ?? ''}>${this.ids[link % n] ?? ''}`;
   }
 
-  /** All that is stopped, with the names of the nodes. */
+  /** Returns the active message blocks, with node IDs instead of indices. */
   blocked(): readonly Blocked[] {
     const names = (indices: readonly number[] | null): readonly NodeId[] | null =>
       indices?.map((index) => this.ids[index] as NodeId) ?? null;

@@ -1,4 +1,7 @@
-/** Looking at what comes next must not decide anything that a command may still change. */
+/**
+ * Tests that looking ahead to the next event never decides anything that a command could still
+ * change.
+ */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { RunSpec } from './spec';
@@ -7,7 +10,7 @@ import { commands, spec } from './testing/runs';
 import { toy } from './testing/toy';
 import { Trace } from './trace';
 
-/** One node, alone: its timer is all there is between two commands. */
+/** Creates a single-node run, whose only events between commands come from its timer. */
 function alone(list: Parameters<typeof commands>[0]): RunSpec {
   return {
     ...specOf(toy, { nodes: 1, timers: true, params: { waitMs: 100 } }),
@@ -16,7 +19,7 @@ function alone(list: Parameters<typeof commands>[0]): RunSpec {
   };
 }
 
-/** Instants, in ms, at which a timer rang. */
+/** Returns the times, in milliseconds, at which timers fired. */
 function rings(kernel: Kernel, trace: Trace): number[] {
   kernel.observe({ trace, facts: null, onStep: null });
   while (kernel.nextUs() !== null && kernel.step());
@@ -26,7 +29,7 @@ function rings(kernel: Kernel, trace: Trace): number[] {
 }
 
 describe('a timer of a paused node', () => {
-  it('is not held early: it rings at its due if a command resumes the node before', () => {
+  it("fires on time if the node resumes before it is due", () => {
     const resumed = alone([
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 50, do: 'resume', node: 'n1' },
@@ -34,7 +37,7 @@ describe('a timer of a paused node', () => {
     expect(rings(new Kernel(resumed), new Trace(['n1']))[0]).toBe(100);
   });
 
-  it('is held if its due comes first', () => {
+  it("fires on resume if it became due during the pause", () => {
     const resumed = alone([
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 150, do: 'resume', node: 'n1' },
@@ -43,8 +46,8 @@ describe('a timer of a paused node', () => {
   });
 });
 
-describe('the oldest message under way', () => {
-  it('is the earliest of all flights, or none', () => {
+describe("the oldest in-flight message", () => {
+  it("has the earliest send time, or null if nothing is in flight", () => {
     const kernel = new Kernel(spec());
     expect(kernel.oldestFlightUs()).toBe(null);
     for (let event = 0; event < 400; event++) {
@@ -55,8 +58,8 @@ describe('the oldest message under way', () => {
   });
 });
 
-describe('a trace that was cut off', () => {
-  it('knows again which messages wait and which fly', () => {
+describe("a truncated trace", () => {
+  it("restores which messages were queued and which were in flight", () => {
     const writes = spec({ disk: { loUs: 3000, hiUs: 9000 } });
     const start = (): { kernel: Kernel; trace: Trace; fates: () => string[] } => {
       const kernel = new Kernel(writes);

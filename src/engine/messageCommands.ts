@@ -1,4 +1,4 @@
-/** Commands on one message that is on its way: drop, duplicate, delay or deliver it. */
+/** Commands that drop, duplicate, delay or deliver a single message in flight. */
 import type { Actor, Flying } from './actor';
 import { delayOf } from './delay';
 import type { Effects } from './effects';
@@ -11,14 +11,14 @@ import type { Item, World } from './world';
 
 type MessageDeed = Extract<Deed, { do: 'drop' | 'duplicate' | 'delay' | 'deliver' }>;
 
-/** Where a message was found: its entry, or the inbox in which it waits. */
+/** A message together with its queue entry, if it has one. */
 export interface Found {
   readonly flying: Flying;
-  /** Null: it waits in the receiver's inbox. */
+  /** Null if the message is queued in the receiver's inbox. */
   readonly item: Item | null;
 }
 
-/** Looks for a message by its name among all that are on their way or wait in an inbox. */
+/** Finds a message by name among those in flight or queued in an inbox. */
 export function findMessage(world: World, { message, type }: OneMessage): Found | Missed {
   let found: Found | null = null;
   const look = (flying: Flying, item: Item | null): void => {
@@ -32,7 +32,7 @@ export function findMessage(world: World, { message, type }: OneMessage): Found 
       if (item.what === 'message' && item.flying.sent >= 0) look(item.flying, null);
     }
   }
-  // Assigned in callbacks, which the compiler does not follow.
+  // The cast is needed because TypeScript does not track assignments made in callbacks.
   const result = found as Found | null;
   if (result === null) return 'notInFlight';
   return type !== undefined && result.flying.type.wire !== type ? 'otherType' : result;
@@ -81,21 +81,24 @@ export class MessageCommands {
       return null;
     }
     const late = Math.round(deed.byMs * 1000);
-    // A held message is overdue already: it is late from now on.
+    // A held message is already overdue, so its delay counts from now.
     const arrivesUs = Math.max(world.us, flying.arrivesUs) + late;
     const endsUs = Math.max(world.us, item.time) + late;
     world.scheduleMessage(endsUs, receiver, { ...flying, arrivesUs, byHand: true });
     return null;
   }
 
-  /** The entry means nothing from now on, whether it waits in the queue or is held back. */
+  /** Cancels a queue entry, whether it is still queued or on hold. */
   private void(item: Item): void {
     const { world } = this;
     if (world.holding.items.includes(item)) world.holding.take(item);
     else world.voided.add(item.seq);
   }
 
-  /** A second copy, as the network makes them; its delay is drawn by the command. */
+  /**
+   * Duplicates a message as the network would. The copy's delay comes from the command's random
+   * stream.
+   */
   private duplicate(flying: Flying, finder: TargetFinder): Missed | null {
     if (flying.copy) return 'alreadyCopied';
     const { world } = this;

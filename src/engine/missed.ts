@@ -1,6 +1,6 @@
 /**
- * Why a command did nothing: the one list of reasons, each in few words for summaries, and as the sentence that
- * the page tells.
+ * All reasons why a command can have no effect, each with a short form for summaries and a full
+ * sentence for the UI.
  */
 export const MISSED = {
   noLeader: {

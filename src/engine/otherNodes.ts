@@ -1,19 +1,21 @@
 /**
- * The nodes that an algorithm brings along beside the candidates (clients of a service), as the kernel
- * takes them. Nothing here decides who they are: that is `Algorithm.otherNodes`.
+ * Converts an algorithm's non-candidate nodes (`Algorithm.otherNodes`, such as the clients of a
+ * service) to the kernel's format.
  */
 import type { Algorithm, Json, NodeId } from './protocol';
 import type { ActorSpec } from './spec';
 
 type Params = { readonly [name: string]: Json };
 
-/** Their specifications, in list order. They outrank no candidate. */
+/**
+ * Returns actor specs for the non-candidate nodes, in list order. They never outrank a candidate.
+ */
 export function otherNodeSpecs(algorithm: Algorithm, given: Params): readonly ActorSpec[] {
   const otherNodes = algorithm.otherNodes?.(given) ?? [];
   return otherNodes.map(({ id, kind, priority = 0 }) => ({ id, kind, candidate: false, priority }));
 }
 
-/** Their ids, in list order. */
+/** Returns the IDs of the non-candidate nodes, in list order. */
 export function otherNodeIds(algorithm: Algorithm, given: Params): readonly NodeId[] {
   return (algorithm.otherNodes?.(given) ?? []).map(({ id }) => id);
 }

@@ -1,6 +1,6 @@
 /**
- * What is on its way or about to happen in a world: read for the picture and for the list from which a
- * person chooses. Changes nothing.
+ * Read-only queries for in-flight messages and upcoming events, used by the cluster view and the
+ * list of pending events.
  */
 import type { Actor, Flying } from './actor';
 import type { Flight, Pending, TimerView, Micros } from './protocol';
@@ -23,7 +23,7 @@ function flightOf(world: World, flying: Flying, waiting: boolean, held: boolean)
   };
 }
 
-/** Visits every entry of a message that is on its way, those that are kept included. */
+/** Visits the queue entry of every message in flight, including those on hold. */
 export function eachOnItsWay(world: World, visit: (item: Item) => void): void {
   const look = (item: Item): void => {
     if (item.flying === null || item.flying.sent < 0 || world.voided.has(item.seq)) return;
@@ -34,7 +34,7 @@ export function eachOnItsWay(world: World, visit: (item: Item) => void): void {
   for (const item of world.holding.items) if (item.due === 'message') visit(item);
 }
 
-/** Messages on their way or waiting in an inbox, in sending order. */
+/** Returns the messages in flight or queued in an inbox, in sending order. */
 export function flightsOf(world: World): Flight[] {
   const flights: Flight[] = [];
   eachOnItsWay(world, (item) => {
@@ -51,7 +51,10 @@ export function flightsOf(world: World): Flight[] {
   return flights.sort((a, b) => a.sent - b.sent);
 }
 
-/** When the oldest message that has not ended was sent; null if none is under way. */
+/**
+ * Returns the send time of the oldest message not yet delivered or dropped, or null if there is
+ * none.
+ */
 export function oldestFlightUs(world: World): Micros | null {
   let oldest: Micros | null = null;
   const look = (flying: Flying): void => {
@@ -66,7 +69,7 @@ export function oldestFlightUs(world: World): Micros | null {
   return oldest;
 }
 
-/** What will happen, soonest first; at the same instant in the order in which it would. */
+/** Returns the upcoming events in the order in which they would happen. */
 export function pendingOf(world: World): Pending[] {
   const found: { readonly pending: Pending; readonly seq: number }[] = [];
   const { holding } = world;
@@ -105,7 +108,7 @@ export function pendingOf(world: World): Pending[] {
     .map(({ pending }) => pending);
 }
 
-/** The entry that ends the write an actor is waiting for, held back or not. */
+/** Returns the queue entry that completes an actor's pending disk write, even if it is on hold. */
 export function writeEntry(world: World, actor: Actor): Item | null {
   let entry: Item | null = null;
   const look = (item: Item): void => {

@@ -1,7 +1,9 @@
-/** What an algorithm says of each of its parameters. Types only; imported through `protocol.ts`. */
+/** The type with which an algorithm declares its parameters. Re-exported by the protocol module. */
 import type { Json } from './protocol';
 
-/** What can be named of a parameter: for the form, for `describe`, for the schema. */
+/**
+ * Metadata for one parameter, used by the settings form, the `describe` subcommand and validation.
+ */
 export interface ParamSpec {
   readonly name: string;
   readonly unit: 'ms' | 'count' | 'ratio' | 'flag' | 'choice' | 'text';
@@ -22,19 +24,19 @@ export interface ParamSpec {
   readonly max?: number;
   readonly choices?: readonly string[];
   /**
-   * Where the default is null: a value with which it is in use, for forms and for tests. Of a count: another
-   * value with which a run takes another way (several servers, and not one).
+   * A sample value for forms and tests. If the default is null, a value that enables the parameter.
+   * For a count, a value that exercises different behavior, such as several servers instead of one.
    */
   readonly typical?: Json;
   /**
-   * What random trials take for the default, nearly always: where that is long for the other times, a run
-   * would be nothing but heartbeats.
+   * The value that random trials nearly always use instead of the default, when the default is so
+   * long relative to other timeouts that a run would contain only heartbeats.
    */
   readonly trial?: Json;
   /** May be changed during a run by the `set` command. */
   readonly live?: boolean;
-  /** Where the default comes from. */
+  /** The source of the default value. */
   readonly source: string;
-  /** Key of a one-line explanation in the face's texts. */
+  /** Key of a one-line explanation in the presentation's texts. */
   readonly help: string;
 }

@@ -1,10 +1,13 @@
-/** Parameters as a scenario gives them: how a change of some makes the whole again. */
+/** Merges parameter changes into a scenario's full set of parameters. */
 import type { Algorithm, Json } from './protocol';
 
-/** Parameters by name: what `Algorithm.resolveParams` reads. */
+/** Parameters by name in scenario units, as passed to `Algorithm.resolveParams`. */
 export type GivenParams = { readonly [name: string]: Json };
 
-/** `given` with some values replaced; a range is always a pair, as handlers expect it. */
+/**
+ * Returns `given` with the changes applied. A range given as one number becomes a pair, which
+ * handlers expect.
+ */
 export function changedParams(
   algorithm: Algorithm,
   given: GivenParams,

@@ -1,8 +1,9 @@
 /**
- * The contract between the kernel, the algorithms and everyone who looks at a run. Types only.
+ * The types shared by the kernel, the algorithms and all code that reads a run.
  *
- * Start reading at `Part`: it is what an algorithm is. `Context` is what a handler may ask of the
- * world; `WorldView` is what a checker or the page may see of it. Nothing here has behaviour.
+ * Start reading at `ProtocolLayer`, the interface that an algorithm implements. `Context` is the
+ * API available to handlers, and `WorldView` is the read-only state available to checkers and the
+ * UI.
  */
 
 import type { CanBeNull } from '../lib/orNull';
@@ -19,13 +20,16 @@ export type * from './record';
 /** A whole number of microseconds of virtual time, or of a node's local clock. */
 export type Micros = number;
 
-/** A node's name: `n1` for candidates, other prefixes for replicas, clients, workload actors. */
+/**
+ * A node ID, such as `n1` for a candidate. Replicas, clients and workload actors use other
+ * prefixes.
+ */
 export type NodeId = string;
 
-/** The algorithm's own word for one try (term, ballot, circulation), as a number that only grows. */
+/** The monotonically increasing number of an election attempt: a term, ballot, epoch or round. */
 export type Attempt = number;
 
-/** The values that may stand in a message, a scenario or a state: plain JSON. */
+/** A plain JSON value, as allowed in messages, scenarios and states. */
 export type Json =
   | null
   | boolean
@@ -34,12 +38,11 @@ export type Json =
   | readonly Json[]
   | { readonly [key: string]: Json };
 
-// ---------------------------------------------------------------------------------- messages
 
 /**
- * How one field of a message is typed, hashed and shown. Any kind can be hashed as null; a field that may be
- * null says so for its type (`lib/orNull.ts`). `maybe`: a field that most messages of the type do not have;
- * where it is left out, nothing of it enters the hash.
+ * The type of a message field, which determines how it is hashed and displayed. Any kind can be
+ * hashed as null; nullable fields use `intOrNull` and its siblings so that their types allow it.
+ * `maybe` is an optional field, which contributes nothing to the hash when absent.
  */
 export type FieldKind =
   | 'int'
@@ -56,7 +59,7 @@ export type FieldKind =
  */
 export type Schema = { readonly [field: string]: FieldKind };
 
-/** What a field of this kind holds. */
+/** The TypeScript type of a field of kind `K`. */
 type ValueOf<K> =
   | (K extends CanBeNull ? null : never)
   | (K extends 'int'
@@ -77,17 +80,17 @@ interface Maybe {
   readonly maybe: FieldKind;
 }
 
-/** The fields that the schema of a message type declares. */
+/** The TypeScript type of the fields that a message schema declares. */
 export type FieldsOf<S> = {
   readonly [F in keyof S as S[F] extends Maybe ? never : F]: ValueOf<S[F]>;
 } & {
   readonly [F in keyof S as S[F] extends Maybe ? F : never]?: ValueOf<S[F]>;
 };
 
-/** The message types that a table of schemas declares. */
+/** The TypeScript message types that a table of schemas declares. */
 export type MessagesOf<T> = { readonly [M in keyof T]: FieldsOf<T[M]> };
 
-/** The message types of a part: name to fields. */
+/** A layer's message types, mapping each type name to its fields. */
 export type MessageMap = { readonly [type: string]: object };
 
 /** A message as a handler sends it: its type and its fields in one plain object. */
@@ -95,126 +98,156 @@ export type MessageOf<M extends MessageMap> = {
   [K in keyof M & string]: { readonly type: K } & Readonly<M[K]>;
 }[keyof M & string];
 
-/** A message when its type does not matter. */
+/** A message of any type. */
 export interface AnyMessage {
   readonly type: string;
   readonly [field: string]: unknown;
 }
 
 /**
- * The message types that elect or announce a leader, and when each does: `always`, only as the `reply` to such a
- * message, or as a function decides from the message and the step that sends it.
+ * The message types that elect or announce a leader. A type counts `always`, only as a `reply` to
+ * such a message, or when a predicate accepts the message and the step that sends it.
  */
 export type ElectionMessages<T extends string = string> = {
   readonly [K in T]?: 'always' | 'reply' | ((message: AnyMessage, step: Step) => boolean);
 };
 
-/** A request from outside (a person, a workload): what the cluster is asked to do. */
+/** A client request sent to the cluster by a user or a workload. */
 export type Op = { readonly put: readonly [string, string] } | { readonly get: string };
 
-// ------------------------------------------------------------------------------------- state
 
 /**
- * What a part keeps. Plain JSON; nested fields are readonly, so only assignment at the top level or
- * inside `stable` is possible. `stable` is what the disk holds after `ctx.persist()`.
+ * The state of a protocol layer, as plain JSON. Nested fields are readonly, so handlers can assign
+ * only top-level fields and fields of `stable`. `ctx.persist()` writes `stable` to disk.
  */
 export interface PartState {
   stable: object;
 }
 
-/** What a part knows when its state is made. */
+/** The information available to a layer when its state is initialized. */
 export interface Env<P = object> {
   readonly self: NodeId;
   /** All other nodes of the same kind, in list order. */
   readonly peers: readonly NodeId[];
   /** All nodes of the same kind, self included, in list order. */
   readonly all: readonly NodeId[];
-  /** All nodes of a kind by its name, in list order; none of an unknown one. */
+  /** Returns all nodes of the named kind in list order, or an empty list for an unknown kind. */
   readonly of: (kind: string) => readonly NodeId[];
-  /** Priority of each node, by id; larger outranks. By default the list position, from 1. */
+  /** Returns a node's priority; higher wins. Defaults to its 1-based position in the list. */
   readonly rank: (id: NodeId) => number;
   readonly params: Readonly<P>;
 }
 
-/** How a scenario seats a cluster that has already run for a while (`initial`). */
+/** The leader and logs of a cluster that has already been running, from a scenario's `initial`. */
 export interface Seating {
   readonly leader: NodeId | null;
   /** Terms of the entries of each node's log, by node; nodes not named have an empty log. */
   readonly logs: { readonly [node: NodeId]: readonly number[] };
 }
 
-// ----------------------------------------------------------------------------------- context
 
-/** What a handler may ask of the world. Every verb is a word of the field. */
+/** The API through which a handler interacts with the simulation. */
 export interface Context<
   M extends MessageMap = MessageMap,
   T extends string = string,
   P = object,
   R extends string = string,
 > extends Env<P> {
-  /** This node's monotonic clock, in whole microseconds; the wall clock if the part reads that (`wallClock`). */
+  /**
+   * This node's monotonic clock in whole microseconds, or its wall clock if the layer's `wallClock`
+   * returns true.
+   */
   readonly now: Micros;
-  /** Its wall clock, which can be set: for times that are written down for others. */
+  /** This node's wall clock, which can jump. Use it for timestamps that other nodes read. */
   readonly wallTime: Micros;
-  /** Sends one message; to itself it is the next event of this instant and is not counted. */
+  /**
+   * Sends a message. A message to the node itself is delivered as the next event and is not
+   * counted.
+   */
   send(to: NodeId, message: MessageOf<M>): void;
   /** Sends to every peer in list order. */
   broadcast(message: MessageOf<M>): void;
-  /** Arms the one live timer of (name, key) to ring after `us` on the local clock; re-arming restarts it. */
+  /**
+   * Arms the (name, key) timer to fire after `us` on the local clock. Arming it again restarts it.
+   */
   setTimer(name: T, us: Micros, key?: string): void;
   /** Disarms the timer of (name, key); nothing happens if it is not armed. */
   cancelTimer(name: T, key?: string): void;
   readonly random: {
-    /** A whole number in [lo, hi], both ends included, from this node's own stream. */
+    /** Returns a random integer in [lo, hi] from this node's own stream. */
     between(lo: number, hi: number): number;
   };
-  /** The only way to change the role; `why` is a short key of the face's texts. */
+  /**
+   * Changes the node's role, which nothing else can do. `why` is a short key in the presentation's
+   * texts.
+   */
   becomes(role: string, why: string): void;
-  /** Whom this node now thinks leads, and in which attempt; null: nobody it knows of. */
+  /**
+   * Records which node this node believes is the leader (null if it knows of none), and in which
+   * attempt.
+   */
   believes(leader: NodeId | null, attempt: Attempt | null): void;
-  /** Opens an attempt of its own: a term, a ballot, a circulation. Counted as a round. */
+  /**
+   * Records that this node starts an election attempt, such as a term or ballot. Each call counts
+   * as one round.
+   */
   attempt(key: Attempt): void;
   /**
-   * Writes `stable` as it is now. Everything the handler does after this call, state included, takes
-   * effect when the write ends; a crash before that keeps the last copy. At most once per step.
+   * Writes the current `stable` to disk. Everything the handler does afterward, including state
+   * changes, takes effect when the write completes; a crash before then keeps the previous copy.
+   * Call at most once per step.
    */
   persist(): void;
   /**
-   * Says that a numbered rule of the pseudocode was applied: one without a condition, or the "else" of
-   * others. `values` are what its sentence and whoever asks why will want to know. Never changes the run.
+   * Records that an unconditional pseudocode rule, or an "else" branch, was applied. `values` feed
+   * its caption and the Why panel. Has no effect on the run.
    */
   rule(id: R, values?: Values): void;
   /**
-   * The last condition of a rule, decided by the handler: gives `holds` back, and if it holds, the rule was
-   * applied. Nothing is evaluated here. Values are noted only where somebody wants to know why: a plain literal
-   * of what is at hand costs nothing otherwise.
+   * Records a rule's final condition and returns `holds`. If it holds, the rule counts as applied.
+   * `values` are recorded only when an observer asks for them, so a plain literal costs nothing
+   * otherwise.
    */
   when(id: R, holds: boolean, values?: Values): boolean;
-  /** An earlier condition of the same rule, in the order in which they are decided. */
+  /**
+   * Records a condition that precedes a rule's final `when`, and returns `holds`. Call in
+   * evaluation order.
+   */
   given(id: R, holds: boolean, values?: Values): boolean;
-  /** A free remark for the trace. Never changes the run. */
+  /** Adds a free-form note to the trace. Has no effect on the run. */
   note(text: string): void;
-  /** Reports the `request` or `act` command being handled as missed, for this reason. Never changes the run. */
+  /**
+   * Reports the `request` or `act` command being handled as skipped, with a reason. Has no effect
+   * on the run.
+   */
   refuse(why: Missed): void;
-  /** Calls a part embedded in this one, synchronously inside the step. */
+  /** Synchronously calls the layer embedded below this one. */
   down(call: PartCall): Json;
-  /** Tells the part (or workload) above something, synchronously inside the step. */
+  /** Synchronously notifies the layer or workload above this one. */
   up(event: PartCall): void;
-  /** Restarts a node that is down, after `us` of true time. For workloads: who mends servers. */
+  /**
+   * Restarts a node that is down, after `us` of true time. Used by workloads that repair servers.
+   */
   spawn(node: NodeId, us: Micros): void;
 }
 
-/** What the part of a workload is told whenever its node changes its mind about who leads. */
+/**
+ * The notification that a workload's layer receives when its node's belief about the leader
+ * changes.
+ */
 export interface Leads {
-  /** Whom the node now thinks leads; null: nobody it knows of. */
+  /** The node now believed to be the leader; null if none is known. */
   readonly leader: NodeId | null;
-  /** True if that is the node itself. */
+  /** True if this node believes that it is the leader. */
   readonly mine: boolean;
-  /** The number that orders leaders: term, ballot, sequence, generation. Null: the algorithm has none. */
+  /**
+   * The number that orders leaders (term, ballot, sequence or generation); null if the algorithm
+   * has none.
+   */
   readonly token: number | null;
 }
 
-/** What a message handler has beside the usual: who sent it, and a way to answer. */
+/** The context for message handlers, which adds the sender and `reply`. */
 export interface MessageContext<
   M extends MessageMap = MessageMap,
   T extends string = string,
@@ -225,22 +258,27 @@ export interface MessageContext<
   reply(message: MessageOf<M>): void;
 }
 
-/** A call between parts of one node: a name and its arguments. */
+/** A call between the layers of one node: a name and its arguments. */
 export interface PartCall {
   readonly call: string;
   readonly [argument: string]: unknown;
 }
 
-// ---------------------------------------------------------------------------------- the part
 
-/** Method types are bivariant, so that a concrete part can stand where any part is asked for. */
+/**
+ * Makes a function type bivariant, so that a concrete layer is assignable to the general
+ * `ProtocolLayer`.
+ */
 type Method<A extends readonly unknown[], R = void> = { bivariant(...args: A): R }['bivariant'];
 
-/** How the nodes at the other ends hear that a process died. */
+/** Defines how a layer's peers learn that a process crashed. */
 export interface Connection<S, T extends string> {
-  /** The message, without fields, that the dead process's machine still sends. */
+  /**
+   * The message type, without fields, that the crashed process's host sends to close the
+   * connection.
+   */
   readonly closed: T;
-  /** True if a node in this state has a connection with that one. */
+  /** True if a node in this state has an open connection to `other`. */
   readonly isOpen: Method<[state: S, other: NodeId], boolean>;
 }
 
@@ -251,77 +289,106 @@ export interface Part<
   T extends string = string,
   P = object,
 > {
-  /** Fields of every message type in hash order. */
+  /** The schema of every message type that this layer handles. */
   readonly messages: { readonly [K in keyof M]: Schema };
-  /** The same of what it sends and only nodes of other kinds handle: a service's answers to its clients. */
+  /**
+   * Schemas of messages that only other kinds of node handle, such as a service's replies to its
+   * clients.
+   */
   readonly sends?: { readonly [type: string]: Schema };
-  /** Every timer this part may arm. */
+  /** Every timer that this layer may arm. */
   readonly timers: readonly T[];
-  /** The timer that stands for "the leader seems dead": what the `timeout` command fires. */
+  /** The failure detection timer, which the `timeout` command fires by default. */
   readonly suspect: T | '';
-  /** Volatile state and the very first `stable`. Pure. */
+  /** Returns the volatile state and the initial `stable`. Must be pure. */
   readonly init: Method<[env: Env<P>], S>;
   /** Copies the scalars of the state and of `stable`; everything nested is shared. */
   readonly copyState: Method<[state: S], S>;
   readonly onStart: Method<[state: S, ctx: Context<M, T, P>]>;
-  /** After a crash: `state` is `init()` with the durable `stable`. */
+  /**
+   * Called on restart after a crash. `state` is the result of `init()` with `stable` restored from
+   * disk.
+   */
   readonly onRestart: Method<[state: S, ctx: Context<M, T, P>]>;
-  /** Replaces `onStart` where the scenario seats a leader or gives logs; absent: refused there. */
+  /**
+   * Called instead of `onStart` when the scenario sets an initial leader or logs. Without this
+   * handler, such scenarios are rejected.
+   */
   readonly onSeat?: Method<[state: S, seating: Seating, ctx: Context<M, T, P>]>;
   readonly on: {
     readonly [K in keyof M]: Method<[state: S, message: M[K], ctx: MessageContext<M, T, P>]>;
   };
   readonly timeouts: { readonly [K in T]: Method<[state: S, ctx: Context<M, T, P>, key: string]> };
-  /** A request from outside; absent: the `request` command is missed. */
+  /** Handles a client request. Without this handler, the `request` command is skipped. */
   readonly onRequest?: Method<[state: S, op: Op, ctx: Context<M, T, P>]>;
-  /** What a person may ask of a node by name (transfer, resign, release). */
+  /** Named actions that a user can ask a node to perform, such as transfer, resign or release. */
   readonly actions?: {
     readonly [name: string]: Method<[state: S, args: Json, ctx: Context<M, T, P>]>;
   };
-  /** Calls from the part above, by name. */
+  /** Handlers for calls from the layer above, by name. */
   readonly calls?: {
     readonly [name: string]: Method<[state: S, call: PartCall, ctx: Context<M, T, P>], Json>;
   };
-  /** Events from embedded parts, by name. */
+  /** Handlers for events from the layer below, by name. */
   readonly ups?: {
     readonly [name: string]: Method<[state: S, event: PartCall, ctx: Context<M, T, P>]>;
   };
-  /** Its node changed its mind about who leads: called inside that step, if this is its last part. */
+  /**
+   * Called on a node's last layer, within the same step, when the node's belief about the leader
+   * changes.
+   */
   readonly onLeads?: Method<[state: S, leads: Leads, ctx: Context<M, T, P>]>;
-  /** Links of this part are FIFO and duplicate-free whatever the scenario says. */
+  /**
+   * True if this layer's links are FIFO and duplicate-free regardless of the scenario's settings.
+   */
   readonly ordered?: boolean;
-  /** Its links are connections, which a process that dies closes. Left out: a death is silence. */
+  /**
+   * Makes this layer's links connections that close when a process crashes. If omitted, peers are
+   * not notified of crashes.
+   */
   readonly connection?: Connection<S, keyof M & string>;
   /**
-   * "Connection refused": the reply of this part's host to a message that arrives after the process crashed.
-   * Null or left out: no reply. A host that lost power never replies.
+   * "Connection refused": the host's reply to a message that arrives after the process crashed. No
+   * reply is sent if this is omitted or returns null, or if the host lost power.
    */
   readonly refuse?: (message: AnyMessage) => AnyMessage | null;
   /**
-   * The connection with `ctx.from` broke, because a message on it was lost or its process ended, and there is a new one:
-   * called inside the step of the first message that comes over it, before that is handled.
+   * Called just before the first message on a new connection with `ctx.from` is handled, in the
+   * same step. The old connection broke because a message was lost or a process crashed.
    */
   readonly onConnect?: Method<[state: S, ctx: MessageContext<M, T, P>]>;
-  /** True: the instants that it compares are read from the wall clock, which jumps when it is set. */
+  /**
+   * Returns true if `ctx.now` should read the wall clock, which can jump, instead of the monotonic
+   * clock.
+   */
   readonly wallClock?: Method<[params: P], boolean>;
-  /** A workload's: its wire names bear no prefix wherever it stands, and the last of a node starts with it. */
+  /**
+   * Marks a workload layer. Its wire names never get a prefix, and as a node's last layer it starts
+   * together with the node.
+   */
   readonly plain?: true;
 }
 
-/** A kind of node: the parts it hosts by name, outermost first, and the one that elects. */
+/**
+ * A kind of node, defined by the protocol layers that it hosts. The outermost layer runs the
+ * election.
+ */
 export interface NodeKind {
   readonly parts: { readonly [name: string]: Part };
-  /** Outermost first: a part's `down` reaches the next one in this list. */
+  /** Layer names, outermost first. A layer's `down` calls the next layer in this list. */
   readonly order: readonly string[];
 }
 
-/** Groups of candidates of each of which a majority must agree. */
+/** Groups of voters. A decision needs a majority in every group. */
 export type VoterGroups = readonly (readonly NodeId[])[];
 
-/** Whose belief makes a leader. */
+/**
+ * Determines when a node counts as the established leader: a majority follows it, its whole
+ * connected component follows it, or a service has granted it leadership.
+ */
 export type Mandate = 'majority' | 'component' | 'granted';
 
-/** What a variant may have of its own; everything else is the algorithm's. */
+/** The algorithm properties that a variant may override. */
 export type Variant = Partial<
   Pick<
     Algorithm,
@@ -342,51 +409,54 @@ export type Variant = Partial<
   >
 >;
 
-/** A node that is no candidate. */
+/** A node that cannot become the leader, such as a client. */
 export interface OtherNode {
   readonly id: NodeId;
-  /** One of the algorithm's kinds. */
+  /** A key of `Algorithm.kinds`. */
   readonly kind: string;
-  /** Among its own kind, where that matters: larger outranks. Left out: 0. */
+  /** Priority among nodes of the same kind; higher wins. Defaults to 0. */
   readonly priority?: number;
 }
 
-/** What runs on top of an algorithm: what a leader is for. */
+/** An application that runs on top of an election algorithm and uses its leader. */
 export interface RunningWorkload {
   /** The `kind` in a scenario's `workload`. */
   readonly id: string;
-  /** Raised by every change of behaviour or default. */
+  /** Incremented whenever behavior or a default changes. */
   readonly version: number;
   readonly params: readonly ParamSpec[];
-  /** What it came to by now, for summaries: counts, ratios, times in ms (their names say which). */
+  /**
+   * Computes the workload's metrics so far, for summaries. Each name indicates its unit: a count, a
+   * ratio or milliseconds.
+   */
   readonly figures: (
     world: WorldView,
     facts: readonly Fact[],
     us: Micros,
   ) => { readonly [name: string]: number };
-  /** Those of its figures that say how things stand now; all others only ever grow. Left out: none. */
+  /** Names of the metrics that are gauges. All other metrics are counters that only increase. */
   readonly levels?: readonly string[];
-  /** The names of its durations that measure an outage that has not ended yet. */
+  /** Returns the names of the duration metrics that measure an outage still in progress. */
   readonly ongoing?: (world: WorldView) => readonly string[];
 }
 
-/** A workload as it stands on an algorithm. */
+/** A workload that has been attached to an algorithm. */
 export interface WorkloadOnTop extends RunningWorkload {
-  /** Wire names of its own messages: no vote and no promise is among them. */
+  /** Wire names of the workload's own messages, none of which is a vote or a promise. */
   readonly messages: readonly string[];
 }
 
-/** One algorithm: what a registry line loads. */
+/** A leader election algorithm, as loaded from the registry. */
 export interface Algorithm {
   readonly id: string;
-  /** Raised by every change of behaviour or default. */
+  /** Incremented whenever behavior or a default changes. */
   readonly version: number;
-  /** Its idea in one sentence, for the library and the command. */
+  /** A one-sentence summary, shown in the library and the CLI. */
   readonly idea: string;
   readonly mandate: Mandate;
   /**
-   * False: once the faults are over, the live nodes need not come to a leader again by themselves; a lost
-   * message can leave them without one for ever, and nobody may demand one of them. Left out: they do.
+   * False if the algorithm may never elect a leader again after faults stop, for example because
+   * one message was lost. Checks then do not require a leader. If omitted, the algorithm recovers.
    */
   readonly recovers?: false;
   /**
@@ -395,59 +465,66 @@ export interface Algorithm {
    */
   readonly forwardsDuplicates?: true;
   /**
-   * What brings back nodes that a fault can leave outside for good, under parameters as a scenario gives them: a new
-   * start, or an election that somebody's suspicion begins. No leader is demanded of them before that. Null, or left
-   * out: nothing is needed.
+   * Returns what a node needs in order to rejoin if a fault can exclude it permanently: a restart,
+   * or an election started by a suspicion. Checks require no leader for such nodes until then.
+   * Takes parameters in scenario units. Null or omitted means that nodes rejoin by themselves.
    */
   readonly rejoinsBy?: (params: {
     readonly [name: string]: Json;
   }) => 'restart' | 'suspicion' | null;
   /**
-   * True: without a majority of all candidates, connected, no leader can be expected, though the mandate
-   * counts no believers. Left out: only where the mandate is a majority.
+   * True if electing a leader requires a connected majority of candidates even though the
+   * leadership rule is not `majority`. If omitted, only the `majority` rule requires one.
    */
   readonly quorum?: boolean;
   /**
-   * Whose majority decides, where the members of the cluster can change: as this candidate sees it, or (null) as
-   * the newest log has it. Of two groups, a majority of each. Null, or left out: all candidates.
+   * For algorithms with membership changes, returns the voters as `node` sees them, or according to
+   * the newest log if `node` is null. With two groups, each needs a majority. Null or omitted means
+   * all candidates.
    */
   readonly voters?: (world: WorldView, node: NodeId | null) => VoterGroups | null;
-  /** The variants, the first is the default; empty if there is only one. */
+  /** Variant names, with the default first. Empty if the algorithm has no variants. */
   readonly variantNames: readonly string[];
   /**
-   * What variants have of their own, by name: a variant that is another protocol brings its own parts and
-   * rules. `variantOf` in `engine/variants.ts` puts them in place before a run; `params` of the algorithm name
-   * all there are.
+   * Overrides by variant name. A variant that is a different protocol brings its own layers and
+   * rules. `applyVariant` applies the overrides before a run. The algorithm's own `params` lists
+   * the parameters of all variants.
    */
   readonly variants?: { readonly [variant: string]: Variant };
   readonly params: readonly ParamSpec[];
-  /** `replica` or `candidate` ... to its parts; candidates are of the kind named here. */
+  /**
+   * Node kinds by name, such as `replica` or `candidate`. `candidates` names the kind that can be
+   * elected.
+   */
   readonly kinds: { readonly [kind: string]: NodeKind };
   readonly candidates: string;
   /**
-   * Nodes that it brings along beside the candidates, from parameters as a scenario gives them (defaults
-   * filled in): the clients of a service. They come after the candidates in list order and never lead.
+   * Returns the non-candidate nodes, such as a service's clients, from parameters in scenario units
+   * with defaults filled in. They follow the candidates in list order and never lead.
    */
   readonly otherNodes?: (params: { readonly [name: string]: Json }) => readonly OtherNode[];
-  /** The workload that has been put on top of it, with parts and kinds of its own. */
+  /** The attached workload, which adds its own layers and node kinds. */
   readonly workload?: WorkloadOnTop;
-  /** Times in params are ms; this turns validated params into what handlers read (microseconds). */
+  /**
+   * Converts validated parameters (times in milliseconds) to the form that handlers read
+   * (microseconds).
+   */
   readonly resolveParams: (params: { readonly [name: string]: Json }) => object;
   /**
-   * What is doubtful about these parameters, as keys of the face's texts: the real system refuses them, or they undo
-   * what it promises. A scenario runs with them all the same. `doubt.noLeader` says that no leader can last.
+   * Returns text keys of warnings for parameters that the real system rejects or that break its
+   * guarantees. The scenario still runs. `doubt.noLeader` means that no leader can last.
    */
   readonly doubts?: (params: object) => readonly string[];
-  /** Who can still make an operation take effect, from ground truth. */
+  /** Returns the node whose operations can currently take effect, according to ground truth. */
   readonly authority: (
     world: WorldView,
   ) => { readonly leader: NodeId; readonly token: number } | null;
   /**
-   * The replica that leads the service behind the candidates, from ground truth; null: none does. Whom the
-   * target `store-leader` means. Left out: there is no such service.
+   * Returns the leader of the service behind the candidates according to ground truth, or null.
+   * Resolves the `store-leader` target. Omitted if there is no such service.
    */
   readonly storeLeader?: (world: WorldView) => NodeId | null;
-  /** What an election's `protocolMessages` counts. Left out: nothing. */
+  /** The messages counted in an election's `protocolMessages`. If omitted, none are counted. */
   readonly electionMessages?: ElectionMessages;
   readonly rules: readonly RuleText[];
   /** The conditions of its rules, for the Why panel. */
@@ -473,38 +550,41 @@ export interface ElectionChecks<P = object> {
   readonly maxDelayUs: (params: P) => Micros;
 }
 
-/** A named example of the algorithm with what to watch; `scenario` is a scenario document. */
+/** A named example scenario, with a hint on what to watch. `scenario` is a scenario document. */
 export interface Preset {
   readonly id: string;
-  /** Keys of the face's texts. */
+  /** `title` and `watch` are keys in the presentation's texts. */
   readonly title: string;
   readonly watch: string;
   readonly scenario: Json;
 }
 
-/** One numbered line group of pseudocode. */
+/** One numbered rule of an algorithm's pseudocode. */
 export interface RuleText {
   readonly id: string;
   /** Paper and section. */
   readonly source: string;
-  /** Heading under which it stands (a handler). */
+  /** The heading (a handler name) under which the rule is listed. */
   readonly group: string;
-  /** The pseudocode, one entry a line; two spaces of indent per level. */
+  /** The pseudocode, one entry per line, indented by two spaces per level. */
   readonly lines: readonly string[];
 }
 
-/** One condition of a rule, as one step found it. */
+/** One condition of a rule, as evaluated in a particular step. */
 export interface Guard {
-  /** The condition in the words of the pseudocode: `its term > currentTerm`. */
+  /** The condition as written in the pseudocode, such as `its term > currentTerm`. */
   readonly text: string;
-  /** What it looked at, with its values as they really stood: `2 > 1`; empty: the text says it all. */
+  /**
+   * The condition with actual values substituted, such as `2 > 1`. Empty if `text` needs no values.
+   */
   readonly value: string;
   readonly holds: boolean;
 }
 
 /**
- * Why rules were applied or not, by rule id, read from the state before a step and its message. Null: the
- * step never came to this rule. A list: it did; the rule was applied exactly if all of them hold, and an
- * empty one says that nothing was asked. Loaded when somebody asks why; no run depends on it.
+ * Explains, by rule ID, why a rule was or was not applied, based on a step's message and prior
+ * state. Each function returns null if the step never reached the rule, or else its conditions,
+ * which all hold exactly when the rule was applied (an empty list means it is unconditional).
+ * Loaded on demand; runs do not depend on it.
  */
 export type Guards = { readonly [rule: string]: (step: Step) => readonly Guard[] | null };

@@ -1,14 +1,14 @@
 /**
- * What happened and what is: events, steps, facts, and ground truth. Types only; part of the contract,
- * imported through `protocol.ts`.
+ * Types that describe a run: events, steps, facts and ground truth. Re-exported by the protocol
+ * module.
  */
 import type { AnyMessage, Attempt, Json, NodeId, PartState, Micros } from './protocol';
 import type { Missed } from './missed';
 import type { Deed, HeldKind, LinkRules } from '../scenario/types';
 
 /**
- * What one event is. `arrive`: a message reached a node that is busy or paused and waits in its
- * inbox; it is handled by a later `deliver`. `drop`: a message ended unhandled, with a `Fate`.
+ * The kinds of event. `arrive`: a message reached a busy or paused node and is queued in its inbox
+ * until a later `deliver`. `drop`: a message was discarded, with a `MessageFate` as the reason.
  */
 export type EventKind =
   | 'start'
@@ -22,7 +22,7 @@ export type EventKind =
   | 'request'
   | 'act';
 
-/** How a message ended, or that it has not yet. `byHand`: a person dropped it. */
+/** A message's current status or final outcome. `byHand` means that the user dropped it. */
 export type Fate =
   | 'flying'
   | 'waiting'
@@ -35,25 +35,25 @@ export type Fate =
 
 /** One send on one link. `name` is `n1>n2#14`, a duplicate's `n1>n2#14b`. */
 export interface Sent {
-  /** Position among all sends of the run. */
+  /** Index among all sends of the run. */
   readonly index: number;
   readonly name: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Wire name: embedded parts are prefixed (`raft/RequestVote`). */
+  /** Wire name, prefixed for embedded layers (`raft/RequestVote`). */
   readonly type: string;
   readonly sentUs: Micros;
-  /** When it is due to arrive (or, if it will be lost, when it is lost). Not known to viewers at t. */
+  /** The scheduled arrival time. A view of an earlier time must not reveal it. */
   readonly dueUs: Micros;
-  /** Event that sent it. */
+  /** Number of the event that sent the message. */
   readonly sentBy: number;
-  /** Event at which it ended; -1 while it has not. */
+  /** Number of the event that delivered or dropped the message; -1 if neither has happened yet. */
   readonly endedBy: number;
   readonly endedUs: Micros;
   readonly fate: Fate;
 }
 
-/** A message on its way at the playhead. */
+/** A message in flight at the playhead. */
 export interface Flight {
   readonly sent: number;
   readonly name: string;
@@ -61,21 +61,21 @@ export interface Flight {
   readonly to: NodeId;
   readonly message: AnyMessage;
   readonly sentUs: Micros;
-  /** When it would arrive at the speed it flies; a lost one breaks before. */
+  /** The scheduled arrival time. A lost message is dropped before then. */
   readonly arrivesUs: Micros;
-  /** Waiting in the inbox of a busy or paused node. */
+  /** True if the message is queued in the inbox of a busy or paused node. */
   readonly waiting: boolean;
-  /** A hold keeps it: when it has arrived, it waits until someone chooses it. */
+  /** True if a hold covers the message, so that it is not delivered until the user releases it. */
   readonly held: boolean;
 }
 
-/** Something that is going to happen and that the `hold` command covers or could cover. */
+/** An upcoming delivery, timer or disk write that the `hold` command covers or could cover. */
 export type Pending = {
-  /** The node at which it will happen. */
+  /** The node at which the event will happen. */
   readonly node: NodeId;
-  /** True instant at which it falls due; may be past for what is held. */
+  /** Due time, in true time. May be in the past for a held event. */
   readonly dueUs: Micros;
-  /** Under a hold that covers it: it will not happen by itself. */
+  /** True if a hold covers the event, so that it will not happen until released. */
   readonly held: boolean;
 } & (
   | { readonly what: 'message'; readonly flight: Flight }
@@ -83,14 +83,14 @@ export type Pending = {
   | { readonly what: 'write' }
 );
 
-/** One event of the trace, unpacked. Numbers start at 0. */
+/** One event of the trace, unpacked. Events are numbered from 0. */
 export interface EventRecord {
   readonly number: number;
   readonly us: Micros;
   readonly kind: EventKind;
-  /** The node that stepped; null for a command. */
+  /** The node that handled the event; null for a command. */
   readonly actor: NodeId | null;
-  /** Index of the send (deliver, drop, arrive). */
+  /** Index of the send, for `deliver`, `drop` and `arrive` events. */
   readonly message: number | null;
   readonly timer: { readonly part: string; readonly name: string; readonly key: string } | null;
   /** Index into the command list. */
@@ -100,8 +100,9 @@ export interface EventRecord {
 }
 
 /**
- * What a step did, in order. Sends are named by their index. Messages and rules of embedded parts bear the
- * part's name (`raft/RequestVote`, `raft:RV3`); roles and beliefs of embedded parts are no effects.
+ * One effect of a step. Sends are identified by index. Messages and rules of embedded layers are
+ * prefixed with the layer name (`raft/RequestVote`, `raft:RV3`); their role and belief changes are
+ * not reported.
  */
 export type Effect =
   | {
@@ -119,12 +120,13 @@ export type Effect =
   | { readonly do: 'rule'; readonly id: string; readonly part: string }
   | { readonly do: 'note'; readonly text: string };
 
-/** What a condition looked at, by name. */
+/** The named values that a rule condition examined. */
 export type Values = { readonly [name: string]: Json };
 
 /**
- * One condition of a rule as a handler decided it. `given`: an earlier one; `when`: the last one, so that the
- * rule was applied if it holds; `rule`: it was applied without a condition of its own.
+ * The result of one rule condition, as recorded by a handler. `given` is a preliminary condition,
+ * `when` is the final one (the rule was applied if it holds), and `rule` is an unconditional
+ * application.
  */
 export interface Reason {
   readonly rule: string;
@@ -135,8 +137,8 @@ export interface Reason {
 }
 
 /**
- * One step as a checker, a sentence or the Why panel sees it. `before` and `after` are the states of
- * the electing part of the one node that stepped (null where none did, or before its start).
+ * One step, as seen by checkers, captions and the Why panel. `before` and `after` are the states of
+ * the acting node's outermost layer; null if no node acted or the node had not started.
  */
 export interface Step {
   readonly event: EventRecord;
@@ -144,28 +146,37 @@ export interface Step {
   readonly part: string;
   readonly before: PartState | null;
   readonly after: PartState | null;
-  /** The same of all its parts, outermost first; null where none stepped. Absent: not told. */
+  /**
+   * The states of all the node's layers, outermost first; null if no node acted. Absent if not
+   * recorded.
+   */
   readonly within?: {
     readonly before: readonly PartState[] | null;
     readonly after: readonly PartState[] | null;
   };
   readonly effects: readonly Effect[];
-  /** What its handlers decided, in order; ids as in `effects`. Absent: nobody asked for it. */
+  /**
+   * The handlers' rule decisions in order, with rule IDs as in `effects`. Absent unless the
+   * observer asked for them.
+   */
   readonly reasons?: readonly Reason[];
   /** The message handled or dropped, with its sender. */
   readonly message: AnyMessage | null;
   readonly from: NodeId | null;
-  /** A person (or a hold) decided when this happened: no rule of the network or of a timer did. */
+  /**
+   * True if the user or a hold determined when this step happened, rather than the network or a
+   * timer.
+   */
   readonly byHand: boolean;
   readonly params: object;
-  /** States of other parts and nodes, after the step. */
+  /** The state of all nodes and layers after the step. */
   readonly world: WorldView;
 }
 
 /** One direction of a link, as scenarios name it: `n1>n2`. */
 export type LinkName = string;
 
-/** Message types that are stopped at delivery, from some nodes to others; null: any. */
+/** Message types that are dropped at delivery between the given nodes. Null matches any node. */
 export interface Blocked {
   readonly types: readonly string[];
   readonly from: readonly NodeId[] | null;
@@ -173,8 +184,9 @@ export interface Blocked {
 }
 
 /**
- * Sparse facts of a run, append-only and stamped with the event that made them. The strip, beats,
- * reigns and elections are built from these without touching the packed trace.
+ * A notable occurrence in a run, stamped with its event. Facts are sparse and append-only, so the
+ * leader bar, key events, leadership periods and elections can be built without reading the packed
+ * trace.
  */
 export type Fact = { readonly event: number; readonly us: Micros } & (
   | { readonly fact: 'role'; readonly node: NodeId; readonly role: string; readonly why: string }
@@ -189,27 +201,30 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
   | { readonly fact: 'crashed'; readonly node: NodeId }
   | { readonly fact: 'paused'; readonly node: NodeId }
   | { readonly fact: 'resumed'; readonly node: NodeId }
-  /** Links were cut or joined: the sets linked both ways now, in list order, and all that is cut. */
+  /**
+   * Links were cut or restored. Holds the resulting connected groups in list order, and all cut
+   * links.
+   */
   | {
       readonly fact: 'links';
       readonly groups: readonly (readonly NodeId[])[];
       readonly cuts: ReadonlySet<LinkName>;
     }
-  /** Some links, or (null) all, have these rules for what is sent from now on. */
+  /** The settings of the given links (null for all) changed for future sends. */
   | {
       readonly fact: 'rules';
       readonly links: readonly LinkName[] | null;
       readonly rules: LinkRules;
-      /** Shortest and longest delay by these rules; absent: they set none. */
+      /** Minimum and maximum delay under the new settings. Absent if the delay did not change. */
       readonly delayUs?: { readonly min: Micros; readonly max: Micros };
     }
-  /** Message types were stopped or let through: all that is stopped now. */
+  /** Message types were blocked or unblocked. Holds all blocks now in effect. */
   | { readonly fact: 'blocks'; readonly blocked: readonly Blocked[] }
-  /** Parameters were set: all of them as they are now, as a scenario gives them. */
+  /** Parameters changed. Holds all current values, in scenario units. */
   | { readonly fact: 'params'; readonly params: { readonly [name: string]: Json } }
   /**
-   * A clock was set: its rate from now on, by how much the wall clock jumped, and whether anything that the node
-   * waits for is read from that.
+   * A clock changed. Holds its new rate, the wall clock's jump, and whether the node's deadlines
+   * use the wall clock.
    */
   | {
       readonly fact: 'clock';
@@ -218,16 +233,16 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly jumpUs: Micros;
       readonly readsWall: boolean;
     }
-  /** The disk of a node was emptied, but for these variables. */
+  /** A node's disk was wiped, except for the variables in `keep`. */
   | { readonly fact: 'wiped'; readonly node: NodeId; readonly keep: readonly string[] }
-  /** How long the writes of a node take from now on, and whether they end at all. */
+  /** A node's disk changed. Holds its maximum write latency and whether it is stuck. */
   | {
       readonly fact: 'disk';
       readonly node: NodeId;
       readonly writeUsMax: Micros;
       readonly stuck: boolean;
     }
-  /** A hold began, changed or (covering nothing) ended. */
+  /** A hold started, changed or ended. `kinds` is empty if it ended. */
   | { readonly fact: 'holding'; readonly kinds: readonly HeldKind[] }
   | { readonly fact: 'seated'; readonly node: NodeId; readonly attempt: Attempt }
   | {
@@ -236,7 +251,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly attempt: Attempt;
       readonly why: UnseatReason;
     }
-  /** A node did not carry out the `request` or `act` command with this index, which had reached it. */
+  /** A node received the `request` or `act` command with this index but did not carry it out. */
   | {
       readonly fact: 'refused';
       readonly index: number;
@@ -249,26 +264,25 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly deed: Deed;
       readonly targets: readonly NodeId[];
       readonly effect: 'done' | 'missed';
-      /** Empty if it did something. */
+      /** The reason the command was skipped; empty if it took effect. */
       readonly why: Missed | '';
-      /** Index of the send a command on one message meant. */
+      /** For a command on a single message, the index of that message's send. */
       readonly message?: number;
     }
 );
 
-/** Why a reign ended. */
+/** The reason a leadership period ended. */
 export type UnseatReason = 'crashed' | 'steppedDown' | 'linksLost' | 'leaseLost';
 
-// ------------------------------------------------------------------------------ the world
 
-/** A leader that holds its mandate now. */
+/** An established leader: a node that currently satisfies the algorithm's leadership rule. */
 export interface Seat {
   readonly node: NodeId;
   readonly attempt: Attempt;
   readonly sinceUs: Micros;
 }
 
-/** A timer that is armed now. True time, whatever the node's clock says. */
+/** An armed timer. Its times are in true time, regardless of the node's clock. */
 export interface TimerView {
   readonly part: string;
   readonly name: string;
@@ -277,39 +291,45 @@ export interface TimerView {
   readonly dueUs: Micros;
 }
 
-/** One node as it is now. */
+/** A read-only view of a node's current state. */
 export interface NodeView {
   readonly id: NodeId;
-  /** Position in the list of all actors. */
+  /** Index in the list of all actors. */
   readonly index: number;
   readonly kind: string;
-  /** True for the nodes that may lead. */
+  /** True if the node can be elected leader. */
   readonly candidate: boolean;
   readonly priority: number;
   readonly up: boolean;
   readonly paused: boolean;
-  /** True instant at which its disk write ends, infinite while the disk is stuck; null if it is not writing. */
+  /**
+   * True time at which the node's disk write completes. Infinite while the disk is stuck; null if
+   * the node is not writing.
+   */
   readonly writingUntilUs: Micros | null;
-  /** No write of it ends. */
+  /** True if the node's disk writes never complete. */
   readonly diskStuck: boolean;
-  /** How often it has started, from 1. */
+  /** Number of times the node has started, counting from 1. */
   readonly incarnation: number;
   readonly role: string;
   readonly belief: { readonly leader: NodeId | null; readonly attempt: Attempt | null };
   /**
-   * What its monotonic clock and its wall clock show now, and by how many parts per million both run fast (or slow,
-   * below 0).
+   * Current readings of the monotonic and wall clocks, and their drift in parts per million
+   * (negative if slow).
    */
   readonly clock: { readonly localUs: Micros; readonly wallUs: Micros; readonly ppm: number };
-  /** The electing part's state; other parts by name with `view`. */
+  /** The outermost layer's state. Use `WorldView.part` for other layers. */
   readonly state: PartState;
   readonly inbox: number;
   readonly timers: readonly TimerView[];
-  /** The durable copy of the electing part's `stable`. */
+  /** The on-disk copy of the outermost layer's `stable`. */
   readonly durable: object;
 }
 
-/** Ground truth at one instant, for checkers, authority and the page. */
+/**
+ * A read-only view of the whole simulation (ground truth) at one time, for checkers,
+ * `Algorithm.authority` and the UI.
+ */
 export interface WorldView {
   readonly us: Micros;
   /** Events handled so far. */
@@ -317,16 +337,19 @@ export interface WorldView {
   readonly ids: readonly NodeId[];
   readonly candidates: readonly NodeId[];
   readonly node: (id: NodeId) => NodeView;
-  /** State of a part of a node. */
+  /** Returns the state of a node's named layer. */
   readonly part: (id: NodeId, part: string) => PartState;
-  /** The durable copy of the `stable` of a part of a node. Absent: not told. */
+  /** Returns the on-disk copy of a layer's `stable`. Not all views provide it. */
   readonly durable?: (id: NodeId, part: string) => object;
-  /** True if the directed link is not cut (whatever loses messages on it). */
+  /** True if the directed link is not cut. Message loss is ignored. */
   readonly linked: (from: NodeId, to: NodeId) => boolean;
-  /** Sets of nodes linked both ways, in list order; one set when nothing is cut. */
+  /**
+   * Groups of nodes connected by two-way links, in list order. There is one group when no link is
+   * cut.
+   */
   readonly groups: readonly (readonly NodeId[])[];
   readonly seats: readonly Seat[];
-  /** What a hold keeps back now; empty: nothing is held. */
+  /** The kinds of event currently on hold; empty if there is no hold. */
   readonly holding: readonly HeldKind[];
   readonly params: object;
 }

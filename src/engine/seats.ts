@@ -1,13 +1,13 @@
 /**
- * Who holds a mandate: the seated leaders, from beliefs and ground truth. The kernel keeps them in the
- * world (and not a checker) because the target `leader` of a command is resolved from them, so they
- * must be the same in every replay.
+ * Determines the established leaders from node beliefs and ground truth. The kernel tracks them,
+ * rather than a checker, because the `leader` target of a command depends on them and must resolve
+ * identically in every replay.
  */
 import type { Actor } from './actor';
 import type { Links } from './links';
 import type { Algorithm, Seat, UnseatReason, Micros, WorldView } from './protocol';
 
-/** A change of the seats. */
+/** A node became (`seated`) or stopped being (`unseated`) an established leader. */
 export type SeatChange =
   | { readonly seated: Seat }
   | { readonly unseated: Seat; readonly why: UnseatReason };
@@ -16,14 +16,17 @@ function linkedBothWays(links: Links, a: Actor, b: Actor): boolean {
   return a === b || (!links.isCut(a.index, b.index) && !links.isCut(b.index, a.index));
 }
 
-/** The live candidates with two-way links to `leader`, itself included. */
+/** Returns the running candidates with two-way links to `leader`, including the leader itself. */
 function component(actors: readonly Actor[], links: Links, leader: Actor): readonly Actor[] {
   return actors.filter(
     (actor) => actor.candidate && actor.up && linkedBothWays(links, leader, actor),
   );
 }
 
-/** True if these are a majority: of all candidates, or of each group of voters where the algorithm names them. */
+/**
+ * True if `supporters` form a majority of all candidates, or of each voter group if the algorithm
+ * defines groups.
+ */
 function isMajority(
   some: readonly Actor[],
   algorithm: Algorithm,
@@ -38,7 +41,6 @@ function isMajority(
   );
 }
 
-/** True if `leader` has what its algorithm's mandate asks for to be seated now. */
 function mayBeSeated(
   algorithm: Algorithm,
   actors: readonly Actor[],
@@ -53,7 +55,10 @@ function mayBeSeated(
   return isMajority(believers, algorithm, actors, leader, world);
 }
 
-/** Why a seated leader no longer is, or null while it still is. */
+/**
+ * Returns the reason an established leader has lost its leadership, or null if it is still the
+ * leader.
+ */
 function lostBy(
   algorithm: Algorithm,
   actors: readonly Actor[],
@@ -72,7 +77,7 @@ function lostBy(
   return isMajority(near, algorithm, actors, leader, world) ? null : 'linksLost';
 }
 
-/** What changed, first the seats lost, then the seats won, both in list order. */
+/** Returns the leaderships that ended, followed by those that began, each in list order. */
 export function reviewSeats(
   algorithm: Algorithm,
   actors: readonly Actor[],

@@ -1,4 +1,4 @@
-/** What changes how nodes and links behave from some instant on: clocks, rules, parameters, disks. */
+/** Tests the commands that change clocks, link settings, parameters and disks during a run. */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Context, Part, TimerView } from './protocol';
@@ -7,7 +7,7 @@ import { commands, run, spec } from './testing/runs';
 import { toy } from './testing/toy';
 import type { ToyState } from './testing/toy';
 
-/** One node whose wait takes exactly 100 ms, its clock set by a command at 40 ms. */
+/** Runs one node with a 100 ms timer, and changes its clock at 40 ms. */
 function clockRun(deed: { ppm?: number; jumpMs?: number }): {
   rangUs: number;
   shownUs: number;
@@ -27,22 +27,22 @@ function clockRun(deed: { ppm?: number; jumpMs?: number }): {
 }
 
 describe('clock', () => {
-  it('a fast clock makes a timer ring sooner: 60 local ms at 1.5 take 40 ms', () => {
+  it("fires a timer sooner on a fast clock: 60 local ms at rate 1.5 take 40 ms", () => {
     expect(clockRun({ ppm: 500_000 })).toMatchObject({ rangUs: 80_000, shownUs: 40_000 });
   });
 
-  it('a slow clock makes it ring later, rounded up: 60 local ms at 0.7', () => {
+  it("fires a timer later on a slow clock, rounding up: 60 local ms at rate 0.7", () => {
     const { rangUs } = clockRun({ ppm: -300_000 });
     expect(rangUs).toBe(40_000 + Math.ceil(60_000 / 0.7));
   });
 
-  it('a jump moves the wall clock, and neither the monotonic one nor a timer', () => {
+  it("applies a jump to the wall clock but not to the monotonic clock or timers", () => {
     const unmoved = { rangUs: 100_000, shownUs: 40_000 };
     expect(clockRun({ jumpMs: 250 })).toMatchObject({ ...unmoved, wallUs: 290_000 });
     expect(clockRun({ jumpMs: -10 })).toMatchObject({ ...unmoved, wallUs: 30_000 });
   });
 
-  it('a part that reads the wall clock sees the jump', () => {
+  it("shows a jump to a layer that reads the wall clock", () => {
     const { node } = toy.kinds;
     const seen: number[] = [];
     const part: Part = {
@@ -63,7 +63,7 @@ describe('clock', () => {
     expect(seen).toEqual([60_000, 0]);
   });
 
-  it('a rate after a jump counts from what is left of the timer', () => {
+  it("applies a rate change after a jump to the timer's remaining time", () => {
     const kernel = new Kernel({
       ...specOf(toy, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
       commands: commands([
@@ -73,13 +73,14 @@ describe('clock', () => {
       ]),
     });
     while (kernel.view.node('n1').role !== 'leader' && kernel.step());
-    // 40 ms pass at rate 1, 20 ms at 1.5 make 30, the last 30 again at rate 1.
+    // The timer's 100 local ms are 40 ms at rate 1, then 20 ms at rate 1.5 (30 local ms), then 30
+    // ms at rate 1.
     expect(kernel.us).toBe(90_000);
   });
 });
 
 describe('set', () => {
-  it('changes a parameter for the next time it is read, and no armed timer', () => {
+  it("applies a parameter change at its next use and leaves armed timers unchanged", () => {
     const driver = new Driver(toy, { nodes: 2, params: { waitMs: [100, 100] }, timers: true });
     driver.advance(50_000).do({ do: 'set', params: { waitMs: 7 } });
     expect(driver.kernel.view.node('n1').timers[0]?.dueUs).toBe(100_000);
@@ -88,7 +89,7 @@ describe('set', () => {
     expect(driver.kernel.view.params).toMatchObject({ waitUs: [7000, 7000], beatUs: 40_000 });
   });
 
-  it('changes the rules of one link and leaves the others', () => {
+  it("changes the settings of one link only", () => {
     const { trace } = run({
       ...specOf(toy, { nodes: 3, timers: true, delayUs: 1000 }),
       untilUs: 2_000_000,
@@ -105,7 +106,7 @@ describe('set', () => {
     expect([...lostOn].sort((a, b) => (a < b ? -1 : 1))).toEqual(['n1>n2', 'n2>n1']);
   });
 
-  it('makes links keep order from now on, earlier messages included', () => {
+  it("keeps new messages behind earlier ones after switching to FIFO", () => {
     const wild = spec({ commands: commands([{ atMs: 300, do: 'set', network: { fifo: true } }]) });
     const { trace, steps } = run({
       ...wild,
@@ -131,7 +132,7 @@ describe('set', () => {
 });
 
 describe('facts', () => {
-  it('say what a command did to which links, whatever role it named', () => {
+  it("record the concrete links that a command affected, even if it named a role", () => {
     const driver = new Driver(toy, { nodes: 3 }).hup('n2').settle();
     const seen = driver.facts.length;
     const delay = { dist: 'uniform', loUs: 2000, hiUs: 9000 } as const;
@@ -161,7 +162,7 @@ describe('facts', () => {
 });
 
 describe('wipe', () => {
-  it('takes what a crash leaves', () => {
+  it("erases the durable state that survives a crash", () => {
     const driver = new Driver(toy, { nodes: 3 }).hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
     expect(driver.state<ToyState>('n1').stable.claims).toBe(1);
@@ -177,7 +178,7 @@ describe('wipe', () => {
 });
 
 describe('act', () => {
-  it('does what the algorithm lists, and is missed for anything else', () => {
+  it("performs a declared action and skips an unknown one", () => {
     const driver = new Driver(toy, { nodes: 2 });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: 'loud' });
     expect(driver.state<ToyState>('n2').heard).toBe(1000);
@@ -186,7 +187,7 @@ describe('act', () => {
     expect(driver.facts.at(-1)).toMatchObject({ fact: 'command', why: 'noAction' });
   });
 
-  it('waits, like a request, for a paused node', () => {
+  it("is queued until a paused node resumes", () => {
     const driver = new Driver(toy, { nodes: 2 }).do({ do: 'pause', node: 'n2' });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: null });
     expect(driver.state<ToyState>('n2').heard).toBe(0);
@@ -198,9 +199,9 @@ describe('act', () => {
 describe('resume', () => {
   it.each([
     ['timers', ['timer', 'deliver']],
-    // A claim that is heard in time disarms the wait: that is what the order decides.
+    // A claim handled first resets the timer, so the order decides whether the timer fires.
     ['messages', ['deliver']],
-  ] as const)('by hand gives %s first, as the pause asked', (resumeFirst, kinds) => {
+  ] as const)("handles %s first if the pause requested it", (resumeFirst, kinds) => {
     const live = new Driver(toy, { nodes: 2, delayUs: 1000, timers: true });
     live.do({ do: 'pause', node: 'n2', resumeFirst }).hup('n1').advance(400_000);
     const before = live.steps.length;
@@ -212,10 +213,11 @@ describe('resume', () => {
 });
 
 describe('a node that has not started yet', () => {
-  it('handles nothing before its restart, and what came meanwhile right after it', () => {
+  it("queues events until its restart and handles them right afterward", () => {
     const driver = new Driver(toy, { nodes: 3, delayUs: 10_000 }).do({ do: 'hold' }).hup('n1');
     driver.do({ do: 'crash', node: 'n2' }).advance(20_000);
-    // Both at one instant: the message is let go before the node is back.
+    // Both commands run at the same timestamp, so the message is released before the node is back
+    // up.
     const before = driver.steps.length;
     driver.doAll([
       { do: 'choose', message: 'n1>n2#1' },
@@ -241,7 +243,7 @@ describe('a node that has not started yet', () => {
     expect(facts).not.toContainEqual(expect.objectContaining({ effect: 'missed' }));
   });
 
-  it('lost what waited in its inbox when it crashed, even if it restarts at once', () => {
+  it("loses its inbox in a crash, even if it restarts immediately", () => {
     const driver = new Driver(toy, { nodes: 3, delayUs: 10_000 }).do({ do: 'pause', node: 'n2' });
     driver.hup('n1').advance(20_000);
     driver.doAll([

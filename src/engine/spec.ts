@@ -1,11 +1,11 @@
 /**
- * What the kernel runs: a scenario with every default filled in and every time in microseconds.
- * `scenario/assemble.ts` makes it. Types only.
+ * Types for the kernel's input: a scenario with all defaults filled in and all times in
+ * microseconds.
  */
 import type { Algorithm, Json, NodeId, Seating, Micros } from './protocol';
 import type { Command } from '../scenario/types';
 
-/** One-way delay in us. Every distribution is one draw. */
+/** A one-way delay distribution in microseconds. Each sample uses one random draw. */
 export type DelaySpec =
   | { readonly dist: 'fixed'; readonly us: Micros }
   | { readonly dist: 'uniform'; readonly loUs: Micros; readonly hiUs: Micros }
@@ -16,7 +16,7 @@ export type DelaySpec =
       readonly minUs: Micros;
     };
 
-/** How one directed link behaves. Ratios are 0..1. */
+/** The settings of one directed link. `loss` and `duplicate` are probabilities from 0 to 1. */
 export interface LinkSpec {
   readonly delay: DelaySpec;
   readonly loss: number;
@@ -24,7 +24,7 @@ export interface LinkSpec {
   readonly fifo: boolean;
 }
 
-/** How long a write to a disk takes, drawn for each. */
+/** The range from which each disk write's latency is sampled. */
 export interface DiskSpec {
   readonly loUs: Micros;
   readonly hiUs: Micros;
@@ -35,49 +35,55 @@ export interface ActorSpec {
   /** A kind declared by the algorithm. */
   readonly kind: string;
   readonly candidate: boolean;
-  /** Larger outranks. */
+  /** Higher priority wins. */
   readonly priority: number;
 }
 
-/** A command with its drawn-time range in us. Its stream is `command:<key>`. */
+/**
+ * A command with the range, in microseconds, from which its time is sampled. Its random stream is
+ * `command:<key>`.
+ */
 export interface CommandSpec {
   readonly command: Command;
   readonly atLoUs: Micros;
   readonly atHiUs: Micros;
-  /** Events of that instant that come before it. */
+  /** Number of events at the same timestamp that precede the command. */
   readonly after: number;
-  /** The command's id, or its index as text. */
+  /** The command's ID, or its index as a string. */
   readonly key: string;
-  /** What a `set` of the network or of links changes of their rules. */
+  /** The new link settings, for a `set` command on the network or on links. */
   readonly rules?: Partial<LinkSpec>;
-  /** How long writes take after a `set` of disks. */
+  /** The new write latency, for a `set` command on disks. */
   readonly disk?: DiskSpec;
 }
 
 export interface RunSpec {
   readonly algorithm: Algorithm;
   readonly seed: string;
-  /** Every parameter as a scenario gives it, defaults included: what `set` changes. */
+  /** All parameters in scenario units, including defaults. The `set` command changes these. */
   readonly given: { readonly [name: string]: Json };
   /** From `algorithm.resolveParams(given)`. */
   readonly params: object;
   /** In list order; candidates first. */
   readonly actors: readonly ActorSpec[];
   readonly link: LinkSpec;
-  /** By `from>to`, only where different from `link`. */
+  /** Overrides of `link`, keyed by `from>to`. */
   readonly links: ReadonlyMap<string, LinkSpec>;
   readonly crashedInbox: 'lost' | 'kept';
   readonly disk: DiskSpec;
-  /** By node, only where different from `disk`. */
+  /** Overrides of `disk`, by node. */
   readonly disks: ReadonlyMap<NodeId, DiskSpec>;
   readonly clocks: ReadonlyMap<NodeId, { readonly ppm: number; readonly offsetUs: Micros }>;
   readonly initial: { readonly timers: 'fresh' | 'random'; readonly seating: Seating | null };
   readonly commands: readonly CommandSpec[];
-  /** Null: open end. */
+  /** The end time; null if the run has no end time. */
   readonly untilUs: Micros | null;
-  /** Timers are armed but never ring by themselves: for tests that deliver step by step. */
+  /**
+   * If true, timers are armed but fire only on command. For tests that drive a cluster step by
+   * step.
+   */
   readonly timersNeverRing?: boolean;
 }
 
-/** Raised with every change of the kernel's behaviour. */
+/** Incremented whenever the kernel's behavior changes. */
 export const ENGINE_VERSION = 3;

@@ -1,6 +1,6 @@
 /**
- * What happens when something is due: a message is delivered, dropped or put into an inbox, a timer
- * rings, a write ends. Every function here handles at most one event.
+ * Handles due items: delivers, drops or queues a message, fires a timer, or completes a disk write.
+ * Each method handles at most one event.
  */
 import { isBusy } from './actor';
 import type { Actor, Asked, Flying, Inboxed, PartRuntime, TimerSlot } from './actor';
@@ -12,14 +12,17 @@ import { reviewSeats } from './seats';
 import { FATE, KIND } from './trace';
 import type { Item, World } from './world';
 
-/** The states of an actor's parts, outermost first; null: nobody watches. */
+/** The states of an actor's layers, outermost first; null if no observer needs them. */
 type States = readonly PartState[] | null;
 
 export class Stepper {
   readonly effects: Effects;
-  /** The event under way happens when a person or a hold wants it, not when it was due. */
+  /** True if the user or a hold determined when the current event happens. */
   private byHand = false;
-  /** A grant may run out with no belief changing: then the seats are reviewed after every event. */
+  /**
+   * A grant can expire without any belief changing, so under the `granted` rule leadership is
+   * rechecked after every event.
+   */
   private readonly isGranted: boolean;
 
   constructor(private readonly world: World) {
@@ -27,9 +30,8 @@ export class Stepper {
     this.isGranted = world.spec.algorithm.mandate === 'granted';
   }
 
-  // ---------------------------------------------------------------------- begin and finish
 
-  /** Opens an event: counts it, and enters its head into hash and trace. */
+  /** Starts an event: counts it and adds its header to the hash and the trace. */
   begin(kind: number, actor: Actor | null, ref: number): void {
     const { world } = this;
     world.events++;
@@ -45,13 +47,13 @@ export class Stepper {
     world.reasons = world.effects !== null && observer?.reasons === true ? [] : null;
   }
 
-  /** Closes an event in which no node stepped. */
+  /** Finishes an event in which no handler ran. */
   finish(actor: Actor | null = null, flying: Flying | null = null): void {
     this.reviewSeatsIfNeeded();
     if (this.world.effects !== null) this.tell(actor, null, null, flying);
   }
 
-  /** Closes an event in which a node stepped; `before` is null unless someone watches. */
+  /** Finishes an event in which a node acted. `before` is null unless an observer is attached. */
   private finishStep(actor: Actor, before: States, flying: Flying | null): void {
     this.reviewSeatsIfNeeded();
     if (this.world.effects !== null) this.tell(actor, before, this.states(actor), flying);
@@ -83,7 +85,9 @@ export class Stepper {
     world.observer?.onStep?.(reasons === null ? step : { ...step, reasons });
   }
 
-  /** The event of a replay without a trace: only its number and time are known here. */
+  /**
+   * Creates an event record for a replay without a trace. Only its number and time are meaningful.
+   */
   private bareEvent(number: number): Step['event'] {
     const nothing = { actor: null, message: null, timer: null, command: null } as const;
     return { number, us: this.world.us, kind: 'command', ...nothing, sends: [0, 0] };
@@ -111,8 +115,8 @@ export class Stepper {
   }
 
   /**
-   * Before a handler: opens the step of the event that was begun. Returns the states as they were, if
-   * anyone watches.
+   * Prepares the current event for a handler call. Returns the prior states if an observer is
+   * attached.
    */
   private open(actor: Actor): States {
     const before = this.states(actor);
@@ -120,29 +124,28 @@ export class Stepper {
     return before;
   }
 
-  /** The states of all parts as they are, if anyone watches. */
+  /** Returns the current states of all layers, or null if no observer is attached. */
   private states(actor: Actor): States {
     if (this.world.effects === null) return null;
     const { parts } = actor;
     return parts.length === 1 ? [(parts[0] as PartRuntime).state] : parts.map(({ state }) => state);
   }
 
-  /** After a handler: closes its step. */
+  /** Finishes the step after its handler has returned. */
   private close(actor: Actor, before: States, flying: Flying | null): void {
     this.effects.close(actor);
     this.finishStep(actor, before, flying);
   }
 
-  /** Runs one handler of the outermost part as the step of the event that was begun. */
+  /** Runs a handler of the outermost layer as the current event's step. */
   private handle(actor: Actor, invoke: (runtime: PartRuntime, ctx: PartContext) => void): void {
     const before = this.open(actor);
     invoke(actor.parts[0] as PartRuntime, this.effects.contextOf(actor, 0));
     this.close(actor, before, null);
   }
 
-  // ------------------------------------------------------------------------------ what is due
 
-  /** Handles an item that is live (`due.ts`): one event. */
+  /** Handles an item that `DueItemFilter` accepted, as one event. */
   handleItem(item: Item): void {
     const actor = this.world.actors[item.actor] as Actor;
     switch (item.due) {
@@ -183,7 +186,10 @@ export class Stepper {
     }
   }
 
-  /** A workload's part begins by itself, in the same step: the parts before it know nothing of it. */
+  /**
+   * Starts the workload's layer in the same step. The other layers do not know about it and cannot
+   * start it.
+   */
   private alsoOnTop(actor: Actor, how: 'onStart' | 'onRestart'): void {
     const last = actor.parts.length - 1;
     const { part, state } = actor.parts[last] as PartRuntime;
@@ -205,7 +211,6 @@ export class Stepper {
     this.drain(actor);
   }
 
-  // ------------------------------------------------------------------------------- messages
 
   private arrive(actor: Actor, flying: Flying): void {
     const { world } = this;
@@ -245,7 +250,8 @@ export class Stepper {
     this.world.hash.word(fate);
     this.world.links.breakConnection(flying.from, flying.to);
     this.endMessage(flying, fate);
-    // A doomed message had reached the inbox before the crash, so its connection is closed, not refused.
+    // A message with a planned fate reached the inbox before the crash, so its connection is closed
+    // rather than refused.
     const isRefused = fate === FATE.crashed && flying.doom === 0 && actor.isHostUp;
     if (isRefused) this.effects.refuseConnection(actor, flying);
     this.finish(actor, flying);
@@ -276,15 +282,13 @@ export class Stepper {
     this.close(actor, before, flying);
   }
 
-  /** What tells of a connection's end is the last that comes over the old one. */
+  /** The message that closes a connection still belongs to the old connection. */
   private isOverNewConnection({ connection }: Part, flying: Flying): boolean {
     if (flying.type.name === connection?.closed) return false;
     return this.world.links.isNewConnection(flying.from, flying.to);
   }
 
-  // ------------------------------------------------------------------- timers, disk, requests
 
-  /** A timer rings, or is made to. */
   private ring(actor: Actor, index: number): void {
     const slot = actor.slots[index] as TimerSlot;
     const { part, name, key } = slot;
@@ -312,7 +316,7 @@ export class Stepper {
     this.finishStep(actor, before, null);
   }
 
-  /** A request or an action from outside reaches the node. */
+  /** Passes a client request or named action to the node's outermost layer. */
   private asked(actor: Actor, asked: Asked): void {
     const { hash } = this.world;
     if ('op' in asked) {
@@ -334,9 +338,8 @@ export class Stepper {
     });
   }
 
-  // ---------------------------------------------------------------------------------- inbox
 
-  /** Makes sure that a waiting inbox is handled, item by item, from this instant on. */
+  /** Schedules a non-empty inbox to be handled, item by item, starting now. */
   drain(actor: Actor): void {
     if (actor.draining || actor.inbox.length === 0 || isBusy(actor)) return;
     actor.draining = true;
@@ -364,7 +367,7 @@ export class Stepper {
     this.drain(actor);
   }
 
-  /** Lets a paused actor go on; what it held comes in the order asked for. */
+  /** Resumes a paused actor, and orders its inbox according to `resumeFirst`. */
   resume(actor: Actor): void {
     const first = actor.resumeFirst;
     actor.paused = false;

@@ -1,5 +1,5 @@
 /**
- * Finding out whom a command means: an id, or a role resolved at the instant the command fires.
+ * Resolves a command's targets: node IDs, or roles that are looked up when the command is executed.
  */
 import { Stream } from '../lib/random';
 import type { Actor } from './actor';
@@ -8,18 +8,24 @@ import type { CommandSpec } from './spec';
 import type { Target, Targets } from '../scenario/types';
 import type { World } from './world';
 
-/** What a command did: to whom (and to which message, by its send), or why nothing. */
+/**
+ * The actors (and the send index of the message) that a command affected, or the reason it was
+ * skipped.
+ */
 export type Outcome = Missed | { readonly actors: readonly Actor[]; readonly message?: number };
 
-/** The stream of a command: the first draw is its time, the rest are its targets. */
+/**
+ * Creates a command's random stream. The first draw picks its time, and later draws pick its
+ * targets.
+ */
 export function commandStream(seed: string, spec: CommandSpec): Stream {
   return new Stream(`${seed}/command:${spec.key}`);
 }
 
-/** Resolves the targets of one command; remembers whom it has named already. */
+/** Resolves the targets of one command, and remembers which actors it has already selected. */
 export class TargetFinder {
   private readonly named = new Set<number>();
-  /** Begun when it is needed: most commands name their nodes. */
+  /** Created lazily, because most commands name their nodes and need no randomness. */
   private begun: Stream | null = null;
 
   constructor(
@@ -35,7 +41,7 @@ export class TargetFinder {
     return this.begun;
   }
 
-  /** The actors meant, in order of naming, or why there are none. */
+  /** Returns the targeted actors in the order given, or the reason there are none. */
   find(targets: Targets): readonly Actor[] | Missed {
     const list = typeof targets === 'string' ? [targets] : targets;
     const found: Actor[] = [];
@@ -48,7 +54,7 @@ export class TargetFinder {
     return found.length === 0 ? 'noTarget' : found;
   }
 
-  /** Does something to each target; missed only if it could be done to none of them. */
+  /** Applies `act` to each target. The command is skipped only if it applies to none of them. */
   each(targets: Targets, act: (actor: Actor) => Missed | null): Outcome {
     const found = this.find(targets);
     if (typeof found === 'string') return found;
@@ -61,7 +67,7 @@ export class TargetFinder {
     return done.length === 0 ? why : { actors: done };
   }
 
-  /** One more draw of this command, in [0, 1). */
+  /** Returns the next random number in [0, 1) from the command's stream. */
   draw(): number {
     return this.stream.draw();
   }
@@ -88,7 +94,10 @@ export class TargetFinder {
     }
   }
 
-  /** The latest seated; else the live node that believes in itself with the greatest attempt. */
+  /**
+   * Returns the most recently established leader, or else the running node with the highest attempt
+   * that believes it is the leader.
+   */
   private leader(): readonly Actor[] | Missed {
     const { actors, seats, view } = this.world;
     let latest = seats[0];
@@ -118,7 +127,10 @@ export class TargetFinder {
     return actor === undefined ? 'noLeader' : [actor];
   }
 
-  /** One live candidate that this command has not named yet; always one draw. */
+  /**
+   * Picks a random running candidate that the command has not selected yet. Always uses exactly one
+   * draw.
+   */
   private drawn(target: 'follower' | 'any'): readonly Actor[] | Missed {
     const draw = this.stream.draw();
     const startingLeader = this.findStartingLeader();

@@ -1,10 +1,11 @@
 /**
- * The packed trace: what happened, event by event, in typed columns (about 15 bytes an event and 24 a
- * send). Details - fields, rules, notes, states - are not in here: they are made again by replay.
+ * The packed trace, which stores every event in typed-array columns (about 15 bytes per event and
+ * 24 per send). Details such as fields, rules, notes and states are not stored; they are recomputed
+ * by replay.
  */
 import type { EventKind, EventRecord, Fate, NodeId, Sent, Micros } from './protocol';
 
-/** Event kinds by number: how the kernel names them. The numbers enter the hash: append only. */
+/** Numeric codes for event kinds. They are part of the trace hash, so append only. */
 export const KIND = {
   start: 0,
   deliver: 1,
@@ -30,7 +31,7 @@ const KINDS: readonly EventKind[] = [
   'act',
 ];
 
-/** Fates by number. They enter the hash: append only. */
+/** Numeric codes for message fates. They are part of the trace hash, so append only. */
 export const FATE = {
   flying: 0,
   waiting: 1,
@@ -55,7 +56,7 @@ const NO_ACTOR = 255;
 
 type Column = Float64Array | Int32Array | Uint32Array | Uint8Array;
 
-/** Columns double while they are small; a long one grows by a quarter, for what is not used is held too. */
+/** Columns double in size up to this length, and then grow by a quarter to limit unused memory. */
 const DOUBLES_UP_TO = 65_536;
 
 function grown<C extends Column>(column: C, size: number): C {
@@ -67,14 +68,14 @@ function grown<C extends Column>(column: C, size: number): C {
   return wider;
 }
 
-/** The timer an event was about, by interned name. */
+/** Identifies a timer. Interned, so that events can refer to it by index. */
 interface TimerName {
   readonly part: string;
   readonly name: string;
   readonly key: string;
 }
 
-/** Trace of one run. Events and sends are only ever appended, or cut off at a fork. */
+/** The trace of one run. Events and sends are only appended, or truncated at a fork. */
 export class Trace {
   length = 0;
   sends = 0;
@@ -101,7 +102,6 @@ export class Trace {
 
   constructor(private readonly ids: readonly NodeId[]) {}
 
-  // ------------------------------------------------------------------------------ writing
 
   /** Appends an event; `actor` is an index among all actors, or -1. */
   addEvent(us: Micros, kind: number, actor: number, ref: number): void {
@@ -123,7 +123,7 @@ export class Trace {
     this.firstSend = grown(this.firstSend, size);
   }
 
-  /** Number under which a timer stands in `refs`. */
+  /** Returns the interned ID under which a timer is stored in `refs`. */
   timerId(part: string, name: string, key: string): number {
     const ids = this.timerIds.get(key) ?? [];
     for (const id of ids) {
@@ -178,13 +178,17 @@ export class Trace {
     this.sendElection[sent] = 1;
   }
 
-  /** Says how a message ended (or that it waits), at the event that was added last. */
+  /**
+   * Records that a message was delivered, dropped or queued in an inbox by the most recent event.
+   */
   endSend(sent: number, fate: number): void {
     this.sendFate[sent] = fate;
     this.sendEnd[sent] = this.length - 1;
   }
 
-  /** Cuts everything from event `events` on off: the run is about to be computed anew from there. */
+  /**
+   * Discards all events from number `events` onward, so that the run can be recomputed from there.
+   */
   truncate(events: number): void {
     if (events >= this.length) return;
     this.sends = this.firstSend[events] as number;
@@ -195,7 +199,7 @@ export class Trace {
         this.sendFate[sent] = FATE.flying;
       }
     }
-    // Those that had arrived before the cut wait again.
+    // Messages that had reached an inbox before the truncation point are queued again.
     for (let event = 0; event < events; event++) {
       const sent = this.refs[event] as number;
       if (this.kinds[event] !== KIND.arrive || sent < 0) continue;
@@ -205,7 +209,6 @@ export class Trace {
     }
   }
 
-  // ------------------------------------------------------------------------------ reading
 
   timeUs(event: number): Micros {
     return this.time[event] as number;
@@ -226,12 +229,12 @@ export class Trace {
     return carries ? (this.refs[event] as number) : -1;
   }
 
-  /** How a send ended so far; cheaper than `sent`. */
+  /** Returns a message's current fate. Cheaper than `sent`. */
   fateOf(sent: number): Fate {
     return FATES[this.sendFate[sent] as number] as Fate;
   }
 
-  /** When it was sent; cheaper than `sent`. */
+  /** Returns a message's send time. Cheaper than `sent`. */
   sentUsOf(sent: number): Micros {
     return this.time[this.sendEvent[sent] as number] as number;
   }
@@ -308,7 +311,7 @@ export class Trace {
   }
 }
 
-/** A message's name: `n1>n2#14`, its duplicate's `n1>n2#14b`. */
+/** Formats a message name such as `n1>n2#14`, or `n1>n2#14b` for a duplicate. */
 export function messageName(from: NodeId, to: NodeId, number: number, copy: boolean): string {
   return `${from}>${to}#${number}${copy ? 'b' : ''}`;
 }

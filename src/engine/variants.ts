@@ -1,13 +1,16 @@
 /**
- * An algorithm in one of its variants: that one's own parts, rules and face in place of the shared ones.
- * Everything that runs, draws or speaks is handed the result and never asks for the variant's name.
+ * Applies a variant's layers, rules and presentation to its algorithm. All other code receives the
+ * result and never checks the variant's name.
  */
 import { getOwn } from '../lib/getOwn';
 import type { Algorithm } from './protocol';
 
 const known = new WeakMap<Algorithm, Map<string, Algorithm>>();
 
-/** The algorithm as this variant has it; the algorithm itself where the variant has nothing of its own. */
+/**
+ * Returns the algorithm with the named variant's overrides applied, or unchanged if the variant has
+ * none.
+ */
 export function variantOf<A extends Algorithm>(algorithm: A, name: unknown): A {
   if (typeof name !== 'string') return algorithm;
   const variant = getOwn(algorithm.variants, name);
@@ -22,7 +25,7 @@ export function variantOf<A extends Algorithm>(algorithm: A, name: unknown): A {
   return made as A;
 }
 
-/** The algorithm in every variant it has; just itself where there is only one. */
+/** Returns every distinct variant of the algorithm, or just the algorithm if it has no variants. */
 export function variantsOf(algorithm: Algorithm): readonly Algorithm[] {
   const { variantNames } = algorithm;
   return variantNames.length === 0
@@ -30,7 +33,7 @@ export function variantsOf(algorithm: Algorithm): readonly Algorithm[] {
     : [...new Set(variantNames.map((name) => variantOf(algorithm, name)))];
 }
 
-/** The algorithm in the variant that a scenario's parameters name; the first one is the default. */
+/** Returns the variant that a scenario's parameters select. The first variant is the default. */
 export function variantFor<A extends Algorithm>(
   algorithm: A,
   params: { readonly [name: string]: unknown } | undefined,

@@ -1,6 +1,6 @@
 /**
- * The kernel seen from outside: live, read-only views of the world and its nodes. They hold no copies,
- * so they cost nothing until read and always show the kernel's present.
+ * Live, read-only views of the kernel's world and nodes. They copy nothing, so they are free until
+ * read and always show the current state.
  */
 import { localNow } from './actor';
 import type { Actor, PartRuntime } from './actor';
@@ -18,7 +18,7 @@ import type {
 } from './protocol';
 import type { HeldKind } from '../scenario/types';
 
-/** What a view needs of the kernel. */
+/** The kernel state that the views read. */
 export interface Viewed {
   readonly us: Micros;
   readonly events: number;
@@ -96,7 +96,7 @@ class ActorView implements NodeView {
   }
 }
 
-/** Ground truth of a kernel at its present instant. */
+/** A view of the kernel's current ground truth. */
 export class LiveWorld implements WorldView {
   readonly ids: readonly NodeId[];
   readonly candidates: readonly NodeId[];
@@ -111,7 +111,7 @@ export class LiveWorld implements WorldView {
     for (const { id, index } of actors) this.indices.set(id, index);
   }
 
-  /** Position of a node among all actors; -1 if there is none of that name. */
+  /** Returns a node's index among all actors, or -1 for an unknown ID. */
   indexOf(id: NodeId): number {
     return this.indices.get(id) ?? -1;
   }

@@ -1,6 +1,6 @@
 /**
- * The one mutable world of a run: actors, links, the queue, the clock, the seats and the hash. Holds
- * and saves; it does not decide what events mean (that is `stepper.ts` and `commands.ts`).
+ * The mutable state of a run: actors, links, event queue, time, established leaders and hash.
+ * `EventStepper` and `CommandExecutor` decide what events do.
  */
 import { Sink } from '../lib/hash';
 import type { HashState } from '../lib/hash';
@@ -18,7 +18,9 @@ import type { RunSpec } from './spec';
 import type { Trace } from './trace';
 import { LiveWorld } from './view';
 
-/** What a queue item is about. Not event kinds: some items turn out to be no event. */
+/**
+ * The kind of a queue item. This differs from `EventKind` because some items never become events.
+ */
 export type Due =
   | 'start'
   | 'message'
@@ -30,7 +32,7 @@ export type Due =
   | 'asked'
   | 'resume';
 
-/** Something due at an instant. Never changed once made, so that snapshots can share it. */
+/** An entry in the event queue. Immutable, so snapshots can share it. */
 export interface Item {
   readonly time: Micros;
   readonly seq: number;
@@ -38,12 +40,17 @@ export interface Item {
   /** Index of the actor. */
   readonly actor: number;
   readonly flying: Flying | null;
-  /** Timer slot (timer); which pause (resume). */
+  /**
+   * The timer slot for `timer`, the pause number for `resume`, or the write number for `written`.
+   */
   readonly slot: number;
   readonly asked: Asked | null;
-  /** Incarnation it belongs to; an item of an earlier one is void. */
+  /**
+   * The actor's incarnation when the item was scheduled. Items from an earlier incarnation are
+   * stale.
+   */
   readonly incarnation: number;
-  /** The command it follows from, or -1. */
+  /** Index of the command that scheduled the item, or -1. */
   readonly command: number;
 }
 
@@ -53,30 +60,33 @@ export interface EarlyTimeout {
   readonly slot: number;
 }
 
-/** Who watches. Attaching, changing or removing an observer never changes a run. */
+/** Receives a run's events. Attaching, changing or removing an observer never affects the run. */
 export interface Observer {
   /** Appended to at every event. */
   readonly trace: Trace | null;
   readonly facts: Fact[] | null;
   /** Called after every event; while set, states are copied before each step. */
   readonly onStep: ((step: Step) => void) | null;
-  /** True: steps also say what their handlers decided, and upon which values. */
+  /** If true, steps also include the handlers' rule decisions and the values behind them. */
   readonly reasons?: boolean;
-  /** For those who only count: told of every send, copies aside, with its event and wire name. */
+  /**
+   * A lightweight counter that receives the event number and wire name of every send, excluding
+   * duplicates.
+   */
   readonly sends?: { add(event: number, type: string): void };
 }
 
-/** A fact before it is stamped with its event. */
+/** A fact before its event number and time are added. */
 export type BareFact = Fact extends infer F
   ? F extends Fact
     ? Omit<F, 'event' | 'us'>
     : never
   : never;
 
-/** What most snapshots hold of sets that are nearly always empty. */
+/** Shared by snapshots, because their sets are nearly always empty. */
 const NONE: ReadonlySet<number> = new Set();
 
-/** Everything of the world that changes, as a value of its own. */
+/** A snapshot of the world's mutable state. */
 export interface WorldState {
   readonly us: Micros;
   readonly events: number;
@@ -105,9 +115,12 @@ export class World {
   us: Micros = 0;
   /** Events handled so far. */
   events = 0;
-  /** Events handled at the instant `us`. */
+  /** Number of events handled at the current timestamp. */
   instantCount = 0;
-  /** Events that had been held or queued and were released at the instant `us`. They do not count toward its limit. */
+  /**
+   * Number of held or queued events released at the current timestamp. They do not count toward the
+   * per-timestamp limit.
+   */
   instantBacklog = 0;
   sendCount = 0;
   /** Messages between nodes that were sent and have been neither delivered nor dropped. */
@@ -119,20 +132,25 @@ export class World {
   /** True while an `onStart` handler runs: the first timers may be drawn at random. */
   starting = false;
   observer: Observer | null = null;
-  /** Effects of the step under way, while observed. */
+  /** Effects of the current step; null unless an observer needs them. */
   effects: Effect[] | null = null;
-  /** What its handlers decided, if the observer wants to know. */
+  /** Rule decisions of the current step; null unless the observer asked for them. */
   reasons: Reason[] | null = null;
-  /** Due at this very instant, before anything in the queue. */
+  /** Items due at the current timestamp, which are handled before anything in the queue. */
   immediate: Item[] = [];
   /** Replaced, never mutated, so that snapshots can share it. */
   earlyTimeouts: readonly EarlyTimeout[] = [];
   readonly queue = new Queue<Item>();
-  /** What is kept from happening until someone chooses it. */
   readonly holding = new Holding();
-  /** Sequence numbers of entries that mean nothing any more: the message was moved by hand. */
+  /**
+   * Sequence numbers of queue entries that were canceled because the user dropped or rescheduled
+   * their message.
+   */
   voided = new Set<number>();
-  /** Parameters as a scenario gives them, and as handlers read them; `set` changes both. */
+  /**
+   * The parameters in scenario units (`given`) and as handlers read them (`params`). `set` changes
+   * both.
+   */
   given: { readonly [name: string]: Json };
   params: object;
   readonly hash = new Sink();
@@ -154,38 +172,38 @@ export class World {
     this.view = new LiveWorld(this);
   }
 
-  /** The next sequence number: orders what is due at the same instant. */
+  /** Returns the next sequence number, which breaks ties between items due at the same time. */
   nextSeq(): number {
     return this.seq++;
   }
 
-  /** Puts something into the queue at `time`, behind everything already due then. */
+  /** Queues an item at `time`, after all items already due at that time. */
   schedule(time: Micros, due: Due, actor: Actor, slot = -1, command = -1): void {
     this.queue.push(this.item(time, this.seq++, due, actor, null, slot, null, command));
   }
 
-  /** The end of a message's way. */
+  /** Queues the arrival or loss of a message. */
   scheduleMessage(time: Micros, actor: Actor, flying: Flying): void {
     this.queue.push(this.item(time, this.seq++, 'message', actor, flying, -1, null, -1));
   }
 
-  /** A timer's entry, under the sequence number it was armed with. */
+  /** Queues a timer under the sequence number that it got when armed. */
   scheduleTimer(time: Micros, actor: Actor, slot: number, seq: number): void {
     this.queue.push(this.item(time, seq, 'timer', actor, null, slot, null, -1));
   }
 
-  /** Makes a message the next event of this instant. */
+  /** Schedules a message at the current time, ahead of the queue. */
   messageNow(actor: Actor, flying: Flying): void {
     this.immediate.push(this.item(this.us, this.seq++, 'message', actor, flying, -1, null, -1));
   }
 
-  /** The same for a message that no hold may keep back. */
+  /** Schedules a message at the current time, exempt from any hold. */
   messageReleased(actor: Actor, flying: Flying): void {
     this.holding.letGo(this.seq);
     this.messageNow(actor, flying);
   }
 
-  /** Makes a timer ring as the next event of this instant, armed or not, whatever is held. */
+  /** Schedules a timer to fire at the current time, even if it is unarmed or covered by a hold. */
   timerNow(actor: Actor, index: number): void {
     const slot = actor.slots[index] as TimerSlot;
     const seq = this.seq++;
@@ -214,7 +232,7 @@ export class World {
     this.earlyTimeouts = waiting;
   }
 
-  /** Puts an entry that was kept before its due back into the queue; no hold covers it any more. */
+  /** Requeues an item that was put on hold before its due time, and exempts it from the hold. */
   putBack(item: Item): void {
     this.holding.letGo(item.seq);
     const slot = this.actors[item.actor]?.slots[item.slot];
@@ -225,13 +243,13 @@ export class World {
     this.queue.push(item);
   }
 
-  /** Ends a disk write that was held back, as the next event of this instant. */
+  /** Schedules a held disk write to complete at the current time. */
   writtenReleased(held: Item): void {
     this.holding.letGo(this.seq);
     this.immediate.push({ ...held, time: this.us, seq: this.seq++ });
   }
 
-  /** Makes something else the next event of this instant. */
+  /** Schedules a restart or request at the current time, ahead of the queue. */
   soon(due: Due, actor: Actor, asked: Asked | null = null): void {
     this.immediate.push(this.item(this.us, this.seq++, due, actor, null, -1, asked, -1));
   }
@@ -250,7 +268,7 @@ export class World {
     return { time, seq, due, actor: index, flying, slot, asked, incarnation, command };
   }
 
-  /** What is left of a node that lost its memory: what its disk holds. */
+  /** Discards a node's in-memory state, keeping only what is on its disk. */
   forget(actor: Actor): void {
     for (const runtime of actor.parts) {
       runtime.state = runtime.part.init(runtime.env);
@@ -258,7 +276,7 @@ export class World {
     }
   }
 
-  /** Brings a crashed actor back up: with an empty memory, before its `onRestart`. */
+  /** Brings a crashed actor back up with fresh in-memory state, before its `onRestart` runs. */
   revive(actor: Actor): void {
     actor.up = true;
     actor.role = '';
@@ -268,7 +286,10 @@ export class World {
     this.fact({ fact: 'up', node: actor.id });
   }
 
-  /** Stamps and keeps a fact, if anyone listens: this very object, which nobody else may hold. */
+  /**
+   * Stamps a fact with the current event and passes it to the observer. Mutates the argument, so
+   * callers must pass a fresh object.
+   */
   fact(bare: BareFact): void {
     const fact = bare as BareFact & { event: number; us: Micros };
     fact.event = this.events - 1;

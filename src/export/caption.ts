@@ -1,4 +1,4 @@
-/** The sentence under a picture, and how words are set in lines. */
+/** The caption under an exported image, and line wrapping for SVG text. */
 import { deadEnd, isOver } from '../narration/deadEnd';
 import { captionNow, captionWords } from '../narration/spoken';
 import { standing } from '../narration/standing';
@@ -8,15 +8,18 @@ import type { RunView } from '../session/types';
 import type { Speech } from './speech';
 
 export interface Caption {
-  /** The instant it speaks of; empty where it says how things stand. */
+  /** The formatted time that the caption refers to. Empty if it describes an ongoing state. */
   readonly when: string;
   readonly text: string;
 }
 
-/** Characters that are read at a glance. */
+/** The number of characters that can be read at a glance. */
 const FITS = 176;
 
-/** What the page says of a run at its playhead. `pace`: while it plays; null: it stands still. */
+/**
+ * Returns the caption that the app shows at the playhead. `pace` is the playback speed, or null
+ * when paused.
+ */
 export function captionOf(
   run: RunView,
   { say, instant }: Speech,
@@ -24,20 +27,21 @@ export function captionOf(
 ): Caption {
   const end = deadEnd(run);
   const when = instant(run.playhead.us);
-  // That a scenario is over says nothing of its picture.
+  // "The scenario is over" would not describe the image, so describe the cluster's state instead.
   if (end !== null) return { when, text: say(isOver(end) ? standing(run) : end.phrase) };
   const spoken = captionNow(run, pace !== null, pace ?? 'auto');
-  // Nothing has happened yet, and a picture has no button to press.
+  // Nothing has happened yet, and a prompt to press Play makes no sense in an image.
   if (spoken === null) return { when: '', text: '' };
   const { us } = spoken;
-  // A picture has no clock beside it: routine of some time ago would give it a wrong instant.
+  // An image shows no clock, so the caption of an earlier routine event would suggest the wrong
+  // time.
   const isStale =
     pace === null && us !== run.playhead.us && !isStoryEvent(run, run.playhead.event - 1);
   if (isStale) return { when, text: say(standing(run)) };
   return { when: us === null ? '' : instant(us), text: captionWords(run, spoken, say, FITS) };
 }
 
-/** Cuts a text into lines that are no wider than `widthPx`. `firstPx`: taken at the beginning of the first. */
+/** Wraps text into lines of at most `widthPx`. `firstPx` is the indent of the first line. */
 function cut(text: string, sizePx: number, widthPx: number, firstPx: number): string[] {
   const lines: string[] = [];
   let line = '';
@@ -52,10 +56,13 @@ function cut(text: string, sizePx: number, widthPx: number, firstPx: number): st
   return line === '' ? lines : [...lines, line];
 }
 
-/** So much narrower at a time lines are tried. */
+/** The width reduction per step when balancing lines. */
 const STEP_PX = 16;
 
-/** The fewest lines that a text needs, all about as long: no word is left alone. */
+/**
+ * Wraps text into as few lines as possible, of similar length, to avoid a lone word on the last
+ * line.
+ */
 export function linesOf(text: string, sizePx: number, widthPx: number, firstPx = 0): string[] {
   let lines = cut(text, sizePx, widthPx, firstPx);
   for (let px = widthPx - STEP_PX; lines.length > 1 && px > widthPx / 2; px -= STEP_PX) {

@@ -1,11 +1,11 @@
-/** Charts of the page as one picture: what the browser drew, under a title, with the words that explain it. */
+/** Exports the app's charts as one SVG image, with a title and an explanatory note. */
 import { linesOf } from './caption';
 import type { Drawing, Style } from './sheet';
 import { inMiddle, svgOf } from './sheet';
 import { Shape, add } from './tree';
 
 export interface Chart {
-  /** Over it; empty where there is only one. */
+  /** The heading above the chart. Empty if there is only one chart. */
   readonly name: string;
   readonly svg: Shape;
   readonly width: number;
@@ -15,7 +15,7 @@ export interface Chart {
 export interface Charts {
   readonly title: string;
   readonly charts: readonly Chart[];
-  /** How it is to be read. */
+  /** A note that explains how to read the charts. */
   readonly how: string;
 }
 
@@ -56,7 +56,7 @@ export function chartsDrawing({ title, charts, how }: Charts): Drawing {
   return { shape, width: inner + 2 * MARGIN, height: y + MARGIN / 2, title, text: how };
 }
 
-/** `wide`: in the middle of a sheet of 16:9. */
+/** With `wide`, the charts are centered on a 16:9 canvas. */
 export function chartsPicture(
   charts: Charts,
   style: Style & { readonly wide: boolean },

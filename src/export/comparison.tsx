@@ -1,4 +1,7 @@
-/** Clusters side by side on one sheet: each with its name and its sentence, and below them who led when, on one scale. */
+/**
+ * Draws clusters side by side in one image, each with its name and caption. Their leader bars
+ * follow below on a shared time scale.
+ */
 import { Patterns } from '../render/leader-bar/Patterns';
 import { TALL } from '../render/leader-bar/StripBody';
 import { textWidth } from '../scene/fontMetrics';

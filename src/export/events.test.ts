@@ -1,4 +1,4 @@
-/** Shows that diagrams and logs say what happened, and that what people wrote stays text in them. */
+/** Tests that exported diagrams and logs match the run, and that user text is escaped in them. */
 import fc from 'fast-check';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';
@@ -22,7 +22,7 @@ const lines = (run: Session, format: EventsWish['format'], all = false): readonl
   eventLines(run, { format, range: RANGE, all });
 
 describe('a sequence diagram', () => {
-  it('has an arrow for each message of the story, and a note for each beat', async () => {
+  it("has an arrow for each non-routine message and a note for each key event", async () => {
     const run = await crashed();
     const diagram = lines(run, 'mermaid');
     expect(diagram[0]).toBe('sequenceDiagram');
@@ -32,11 +32,11 @@ describe('a sequence diagram', () => {
     expect(diagram.some((line) => /^ {4}Note over p1,p5: 1,000 ms: .* crashes\.$/.test(line))).toBe(
       true,
     );
-    // What only recurs comes with all of them.
+    // Routine traffic appears only with `all`.
     expect(lines(run, 'mermaid', true).length).toBeGreaterThan(diagram.length);
   });
 
-  it('is the same wherever the playhead stands', async () => {
+  it("does not depend on the playhead position", async () => {
     const run = await crashed();
     const whole = lines(run, 'mermaid');
     for (const us of [0, 1_000_000, 1_214_000]) {
@@ -159,7 +159,7 @@ describe('vector clocks', () => {
 });
 
 describe('a log for ShiViz', () => {
-  it('is read by its own first line, and its clocks are those of vectors', async () => {
+  it("matches its own parser expression and has valid vector clocks", async () => {
     const [reads = '', runs, ...log] = lines(await crashed(), 'shiviz');
     expect(runs).toBe('');
     const found = [...log.join('\n').matchAll(new RegExp(`^${reads}$`, 'gm'))];
@@ -173,7 +173,7 @@ describe('a log for ShiViz', () => {
       expect(clock[host]).toBe((before[host] ?? 0) + 1);
       for (const [other, time] of Object.entries(clock)) {
         expect(time).toBeGreaterThanOrEqual(before[other] ?? 0);
-        // Nobody knows more of another than that one has lived through.
+        // A clock is never ahead of another host's own count.
         if (other !== host) expect(time).toBeLessThanOrEqual(clocks.get(other)?.[other] ?? 0);
         if (other !== host && time > (before[other] ?? 0)) heard++;
       }
@@ -183,7 +183,7 @@ describe('a log for ShiViz', () => {
   });
 });
 
-it('writes one event a line as JSON, those of the range and no others', async () => {
+it("writes one JSON line for each event in the range", async () => {
   const events = lines(await crashed(), 'ndjson').map(
     (line) => JSON.parse(line) as { atMs: number },
   );

@@ -1,4 +1,4 @@
-/** The events of a stretch of a run as text, for other programs. */
+/** Exports the events of a time range as text for other programs. */
 import type { Micros } from '../engine/protocol';
 import { presetWindow } from '../scene/timeline/window';
 import type { RunView } from '../session/types';
@@ -7,19 +7,18 @@ import { sequenceOf } from './sequence';
 import { shivizOf } from './shiviz';
 import { speechOf } from './speech';
 
-/** Each with the ending of its files. */
 export const FORMATS = { mermaid: 'mmd', shiviz: 'log', ndjson: 'ndjson' } as const;
 export type Format = keyof typeof FORMATS;
 
-/** From one instant to another, both in it. */
+/** Both bounds are inclusive. */
 export interface Range {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
 /**
- * What is worth seeing if nobody says: the election at the playhead, from its cause until it has settled. That may lie after
- * what is known.
+ * Returns the range of the election at the playhead, from its cause until it settles. The range may
+ * extend past the simulated part of the run.
  */
 export function usualRange(run: RunView): Range {
   const { fromUs, spanUs } = presetWindow('election', run, run.frontier.us);
@@ -29,11 +28,10 @@ export function usualRange(run: RunView): Range {
 export interface EventsWish {
   readonly format: Format;
   readonly range: Range;
-  /** A drawing leaves out what only recurs, unless it is asked for. */
+  /** Include routine traffic, such as heartbeats, in a sequence diagram. */
   readonly all: boolean;
 }
 
-/** The lines of the text. */
 export function eventLines(run: RunView, { format, range, all }: EventsWish): readonly string[] {
   const from = run.trace.countAt(range.fromUs - 1);
   const to = run.trace.countAt(range.toUs);

@@ -15,7 +15,7 @@ import { runCli } from '../cli/testing/runCli';
 
 const ONE_RUN = ['--runs', '1', '--jobs', '1'];
 
-/** What a missing value or a missing text looks like in output. */
+/** Signs of a missing value or translation in the output. */
 const BROKEN_TEXT = /\bundefined\b|\bNaN\b|\bInfinity\b|\[object |\{\{/;
 
 const CHECKS: Record<Format, (text: string) => Promise<void> | void> = {

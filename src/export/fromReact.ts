@@ -1,6 +1,6 @@
 /**
- * The drawings that the page makes as elements of React, made without React: components without hooks are functions, and
- * what they give is written down.
+ * Converts the app's React SVG elements to an SVG tree without React's renderer. Components have no
+ * hooks, so they are called as plain functions.
  */
 import type { ReactElement, ReactNode } from 'react';
 import { Fragment, isValidElement } from 'react';
@@ -8,7 +8,7 @@ import { Shape } from './tree';
 
 type Props = Readonly<Record<string, unknown>>;
 
-/** React has its own names for attributes; these keep the capitals that SVG gives them. */
+/** SVG attributes that are camelCase in SVG too. Other React props are converted to kebab-case. */
 const KEEPS_CAPITALS = /^(viewBox|pattern[A-Z]\w*|clipPathUnits)$/;
 
 function nameOf(prop: string): string {
@@ -41,7 +41,7 @@ function draw({ type, props }: ReactElement<Props>, parent: Shape): void {
   place(children as ReactNode, shape);
 }
 
-/** Draws into an element what React would draw there. */
+/** Appends to `parent` the elements that React would render there. */
 export function drawInto(parent: Shape, drawing: ReactNode): void {
   place(drawing, parent);
 }

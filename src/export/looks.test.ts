@@ -1,9 +1,11 @@
-/** Shows that what the page's style sheets say arrives in the attributes of an element, as the cascade weighs it. */
+/**
+ * Tests that the app's style sheets are inlined into SVG attributes according to the CSS cascade.
+ */
 import { describe, expect, it } from 'vitest';
 import { dress } from './looks';
 import { Shape, add, textOf } from './tree';
 
-/** What becomes of one element in a group with these classes. */
+/** Returns the styled SVG of one element inside a group with the classes `parentClass`. */
 function dressed(
   tag: string,
   name: string,
@@ -16,34 +18,34 @@ function dressed(
   return textOf(group);
 }
 
-describe('looks', () => {
-  it('puts in the colours of the theme that is asked for', () => {
+describe("inlineStyles", () => {
+  it("uses the colors of the requested theme", () => {
     expect(dressed('path', 'stage-link')).toContain('stroke="#8a8377"');
     expect(dressed('path', 'stage-link', '', 'night')).toContain('stroke="#7b8596"');
   });
 
-  it('lets the stronger selector win, whatever stands first', () => {
+  it("applies the more specific selector regardless of order", () => {
     expect(dressed('circle', 'node-disc', 'node')).toContain('fill="#f1ece3"');
     expect(dressed('circle', 'node-disc', 'node is-seated')).toContain('fill="#e69f00"');
   });
 
-  it('hands variables down to what is inside', () => {
+  it("inherits CSS variables from ancestors", () => {
     expect(dressed('path', 'pill-sign', 'pill tone-no')).toContain('stroke="#d55e00"');
   });
 
-  it('leaves nothing that only a page understands', () => {
+  it("removes attributes that only the app needs", () => {
     const text = dressed('path', 'stage-link', 'stage-svg');
     expect(text).not.toMatch(/class|data-|aria-|var\(|cursor/);
   });
 
-  it('draws a rim under its letters as an element of its own', () => {
+  it("draws a text outline as a separate element under the text", () => {
     const text = dressed('text', 'label-name');
     expect(text.match(/<text/g)).toHaveLength(2);
     expect(text.indexOf('stroke="#faf7f2"')).toBeLessThan(text.indexOf('fill="#1f2430"'));
     expect(text).not.toContain('paint-order');
   });
 
-  it('drops what is not seen', () => {
+  it("removes invisible elements", () => {
     const group = new Shape('g');
     add(group, 'circle', { class: 'node-hit', r: 9 });
     add(group, 'path', { d: 'M0 0', display: 'none', stroke: '#000' });
@@ -54,7 +56,7 @@ describe('looks', () => {
 });
 
 describe('text', () => {
-  it('stays text: no markup, no character that XML refuses', () => {
+  it("escapes markup and replaces characters that XML forbids", () => {
     const group = new Shape('g');
     add(group, 'text', {}, '<b a="1">&amp;\u0007\uD83D 🎉</b>');
     expect(textOf(group)).toBe(

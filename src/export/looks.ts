@@ -1,6 +1,6 @@
 /**
- * How marks look without the page's style sheets: the same sheets are read here, and what they say of each element is
- * written into it as plain attributes, which every program that opens an SVG understands. Variables are put in.
+ * Inlines the app's style sheets into SVG elements as presentation attributes, which every SVG
+ * viewer understands. CSS variables are resolved.
  */
 import { compile } from 'css-select';
 import type { Selector } from 'css-what';
@@ -24,12 +24,15 @@ type Values = { readonly [name: string]: string };
 
 interface Rule {
   readonly fits: (element: Element) => boolean;
-  /** Which of two rules wins; of equals the later one. */
+  /** The more specific rule wins. Among equally specific rules, the later one wins. */
   readonly weight: number;
   readonly values: readonly (readonly [string, string])[];
 }
 
-/** What the sheets say that an SVG has an attribute for. All else is of the page: pointers, room, transitions. */
+/**
+ * The CSS properties that have an SVG attribute. Others, such as cursors, spacing and transitions,
+ * matter only in the app.
+ */
 const ATTRIBUTES: ReadonlySet<string> = new Set([
   'fill',
   'fill-opacity',
@@ -47,7 +50,7 @@ const ATTRIBUTES: ReadonlySet<string> = new Set([
   'text-decoration',
 ]);
 
-/** In the order in which the page loads them. */
+/** Listed in the app's load order, which the cascade depends on. */
 const SHEETS = [stageCss, messagesCss, nodesCss, ringsCss, stripCss, manyCss];
 
 const isRule = ({ type }: Styled): boolean => type === 'rule';
@@ -61,7 +64,7 @@ function valuesOf({ children }: Styled): readonly (readonly [string, string])[] 
   );
 }
 
-/** Ids, then classes and attributes, then tags: as the cascade weighs them. */
+/** CSS specificity: IDs outweigh classes and attributes, which outweigh tags. */
 function weightOf(selector: readonly Selector[]): number {
   return selector.reduce((sum, part) => {
     if (part.type === 'tag') return sum + 1;
@@ -88,7 +91,10 @@ function rulesOf(sheet: string): readonly Rule[] {
     });
 }
 
-/** Attributes that selectors ask for: elements that are equal in these, with all above them, look the same. */
+/**
+ * The attributes that selectors match on. Elements get the same styles if they and their ancestors
+ * agree on these.
+ */
 const ASKED = ['class', 'data-spot'];
 
 let rules: readonly Rule[] | undefined;
@@ -97,7 +103,7 @@ const allRules = (): readonly Rule[] =>
 
 const tokensOf = new Map<Look, Values>();
 
-/** The tokens of a theme. */
+/** Returns the CSS custom properties of a theme. */
 export function tokens(look: Look): Values {
   let known = tokensOf.get(look);
   if (known === undefined) {
@@ -116,7 +122,10 @@ export function tokens(look: Look): Values {
 
 const REM_PX = 16;
 
-/** A value as an attribute has it: variables put in, lengths in px without their unit. */
+/**
+ * Converts a CSS value to an attribute value: resolves variables and writes lengths as unitless
+ * pixels.
+ */
 function plain(value: string, variables: Values): string {
   const whole = value.replace(/var\(--([\w-]+)\)/g, (all, name: string) => {
     const found = variables[`--${name}`];
@@ -128,12 +137,11 @@ function plain(value: string, variables: Values): string {
     .replace(/([\d.]+)px\b/g, '$1');
 }
 
-/** What only a page needs. */
+/** Attributes that an exported image does not need. */
 const OF_THE_PAGE = /^(class|role|tabindex|focusable|aria-|data-)/;
 
 const isClear = (paint: string | undefined): boolean => paint === 'none' || paint === 'transparent';
 
-/** Nothing of it is seen. */
 function isUnseen({ name, attribs, children }: Element): boolean {
   if (name === 'g' && children.length === 0) return true;
   if (attribs['display'] === 'none' || attribs['d'] === '') return true;
@@ -142,8 +150,8 @@ function isUnseen({ name, attribs, children }: Element): boolean {
 }
 
 /**
- * A rim under its fill. Not every program knows `paint-order`; where it does not, the rim would eat the letters. So it is
- * an element of its own.
+ * Moves a stroke that is painted under the fill into a separate element. Viewers without
+ * `paint-order` support would otherwise paint it over the text.
  */
 function layRim(element: Element): void {
   const { attribs } = element;
@@ -159,7 +167,10 @@ function layRim(element: Element): void {
 
 const known = new Map<string, Values>();
 
-/** What the sheets say of an element. `place`: stands for it and all above it. */
+/**
+ * Returns the declarations that match an element. `cacheKey` identifies the element and its
+ * ancestors.
+ */
 function saidOf(element: Element, place: string): Values {
   let said = known.get(place);
   if (said === undefined) {
@@ -188,7 +199,10 @@ function dressIn(element: Element, variables: Values, above: string): void {
   else layRim(element);
 }
 
-/** Writes into an element and all below it how they look. Selectors see the classes above it, too. */
+/**
+ * Inlines the styles of an element and its descendants. Selectors also match the classes of its
+ * ancestors.
+ */
 export function dress(element: Element, look: Look): void {
   dressIn(element, tokens(look), '');
 }

@@ -1,6 +1,6 @@
 /**
- * A canvas that writes SVG: as much of one as the painter of the timeline uses. What is drawn becomes an element with plain
- * attributes.
+ * A Canvas 2D context that produces SVG elements. It implements only the subset that the timeline
+ * painter uses.
  */
 import type { Shape } from './tree';
 import { add } from './tree';
@@ -17,19 +17,19 @@ interface State {
   font: string;
   textAlign: string;
   dash: readonly number[];
-  /** Where the origin was moved and turned to. */
+  /** The accumulated translations and rotations, as an SVG `transform` value. */
   moved: string;
   parent: Shape;
 }
 
-/** A path that is kept: stands for the browser's own. */
+/** A stand-in for the browser's `Path2D`. */
 export class KeptPath {
   constructor(readonly d: string) {}
 }
 
 const ANCHORS: { readonly [align: string]: string } = { center: 'middle', right: 'end' };
 
-/** From the middle of the letters down to the line on which they stand, in sizes of the type. */
+/** The distance from the vertical middle of the text to its baseline, in em. */
 const MIDDLE = 0.34;
 
 export class SvgPen {
@@ -40,7 +40,7 @@ export class SvgPen {
 
   constructor(
     readonly root: Shape,
-    /** Begins every id, so that two pictures on one page do not mix. */
+    /** The prefix of every element ID, so that two images on one page do not collide. */
     private readonly name: string,
   ) {
     this.defs = add(root, 'defs');
@@ -86,10 +86,10 @@ export class SvgPen {
   set textAlign(align: string) {
     this.state.textAlign = align;
   }
-  /** Always the middle, as the painter has it. */
+  /** Ignored, because the painter always uses `middle`. */
   set textBaseline(_: 'middle') {}
 
-  /** The picture has the size of its own units. */
+  /** Ignored, because an SVG needs no scaling to device pixels. */
   setTransform(): void {}
 
   save(): void {
@@ -132,7 +132,7 @@ export class SvgPen {
     this.d += `M${tenth(x)} ${tenth(y)}h${tenth(width)}v${tenth(height)}h${tenth(-width)}Z`;
   }
 
-  /** Always the whole circle. */
+  /** Always draws a full circle. */
   arc(x: number, y: number, radius: number): void {
     const r = tenth(radius);
     this.d += `M${tenth(x - r)} ${tenth(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
@@ -162,14 +162,14 @@ export class SvgPen {
     this.write(text, x, y, this.stroked());
   }
 
-  /** From here on only what lies in the path is seen, until `restore`. */
+  /** Clips later drawing to the current path, until `restore` is called. */
   clip(): void {
     const id = this.newId();
     add(add(this.defs, 'clipPath', { id }), 'path', { d: this.d });
     this.state.parent = add(this.state.parent, 'g', { 'clip-path': `url(#${id})` });
   }
 
-  /** A small canvas for a pattern. */
+  /** Creates a stand-in for the small canvas that holds a pattern tile. */
   tile(px: number): { readonly width: number; readonly getContext: () => SvgPen } {
     const pattern = add(this.defs, 'pattern', {
       id: this.newId(),

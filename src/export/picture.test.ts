@@ -1,4 +1,4 @@
-/** Shows that pictures stand alone, are the same every time, and show the run that they are of. */
+/** Tests that exported images are standalone, deterministic and match their run. */
 import { describe, expect, it } from 'vitest';
 import { EVENTFUL, sessionOf } from '../scene/testing/runs';
 import type { Session } from '../session/types';
@@ -13,28 +13,28 @@ async function torn(): Promise<Session> {
 }
 
 const PLAIN: Wish = { subject: 'stage', look: 'paper', transparent: false, wide: false };
-/** Without the letters inside. */
+/** Removes the embedded font data. */
 const drawn = (svg: string): string => svg.replace(/base64,[^)]*/, '');
 const wordsOf = (svg: string): readonly string[] =>
   [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, words = '']) => words);
 
-describe.each(SUBJECTS)('a picture of the %s', (subject) => {
-  it('stands alone', async () => {
+describe.each(SUBJECTS)("an image of the %s", (subject) => {
+  it("is a standalone SVG", async () => {
     const svg = pictureOf(await torn(), { ...PLAIN, subject });
     expect(svg).toContain('font-family:&apos;Atkinson Hyperlegible Next&apos;');
     expect(svg).toContain('src:url(data:font/woff2;base64,');
     expect(drawn(svg)).not.toMatch(/var\(|<script|class=|undefined|NaN|Infinity/);
-    // The one address is the name of the language.
+    // The only URL is the SVG namespace.
     expect(drawn(svg).match(/https?:[^"]*/g)).toEqual(['http://www.w3.org/2000/svg']);
     expect(svg).toContain('<title>A &lt;/title&gt;&lt;script&gt; &amp; &quot;x&quot;</title>');
   });
 
-  it('has the same bytes every time', async () => {
+  it("is byte-identical every time", async () => {
     const wish = { ...PLAIN, subject, wide: true };
     expect(pictureOf(await torn(), wish)).toBe(pictureOf(await torn(), wish));
   });
 
-  it('is 16:9 for a slide, and has no ground if it is to have none', async () => {
+  it("is 16:9 when wide, and has no background when transparent", async () => {
     const run = await torn();
     const svg = pictureOf(run, { ...PLAIN, subject, wide: true });
     expect(svg).toMatch(/^<svg [^>]*width="1280" height="720"/);
@@ -44,7 +44,7 @@ describe.each(SUBJECTS)('a picture of the %s', (subject) => {
   });
 });
 
-it('writes under the stage what the page says of this instant', async () => {
+it("shows the current caption and legend under the cluster view", async () => {
   const run = await torn();
   const words = wordsOf(pictureOf(run, PLAIN));
   for (const node of run.world.ids) expect(words).toContain(node);
@@ -53,7 +53,7 @@ it('writes under the stage what the page says of this instant', async () => {
   expect(words).toContain('network partition');
 });
 
-it('says on the strip who led, and what its marks mean', async () => {
+it("labels the leaders on the leader bar and explains its symbols", async () => {
   const words = wordsOf(pictureOf(await torn(), { ...PLAIN, subject: 'strip' }));
   expect(words.filter((one) => / was the leader$/.test(one)).length).toBeGreaterThan(0);
   expect(words).toEqual(expect.arrayContaining(['crash', 'network partition', 'no leader']));

@@ -1,4 +1,7 @@
-/** Still pictures of a run at its playhead: the stage, the strip, the timeline. The same run gives the same bytes. */
+/**
+ * Exports the cluster view, leader bar or timeline of a run at its playhead as SVG. The same run
+ * always gives identical bytes.
+ */
 import { presetWindow } from '../scene/timeline/window';
 import type { Window } from '../scene/timeline/window';
 import type { RunView } from '../session/types';
@@ -18,16 +21,22 @@ export type Subject = (typeof SUBJECTS)[number];
 
 export interface Wish extends Style {
   readonly subject: Subject;
-  /** For a slide: 16:9. */
+  /** Use a 16:9 layout for slides. */
   readonly wide: boolean;
-  /** How large the stage or the timeline is on the page, in its units; absent: as on a small screen. */
+  /**
+   * The size of the cluster view or timeline in the app, in SVG units. Defaults to the size on a
+   * small screen.
+   */
   readonly size?: { readonly width: number; readonly height: number };
   readonly stage?: StageLook;
-  /** What the timeline shows; absent: the election at the playhead. */
+  /** The time range of the timeline. Defaults to the election at the playhead. */
   readonly window?: Window;
 }
 
-/** A slide is so large, px. Its words are larger than those of the page: they are read from the last row. */
+/**
+ * Slides are drawn at a smaller size and scaled up to this one, so that their text is readable from
+ * the back of a lecture hall.
+ */
 export const SLIDE = { width: 1280, height: 720 } as const;
 export const SLIDE_UNITS = { width: 1024, height: 576 } as const;
 const STRIP_UNITS = { width: 720, height: 405 } as const;
@@ -56,13 +65,13 @@ function drawingOf(run: RunView, wish: Wish): Drawing {
   }
 }
 
-/** An SVG that stands alone. */
+/** Returns a standalone SVG document. */
 export function pictureOf(run: RunView, wish: Wish): string {
   const drawing = drawingOf(run, wish);
   return svgOf(drawing, wish, wish.wide ? SLIDE.width / drawing.width : 1);
 }
 
-/** Clusters side by side, always for a slide. */
+/** Draws the clusters side by side, always in the 16:9 slide layout. */
 export function comparisonOf(runs: readonly ComparedRun[], style: Style): string {
   return svgOf(comparisonDrawing(runs, SLIDE), style);
 }

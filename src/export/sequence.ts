@@ -1,5 +1,6 @@
 /**
- * A stretch of a run as a sequence diagram for Mermaid: an arrow for each message where it ends, a note for each beat.
+ * Exports part of a run as a Mermaid sequence diagram, with an arrow for each delivered or dropped
+ * message and a note for each key event.
  */
 import type { MessageShape } from '../engine/protocol';
 import { beatsOf } from '../narration/beats';
@@ -9,16 +10,15 @@ import { formatMessageLabel } from '../narration/messageName';
 import type { RunView } from '../session/types';
 import type { Speech } from './speech';
 
-/** Numbers of events: from one up to, not with, another. */
+/** `from` is inclusive and `to` is exclusive. */
 export interface Stretch {
   readonly from: number;
   readonly to: number;
 }
 
-/** Mermaid draws no longer text than this unless it is told to. */
+/** Mermaid's default limit on the length of a diagram's source. */
 export const MERMAID_MAX = 50_000;
 
-/** Letters of a note in one line. */
 const NOTE_LETTERS = 60;
 
 /**
@@ -33,13 +33,13 @@ export function escapeText(text: string): string {
     .replace(/^((?:no)?wrap):/i, '$1#58;');
 }
 
-/** The same in lines that are not too long. */
+/** Escapes the text and wraps it into short lines. */
 function asNote(text: string): string {
   const lines = text.match(new RegExp(`.{1,${NOTE_LETTERS}}(?= |$)|\\S+`, 'gsu')) ?? [];
   return lines.map(escapeText).join('<br/>');
 }
 
-/** An answer is a broken line, as everywhere. */
+/** Responses are drawn as dashed lines, by convention. */
 const ANSWERS: readonly MessageShape[] = ['grant', 'refusal', 'answer'];
 
 export function sequenceOf(

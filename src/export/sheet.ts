@@ -1,6 +1,6 @@
 /**
- * The sheet that every picture stands on: its ground, its size, the letters it is written in. What comes out stands alone:
- * no style sheet, no script, no address.
+ * Wraps a drawing in an SVG document with a background, a size and an embedded font. The result
+ * needs no external style sheet, script or URL.
  */
 import font from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?inline';
 import { prepend } from 'domutils';
@@ -10,11 +10,11 @@ import { Shape, add, textOf } from './tree';
 
 export interface Style {
   readonly look: Look;
-  /** Nothing is painted under the picture. */
+  /** Omit the background. */
   readonly transparent: boolean;
 }
 
-/** What is drawn, in its own units, and what it says to whoever does not see it. */
+/** A drawing in its own units, with a title and a description for screen readers. */
 export interface Drawing {
   readonly shape: Shape;
   readonly width: number;
@@ -25,8 +25,8 @@ export interface Drawing {
 
 const FAMILY = 'Atkinson Hyperlegible Next';
 /**
- * For programs that do not read the letters inside: of what is common, these are as wide. Some know only the first name of
- * a list, so the page's own letters stand where none but browsers look.
+ * Common fonts of similar width, for viewers that ignore embedded fonts. Some viewers read only the
+ * first name in a list, so the app's font is set in an `@supports` rule that only browsers apply.
  */
 const OTHERS = 'Arial, Liberation Sans, Helvetica, sans-serif';
 
@@ -35,7 +35,7 @@ const LETTERS = [
   `@supports(display:grid){text{font-family:'${FAMILY}',${OTHERS};font-variant-numeric:tabular-nums}}`,
 ].join('');
 
-/** Puts a drawing in the middle of a larger sheet. */
+/** Centers a drawing on a larger canvas. */
 export function inMiddle(drawing: Drawing, width: number, height: number): Drawing {
   const shape = new Shape('g');
   const x = Math.max(0, Math.round((width - drawing.width) / 2));
@@ -50,7 +50,7 @@ export function inMiddle(drawing: Drawing, width: number, height: number): Drawi
   };
 }
 
-/** The whole SVG as text. `scale`: px of the picture for each unit of the drawing. */
+/** `scale` is the number of image pixels per unit of the drawing. */
 export function svgOf(
   { shape, width, height, title, text }: Drawing,
   style: Style,
@@ -62,7 +62,7 @@ export function svgOf(
     height: Math.round(height * scale),
     viewBox: `0 0 ${width} ${height}`,
     'font-family': OTHERS,
-    // The page's text, which all that has no size of its own is written in.
+    // The app's base font size, inherited by text that sets none.
     'font-size': 15,
   });
   svg.appendChild(shape);

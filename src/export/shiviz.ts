@@ -1,6 +1,6 @@
 /**
- * A stretch of a run as a log for ShiViz, with vector clocks. The first line is the expression by which ShiViz reads the
- * rest, the second would part several runs.
+ * Exports part of a run as a ShiViz log with vector clocks. The first line is the regular
+ * expression that parses the log. The second line, the delimiter between runs, is empty.
  */
 import { stepSentence } from '../narration/stepSentence';
 import type { CommandRecord, RunView } from '../session/types';
@@ -9,12 +9,12 @@ import type { Speech } from './speech';
 
 const READS = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 
-/** What happens to the network alone is on a line of its own. */
+/** The host name for events that affect only the network. */
 const NETWORK = 'network';
 
 type Clock = Map<string, number>;
 
-/** Whom a command reaches; a cut is between nodes, and none of them knows of it. */
+/** Returns the nodes that a command acts on. A link cut has none, because no node observes it. */
 function reached({ command, outcome }: CommandRecord): readonly string[] {
   return 'node' in command ? (outcome?.targets ?? []) : [];
 }
@@ -38,7 +38,7 @@ export function shivizOf(
   const happens = (event: number, host: string): void => {
     const clock: Clock = new Map(clocks.get(host));
     const message = trace.messageOf(event);
-    // A message that is lost, or still waits in an inbox, has told the receiver nothing.
+    // A message that is lost or still waits in an inbox does not advance the receiver's clock.
     const isProcessed = message >= 0 && trace.kind(event) === 'deliver';
     const before = isProcessed ? sentClocks.get(findOriginal(trace.sent(message).name)) : undefined;
     for (const [other, time] of before ?? [])

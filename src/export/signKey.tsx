@@ -1,4 +1,4 @@
-/** What the signs of a picture mean, in lines under it. */
+/** The legend under an exported image that explains its event symbols. */
 import type { ReactNode } from 'react';
 import type { Sign } from '../narration/beat';
 import { SIGNS, SIGN_NAMES } from '../narration/beat';
@@ -22,7 +22,7 @@ interface Entry {
   readonly text: string;
 }
 
-/** `others`: what else is to be explained, before the signs. */
+/** `extraEntries` are listed before the symbols. */
 export function signKey(
   seen: ReadonlySet<Sign>,
   { t }: Speech,

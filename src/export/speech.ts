@@ -1,4 +1,7 @@
-/** The words of what is taken along: those of the page, of narration and of the algorithm, wherever it is made. */
+/**
+ * Translates and formats the text of exports, using the UI, narration and algorithm texts. Works in
+ * both the browser and the CLI.
+ */
 import type { TOptions } from 'i18next';
 import { createInstance } from 'i18next';
 import type { Algorithm, Micros, Phrase } from '../engine/protocol';
@@ -12,18 +15,18 @@ import { timeTexts } from '../i18n/en/time';
 import { timelineTexts } from '../i18n/en/timeline';
 import { fineAxis } from '../i18n/axis';
 
-/** The one language that there is so far. */
+/** English is the only language so far. */
 const LANGUAGE = 'en';
 
 export interface Speech {
-  /** A text of the page. */
+  /** Translates a UI text key. */
   readonly t: SceneView['words'];
-  /** A text of the algorithm. */
+  /** Translates one of the algorithm's text keys. */
   readonly words: SceneView['words'];
   readonly say: (phrase: Phrase) => string;
   readonly instant: (us: Micros) => string;
   readonly axis: (us: Micros) => string;
-  /** With as many decimals as ticks that far apart need. */
+  /** Formats an axis label with enough decimals to distinguish ticks that are `stepUs` apart. */
   readonly fineAxis: (us: Micros, stepUs: Micros) => string;
 }
 

@@ -1,4 +1,4 @@
-/** The stage as a picture: the scene of the page with its legend and its sentence. */
+/** Exports the cluster view as an image, with its legend and caption. */
 import { Drawing as Mark, drawingWidth } from '../render/Drawing';
 import { SvgPainter } from '../render/svgPainter';
 import { buildScene } from '../scene/buildScene';
@@ -25,7 +25,7 @@ const LEGEND_LINE = 24;
 const LEGEND_LINES = 2;
 const GAP = 8;
 
-/** What a person has chosen of how the stage is looked at; the rest is of the page. */
+/** The user's view settings that carry over to an exported image. */
 export type StageLook = Pick<
   SceneView,
   'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named'
@@ -50,7 +50,7 @@ export interface Painted {
 interface Entry {
   readonly x: number;
   readonly line: number;
-  /** The drawing before the words, so wide; a figure has none. */
+  /** The symbol before the label, which is `wide` pixels wide. Empty for a metric. */
   readonly mark: Shape;
   readonly wide: number;
   readonly words: string;
@@ -59,7 +59,7 @@ interface Entry {
 
 const QUIET = { fill: 'var(--muted)' };
 
-/** What the workload has come to, and the marks that have room, side by side. */
+/** Lays out the workload's metrics and as many legend symbols as fit. */
 function entriesOf(
   scene: Scene,
   legend: readonly LegendEntry[],
@@ -95,7 +95,8 @@ function addLegend(parent: Shape, entries: readonly Entry[], y: number): void {
   for (const { x, line, mark, wide, words, look } of entries) {
     const middle = (line + 0.5) * LEGEND_LINE;
     const place = add(legend, 'g', { transform: `translate(${x + wide / 2 - 2} ${middle})` });
-    // The small drawing has its own frame around its middle, which a picture needs no second one for.
+    // Each symbol comes wrapped in its own `<svg>` element. Copy only its children, because the
+    // group already positions them.
     for (const svg of mark.children) {
       for (const child of [...(svg as Shape).children]) place.appendChild(child);
     }
@@ -118,13 +119,15 @@ function addCaption(parent: Shape, { when, text }: Caption, width: number, y: nu
   return lines.length * CAPTION_LINE;
 }
 
-/** Under a stage that shares a sheet of fixed height: two lines each for marks and sentence, however much is said. */
+/**
+ * In a fixed-height image, the legend and the caption get two lines each, whatever their length.
+ */
 const FEET_PX = LEGEND_LINES * LEGEND_LINE + GAP + 2 * CAPTION_LINE + MARGIN;
 
-/** What a stage has of a sheet of this height. */
+/** Returns the height left for the cluster view in an image of the given height. */
 export const stageHeightIn = (height: number): number => height - FEET_PX;
 
-/** What is looked at and nothing more: nobody has picked anything, and nothing moves. */
+/** Creates a view with no selection, gesture or animation. */
 export function viewOf(
   { words }: Speech,
   size: { readonly width: number; readonly height: number },
@@ -133,7 +136,7 @@ export function viewOf(
   return { ...UNTOUCHED, ...look, ...size, words };
 }
 
-/** The stage at the playhead, painted by the painter of the page. */
+/** Paints the cluster view at the playhead with the app's own SVG painter. */
 export function paintedStage(run: RunView, view: SceneView): Painted {
   const shape = new Shape('g');
   const scene = buildScene(run, view);
@@ -142,8 +145,8 @@ export function paintedStage(run: RunView, view: SceneView): Painted {
 }
 
 /**
- * Puts legend and sentence under a stage that is painted. `height`: of all together; null: as much as it needs. `legend`:
- * which marks are explained.
+ * Adds the legend and the caption below a painted cluster view. `height` is the total height, or
+ * null to fit the content.
  */
 export function stageSheet(
   run: RunView,

@@ -1,4 +1,4 @@
-/** The strip as a picture: who led when, and below it what its marks mean. */
+/** Exports the leader bar, which shows who led when, as an image with a legend. */
 import type { ReactNode } from 'react';
 import type { Micros } from '../engine/protocol';
 import { Patterns } from '../render/leader-bar/Patterns';
@@ -19,7 +19,7 @@ import { Shape } from './tree';
 const MARGIN = 24;
 const KEY_GAP = 12;
 
-/** What bands and lines mean where nothing is written in them. */
+/** Legend entries for the unlabeled parts: leaderless gaps and self-belief lines. */
 function othersOf({ gaps, lines }: Pick<StripPicture, 'gaps' | 'lines'>, { t }: Speech) {
   const gap = (
     <rect className="strip__gap" x={0} y={-6} width={13} height={12} fill="url(#strip-hatch)" />
@@ -36,7 +36,10 @@ interface Strip {
   readonly picture: StripPicture;
 }
 
-/** The strip itself, from (0, 0) on. `name`: told apart from others in the same picture. */
+/**
+ * Draws the leader bar at the origin. `name` keeps its element IDs distinct from those of other
+ * bars in the same image.
+ */
 export function strip(
   run: RunView,
   speech: Speech,
@@ -82,7 +85,7 @@ export function strip(
   return { drawn, picture };
 }
 
-/** What all marks of these strips mean. */
+/** Draws one legend for the symbols of all the given leader bars. */
 export function stripKey(strips: readonly Strip[], speech: Speech, width: number): SignKey {
   const marks = strips.flatMap(({ picture }) => picture.marks);
   const seen = new Set(marks.flatMap(({ signs }) => signs.map(({ kind }) => kind)));
@@ -91,7 +94,10 @@ export function stripKey(strips: readonly Strip[], speech: Speech, width: number
   return signKey(seen, speech, width, othersOf({ gaps, lines }, speech));
 }
 
-/** The run as far as it is known. The page leaves room for what is to come; a picture needs none. */
+/**
+ * Spans only the simulated part of the run. Unlike the app, an image needs no space for future
+ * events.
+ */
 export function stripDrawing(run: RunView, speech: Speech, widthPx: number): Drawing {
   const width = widthPx - 2 * MARGIN;
   const one = strip(run, speech, width, Math.max(1, run.frontier.us));

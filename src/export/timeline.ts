@@ -1,4 +1,7 @@
-/** The timeline as a picture: the page's own painter, on a canvas that writes SVG. */
+/**
+ * Exports the timeline as an image by running the app's canvas painter on a context that produces
+ * SVG.
+ */
 import { spokenWord } from '../narration/attempts';
 import { BEATS } from '../narration/beat';
 import { beatsOf } from '../narration/beats';
@@ -22,7 +25,10 @@ import { Shape, add } from './tree';
 
 const ID = 'timeline';
 
-/** Kinds of message are looked up by replay: those in sight, until none is unknown. */
+/**
+ * Message types are found by replay, so the timeline is built again once the visible ones are
+ * resolved.
+ */
 function pictureOf(run: RunView, view: TimelineView): TimelinePicture {
   const index = new TimelineIndex(run, run.revision);
   index.extend(Infinity);
@@ -38,7 +44,7 @@ function pictureOf(run: RunView, view: TimelineView): TimelinePicture {
 
 const MARGIN = 24;
 const KEY_GAP = 8;
-/** The signs at the top stand free of the edge. */
+/** Top padding that keeps the event symbols away from the edge. */
 const TOP = 8;
 
 export function timelineDrawing(

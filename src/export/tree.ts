@@ -1,6 +1,6 @@
 /**
- * SVG without a page: elements that the painters fill as they fill those of a document, and that become text. What is
- * written is text wherever it came from: nothing in it can become markup.
+ * A minimal SVG element tree that the painters can fill without a DOM. All content is escaped on
+ * serialization, so text can never become markup.
  */
 import { render } from 'dom-serializer';
 import type { ChildNode } from 'domhandler';
@@ -8,14 +8,14 @@ import { Element, Text, isTag } from 'domhandler';
 import { appendChild, removeElement, textContent } from 'domutils';
 import type { Maker } from '../render/elements';
 
-/** What XML cannot hold, escaped or not: control characters, and halves of a pair. */
+/** Characters that XML forbids even when escaped: control characters and unpaired surrogates. */
 const UNFIT =
   // oxlint-disable-next-line no-control-regex -- these are the characters that are meant
   /[\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFE\uFFFF]|[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/g;
 
 const fit = (text: string): string => text.replace(UNFIT, '\uFFFD');
 
-/** An element as painters use it. */
+/** Implements the part of `SVGElement` that the painters use. */
 export class Shape extends Element {
   constructor(tag: string, attributes: { readonly [name: string]: string | number } = {}) {
     super(tag, {});
@@ -44,7 +44,7 @@ export class Shape extends Element {
   }
 }
 
-/** An element inside another. */
+/** Creates an element, appends it to `parent` and returns it. */
 export function add(
   parent: Shape,
   tag: string,
@@ -59,7 +59,7 @@ export function add(
 
 export const shapesIn = (shape: Element): readonly Element[] => shape.children.filter(isTag);
 
-/** For the painters: all that they ask of an element of a document is there. */
+/** The casts are safe because `SvgNode` has every `SVGElement` member that the painters use. */
 export const makeShape: Maker = (tag) => new Shape(tag) as unknown as SVGElement;
 
 export const asPainted = (shape: Shape): SVGElement => shape as unknown as SVGElement;

@@ -1,6 +1,6 @@
 /**
- * What the painters name of a page, for the project that is compiled without one (tsconfig.cli.json): types only, so that
- * the command still cannot reach for a document.
+ * The DOM types that the painters refer to, for the CLI project, which is compiled without the DOM
+ * library (tsconfig.cli.json). Only types are declared, so the CLI still cannot use `document`.
  */
 declare module '*?raw';
 declare module '*?inline';

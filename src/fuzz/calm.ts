@@ -1,8 +1,8 @@
 /**
- * How a random trial grows calm: the faults stop, a core of connected nodes is set right and everybody
- * else is left out. Some time later all that the faults had set going has ended: from that instant,
- * progress is demanded of the core. Often it then loses its leader once more: a core that was made to
- * elect at the calm must find out by itself that it has to do so again.
+ * The recovery phase of a fuzz trial. The faults stop, a core of connected nodes is repaired, and
+ * all other nodes are excluded. Once the effects of the faults have drained, the core must make
+ * progress. Its leader is often crashed once more, to check that the core detects the failure
+ * without being prompted.
  */
 import type { Algorithm, NodeId } from '../engine/protocol';
 import { canServe } from '../scenario/fitting';
@@ -10,40 +10,43 @@ import type { Command } from '../scenario/types';
 import type { Draws } from './draws';
 import type { Setting } from './setting';
 
-/** The id of the command from whose instant on progress is demanded. */
+/** The ID of the command that marks the time from which progress is required. */
 export const DEMAND_ID = 'demand';
 
-/** Requests after the demand, in units of the longest time: often at first, then seldom. */
+/**
+ * The times of client requests after progress becomes required, in multiples of the longest
+ * timeout.
+ */
 const REQUESTS_AT: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
 
 export interface CalmPlan {
   readonly core: readonly NodeId[];
-  /** When the core loses the leader that it has found by then; null: it may keep it. */
+  /** When the core's new leader is crashed, or null if it is left running. */
   readonly blowMs: number | null;
   readonly calmMs: number;
   readonly demandMs: number;
-  /** The longest any message of the faults may still be under way. */
+  /** The longest time that a message from the fault phase can remain in flight. */
   readonly drainMs: number;
 }
 
-/** How many nodes a core must have so that a leader can be expected of it. */
+/** Returns the smallest core that can be expected to elect a leader. */
 export function leastCore({ mandate, quorum }: Algorithm, ids: readonly NodeId[]): number {
   return mandate === 'majority' || quorum === true ? Math.floor(ids.length / 2) + 1 : 1;
 }
 
-/** The nodes that the calm is for: as many as the mandate needs, or more. */
+/** Picks the nodes to repair: at least as many as the leadership rule requires. */
 export function drawCore(
   algorithm: Algorithm,
   ids: readonly NodeId[],
   draws: Draws,
 ): readonly NodeId[] {
   const least = leastCore(algorithm, ids);
-  // Who does not get over a fault needs everybody to show anything.
+  // An algorithm that does not tolerate faults makes progress only with all nodes present.
   if (algorithm.recovers === false && draws.chance(2, 3)) return ids;
   return draws.subset(ids, draws.chance(1, 3) ? ids.length : draws.whole(least, ids.length));
 }
 
-/** Lifts each block that a command has put up, as a whole. */
+/** Undoes each `block` command with an exactly matching `unblock`. */
 function unblocks(commands: readonly Command[], atMs: number): readonly Command[] {
   return commands.flatMap((command) => {
     if (command.do !== 'block') return [];
@@ -53,14 +56,14 @@ function unblocks(commands: readonly Command[], atMs: number): readonly Command[
   });
 }
 
-/** The nodes of a service that is asked for the lead: without them nobody can be expected to have it. */
+/** Returns the nodes of the coordination service, without which no candidate can become leader. */
 function serviceOf(algorithm: Algorithm, { scenario }: Setting): readonly NodeId[] {
   const { kinds = {} } = algorithm.face;
   const otherNodes = algorithm.otherNodes?.(scenario.params ?? {}) ?? [];
   return otherNodes.filter(({ kind }) => kinds[kind]?.place === 'service').map(({ id }) => id);
 }
 
-/** The nodes outside the core are down, or cut off and alive. */
+/** Crashes the nodes outside the core, or partitions them from it. */
 function leaveOut(
   { core, calmMs: atMs }: CalmPlan,
   ids: readonly NodeId[],
@@ -74,9 +77,9 @@ function leaveOut(
 }
 
 /**
- * Faults may have left the core in peace with itself and wrong about who leads: two halves that were
- * apart each have a leader, and an algorithm need not notice when they meet. So somebody is made to
- * look: everybody starts anew, or suspects the leader. Where a majority decides, that is not needed.
+ * After a partition heals, each half may keep its own leader, and some algorithms never notice.
+ * Restarting the core or firing its timeouts forces a new election. Majority-based algorithms do
+ * not need this.
  */
 function wake(
   { mandate, rejoinsBy }: Algorithm,
@@ -99,8 +102,8 @@ function wake(
 }
 
 /**
- * Where no leader can be demanded, because a fault can leave the nodes without one for ever: elections
- * with nothing wrong, each begun by one that is made to suspect. What holds of those is then looked at.
+ * A fault can leave some algorithms leaderless forever, so liveness cannot be required of them.
+ * Instead, trigger a few fault-free elections for the properties to check.
  */
 function undisturbed(
   { recovers }: Algorithm,
@@ -116,7 +119,7 @@ function undisturbed(
   }));
 }
 
-/** All commands of the calm; `faults`: those that came before. */
+/** `faults` are the commands of the preceding fault phase. */
 export function calmCommands(
   algorithm: Algorithm,
   setting: Setting,
@@ -126,7 +129,7 @@ export function calmCommands(
 ): readonly Command[] {
   const { core, calmMs: atMs, demandMs, blowMs } = plan;
   const { ids, everyone, calmRules, liveParams, longestMs } = setting;
-  // Nodes that never lead are as they should be, whoever is of the core.
+  // Non-candidate nodes are always repaired, whichever nodes form the core.
   const node = [...core, ...everyone.filter((id) => !ids.includes(id))];
   const has = (word: Command['do']): boolean => faults.some((command) => command.do === word);
   const hasParams = faults.some((command) => command.do === 'set' && 'params' in command);

@@ -1,10 +1,13 @@
-/** Draws for trials: the same for a seed, within their bounds, and no favourite among equals. */
+/**
+ * Tests that random choices for fuzz trials are deterministic, within bounds and correctly
+ * weighted.
+ */
 import { describe, expect, it } from 'vitest';
 import { Draws } from './draws';
 
 const LIST = ['a', 'b', 'c', 'd', 'e'] as const;
 
-describe('draws', () => {
+describe("random choices", () => {
   it('are the same for the same seed', () => {
     const all = (seed: string): unknown[] => {
       const draws = new Draws(seed);
@@ -14,7 +17,7 @@ describe('draws', () => {
     expect(all('x')).not.toEqual(all('y'));
   });
 
-  it('stay within their bounds and give times to the microsecond', () => {
+  it("stay within their bounds and round times to microseconds", () => {
     const draws = new Draws('bounds');
     for (let round = 0; round < 500; round++) {
       const ms = draws.ms(0.5, 2);
@@ -28,7 +31,7 @@ describe('draws', () => {
     expect(draws.whole(4, 2)).toBe(4);
   });
 
-  it('keep the order of a list in its subsets, and lose nothing in a shuffle', () => {
+  it("preserve order in subsets and keep all items in a shuffle", () => {
     const draws = new Draws('order');
     for (let round = 0; round < 100; round++) {
       const some = draws.subset(LIST, 3);

@@ -1,6 +1,7 @@
 /**
- * Draws for random trials: chances, choices, times. All from one seeded stream, so that a seed is a
- * trial. Not used by any run: what is drawn here stands in the scenario as plain values.
+ * Random choices for generating fuzz trials. All come from one seeded stream, so a seed determines
+ * its trial. The engine never uses this stream: the choices are stored in the scenario as plain
+ * values.
  */
 import { Stream } from '../lib/random';
 
@@ -11,33 +12,33 @@ export class Draws {
     this.stream = new Stream(seed);
   }
 
-  /** True in `of` cases out of `among`. */
+  /** True with probability `numerator / denominator`. */
   chance(of: number, among: number): boolean {
     return this.stream.between(1, among) <= of;
   }
 
-  /** A whole number in [lo, hi]. */
+  /** Returns an integer from `lo` to `hi`, inclusive. */
   whole(lo: number, hi: number): number {
     return this.stream.between(lo, Math.max(lo, hi));
   }
 
-  /** A time in ms to three decimals, in [lo, hi]. */
+  /** Returns a time in milliseconds from `lo` to `hi`, with three decimals. */
   ms(lo: number, hi: number): number {
     return this.whole(Math.round(lo * 1000), Math.round(hi * 1000)) / 1000;
   }
 
-  /** One of a list that is not empty. */
+  /** The list must not be empty. */
   pick<T>(list: readonly [T, ...T[]] | readonly T[]): T {
     return list[this.whole(0, list.length - 1)] as T;
   }
 
-  /** At least one and at most `max` of a list that is not empty, in its order. */
+  /** Picks from 1 to `max` items of a non-empty list, preserving their order. */
   some<T>(list: readonly T[], max = list.length): readonly T[] {
     const count = this.whole(1, Math.min(max, list.length));
     return this.subset(list, count);
   }
 
-  /** Exactly `count` of a list, in its order. */
+  /** Picks exactly `count` items, preserving their order. */
   subset<T>(list: readonly T[], count: number): readonly T[] {
     const order = this.shuffled(list.map((_, index) => index));
     const taken = new Set(order.slice(0, count));
@@ -53,7 +54,7 @@ export class Draws {
     return order;
   }
 
-  /** One of a list by weights that are not negative and not all 0. */
+  /** Picks one item by weight. Weights must be non-negative and not all 0. */
   weighted<T>(list: readonly T[], weightOf: (one: T) => number): T {
     const total = list.reduce((sum, one) => sum + weightOf(one), 0);
     let left = this.whole(1, total);

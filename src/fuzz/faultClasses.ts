@@ -1,5 +1,6 @@
 /**
- * The classes of fault and of interference that a random trial may hold, each on or off as a whole.
+ * The classes of faults and commands in a fuzz trial. Each class is enabled or disabled for the
+ * whole trial.
  */
 import { variantsOf } from '../engine/variants';
 import type { Algorithm } from '../engine/protocol';
@@ -29,13 +30,12 @@ export const FAULT_CLASSES = [
 
 export type FaultClass = (typeof FAULT_CLASSES)[number];
 
-/** Classes without which nothing is demanded of anybody: they disturb nothing that a paper assumes. */
+/**
+ * Classes that violate no algorithm's assumptions, and without which the cluster has no work to do.
+ */
 const HARMLESS: readonly FaultClass[] = ['request'];
 
-/**
- * The classes that can befall this algorithm, in one of its variants at least. `wipes`: its disks may be
- * emptied.
- */
+/** Returns the fault classes that apply to at least one variant of the algorithm. */
 export function classesOf(algorithm: Algorithm, wipes: boolean): readonly FaultClass[] {
   const variants = variantsOf(algorithm);
   return FAULT_CLASSES.filter((one) => {
@@ -48,8 +48,8 @@ export function classesOf(algorithm: Algorithm, wipes: boolean): readonly FaultC
 }
 
 /**
- * Which classes are on: each with probability 1/2; in every fourth trial only one or two, so that
- * claims with many assumptions are put to the test as well.
+ * Enables each class with probability 1/2. One trial in four gets only one or two classes, so that
+ * properties with many assumptions are also tested.
  */
 export function drawClasses(classes: readonly FaultClass[], draws: Draws): ReadonlySet<FaultClass> {
   const isGentle = draws.chance(1, 4);

@@ -1,7 +1,7 @@
 /**
- * Random faults of a trial, class by class: each draw gives a fault and, mostly, its end. Everything
- * is a plain command with its own instant. What needs to see the run (single messages, choices under
- * a hold) is drawn in `manualFaults.ts`.
+ * Generates the random faults of a fuzz trial as ordinary timed commands. Most faults come with a
+ * command that ends them. Faults that depend on the running simulation, such as dropping a specific
+ * message, are generated separately.
  */
 import type { Algorithm, Json } from '../engine/protocol';
 import { actionNames, timerNames, wireNames } from '../scenario/fitting';
@@ -13,69 +13,68 @@ import type { FaultClass } from './faultClasses';
 import type { Setting } from './setting';
 import { drawDelay } from './setting';
 
-/** How many times longer than usual a time may be set to. */
+/** The largest factor by which a fault may lengthen a timeout. */
 export const STRETCH_MAX = 3;
 
-/** What a fault may draw from. */
 export interface Theatre {
   readonly algorithm: Algorithm;
   readonly setting: Setting;
   readonly draws: Draws;
-  /** Faults begin and end within these instants (ms). */
+  /** All faults begin and end between `fromMs` and `untilMs`. */
   readonly fromMs: number;
   readonly untilMs: number;
-  /** Which classes are on. */
+  /** The enabled fault classes. */
   readonly on: ReadonlySet<FaultClass>;
 }
 
 type Drawn = readonly Command[];
 type DrawFault = (theatre: Theatre, atMs: number) => Drawn;
 
-/** A node by its id, or by its part in the play. */
+/** Picks a node by ID or by role. */
 function someone({ setting, draws }: Theatre): Target {
   return draws.chance(1, 3)
     ? draws.pick(['leader', 'leader', 'follower', 'any'] as const)
     : draws.pick(setting.everyone);
 }
 
-/** An instant after this one, within the faults. */
+/** Picks a time after `atMs`, within the fault phase. */
 function later({ draws, untilMs, setting }: Theatre, atMs: number): number {
   const span = draws.pick([setting.shortestMs, setting.longestMs, 3 * setting.longestMs]);
   return Math.min(draws.ms(atMs, atMs + span), untilMs);
 }
 
-/** A fault and, in three cases of four, its end. */
+/** Returns the fault and, three times out of four, the command that ends it. */
 function passing(theatre: Theatre, atMs: number, fault: Deed, end: Deed): Drawn {
   const first: Command = { atMs, ...fault };
   if (theatre.draws.chance(1, 4)) return [first];
   return [first, { atMs: later(theatre, atMs), ...end }];
 }
 
-/** What the network is like when nothing special is set. */
+/** Returns the scenario's default link rules. */
 function usualRules({ setting }: Theatre): LinkRules {
   const { links: _links, crashedInbox: _inbox, ...rules } = setting.scenario.network ?? {};
   return rules;
 }
 
-/** Rules that are set for a while, and how they were. */
+/** Applies the link rules and usually restores the defaults later. */
 function ruleBurst(theatre: Theatre, atMs: number, rules: LinkRules): Drawn {
   const usual = usualRules(theatre);
   return passing(theatre, atMs, { do: 'set', network: rules }, { do: 'set', network: usual });
 }
 
-/** Soon after an instant, every other time so soon that a disk may still be writing. */
+/** Half of the time, the delay is so short that a disk write may still be in progress. */
 function soonAfter({ draws, setting, untilMs }: Theatre, atMs: number): number {
   const spanMs = setting.shortestMs / draws.pick([1, 80]);
   return Math.min(draws.ms(atMs, atMs + spanMs), untilMs);
 }
 
-/** The process dies or, where that makes a difference, every other time its whole machine. */
+/** Crashes the process. For algorithms with connections, half of the crashes are power failures. */
 function fall({ algorithm, draws }: Theatre, node: Targets): Deed {
   const isPower = hasConnections(algorithm) && draws.chance(1, 2);
   return { do: 'crash', node, ...(isPower && { how: 'power' }) };
 }
 
-/** A node that was made to suspect its leader crashes before the election it begins is over. */
+/** Makes a node suspect its leader, and crashes it before its election finishes. */
 function stumble(theatre: Theatre, atMs: number): Drawn {
   const node = theatre.draws.pick(theatre.setting.ids);
   const crashMs = soonAfter(theatre, atMs);
@@ -83,7 +82,7 @@ function stumble(theatre: Theatre, atMs: number): Drawn {
   return [{ atMs, do: 'timeout', node }, ...passing(theatre, crashMs, fall(theatre, node), end)];
 }
 
-/** A leader that was asked for something crashes before it is done. */
+/** Sends the leader a request, and crashes it before the request completes. */
 function interrupt(theatre: Theatre, atMs: number): Drawn {
   const crashMs = soonAfter(theatre, atMs);
   const end: Deed = { do: 'restart', node: 'crashed' };
@@ -94,7 +93,7 @@ function interrupt(theatre: Theatre, atMs: number): Drawn {
 }
 
 const crash: DrawFault = (theatre, atMs) => {
-  // Few crashes hit an election or a write by chance: these are short.
+  // Elections and writes are short, so a crash at a random time would rarely hit one.
   if (theatre.on.has('timeout') && theatre.draws.chance(1, 3)) return stumble(theatre, atMs);
   if (theatre.on.has('request') && theatre.draws.chance(1, 3)) return interrupt(theatre, atMs);
   const node = someone(theatre);
@@ -128,7 +127,7 @@ const pause: DrawFault = (theatre, atMs) => {
 const partition: DrawFault = (theatre, atMs) => {
   const { draws, setting } = theatre;
   const { ids, everyone } = setting;
-  // Candidates apart from each other, and servers and users in reach of both sides.
+  // Separates the candidates from each other, while servers and clients can reach both sides.
   if (everyone.length > ids.length && draws.chance(1, 3)) {
     return passing(theatre, atMs, { do: 'partition', groups: [draws.some(ids)] }, { do: 'heal' });
   }
@@ -147,13 +146,14 @@ const cut: DrawFault = (theatre, atMs) => {
   const to: Targets = draws.chance(1, 3) ? 'rest' : [...draws.some(rest)];
   const oneWay = draws.chance(2, 3);
   const ends = draws.chance(1, 2) ? { from, to, oneWay } : { from: to, to: from, oneWay };
-  // The role may mean somebody else by then: what is joined may be other links.
+  // A role may resolve to a different node by then, so `join` may restore other links than were
+  // cut.
   const end: Deed = draws.chance(1, 4) ? { do: 'heal' } : { do: 'join', ...ends };
   const deed: Deed = to === 'rest' ? { do: 'cut', from, to, oneWay } : { do: 'cut', ...ends };
   return passing(theatre, atMs, deed, to === 'rest' ? { do: 'heal' } : end);
 };
 
-/** Blocks name nodes only by id, so that the calm can lift each as a whole. */
+/** Blocks name nodes only by ID, so that the recovery phase can undo each one exactly. */
 const block: DrawFault = (theatre, atMs) => {
   const { draws, setting, algorithm } = theatre;
   const types = draws.some(wireNames(algorithm));
@@ -197,7 +197,7 @@ const links: DrawFault = (theatre, atMs) => {
   );
 };
 
-/** A disk that is slow or stuck for a while. */
+/** Makes a disk slow or stuck for a while. */
 function diskFault(theatre: Theatre, atMs: number): Drawn {
   const { draws, setting } = theatre;
   const node = someone(theatre);
@@ -213,7 +213,7 @@ function diskFault(theatre: Theatre, atMs: number): Drawn {
   );
 }
 
-/** Some such disks between two instants. */
+/** Generates one to four disk faults within the fault phase. */
 export function drawDiskFaults(theatre: Theatre): Drawn {
   const { draws, fromMs, untilMs } = theatre;
   return Array.from({ length: draws.whole(1, 4) }).flatMap(() =>
@@ -276,12 +276,14 @@ const act: DrawFault = (theatre, atMs) => {
   const { algorithm, draws, setting } = theatre;
   const changes = actionNames(algorithm).filter((name) => algorithm.face.aboutNodes?.[name]);
   const others = actionNames(algorithm).filter((name) => !changes.includes(name));
-  // However many ways there are to change the members, they do not crowd out the other actions.
+  // Membership changes get only half of the picks, however many there are, so that other actions
+  // still occur.
   if (changes.length === 0 || (others.length > 0 && draws.chance(1, 2))) {
     const action = draws.pick(others);
     return [{ atMs, do: 'act', node: someone(theatre), action }];
   }
-  // One change after the other, mostly about the same node: what one leaves undone the next may find.
+  // Consecutive membership changes mostly target the same node, so that one can run into the
+  // unfinished work of another.
   const commands: Command[] = [];
   let at = atMs;
   let args: Json = draws.pick(setting.ids);
@@ -303,7 +305,10 @@ const hold: DrawFault = (theatre, atMs) => {
   return passing(theatre, atMs, deed, { do: 'unhold' });
 };
 
-/** Classes with faults of their own; the others colour the network or are done by a hand. */
+/**
+ * Classes that are missing here affect the network settings or are generated while the run
+ * executes.
+ */
 const DRAWN: { readonly [one in FaultClass]?: DrawFault } = {
   crash,
   wipe,
@@ -324,7 +329,7 @@ const DRAWN: { readonly [one in FaultClass]?: DrawFault } = {
   hold,
 };
 
-/** Random faults between two instants; each class that is on has a weight of its own. */
+/** Generates the commands of the fault phase. Each enabled class gets a random weight. */
 export function drawFaults(theatre: Theatre): readonly Command[] {
   const { draws, on, fromMs, untilMs } = theatre;
   const classes = [...on].filter((one) => DRAWN[one] !== undefined);

@@ -1,7 +1,7 @@
 /**
- * The hand in a random trial: looks at the run at random instants and does something to one message
- * that is really on its way, or lets one thing happen that a hold keeps back. What it did is written
- * down as commands, so that the trial replays without it.
+ * Simulates a user in a fuzz trial: at random times, it tampers with a message in flight or
+ * releases one held event. The choices are recorded as commands, so the trial replays as an
+ * ordinary scenario.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Flight, Pending, Micros } from '../engine/protocol';
@@ -9,19 +9,22 @@ import { assemble, assembleCommand } from '../scenario/assemble';
 import type { Command, Deed, Scenario } from '../scenario/types';
 import type { Draws } from './draws';
 
-/** Which instants the hand acts at, and how far it may delay a message. */
+/** The times at which the simulated user acts, and the longest delay it may add to a message. */
 export interface HandPlan {
   readonly messageUs: readonly Micros[];
   readonly chooseUs: readonly Micros[];
   readonly delayMsMax: number;
-  /** The hand is gone from this instant on. */
+  /** The simulated user stops acting at this time. */
   readonly untilUs: Micros;
 }
 
-/** The hand waits so many events for a message to be on its way. */
+/** The maximum number of events to wait for a message to be in flight. */
 const PATIENCE = 60;
 
-/** Something done to one message that is on its way or waits in an inbox; null if none does. */
+/**
+ * Drops, duplicates, delivers or delays one message that is in flight or in an inbox. Returns null
+ * if there is none.
+ */
 function toMessage(flights: readonly Flight[], plan: HandPlan, draws: Draws): Deed | null {
   if (flights.length === 0) return null;
   const { name, message } = draws.pick(flights);
@@ -38,7 +41,9 @@ function toMessage(flights: readonly Flight[], plan: HandPlan, draws: Draws): De
   }
 }
 
-/** One of the things that a hold keeps back, now or when they fall due; null if there is none. */
+/**
+ * Returns a `choose` command for one held message, timer or disk write, or null if nothing is held.
+ */
 function toChoose(pending: readonly Pending[], draws: Draws): Deed | null {
   const held = pending.filter((one) => one.held);
   if (held.length === 0) return null;
@@ -56,10 +61,12 @@ function toChoose(pending: readonly Pending[], draws: Draws): Deed | null {
   }
 }
 
-/** What a node sends to itself is no mail, though it may wait in its inbox. */
+/**
+ * A message from a node to itself does not cross the network, although it may wait in the inbox.
+ */
 const isMail = ({ from, to }: Flight): boolean => from !== to;
 
-/** Goes on to this instant; `waits`: and then event by event until a message is on its way. */
+/** Advances to `us`. With `waitsForMessage`, keeps stepping until a message is in flight. */
 function goTo(kernel: Kernel, us: Micros, untilUs: Micros, waits: boolean): void {
   let next = kernel.nextUs();
   for (; next !== null && next < us; next = kernel.nextUs()) kernel.step();
@@ -71,7 +78,7 @@ function goTo(kernel: Kernel, us: Micros, untilUs: Micros, waits: boolean): void
   }
 }
 
-/** The commands of the scenario with those of the hand after them. */
+/** Returns the scenario's commands followed by those of the simulated user. */
 export function withHands(
   scenario: Scenario,
   algorithm: Algorithm,

@@ -1,7 +1,6 @@
 /**
- * One run watched from its start to an instant, without keyframes and without a playhead: what a trial
- * needs and no more. All properties see every event; from an instant of the caller's choice on, some of
- * them see the run as if it began there.
+ * A lightweight run for fuzz trials, without keyframes or a playhead. All properties see every
+ * event. Some can also be checked from a later point, as if the run began there.
  */
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step, Micros } from '../engine/protocol';
@@ -15,7 +14,9 @@ export class ObservedRun {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
-  /** Numbered rules that were applied, and messages that were handled, at least once. */
+  /**
+   * The IDs of the rules applied so far. `handled` has the types of the messages handled so far.
+   */
   readonly rules = new Set<string>();
   readonly handled = new Set<string>();
   private readonly monitor: Monitor;
@@ -35,7 +36,7 @@ export class ObservedRun {
     });
   }
 
-  /** How many messages the network has duplicated so far. */
+  /** The number of messages that the network has duplicated so far. */
   get duplicated(): number {
     return this.monitor.mark().ledger.book.duplicated;
   }
@@ -47,7 +48,9 @@ export class ObservedRun {
     for (const effect of step.effects) if (effect.do === 'rule') this.rules.add(effect.id);
   }
 
-  /** From the next event on these properties judge these nodes as if the run began now. */
+  /**
+   * From the next event on, also checks these properties on these nodes as if the run began now.
+   */
   beginAnew(candidates: readonly string[], properties: readonly Property[]): void {
     const monitor = new Monitor(
       { ...runFactsOf(this.spec), candidates },
@@ -59,13 +62,13 @@ export class ObservedRun {
     this.late = monitor;
   }
 
-  /** What every property says of the whole run up to `us`. */
+  /** Evaluates every property over the whole run up to `us`. */
   findings(us: Micros): readonly Finding[] {
     const { kernel } = this;
     return this.monitor.findings(kernel.view, us, kernel.oldestFlightUs());
   }
 
-  /** What those properties say that began anew; nothing if none did. */
+  /** Evaluates the properties passed to `startLateMonitor`. Empty if it was not called. */
   lateFindings(us: Micros): readonly Finding[] {
     const { kernel } = this;
     return this.late?.findings(kernel.view, us, kernel.oldestFlightUs()) ?? [];

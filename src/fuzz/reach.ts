@@ -1,6 +1,6 @@
 /**
- * REACH: what must be seen at least once in so many seeds. A swarm in which no vote is ever split proves
- * nothing about split votes, however green it is.
+ * Measures coverage goals (`REACH` rows in reports). A passing swarm in which no vote is ever split
+ * proves nothing about split votes.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
@@ -11,7 +11,7 @@ import type { TrialOptions } from './schedule';
 import { played } from './teach';
 import { runTrial } from './trial';
 
-/** A property that is never broken and tells what it sees. */
+/** A pseudo-property that never fails and only reports the goals that the run reaches. */
 function spyOf(algorithm: Algorithm, saw: (id: string) => void): Property {
   return {
     id: 'REACH',
@@ -26,7 +26,7 @@ function spyOf(algorithm: Algorithm, saw: (id: string) => void): Property {
           for (const eye of eyes) eye(step, facts);
           return null;
         },
-        // These runs are never taken back.
+        // These runs are never rewound.
         mark: () => null,
         rewind: () => undefined,
       };
@@ -34,13 +34,12 @@ function spyOf(algorithm: Algorithm, saw: (id: string) => void): Property {
   };
 }
 
-/** What is drawn for the trials of each kind. */
 const KINDS: { readonly [kind in 'swarm' | 'crashes']: TrialOptions } = {
   swarm: {},
   crashes: { exactly: ['crash', 'timeout'], nodes: 5 },
 };
 
-/** In how many seeds each thing was seen in runs of one kind. */
+/** Counts the seeds that reach each goal in one kind of run. */
 function count(
   algorithm: Algorithm,
   seeds: number,
@@ -72,7 +71,7 @@ function rowOf(sight: Sight, seen: number, seeds: number): Row {
 
 const PLACES = { swarm: 'random faults', crashes: 'random crashes and timeouts' } as const;
 
-/** Counts all that must be seen of an algorithm over `seeds` seeds. */
+/** Returns one row for each of the algorithm's coverage goals. */
 export function reach(algorithm: Algorithm, seeds: number): readonly Row[] {
   const counted = new Map<Sight['where'], ReadonlyMap<string, number>>();
   return sightsOf(algorithm).map((sight) => {

@@ -1,7 +1,7 @@
 /**
- * What must be seen is seen, and each fault does what it is expected to and nothing without it: 50 seeds
- * a side in `npm run test:slice`, 500 in `npm run test:deep`. And a counter that could not say no
- * would prove nothing, so each verdict is provoked.
+ * Every coverage goal must be reached, and every fault experiment must show its effect only with
+ * the fault. Uses 50 seeds in `npm run test:slice` and 500 in `npm run test:deep`. Each failing
+ * verdict is also provoked, to show that the checks can fail.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
@@ -35,10 +35,11 @@ beforeAll(async () => {
   }
 });
 
-describe('the counter', () => {
-  // Raft has the most cells; the others are as dear, and wait for the night.
+describe("coverage report", () => {
+  // Raft has the most fault experiments. The other algorithms are as slow, so only the deep tests
+  // run them.
   it.each(isDeep ? ['raft', 'bully', 'ring', 'zookeeper-fle'] : isWhole ? ['raft'] : [])(
-    'finds every row of %s ok',
+    "passes every coverage goal and fault experiment of %s",
     (id) => {
       const { algorithm, properties } = of(id);
       const told: Row[] = [];
@@ -49,7 +50,7 @@ describe('the counter', () => {
       expect(told).toEqual(report.rows);
       expect(report.rows.filter(({ kind }) => kind === 'TEACH').length).toBeGreaterThanOrEqual(5);
       for (const row of report.rows) expect(row.without ?? 0, row.id).toBe(0);
-      // R12: at least 30 % of the seeds in which the old leader is cut off.
+      // R12: split brain must occur in at least 30% of the seeds that isolate the old leader.
       const split = report.rows.find((row) => id === 'raft' && row.id === 'two-leaders');
       if (split !== undefined) expect(split.with).toBeGreaterThanOrEqual(0.3 * SEEDS);
     },
@@ -66,28 +67,28 @@ describe('the counter', () => {
     return teach(cell, 10, algorithm, properties);
   };
 
-  it('can say weak: the fault does nothing', () => {
+  it("reports weak if the fault has no effect", () => {
     const cell = first('bully');
     const row = counted({ ...cell, scenario: (seed) => cell.scenario(seed, false) });
     expect(row).toMatchObject({ verdict: 'weak', with: 0, without: 0 });
     expect(row.why).toBe('The fault had the expected effect in only 0 of 10 runs.');
   });
 
-  it('can say leaks: it is seen without the fault', () => {
+  it("reports leaks if the effect occurs without the fault", () => {
     const cell = first('bully');
     const row = counted({ ...cell, scenario: (seed) => cell.scenario(seed, true) });
     expect(row).toMatchObject({ verdict: 'leaks', with: 10, without: 10 });
     expect(row.why).toMatch(/^The effect also occurred without the fault \(seeds: 1, 2/);
   });
 
-  it('can say leaks: more broke than was meant to', () => {
+  it("reports leaks if an unexpected property is violated", () => {
     const cell = cellsOf('raft').find(({ id }) => id === 'raft/disk-lost');
     const row = counted({ ...(cell ?? first('raft')), unbroken: ['R4'] });
     expect(row.verdict).toBe('leaks');
     expect(row.why).toMatch(/^Unexpected violations: R4 with seed 1/);
   });
 
-  it('can say vacuous: a rule that nothing applies', () => {
+  it("reports vacuous if a rule is never applied", () => {
     const { algorithm } = of('bully');
     const dead = { id: 'XX9', source: '', group: 'Never', lines: [] };
     const rows = reach({ ...algorithm, rules: [...algorithm.rules, dead] }, 5);
@@ -99,7 +100,7 @@ describe('the counter', () => {
     });
   });
 
-  it('gives for the same seeds the same row', () => {
+  it("gives the same row for the same seeds", () => {
     expect(counted(first('bully'))).toEqual(counted(first('bully')));
   });
 });

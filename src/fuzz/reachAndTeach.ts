@@ -1,11 +1,11 @@
-/** REACH and TEACH of one algorithm in one report. */
+/** Combines an algorithm's coverage goals and fault experiments into one report. */
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
 import type { Row } from './coverage/types';
 import { reach } from './reach';
 import { cellsOf, teach } from './teach';
 
-/** Fewer seeds a side than this prove too little. */
+/** With fewer seeds, the results are not meaningful. */
 export const SEEDS_MIN = 50;
 
 export interface Report {
@@ -17,8 +17,8 @@ export interface Report {
 }
 
 /**
- * What must be seen, and what each fault must do, over `seedsASide` seeds a side. `properties`: those
- * that were loaded for the algorithm. `onRow` is told each row as soon as it is counted.
+ * Runs the coverage goals and fault experiments with `seedsASide` seeds each. `properties` are the
+ * algorithm's loaded properties. `onRow` receives each row as soon as it is complete.
  */
 export function reachAndTeach(
   algorithm: Algorithm,
@@ -27,7 +27,7 @@ export function reachAndTeach(
   onRow: (row: Row) => void = () => undefined,
 ): Report {
   const { id, workload } = algorithm;
-  // What an algorithm must show it shows without a workload.
+  // Coverage goals belong to the algorithm, so they are measured only without a workload.
   const rows: Row[] = workload === undefined ? [...reach(algorithm, seedsASide)] : [];
   rows.forEach(onRow);
   for (const cell of cellsOf(workload?.id ?? id)) {

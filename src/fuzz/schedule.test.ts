@@ -1,6 +1,6 @@
 /**
- * Random trials as documents: valid, short enough for a link, the same for the same seed, and replayed
- * by the player event for event. What each class of fault may do it does, and nothing else does it.
+ * Generated trials must be valid, fit in a share link, be deterministic and replay in a session.
+ * Each fault class must generate its own commands and no others.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bully } from '../algorithms/bully/protocol/layer';
@@ -49,7 +49,7 @@ describe.each(IDS)('trials of %s', (id) => {
     expect(new Set(documents).size).toBe(SEEDS.length);
   });
 
-  it('are replayed by the player event for event', () => {
+  it("replay identically in a session", () => {
     const algorithm = algorithmOf(id);
     for (const seed of SEEDS.slice(0, 8)) {
       const trial = drawTrial(algorithm, seed);
@@ -59,7 +59,7 @@ describe.each(IDS)('trials of %s', (id) => {
     }
   });
 
-  it('end with a core that is whole: a majority where one is needed', () => {
+  it("end with a healthy core, which is a majority if the algorithm needs one", () => {
     const algorithm = algorithmOf(id);
     for (const seed of SEEDS) {
       const { core, scenario, calmUs, demandUs, deadlineUs, endUs } = drawTrial(algorithm, seed);
@@ -74,7 +74,7 @@ describe.each(IDS)('trials of %s', (id) => {
   });
 });
 
-it('starts the core anew before it demands a leader, where only that brings nodes back', () => {
+it("restarts the core before requiring a leader if nodes rejoin only by restarting", () => {
   const raft = algorithmOf('raft');
   for (const seed of SEEDS) {
     const { scenario, core, calmUs, demandUs } = drawTrial(
@@ -97,7 +97,7 @@ it('starts the core anew before it demands a leader, where only that brings node
   }
 });
 
-/** The commands that only one class of fault gives, before the calm. */
+/** The commands that only one fault class generates during the fault phase. */
 const OWN: readonly (readonly [FaultClass, readonly string[]])[] = [
   ['crash', ['crash']],
   ['wipe', ['wipe']],
@@ -111,8 +111,8 @@ const OWN: readonly (readonly [FaultClass, readonly string[]])[] = [
   ['hold', ['hold', 'choose']],
 ];
 
-describe('classes of fault', () => {
-  it('that are off leave no trace, and each that is on does something in some trial', () => {
+describe("fault classes", () => {
+  it("generate commands only when enabled", () => {
     const algorithm = algorithmOf('raft');
     const done = new Map<string, number>();
     for (const seed of SEEDS) {
@@ -130,7 +130,7 @@ describe('classes of fault', () => {
     expect(silent).toEqual([]);
   });
 
-  it('are on in about half of the trials, gentle ones aside', () => {
+  it("are enabled in about half of the trials", () => {
     const algorithm = algorithmOf('raft');
     const counts = new Map<FaultClass, number>();
     const seeds = Array.from({ length: 400 }, (_, index) => `half ${index}`);
@@ -146,7 +146,7 @@ describe('classes of fault', () => {
     }
   });
 
-  it('are those that one asks for, where one asks', () => {
+  it("can be chosen explicitly", () => {
     const algorithm = algorithmOf('raft');
     const trial = drawTrial(algorithm, 'x', { exactly: ['crash', 'loss'], nodes: 5 });
     expect(trial.classes).toEqual(['crash', 'loss']);
@@ -154,7 +154,7 @@ describe('classes of fault', () => {
     expect(typeof nodes === 'number' ? nodes : nodes.length).toBe(5);
   });
 
-  it('empty no disk that an algorithm needs', () => {
+  it("exclude disk loss for algorithms that use a disk", () => {
     expect(isDiskless(algorithmOf('raft'))).toBe(false);
     expect(isDiskless(algorithmOf('bully'))).toBe(true);
     expect(classesOf(algorithmOf('raft'), false)).not.toContain('wipe');

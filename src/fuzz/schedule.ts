@@ -1,6 +1,7 @@
 /**
- * A random trial of one seed: a cluster, a schedule of faults, then the calm. All of it is one plain
- * scenario, so that a link and one command replay it. Start reading at `drawTrial`.
+ * Generates a fuzz trial from a seed: a random cluster, a fault phase and a recovery phase. The
+ * result is an ordinary scenario, so a share link or one command replays it. Start at
+ * `generateTrial`.
  */
 import { variantFor } from '../engine/variants';
 import { Kernel } from '../engine/kernel';
@@ -18,45 +19,44 @@ import { withHands } from './manualFaults';
 import { drawSetting } from './setting';
 import type { Setting } from './setting';
 
-/** A random trial, ready to be run. */
 export interface Trial {
   readonly seed: string;
-  /** Plain: what `run` takes, and what a link holds. */
+  /** An ordinary scenario that `run` accepts and that a share link can hold. */
   readonly scenario: Scenario;
-  /** The fault classes that were on. */
+  /** The enabled fault classes. */
   readonly classes: readonly FaultClass[];
-  /** The nodes of which progress is demanded. */
+  /** The nodes that are repaired and must then make progress. */
   readonly core: readonly NodeId[];
-  /** When the faults stop and the core is set right. */
+  /** The time at which the faults stop and the core is repaired. */
   readonly calmUs: Micros;
-  /** From when on progress is demanded: what the faults had set going has ended. */
+  /** The time from which progress is required, after the effects of the faults have drained. */
   readonly demandUs: Micros;
-  /** When the core loses the leader that it has found; null: never. */
+  /** The time at which the core's new leader is crashed, or null if it is not. */
   readonly blowUs: Micros | null;
-  /** By when the core must have its leader, the second one if it lost the first. */
+  /** The deadline for the core to have a leader: the second one, if the first was crashed. */
   readonly deadlineUs: Micros;
-  /** How long it must keep it. */
+  /** The time for which the core must keep its leader. */
   readonly stayUs: Micros;
-  /** The longest time among the parameters: the unit of patience. */
+  /** The longest timeout among the parameters. Deadlines are multiples of it. */
   readonly longestUs: Micros;
   readonly endUs: Micros;
 }
 
 export interface TrialOptions {
-  /** The classes of which each is tossed for; default: all that can befall the algorithm. */
+  /** The classes to choose from at random. Defaults to all that apply to the algorithm. */
   readonly classes?: readonly FaultClass[];
-  /** Exactly these classes, without a toss. */
+  /** Enables exactly these classes instead of a random subset. */
   readonly exactly?: readonly FaultClass[];
   readonly nodes?: number;
-  /** Disks may get slow or stuck too. */
+  /** Also allow slow and stuck disks. */
   readonly disks?: boolean;
 }
 
-/** The core must have a leader within so many of the longest time of the parameters. */
+/** The core must have a leader within this multiple of the longest timeout. */
 const PATIENCE = 50;
-/** The leader that was found is crashed after so many. */
+/** The core's leader is crashed after this multiple of the longest timeout. */
 const BLOW = 5;
-/** It must keep it for so many. */
+/** The core must keep its leader for this multiple of the longest timeout. */
 const STAY = 4;
 
 const usOf = (ms: number): Micros => Math.round(ms * 1000);
@@ -65,8 +65,8 @@ const exactMs = (ms: number): number => Math.round(ms * 1000) / 1000;
 const keepsNothing = new WeakMap<Algorithm, boolean>();
 
 /**
- * True if an algorithm never writes to its disks: then there is nothing that an emptied disk could
- * lose. Found out by letting it run, so that nobody needs to know which algorithm it is.
+ * True if the algorithm never writes to disk, so that disk loss cannot harm it. Determined from a
+ * short run, to avoid special cases per algorithm.
  */
 export function isDiskless(algorithm: Algorithm): boolean {
   const known = keepsNothing.get(algorithm);
@@ -85,11 +85,12 @@ export function isDiskless(algorithm: Algorithm): boolean {
   return !writes;
 }
 
-/** When faults begin (after the first disk writes), when they end, and when all of it is over. */
+/** Picks the core and the times of the recovery phase. */
 function drawPlan(algorithm: Algorithm, setting: Setting, draws: Draws): CalmPlan {
   const { ids, shortestMs, longestMs } = setting;
   const calmMs = exactMs(longestMs * draws.whole(3, 12) + 200);
-  // A message of the faults takes at most six times the shortest time; a hand may delay it twice.
+  // A message of the fault phase takes at most six times the shortest timeout, and a manual command
+  // may delay it twice.
   const drainMs = exactMs(shortestMs * 13);
   const demandMs = exactMs(calmMs + drainMs + STRETCH_MAX * longestMs + shortestMs);
   const core = drawCore(algorithm, ids, draws);
@@ -98,7 +99,7 @@ function drawPlan(algorithm: Algorithm, setting: Setting, draws: Draws): CalmPla
   return { core, calmMs, drainMs, demandMs, blowMs };
 }
 
-/** Random instants of the faults at which a hand acts. */
+/** Picks the times in the fault phase at which the simulated user acts. */
 function instants(
   isOn: boolean,
   most: number,
@@ -110,7 +111,10 @@ function instants(
   return Array.from({ length: draws.whole(1, most) }, () => usOf(draws.ms(fromMs, plan.calmMs)));
 }
 
-/** Disks get slow or stuck in every third trial; from draws of their own, so that the rest of it stays the same. */
+/**
+ * Adds disk faults to one trial in three. They use a separate random stream, so the rest of the
+ * trial is unaffected.
+ */
 function disksOf(
   theatre: Theatre,
   seed: string,
@@ -120,7 +124,7 @@ function disksOf(
   return disks && draws.chance(1, 3) ? drawDiskFaults({ ...theatre, draws }) : [];
 }
 
-/** The random trial of this seed: the same for ever, as long as this file and the algorithm are. */
+/** A seed always gives the same trial, as long as the generator and the algorithm are unchanged. */
 export function drawTrial(whole: Algorithm, seed: string, options: TrialOptions = {}): Trial {
   const draws = new Draws(`trial/${whole.id}/${seed}`);
   const classes = options.classes ?? classesOf(whole, isDiskless(whole));
@@ -130,10 +134,10 @@ export function drawTrial(whole: Algorithm, seed: string, options: TrialOptions 
   const algorithm = variantFor(whole, setting.scenario.params);
   const plan = drawPlan(algorithm, setting, draws);
   const { shortestMs, longestMs, scenario } = setting;
-  // What is seated at the start must have reached the disks before anything happens to it.
+  // The initial state must be persisted before the first fault.
   const fromMs = exactMs(shortestMs);
   const untilMs = exactMs(plan.calmMs - 0.001);
-  // What was tossed for need not exist in the variant that was drawn.
+  // A chosen fault class may not apply to the chosen variant.
   const possible = new Set(classesOf(algorithm, true).filter((one) => on.has(one)));
   const theatre = { algorithm, setting, draws, fromMs, untilMs, on: possible };
   const faults = [...drawFaults(theatre), ...disksOf(theatre, seed, options)];
@@ -163,7 +167,7 @@ export function drawTrial(whole: Algorithm, seed: string, options: TrialOptions 
   };
 }
 
-/** In the order of their instants; those of one instant keep theirs. */
+/** A stable sort: commands with the same time keep their order. */
 function sorted(commands: readonly Command[]): readonly Command[] {
   return commands
     .map((command, index) => ({ command, index }))

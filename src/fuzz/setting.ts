@@ -1,6 +1,6 @@
 /**
- * The cluster of a random trial before anything befalls it: its size, parameters, network, disks and
- * clocks. Reads what an algorithm has from its own description and knows none by name.
+ * Generates the initial cluster of a fuzz trial: its size, parameters, network, disks and clocks.
+ * Uses only the algorithm's declarations, with no special cases per algorithm.
  */
 import type { Algorithm, Json, NodeId, ParamSpec } from '../engine/protocol';
 import { otherNodeIds } from '../engine/otherNodes';
@@ -18,18 +18,18 @@ import type {
 import { Draws } from './draws';
 import type { FaultClass } from './faultClasses';
 
-/** A cluster and what its quiet network is like. */
+/** A generated cluster and its fault-free network settings. */
 export interface Setting {
-  /** Without commands. */
+  /** The scenario without any commands. */
   readonly scenario: Scenario;
   readonly ids: readonly NodeId[];
-  /** Those and the nodes that the algorithm brings along: whom a fault may befall. */
+  /** The candidates in `ids` plus the algorithm's other nodes. A fault may target any of them. */
   readonly everyone: readonly NodeId[];
-  /** Rules of every link once the faults have stopped: fast, and nothing is lost. */
+  /** The link rules after the faults stop: short delays and no loss. */
   readonly calmRules: LinkRules;
-  /** Values of the parameters that a command may change. */
+  /** The values of the parameters that a command may change during the run. */
   readonly liveParams: { readonly [name: string]: Json };
-  /** The shortest and the longest time among the parameters. */
+  /** The shortest and longest durations among the parameters. */
   readonly shortestMs: number;
   readonly longestMs: number;
 }
@@ -38,15 +38,15 @@ const LONG_TAIL_REACH = 2.4;
 
 type Params = { readonly [name: string]: Json };
 
-/** In so many trials one has the default itself where others have a shorter time. */
+/** One trial in this many uses a parameter's real default instead of its shorter fuzzing value. */
 const DEFAULT_IN = 50;
 
-/** What a trial begins with: the default, or the shorter time that stands for it. */
+/** Returns the parameter's shorter fuzzing value (`trial`) or, occasionally, its default. */
 function usualOf({ trial, default: usual }: ParamSpec, draws: Draws): Json {
   return trial === undefined || draws.chance(1, DEFAULT_IN) ? usual : trial;
 }
 
-/** A value of a parameter near its default; `scale` keeps times in proportion to each other. */
+/** Picks a value near the parameter's default. The shared `scale` keeps durations in proportion. */
 function drawParam(spec: ParamSpec, scale: number, draws: Draws): Json {
   const near = (ms: number): number => Math.round(ms * scale * draws.whole(88, 112) * 10) / 1000;
   const usual = usualOf(spec, draws);
@@ -82,7 +82,10 @@ function drawParams(
   return given;
 }
 
-/** The times among some parameters, in ms. A list of numbers names instants: they may be 0. */
+/**
+ * Returns the duration parameters in milliseconds. Lists of numbers are skipped, because they are
+ * timestamps and may be 0.
+ */
 function timesOf({ params, face, resolveParams }: Algorithm, given: Params): readonly number[] {
   const times = params
     .filter(({ unit, shape }) => unit === 'ms' && shape !== 'numbers')
@@ -93,7 +96,7 @@ function timesOf({ params, face, resolveParams }: Algorithm, given: Params): rea
   return [routineUs / 1000, detectionUs / 1000];
 }
 
-/** A distribution of delays of at most `maxMs`, of any kind. */
+/** Picks a delay distribution of any kind, bounded by `maxMs`. */
 export function drawDelay(maxMs: number, draws: Draws): Delay {
   const top = draws.ms(maxMs / 10, maxMs);
   const low = draws.ms(top / 20, top);
@@ -104,7 +107,8 @@ export function drawDelay(maxMs: number, draws: Draws): Delay {
       return [low, top];
     default: {
       const p50 = draws.ms(top / 20, top / 2);
-      // The slowest of all is that much farther out than the 99th percentile.
+      // The maximum delay is `LONG_TAIL_REACH` times as far from the median as the 99th percentile
+      // is.
       const p99 = p50 + Math.max(0.001, Math.floor(((top - p50) * 1000) / LONG_TAIL_REACH) / 1000);
       const dist = draws.pick(['normal', 'longTail'] as const);
       return { dist, p50, p99: Math.round(p99 * 1000) / 1000, min: draws.ms(0.001, p50) };
@@ -120,8 +124,9 @@ function drawNodes(draws: Draws, nodes: number | undefined): Scenario['nodes'] {
 }
 
 /**
- * Logs that may really stand side by side: each term has one author, which has built on a log that was
- * there, and each node has a beginning of one of these. The first node named has the fullest.
+ * Generates logs that could occur together in a real run. Each term has one leader that extends an
+ * earlier log, and each node holds a prefix of one of those logs. The first node has the most
+ * up-to-date log.
  */
 function drawLogs(ids: readonly NodeId[], draws: Draws): Map<NodeId, readonly number[]> {
   const histories: (readonly number[])[] = [[]];
@@ -199,12 +204,13 @@ function drawClocks(
   return clocks;
 }
 
-/** The longest time of an algorithm beside which the times of a workload are as they are meant. */
+/** A workload's durations are scaled up when the algorithm's longest timeout exceeds this. */
 const BESIDE_MS = 2000;
 
 /**
- * What the workload on top is asked to do; from draws of its own, so that those of the rest stay the same.
- * Where the algorithm takes its time the workload does too: ten orders a second for hours show nothing new.
+ * Picks the workload's parameters from a separate random stream, so that the rest of the trial is
+ * unaffected. A slow algorithm gets a slow workload, because hours of rapid requests would show
+ * nothing new.
  */
 function drawWorkload(
   { id, workload }: Algorithm,
@@ -219,7 +225,7 @@ function drawWorkload(
   return { kind: workload.id, ...chosen };
 }
 
-/** A random cluster. `nodes`: of this size. */
+/** `nodes` fixes the cluster size, which is otherwise random. */
 export function drawSetting(
   whole: Algorithm,
   seed: string,
@@ -241,7 +247,8 @@ export function drawSetting(
   const delayMs = drawDelay(shortestMs / 5, draws);
   const calmRules = { delayMs, loss: 0, duplicate: 0, fifo: draws.chance(1, 3) };
   const live = algorithm.params.filter((spec) => spec.live === true).map(({ name }) => name);
-  // A server writes for all its clients: if it cannot keep up, they ask again and again, and it never will.
+  // A server writes for all its clients. If its disk cannot keep up, their retries keep it
+  // overloaded forever.
   const writers = everyone.length > ids.length ? Math.max(1, ids.length / 3) : 1;
   const slowDisk = draws.ms(0, shortestMs / writers / (draws.chance(1, 4) ? 5 : 20));
   return {

@@ -1,7 +1,7 @@
 /**
- * The swarm in the small: some random trials of every algorithm there is, every property on every event,
- * then progress. `npm run test:deep` runs two thousand, and demands that everything was seen. A run that ever failed goes
- * into `testing/regressions.ts` and stays.
+ * A small swarm: a few fuzz trials of every algorithm, with all properties and the progress check.
+ * `npm run test:deep` runs 2,000 and also requires full coverage. Add every run that ever fails to
+ * the regression list.
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm, registry } from '../algorithms/registry';
@@ -23,8 +23,8 @@ async function algorithmOf(id: string): Promise<Algorithm> {
   return (await loadAlgorithm(id)) as Algorithm;
 }
 
-describe.each(registry.map(({ id }) => id))('the swarm of %s', (id) => {
-  it(`keeps every promise in ${RUNS} random trials`, { timeout: 120_000 }, async () => {
+describe.each(registry.map(({ id }) => id))("fuzzing %s", (id) => {
+  it(`satisfies every property in ${RUNS} random trials`, { timeout: 120_000 }, async () => {
     const algorithm = await algorithmOf(id);
     const properties = await loadProperties(id);
     const report = swarmReport(algorithm, properties, 1, [
@@ -39,8 +39,8 @@ describe.each(registry.map(({ id }) => id))('the swarm of %s', (id) => {
   });
 });
 
-describe.each(registry.map(({ id }) => id))('trials of %s on a grid of instants', (id) => {
-  it.each(part([60, 5, 250]))('of %d ms break nothing', { timeout: 60_000 }, async (gridMs) => {
+describe.each(registry.map(({ id }) => id))("trials of %s with faults aligned to a time grid", (id) => {
+  it.each(part([60, 5, 250]))("pass with a grid of %d ms", { timeout: 60_000 }, async (gridMs) => {
     const algorithm = await algorithmOf(id);
     const properties = await loadProperties(id);
     const found: string[] = [];
@@ -67,7 +67,7 @@ describe('regressions', () => {
     },
   );
 
-  it.each(REGRESSIONS)('$algorithm: no more $was', async ({ algorithm: id, link }) => {
+  it.each(REGRESSIONS)("$algorithm is fixed: $was", async ({ algorithm: id, link }) => {
     const loaded = await loadLink(link);
     if (!loaded.ok) throw new Error(loaded.problems.map(({ problem }) => problem).join(' '));
     await loadProperties(id);
@@ -78,8 +78,8 @@ describe('regressions', () => {
   });
 });
 
-describe('a report', () => {
-  it('does not depend on how the seeds are cut into jobs', async () => {
+describe("swarm report", () => {
+  it("does not depend on how the seeds are split into jobs", async () => {
     const algorithm = await algorithmOf('bully');
     const properties = await loadProperties('bully');
     const inJobsOf = (size: number) =>
@@ -93,7 +93,7 @@ describe('a report', () => {
     expect(inJobsOf(30)).toMatchObject({ runs: 30, firstSeed: 5, failures: [] });
   });
 
-  it('holds all that is needed to see a failure again', async () => {
+  it("includes everything needed to reproduce a failure", async () => {
     const sound = await algorithmOf('bully');
     const broken: Algorithm = { ...sound, version: 7, mandate: 'majority' };
     const properties = await loadProperties('bully');

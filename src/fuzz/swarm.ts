@@ -1,6 +1,6 @@
 /**
- * The swarm: random trials of one algorithm, seed after seed. A job does some seeds and gives back
- * plain numbers; `swarmReport` puts jobs together, whoever did them and in which order.
+ * Swarm fuzzing: runs the random trials of one algorithm over a range of seeds. Each job returns
+ * plain data, and `buildSwarmReport` combines the jobs regardless of how they were scheduled.
  */
 import type { Algorithm } from '../engine/protocol';
 import { variantsOf } from '../engine/variants';
@@ -17,46 +17,47 @@ import type { Trial } from './schedule';
 import { runTrial } from './trial';
 import type { TrialOutcome, TrialVerdict } from './trial';
 
-/** Consecutive seeds of one algorithm. Plain data. */
+/** A range of consecutive seeds for one algorithm. Must be serializable. */
 export interface SwarmJob {
   readonly algorithm: string;
-  /** The workload on top; absent: none. */
+  /** The workload to run on top of the algorithm, if any. */
   readonly workload?: string;
   readonly firstSeed: number;
   readonly runs: number;
 }
 
-/** A trial that went wrong, and all that is needed to see it again. */
+/** A failed trial, with everything needed to reproduce it. */
 export interface SwarmFailure {
   readonly seed: string;
   readonly verdict: TrialVerdict;
-  /** The first bad event and what is wrong with it. */
+  /** Describes the first failing event. */
   readonly why: string;
   readonly made: Versions;
-  /** Does this one trial again, and judges it again. */
+  /** The command line that reruns and rechecks this trial. */
   readonly command: string;
-  /** The run; null if it is too long for one. */
+  /** A share link to the run, or null if the scenario is too large for one. */
   readonly link: string | null;
 }
 
-/** How often each thing was counted, by name. */
 export type Tally = { readonly [name: string]: number };
 
 export interface SwarmBatch {
-  /** Hash of each run, in the order of seeds. */
+  /** The trace hash of each run, in seed order. */
   readonly hashes: readonly string[];
   readonly events: number;
   readonly verdicts: Tally;
-  /** Runs in which a property broke that had lost what it assumes. */
+  /** The number of runs with an expected violation, by property ID. */
   readonly lessons: Tally;
-  /** Runs in which a thing was seen. */
+  /** The number of runs that reached each coverage item. */
   readonly seen: Tally;
-  /** From the calm until there was a leader, in longest times of the parameters; -1: there was none. */
+  /**
+   * Each run's recovery time in multiples of the longest timeout, or -1 if no leader was elected.
+   */
   readonly settled: readonly number[];
   readonly failures: readonly SwarmFailure[];
 }
 
-/** What many seeds came to. */
+/** The combined results of all swarm jobs for one algorithm. */
 export interface SwarmReport {
   readonly algorithm: string;
   readonly engine: number;
@@ -64,25 +65,28 @@ export interface SwarmReport {
   readonly runs: number;
   readonly firstSeed: number;
   readonly events: number;
-  /** Of all hashes of all runs: equal wherever the same seeds are run. */
+  /** A hash of all trace hashes. It is the same wherever the same seeds are run. */
   readonly hash: string;
   readonly verdicts: Tally;
   readonly lessons: Tally;
-  /** From the calm until the core had its leader, in longest times of the parameters. */
+  /**
+   * The time from the end of the faults until the core had a leader, in multiples of the longest
+   * timeout.
+   */
   readonly settled: { readonly p50: number; readonly p99: number; readonly max: number };
   readonly seen: Tally;
-  /** What should have been seen in so many runs and was not. */
+  /** The required coverage items that no run reached. Empty if there were too few runs to judge. */
   readonly unseen: readonly string[];
   readonly failures: readonly SwarmFailure[];
 }
 
-/** Every so many seeds a run is made twice. */
+/** One seed in this many is run twice to check determinism. */
 const TWICE_EVERY = 10;
-/** Failures that are told; more are only counted. */
+/** Further failures are only counted. */
 const FAILURES_MAX = 20;
-/** From so many runs on, what was never seen is missed. */
+/** Coverage gaps are reported only with at least this many runs. */
 const ENOUGH_RUNS = 200;
-/** A leader within so many of the longest times in 99 runs of 100. */
+/** 99% of the runs must have a leader within this multiple of the longest timeout. */
 export const SWIFT = 10;
 
 function add(tally: Map<string, number>, names: readonly string[]): void {
@@ -102,7 +106,7 @@ function failureOf(trial: Trial, outcome: TrialOutcome, algorithm: Algorithm): S
   return { seed, verdict, why, made, command, link: link.ok ? link.value : null };
 }
 
-/** Runs the seeds of a job, each by itself. */
+/** Runs one independent trial for each seed of the job. */
 export function runSwarm(
   { firstSeed, runs }: Pick<SwarmJob, 'firstSeed' | 'runs'>,
   algorithm: Algorithm,
@@ -139,9 +143,10 @@ export function runSwarm(
   };
 }
 
-/** All that many runs of an algorithm must show: else the swarm is blind to something. */
+/** Lists the items that a large swarm must reach. A missed item is a blind spot of the fuzzer. */
 function wanted(algorithm: Algorithm, properties: readonly Property[]): readonly string[] {
-  // What a workload's claims assume may be what this algorithm never has, such as a majority.
+  // A workload's conditional properties may assume something that this algorithm never has, such as
+  // a majority.
   const isAsked = ({ kind }: Property): boolean =>
     kind === 'MUST' || (kind === 'IF' && algorithm.workload === undefined);
   const claims = properties.filter(isAsked);
@@ -161,7 +166,7 @@ function wanted(algorithm: Algorithm, properties: readonly Property[]): readonly
   const seats = ['hold', 'choose', 'unhold'];
   const some = (['wipe', 'request', 'act'] as const).filter((one) => classes.includes(one));
   const fates = ['delivered', 'lost', 'cut', 'crashed', 'blocked', 'byHand'];
-  // What random trials hardly come to has runs of its own, in which it must be seen.
+  // Goals that random trials rarely reach have dedicated runs, and are not required here.
   const elsewhere = sightsOf(algorithm).filter(({ where }) => where !== 'swarm');
   const isRare = (name: string): boolean => elsewhere.some(({ id }) => id === name);
   return [
@@ -173,8 +178,11 @@ function wanted(algorithm: Algorithm, properties: readonly Property[]): readonly
   ].filter((name) => !isRare(name));
 }
 
-/** The messages and rules of one variant. With a workload, no rules: those are asked for without it, and its own
- * in the test of its guards; the rarest of them take a pause of the right node within a few ms. */
+/**
+ * Lists a variant's messages and rules. With a workload, rules are omitted: the algorithm's are
+ * required without it, and the workload's have their own tests. The rarest need the right node to
+ * pause within a few milliseconds.
+ */
 function seenOf({ workload, ...variant }: Algorithm): readonly string[] {
   const rules = workload === undefined ? variant.rules : [];
   return [
@@ -193,13 +201,13 @@ function sum(tallies: readonly Tally[]): Tally {
   return tallyOf(counts);
 }
 
-/** The value below which this share of sorted values lies. */
+/** Nearest-rank percentile of sorted values. */
 function quantile(sorted: readonly number[], percent: number): number {
   const place = Math.ceil((sorted.length * percent) / 100) - 1;
   return sorted[Math.max(0, place)] ?? 0;
 }
 
-/** Puts the batches of consecutive seeds together, in the order of their seeds. */
+/** The batches must be in seed order. */
 export function swarmReport(
   algorithm: Algorithm,
   properties: readonly Property[],
@@ -236,7 +244,7 @@ export function swarmReport(
   };
 }
 
-/** Cuts consecutive seeds into jobs. */
+/** Splits a range of seeds into jobs of at most `size` runs. */
 export function swarmJobs(
   algorithm: string,
   firstSeed: number,

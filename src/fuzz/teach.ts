@@ -1,6 +1,6 @@
 /**
- * TEACH: what a fault is expected to do is seen in at least a fifth of the seeds with it and in none
- * without. A fault that does nothing teaches nothing; an effect without its fault is a bug.
+ * Runs fault experiments (`TEACH` rows in reports). The expected effect must appear in at least a
+ * fifth of the runs with the fault, and in none without it.
  */
 import { findInFolder } from '../lib/findInFolder';
 import type { Algorithm } from '../engine/protocol';
@@ -10,7 +10,7 @@ import type { Scenario } from '../scenario/types';
 import type { Cell, Row, RowVerdict } from './coverage/types';
 import { ObservedRun } from './observed';
 
-/** Expected of a fault at least in one seed of so many. */
+/** The effect must appear in at least one faulty run in this many. */
 const ONE_IN = 5;
 
 const files = import.meta.glob<{ readonly cells: readonly Cell[] }>(
@@ -20,12 +20,12 @@ const files = import.meta.glob<{ readonly cells: readonly Cell[] }>(
   },
 );
 
-/** The cells of an algorithm or a workload, by its id. */
+/** `id` is the ID of an algorithm or a workload. */
 export function cellsOf(id: string): readonly Cell[] {
   return findInFolder(files, id)?.cells ?? [];
 }
 
-/** Plays a scenario to its end under some properties. */
+/** Runs a scenario to its end while checking the given properties. */
 export function played(
   scenario: Scenario,
   algorithm: Algorithm,
@@ -36,10 +36,13 @@ export function played(
   return run;
 }
 
-/** One side of a cell, over all seeds. */
+/** The results of the faulty runs or of the control runs, over all seeds. */
 interface Side {
   readonly seen: readonly string[];
-  /** `R4 with seed 7`: what broke that must hold on either side, and what is a bug wherever it breaks. */
+  /**
+   * Unexpected violations, such as `R4 with seed 7`: bugs, stalls, and violations of the properties
+   * in `unbroken`.
+   */
   readonly broken: readonly string[];
 }
 
@@ -83,7 +86,7 @@ function verdictOf(faulty: Side, sound: Side, seeds: number): readonly [RowVerdi
   ];
 }
 
-/** Counts a cell over `seeds` seeds a side. */
+/** Runs `seeds` seeds with the fault and the same seeds without it. */
 export function teach(
   cell: Cell,
   seeds: number,

@@ -1,7 +1,6 @@
 /**
- * That a trial notices what it is there to notice: an error in a handler, a run that differs when it is
- * repeated, a broken claim, a core without a leader, a run without end. Each is shown by breaking the
- * thing and looking at the verdict.
+ * Injects bugs into Raft to check that a trial detects each kind of failure: a handler error,
+ * nondeterminism, a violated property, a leaderless core and an endless run.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
@@ -24,7 +23,7 @@ beforeAll(async () => {
   trial = drawTrial(raft, 'sound 3', { exactly: ['request'], nodes: 3 });
 });
 
-/** Raft with another part in the place of its own. */
+/** Returns Raft with its protocol layer replaced. */
 function altered(change: (part: Part) => Part): Algorithm {
   const kind = raft.kinds[raft.candidates];
   const part = kind?.parts['raft'] as Part;
@@ -34,7 +33,7 @@ function altered(change: (part: Part) => Part): Algorithm {
   };
 }
 
-/** Raft with another handler for the election timeout. */
+/** Returns Raft with its election timeout handler wrapped. */
 function onTimeout(
   change: (sound: () => void, ctx: Parameters<Part['onStart']>[1]) => void,
 ): Algorithm {
@@ -52,8 +51,8 @@ function judged(algorithm: Algorithm): TrialOutcome {
   return runTrial(trial, algorithm, properties, { twice: true });
 }
 
-describe('a trial', () => {
-  it('is fine where nothing is broken, and says when the core had its leader', () => {
+describe("runTrial", () => {
+  it("passes for correct Raft and reports the recovery time", () => {
     const outcome = judged(raft);
     expect(outcome).toMatchObject({ verdict: 'fine', why: '', broken: [] });
     expect(outcome.settledUs).not.toBeNull();
@@ -61,7 +60,7 @@ describe('a trial', () => {
     expect(outcome.seen).toContain('do:request');
   });
 
-  it('names the error of a handler', () => {
+  it("reports an error thrown by a handler", () => {
     const outcome = judged(
       onTimeout(() => {
         throw new Error('out of votes');
@@ -70,7 +69,7 @@ describe('a trial', () => {
     expect(outcome).toMatchObject({ verdict: 'crash', why: 'out of votes' });
   });
 
-  it('notices a run that differs when it is repeated', () => {
+  it("detects a run that differs when repeated", () => {
     let calls = 0;
     const outcome = judged(
       onTimeout((sound, ctx) => {
@@ -82,7 +81,7 @@ describe('a trial', () => {
     expect(outcome.verdict).toBe('nondeterminism');
   });
 
-  it('notices that the core has no leader', () => {
+  it("detects a core without a leader", () => {
     const outcome = judged(
       onTimeout((_sound, ctx) => {
         ctx.setTimer('election', 100_000);
@@ -92,7 +91,7 @@ describe('a trial', () => {
     expect(outcome.settledUs).toBeNull();
   });
 
-  it('notices a core without a leader by itself, where no property does', () => {
+  it("detects a core without a leader even if no properties are checked", () => {
     const idle = onTimeout((_sound, ctx) => ctx.setTimer('election', 100_000));
     const outcome = runTrial(trial, idle, []);
     expect(outcome.verdict).toBe('liveness');
@@ -100,13 +99,13 @@ describe('a trial', () => {
     expect(outcome.why).toMatch(/^The healthy nodes .*: n1 has no leader, n2 has no leader\.$/);
   });
 
-  it('notices a broken claim at its event', () => {
+  it("reports a violated property with its event", () => {
     const outcome = judged(
       altered((part) => ({
         ...part,
         on: {
           ...part.on,
-          // Everybody votes for everybody: more than one leader a term.
+          // Every node grants every vote, so a term can have several leaders.
           RequestVote: (_state, message, ctx) => {
             const { term } = message as { term: number };
             const vote: AnyMessage = { type: 'RequestVoteReply', term, granted: true };
@@ -119,7 +118,7 @@ describe('a trial', () => {
     expect(outcome.why).toMatch(/^R\d+ at event \d+/);
   });
 
-  it('stops a run that does not come to an end', () => {
+  it("stops an endless run at the resource limit", () => {
     const outcome = judged(
       onTimeout((_sound, ctx) => {
         ctx.setTimer('election', 0);

@@ -1,6 +1,6 @@
 /**
- * Runs a random trial and judges it: every property on every event, then whether the core found its
- * leader and kept it. Start reading at `runTrial`.
+ * Runs and evaluates a fuzz trial: checks every property on every event, and then whether the core
+ * elected a leader and kept it. Start at `runTrial`.
  */
 import type { Algorithm, NodeId, Micros } from '../engine/protocol';
 import { GUARD_TEXT, isGuardReason } from '../engine/guards';
@@ -10,7 +10,7 @@ import { assemble } from '../scenario/assemble';
 import { ObservedRun } from './observed';
 import type { Trial } from './schedule';
 
-/** What came of a trial; the first of these that applies, in this order. */
+/** The verdict of a trial is the first of these that applies. */
 export type TrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
 
 /** With fewer duplicates than this, a run that reaches a limit has another cause. */
@@ -19,28 +19,34 @@ const MIN_STORM_DUPLICATES = 1000;
 export interface TrialOutcome {
   readonly seed: string;
   readonly verdict: TrialVerdict;
-  /** Findings that are bugs or stalls, the earliest first. */
+  /** The property results that are bugs or stalls, earliest first. */
   readonly broken: readonly Finding[];
-  /** Ids of properties that broke because what they assume did not hold. */
+  /** The IDs of properties with an expected violation, because their assumptions did not hold. */
   readonly lessons: readonly string[];
   readonly events: number;
   readonly hash: string;
-  /** What went wrong, in plain words; empty if nothing did. */
+  /** A description of the failure. Empty if the trial passed. */
   readonly why: string;
-  /** The longest time, after the calm and after the blow, until the core had its leader; null: never, or none was asked for. */
+  /**
+   * The longer of the recovery times after the faults and after the leader crash. Null if the core
+   * did not recover or its membership changed.
+   */
   readonly settledUs: Micros | null;
-  /** What this trial has shown: `rule:RV3`, `handled:OK`, `do:crash`, `fate:lost`, `asked:B1`. */
+  /**
+   * The coverage items that the trial reached, such as `rule:RV3`, `handled:OK`, `do:crash`,
+   * `fate:lost` or `asked:B1`.
+   */
   readonly seen: readonly string[];
 }
 
 export interface TrialRun {
-  /** Runs it once more, unobserved, and compares the hashes. */
+  /** Repeat the run without observers and compare the trace hashes. */
   readonly twice?: boolean;
 }
 
 /**
- * The one leader that all live nodes of the core follow, seated and of the core; null if they do not
- * agree. `down`: so many of them may be down.
+ * Returns the established leader that all live core nodes follow, or null if they disagree. At most
+ * `maxDown` core nodes may be down.
  */
 function agreedLeader(
   { kernel }: ObservedRun,
@@ -51,19 +57,19 @@ function agreedLeader(
   const live = core.filter((id) => view.node(id).up);
   const { leader } = view.node(live[0] ?? core[0] ?? '').belief;
   if (leader === null || live.length < core.length - down) return null;
-  // A workload may have started a node again that was left out of the core: it may lead as well.
+  // A workload may have restarted a node outside the core, which is then allowed to lead.
   const isFound = kernel.spec.algorithm.workload !== undefined && view.node(leader).up;
   if (!live.includes(leader) && !isFound) return null;
   const agrees = live.every((id) => view.node(id).belief.leader === leader);
   return agrees && view.seats.some((seat) => seat.node === leader) ? leader : null;
 }
 
-/** Follows who leads the core, and since when. */
+/** Tracks which leader the core agrees on, and since when. */
 class Agreement {
   private leader: NodeId | null = null;
   private facts = 0;
   sinceUs: Micros = 0;
-  /** From the calm until there was the leader that was then lost; 0 if none was to be lost. */
+  /** The recovery time of the first leader, which is later crashed. 0 if no crash is planned. */
   private firstUs: Micros = 0;
   private isStruck = false;
 
@@ -72,14 +78,14 @@ class Agreement {
     private readonly trial: Trial,
   ) {}
 
-  /** The core is about to lose its leader: from now on the next one is awaited. */
+  /** Called just before the core's leader is crashed. Starts timing the next recovery. */
   strike(us: Micros): void {
     if (this.isStruck) return;
     this.isStruck = true;
     this.firstUs = (this.isThere ? this.sinceUs : us) - this.trial.calmUs;
   }
 
-  /** The longer of the two times in which it was without a leader, after the calm and after the blow. */
+  /** The longer of the recovery times after the faults and after the leader crash. */
   get waitedUs(): Micros {
     const { calmUs, blowUs } = this.trial;
     return Math.max(0, this.firstUs, this.sinceUs - (this.isStruck ? (blowUs ?? 0) : calmUs));
@@ -101,15 +107,14 @@ class Agreement {
   }
 }
 
-/** What ended a run early. */
 interface Stop {
   readonly verdict: TrialVerdict;
   readonly why: string;
 }
 
 /**
- * Runs to the end, or until the core has kept a leader for long enough; from the demand on, claims
- * that assume something are judged as if the run began there.
+ * Runs to the end, or until the core has kept a leader for long enough. Once progress is required,
+ * conditional properties are also checked as if the run began there.
  */
 function playOn(
   run: ObservedRun,
@@ -128,7 +133,7 @@ function playOn(
   const isDone = (us: Micros): boolean => {
     if (us <= lastUs || !agreement.isThere) return false;
     const fromUs = Math.max(agreement.sinceUs, lastUs + limitUs);
-    // What is asked of a leader must have had time to be done.
+    // The leader needs time to complete the next client request.
     const askedUs = requestsUs.find((at) => at > fromUs) ?? fromUs;
     return us > askedUs + stayUs;
   };
@@ -152,7 +157,7 @@ function isDuplicateStorm(run: ObservedRun): boolean {
   return run.spec.algorithm.forwardsDuplicates === true && run.duplicated >= MIN_STORM_DUPLICATES;
 }
 
-/** Plays a trial; what ended it, if it is not the trial's own end. */
+/** Returns the reason if an error or a resource limit ended the trial early, and otherwise null. */
 function play(
   run: ObservedRun,
   trial: Trial,
@@ -169,19 +174,22 @@ function play(
   return { verdict: 'budget', why: `The run stopped at the limit of ${GUARD_TEXT[ended]}.` };
 }
 
-/** The hash of the same run, made by a kernel that nobody looks at. */
+/** Repeats the run without observers and returns its trace hash. */
 function hashOfAnother(run: ObservedRun): string {
   const kernel = new Kernel(run.spec);
   while (kernel.events < run.kernel.events && kernel.step());
   return kernel.hash();
 }
 
-/** Whom the cluster consists of has changed: what was asked of the core is void, and left to the properties. */
+/**
+ * After a membership change, the core's progress requirement no longer applies, and only the
+ * properties are checked.
+ */
 function hasOtherVoters({ spec, kernel }: ObservedRun): boolean {
   return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
 }
 
-/** Why the core has no leader that it keeps; empty if it has one. */
+/** Explains why the core has no stable leader. Empty if it has one, or if none is required. */
 function stallOf(run: ObservedRun, trial: Trial, agreement: Agreement): string {
   const { core, demandUs, blowUs, deadlineUs } = trial;
   if (agreement.isThere && agreement.sinceUs <= deadlineUs) return '';
@@ -223,7 +231,9 @@ function judge(
   return { verdict: 'fine', why: '' };
 }
 
-/** What the run has shown, for the count of what must be seen; `asked`: claims whose assumptions held. */
+/**
+ * Lists the coverage items that the run reached. `asked:` marks a property whose assumptions held.
+ */
 function seenIn(run: ObservedRun, findings: readonly Finding[]): readonly string[] {
   const seen = new Set<string>();
   for (const { id, assumed } of findings) if (assumed) seen.add(`asked:${id}`);
@@ -238,13 +248,15 @@ function seenIn(run: ObservedRun, findings: readonly Finding[]): readonly string
   return [...seen].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** A workload has started a node that was left out of the core: what was asked of the core alone is void. */
+/**
+ * True if a workload restarted a node outside the core, which invalidates checks of the core alone.
+ */
 function isJoined({ kernel: { spec, view } }: ObservedRun, { core }: Trial): boolean {
   if (spec.algorithm.workload === undefined) return false;
   return view.candidates.some((id) => view.node(id).up && !core.includes(id));
 }
 
-/** Runs a trial of this algorithm under these properties. Never throws for what the run does. */
+/** Errors thrown during the run are reported as a `crash` verdict instead of being rethrown. */
 export function runTrial(
   trial: Trial,
   algorithm: Algorithm,

@@ -1,8 +1,8 @@
-/** How instants stand on an axis that may be looked at closely. Pure. */
+/** Formats tick labels for a zoomable time axis. */
 import type { Micros } from '../engine/protocol';
 import { number } from './format';
 
-/** An instant on the axis, with as many decimals as ticks that far apart need. */
+/** Formats a tick label with as many decimals as ticks `stepUs` apart need. */
 export function fineAxis(us: Micros, stepUs: Micros, language: string): string {
   if (us === 0) return '0';
   if (stepUs < 500_000) return `${number(us / 1000, stepUs < 1000 ? 1 : 0, language)} ms`;

@@ -1,11 +1,11 @@
-/** Numbers written without a format are those that a format writes. */
+/** Tests that the fast formatting path gives the same results as `Intl.NumberFormat`. */
 import { expect, it } from 'vitest';
 import { clock, instant, number } from './format';
 
 const english = (least: number, most: number): Intl.NumberFormat =>
   new Intl.NumberFormat('en', { minimumFractionDigits: least, maximumFractionDigits: most });
 
-it('writes every instant of the first seconds as a format of English does', () => {
+it("formats times in the first two seconds like Intl.NumberFormat", () => {
   const [read, ticking] = [english(0, 1), english(1, 1)];
   const wrong: string[] = [];
   for (let us = 0; us < 2_000_000; us += 50) {
@@ -16,7 +16,7 @@ it('writes every instant of the first seconds as a format of English does', () =
   expect(wrong).toEqual([]);
 });
 
-it('writes counts and shares as a format of English does', () => {
+it("formats integers and fractions like Intl.NumberFormat", () => {
   for (const decimals of [0, 1, 2, 4]) {
     const format = english(0, decimals);
     for (let value = -5; value < 1200; value += 0.25) {
@@ -25,6 +25,6 @@ it('writes counts and shares as a format of English does', () => {
   }
 });
 
-it('leaves other languages to their formats', () => {
+it("uses Intl.NumberFormat for other languages", () => {
   expect(number(2.5, 1, 'de')).toBe('2,5');
 });

@@ -1,22 +1,22 @@
 /**
- * Words: i18next with English texts. The page's are the default namespace; narration and each algorithm have their
- * own (`t('key', { ns: spaceOf(algorithm) })`), as has each of its variants with words of its own. Keys are flat: no
- * separators.
+ * Sets up i18next with the English texts. UI texts are in the default namespace. Narration, each
+ * algorithm and each variant with its own texts have separate namespaces (see
+ * `getAlgorithmNamespace`). Keys are flat, with no separators.
  */
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import type { Algorithm } from '../engine/protocol';
 
-/** Names of the namespaces that are no algorithm's. */
+/** The namespaces that do not belong to an algorithm. */
 const PAGE = 'page';
 const NARRATION = 'narration';
 
 export type Texts = { readonly [key: string]: string };
 
-/** Of the parts that were loaded so far, before `startWords` or after it. */
+/** Texts added by lazily loaded modules, which may load before or after `initTranslations` runs. */
 let added: Texts = {};
 
-/** Makes `t` work with these texts of the page. Everything it needs is in the bundle, so it is ready when this returns. */
+/** Initializes i18next synchronously, so `t` works as soon as this returns. */
 export function startWords(page: Texts, narration: Texts): void {
   void i18next.use(initReactI18next).init({
     lng: 'en',
@@ -26,14 +26,14 @@ export function startWords(page: Texts, narration: Texts): void {
     defaultNS: PAGE,
     keySeparator: false,
     nsSeparator: false,
-    // React escapes what it shows.
+    // React already escapes rendered text.
     interpolation: { escapeValue: false },
     react: { useSuspense: false },
     initAsync: false,
   });
 }
 
-/** Adds texts of a part of the page that is loaded later. */
+/** Registers the texts of a lazily loaded module. */
 export function addPageTexts(texts: Texts): void {
   added = { ...added, ...texts };
   if (i18next.isInitialized) i18next.addResourceBundle('en', PAGE, texts, true, true);
@@ -43,8 +43,8 @@ const spaces = new WeakMap<Texts, string>();
 let formsAdded = 0;
 
 /**
- * The namespace of the words of an algorithm, or of that variant of it which is given: two variants may
- * have different words for one key. They are added when they are first asked for.
+ * Returns the i18next namespace of an algorithm or variant, and registers its texts on first use.
+ * Variants get separate namespaces because they may define different texts for the same key.
  */
 export function spaceOf({ id, face }: Pick<Algorithm, 'id' | 'face'>): string {
   const texts = face.texts.en;

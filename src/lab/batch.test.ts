@@ -1,6 +1,6 @@
 /**
- * A trial of the lab is the run that `sim run` makes with the same seed: same hash, same elections,
- * same counts. Compared with the player, which keeps a whole trace, copies states and checks as it goes.
+ * A batch run must match `sim run` with the same seed in hash, elections and counts. The reference
+ * is a full session, which keeps the whole trace and copies states.
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm } from '../engine/protocol';
@@ -21,7 +21,10 @@ const CRASH: Scenario = {
   untilMs: 2000,
 };
 
-/** Everything that makes counting hard: losses, copies, disks, pauses, a leader from the start. */
+/**
+ * Everything that complicates counting: loss, duplication, slow disks, pauses and an initial
+ * leader.
+ */
 const ROUGH: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -50,7 +53,7 @@ const SPLIT: Scenario = {
   untilMs: 4000,
 };
 
-/** Two leaders, and no event left long before the end. */
+/** Split brain, with no events left long before the end of the run. */
 const QUIET: Scenario = {
   v: 2,
   algorithm: 'bully',
@@ -62,7 +65,7 @@ const QUIET: Scenario = {
   untilMs: 20_000,
 };
 
-/** What the player says of the same run, as rows. */
+/** Builds the expected rows from a full session of the same run. */
 function rowsOfPlayer(scenario: Scenario, algorithm: Algorithm, seed: string): readonly object[] {
   const { traceHash, leaderlessMs, splitBrainMs, elections } = summarise(
     runToEnd({ ...scenario, seed }, algorithm, () => []),
@@ -80,13 +83,13 @@ function rows(scenario: Scenario, algorithm: Algorithm, election: Selection): re
 
 const SEEDS = Array.from({ length: 8 }, (_, n) => String(11 + n));
 
-describe('a batch', () => {
+describe("batch runner", () => {
   it.each([
     ['a crashed leader of Raft', CRASH, raft],
     ['Raft among losses, copies, slow disks, pauses and cuts', ROUGH, raft],
     ['Bully in two halves', SPLIT, bully],
     ['two leaders of Bully that nothing will part', QUIET, bully],
-  ] as const)('gives what the player gives: %s', (_, scenario, algorithm) => {
+  ] as const)("matches a full session: %s", (_, scenario, algorithm) => {
     const expected = SEEDS.flatMap((seed) => rowsOfPlayer(scenario, algorithm, seed));
     expect(expected.length).toBeGreaterThan(SEEDS.length);
     const actual = rows(scenario, algorithm, 'all').map(
@@ -104,7 +107,7 @@ describe('a batch', () => {
     expect(rows(CRASH, raft, 2)).toEqual(last);
   });
 
-  it('has a row for a run without the election that was asked for', () => {
+  it("adds a row for a run without the requested election", () => {
     const third = rows(CRASH, raft, 3);
     expect(third.map(({ seed }) => seed)).toEqual(SEEDS);
     for (const row of third) {
@@ -113,14 +116,14 @@ describe('a batch', () => {
     }
   });
 
-  it('keeps an election open that has not ended with the run', () => {
+  it("leaves an election open if the run ends first", () => {
     const cut = rows({ ...CRASH, untilMs: 1020 }, raft, 'last');
     for (const row of cut) {
       expect(row).toMatchObject({ startMs: 1000, endMs: null, electedMs: null, winner: null });
     }
   });
 
-  it('has no memory: a trial is the same whatever was run before it', () => {
+  it("gives the same result regardless of earlier runs", () => {
     const batch = new Batch(ROUGH, raft);
     const alone = new Batch(ROUGH, raft).run('17', 'all');
     for (const seed of ['5', '99', '6']) batch.run(seed, 'all');
@@ -128,8 +131,8 @@ describe('a batch', () => {
     expect(batch.run('18', 'all')).not.toEqual(alone);
   });
 
-  it('names the run that a guard stops', () => {
-    // Timers and delays of nothing at all, which no scenario may have: time stands still.
+  it("reports a run that reaches a resource limit", () => {
+    // Zero timeouts and delays, which validation would reject, keep virtual time from advancing.
     const endless: Scenario = {
       v: 2,
       algorithm: 'raft',

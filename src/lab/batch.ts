@@ -1,7 +1,7 @@
 /**
- * One scenario under many seeds, as fast as the kernel goes: no keyframes, no copies of states, of the
- * trace only which event sent what, and checkers only where somebody asks for them. A trial is a whole run, to the scenario's end,
- * so its hash is that of `sim run` with the same seed. Statistics are `measures.ts`.
+ * Runs one scenario with many seeds as fast as possible: no keyframes, no state copies, only sends
+ * recorded, and property checks only on request. Each run goes to the scenario's end, so its hash
+ * equals that of `sim run` with the same seed.
  */
 import { isGuardReason } from '../engine/guards';
 import type { GuardReason } from '../engine/guards';
@@ -29,57 +29,60 @@ import { selected } from './selection';
 import type { Selection } from './selection';
 import { SendLog } from './sendLog';
 
-/** Consecutive seeds of one scenario: what one worker does at a time. Plain data. */
+/** A range of consecutive seeds for one worker. Must be serializable. */
 export interface LabJob {
   readonly scenario: Scenario;
-  /** The seeds are the texts of firstSeed, firstSeed + 1, ... */
+  /** The seeds are `firstSeed`, `firstSeed + 1` and so on, as strings. */
   readonly firstSeed: number;
   readonly runs: number;
   readonly election: Selection;
-  /** True: the properties judge every run, which takes several times as long. */
+  /** Check the properties in every run, which takes several times as long. */
   readonly claims?: boolean;
 }
 
-/** What all rows of a run share. */
+/** The fields shared by all rows of one run. */
 interface OfRun {
   readonly seed: string;
   readonly traceHash: string;
-  /** Time with nobody seated. */
+  /** Time without an established leader. */
   readonly leaderlessMs: number;
-  /** Time with two or more live nodes that each believe they lead. */
+  /** Time during which two or more live nodes each believe that they lead. */
   readonly splitBrainMs: number;
-  /** The figures of its workload; absent where there is none. */
+  /** The workload's metrics. Absent if the scenario has no workload. */
   readonly workload?: { readonly [name: string]: number };
-  /** The same two times from the instant on from which clusters are compared; absent where none are. */
+  /**
+   * Leaderless and split-brain time since the start of the comparison. Present only when clusters
+   * are compared.
+   */
   readonly compared?: Compared;
 }
 
-/** What clusters that are compared have in the same stretch of time, each in its own run. */
+/** Metrics measured over the same time range in each of the compared clusters. */
 export interface Compared {
   readonly leaderlessMs: number;
   readonly splitBrainMs: number;
 }
 
-/** What a trial has of its own, besides its seed. */
+/** Scenario settings that differ from seed to seed in a comparison. */
 export interface Own {
   readonly shiftMs: number;
   readonly untilMs: number;
   readonly commands: readonly Command[];
-  /** From when on clusters are compared. */
+  /** The time at which the comparison starts. */
   readonly fromUs: Micros;
 }
 
-/** One election of one run. Times in ms; null where there is none (yet) at the run's end. */
+/** One election of one run. Times are in milliseconds, or null if the run ended without a value. */
 export interface LabRow extends OfRun, Omit<ElectionFigures, 'startMs'> {
   readonly startMs: number | null;
-  /** Sends within the election, by wire name. */
+  /** The number of messages sent during the election, by wire name. */
   readonly messages: Counts;
   readonly outcome: Outcome;
   /** The metrics that the end of the run cut off; absent if there are none. */
   readonly neverRecovered?: readonly string[];
 }
 
-/** A run that a guard stopped before its end. */
+/** A run that reached a resource limit before its end. */
 export interface Stopped {
   readonly seed: string;
   readonly reason: GuardReason;
@@ -88,13 +91,13 @@ export interface Stopped {
 export interface BatchResult {
   readonly rows: readonly LabRow[];
   readonly stopped: readonly Stopped[];
-  /** What broke, if the runs were judged. */
+  /** The violated properties. Empty unless properties were checked. */
   readonly broken: readonly Broken[];
 }
 
 type Figures = Omit<LabRow, keyof OfRun | 'messages' | 'outcome' | 'neverRecovered'>;
 
-/** Stands for the election that a run does not have. */
+/** Placeholder metrics for a run without the requested election. */
 const NO_ELECTION: Figures = {
   startMs: null,
   electedMs: null,
@@ -105,7 +108,10 @@ const NO_ELECTION: Figures = {
   winner: null,
 };
 
-/** Figures of an election between those that name the run and those that sum it up. */
+/**
+ * The election's fields come after the run's identity and before its totals, which fixes the key
+ * order in the JSON.
+ */
 function rowOf(
   run: OfRun,
   election: Figures,
@@ -115,7 +121,8 @@ function rowOf(
 ): LabRow {
   const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
   const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
-  // Field by field: with a spread each row gets a shape of its own, which slows down all that reads rows.
+  // Assigned field by field, because a spread gives each row its own hidden class and slows down
+  // all code that reads rows.
   const row: { -readonly [Key in keyof LabRow]: LabRow[Key] } = {
     seed,
     traceHash,
@@ -137,24 +144,26 @@ function rowOf(
   return row;
 }
 
-/** What is left of these spans from an instant on. */
 function since(spans: readonly SelfBelief[], us: Micros): readonly SelfBelief[] {
   return spans
     .filter(({ toUs }) => toUs === null || toUs > us)
     .map((span) => ({ ...span, fromUs: Math.max(span.fromUs, us) }));
 }
 
-/** Runs trials of one scenario, one after the other, in buffers that serve all of them. */
+/** Runs one scenario with one seed after another, reusing buffers between runs. */
 export class Batch {
-  /** The scenario with a seed and an end: a copy that gains no key is made far sooner. */
+  /**
+   * The scenario with `seed` and `untilMs` already present, because copying an object is much
+   * faster when no key is added.
+   */
   private readonly complete: Scenario;
-  /** What all runs share, from the first of them. */
+  /** The spec of the first run, which later runs reuse with a new seed. */
   private first: RunSpec | null = null;
   private readonly log = new SendLog();
 
   /**
-   * The scenario must have been checked against the algorithm. Without `untilMs`: 10 s, as `run`.
-   * `properties`: what judges every run; nothing does by default.
+   * The scenario must already be validated against the algorithm. `untilMs` defaults to 10 s, as
+   * for `run`. `properties` are checked in every run.
    */
   constructor(
     scenario: Scenario,
@@ -164,7 +173,10 @@ export class Batch {
     this.complete = { seed: '', ...scenario, untilMs: scenario.untilMs ?? UNTIL_MS_HEADLESS };
   }
 
-  /** Runs one trial to its end. An error in a handler is thrown with the seed before it. */
+  /**
+   * Runs one seed to the end. An error from a handler is rethrown with the seed and time in its
+   * message.
+   */
   run(seed: string, selection: Selection, own?: Own): BatchResult {
     const facts: Fact[] = [];
     this.log.clear();
@@ -241,7 +253,8 @@ export class Batch {
     });
     const reason = ended?.reason;
     return {
-      // A run in which the wanted election never began has a row too: nothing is dropped.
+      // A run without the requested election still gets a row, so that no run is dropped from the
+      // statistics.
       rows: rows.length === 0 ? [buildRow(null, NO_ELECTION, {})] : rows,
       stopped: isGuardReason(reason) ? [{ seed, reason }] : [],
       broken: judge?.broken(kernel, endUs, seed) ?? [],
@@ -249,7 +262,7 @@ export class Batch {
   }
 }
 
-/** All trials of a job, in the order of their seeds, judged by these properties if there are any. */
+/** Runs all seeds of a job in order, and checks the given properties in each run. */
 export function runBatch(
   { scenario, firstSeed, runs, election }: Omit<LabJob, 'claims'>,
   algorithm: Algorithm,

@@ -16,9 +16,11 @@ export const OUTCOMES = [
 
 /**
  * - `elected`: the election ended.
- * - `leaderSurvived`: the leader stayed in place, so no election began, or the one that began replaced nobody.
+ * - `leaderSurvived`: the leader stayed in place, so no election began, or the election did not
+ * replace it.
  * - `noLeader`: the run ended without a leader.
- * - `unresolved`: the run ended with a leader, but the election was still open after an outage or in split brain.
+ * - `unresolved`: the run ended with a leader, but the election was still open after an outage or
+ * in split brain.
  * - `noSuchElection`: the Nth election was requested, and the run had fewer.
  * - `unknown`: the row comes from a report that did not record outcomes.
  */

@@ -1,6 +1,6 @@
 /**
- * What the properties say of many runs: judged only where somebody asks, because a run that is judged
- * copies the state of a node at every event.
+ * Property checks across many runs. They are optional, because checking copies a node's state at
+ * every event.
  */
 import { Trace } from '../engine/trace';
 import type { Fact, Micros, Step } from '../engine/protocol';
@@ -11,30 +11,30 @@ import { isJudgedPerRun } from '../properties/monitor';
 import type { Property, Verdict } from '../properties/types';
 import { monitorOf } from '../session/recorder';
 
-/** A property that broke in the run of this seed. Plain data. */
+/** A property that was violated in the run with this seed. Must be serializable. */
 export interface Broken {
   readonly seed: string;
   readonly id: string;
   readonly verdict: Verdict;
 }
 
-/** How one property fared in all runs. */
+/** The results of one property across all runs. */
 export interface ClaimReport {
   readonly id: string;
   readonly claim: string;
-  /** Runs that broke it: the three below together. */
+  /** The number of runs that violated the property: the sum of `bugs`, `stalled` and `lessons`. */
   readonly broken: number;
-  /** Though all that it assumes held. */
+  /** Violations although all of the property's assumptions held. */
   readonly bugs: number;
-  /** Progress that was not made though it could be expected. */
+  /** Runs that made no progress although progress was required. */
   readonly stalled: number;
-  /** Something that it assumes did not hold. */
+  /** Expected violations: an assumption of the property did not hold. */
   readonly lessons: number;
-  /** The first run that broke it; null if none did. */
+  /** The seed of the first violating run, or null if there is none. */
   readonly firstSeed: string | null;
 }
 
-/** Watches one run and judges it at its end. */
+/** Observes one run and evaluates its properties at the end. */
 export class Judge {
   readonly trace: Trace;
   private readonly monitor: Monitor;
@@ -50,7 +50,7 @@ export class Judge {
 
   readonly see = (step: Step): void => this.monitor.see(step, this.facts);
 
-  /** What broke by `us`, in the order of the properties. */
+  /** Returns the properties violated up to time `us`, in declaration order. */
   broken(kernel: Kernel, us: Micros, seed: string): readonly Broken[] {
     return this.monitor
       .findings(kernel.view, us, kernel.oldestFlightUs())
@@ -59,7 +59,10 @@ export class Judge {
   }
 }
 
-/** One line for each property that a run can be judged by; `broken` is in the order of the seeds. */
+/**
+ * Builds one report for each property that can be evaluated on a single run. `broken` must be in
+ * seed order.
+ */
 export function claimReports(
   properties: readonly Property[],
   broken: readonly Broken[],

@@ -1,8 +1,9 @@
 /**
- * Two or three clusters under one list of faults, seed by seed. The faults are the first scenario's; where they
- * name a role or its leader, each cluster has its own node for it. For each seed the faults wait until every cluster has a
- * leader, and the runs go on until every cluster has recovered, or until it is plain that one never will. Both
- * are written into the row as `shiftMs` and `untilMs`, so a row is a plain run and has its hash.
+ * Runs two or three clusters with the same seeds and the faults of the first scenario. Targets such
+ * as "leader" are resolved in each cluster separately. For each seed, the faults wait until every
+ * cluster has a leader, and the runs continue until every cluster has recovered or clearly never
+ * will. Rows record these times as `shiftMs` and `untilMs`, so each row can be replayed as an
+ * ordinary run with the same hash.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
@@ -27,21 +28,21 @@ import type { Selection } from './selection';
 import { usualSelection } from './selection';
 import { periodsMs, varied } from './vary';
 
-/** Consecutive seeds of clusters that are compared. Plain data. */
+/** A range of consecutive seeds for the compared clusters. Must be serializable. */
 export interface CompareJob {
-  /** All with the commands and the shift of the first. */
+  /** Every scenario has the commands and `shiftMs` of the first. */
   readonly scenarios: readonly Scenario[];
   readonly firstSeed: number;
   readonly runs: number;
-  /** True: the properties of each cluster judge its runs, which takes several times as long. */
+  /** Check each cluster's properties in every run, which takes several times as long. */
   readonly claims?: boolean;
 }
 
-/** What is different in each seed, so that its rows can be run again. */
+/** A row with the per-seed settings needed to replay its run. */
 export interface CompareRow extends LabRow {
   readonly shiftMs: number;
   readonly untilMs: number;
-  /** False: at the end nobody led, two did, or somebody still looked for a leader. */
+  /** False if the run ended without a leader, in split brain, or with an election still open. */
   readonly recovered: boolean;
   /** The first cluster's leader and this cluster's, if their names were swapped in the commands. */
   readonly swapped?: NodeSwap;
@@ -55,7 +56,7 @@ interface ClusterResult {
 
 export interface ClusterReport extends Omit<LabReport, 'perRun'> {
   readonly scenario: Scenario;
-  /** Runs at whose end the cluster had not recovered. */
+  /** The number of runs that ended before the cluster recovered. */
   readonly neverRecovered: number;
   readonly perRun: readonly CompareRow[];
 }
@@ -66,12 +67,14 @@ export interface Comparison {
   readonly stopped: readonly Stopped[];
 }
 
-/** A cluster that has no leader by then gets none: the others are not kept waiting for it. */
+/** The other clusters stop waiting for a cluster that has no leader by this time. */
 const LEADER_US_MAX = 120_000_000;
-/** After so many times the longest that a dead leader can go unnoticed, a cluster will not recover. */
+/**
+ * A cluster counts as never recovering after this multiple of the longest failure detection time.
+ */
 export const PATIENCE = 10;
 
-/** A run of which nobody knows yet how long it must last. */
+/** An open-ended run, used to find out how long the measured run must last. */
 class Probe {
   private readonly kernel: Kernel;
   private readonly facts: Fact[] = [];
@@ -86,7 +89,10 @@ class Probe {
     this.history = new History(candidates, (spec.initial.seating?.leader ?? null) !== null);
   }
 
-  /** The first instant from `fromUs` on at which `isSo`; null if that is not before `limitUs`. */
+  /**
+   * Returns the first time from `fromUs` on at which `predicate` holds, or null if it does not hold
+   * by `limitUs`.
+   */
   first(isSo: () => boolean, fromUs: Micros, limitUs: Micros): Micros | null {
     for (;;) {
       const next = this.kernel.nextUs();
@@ -98,7 +104,7 @@ class Probe {
 
   readonly hasLeader = (): boolean => this.kernel.view.seats.length > 0;
 
-  /** One leads, nobody else believes that it does, and nobody looks for another. */
+  /** True if there is a leader, no other node believes that it leads, and no election is open. */
   readonly isCalm = (): boolean => {
     if (!this.hasLeader()) return false;
     const { elections, selfBeliefs } = this.history.upTo(this.facts, 0);
@@ -108,7 +114,7 @@ class Probe {
   };
 }
 
-/** The first instant at which all of these clusters have a leader, were nothing done to them. */
+/** Returns the first time at which all the clusters have a leader when run without commands. */
 export function allLedUs(scenarios: readonly Scenario[], algorithms: readonly Algorithm[]): Micros {
   const waiting = scenarios.map(
     (scenario, index) => new Probe({ ...scenario, commands: [] }, algorithms[index] as Algorithm),
@@ -121,7 +127,7 @@ export function allLedUs(scenarios: readonly Scenario[], algorithms: readonly Al
   return us;
 }
 
-/** When the last thing has been done to a cluster; the end of a pause is one. */
+/** Returns the time of the last command, or the end of a timed pause if that is later. */
 function lastDeedUs(scenario: Scenario, algorithm: Algorithm): Micros {
   const spec = assemble(scenario, algorithm);
   const pauseMs = ({ command }: { readonly command: Command }): number =>
@@ -133,12 +139,12 @@ function lastDeedUs(scenario: Scenario, algorithm: Algorithm): Micros {
   );
 }
 
-/** All that is common to the runs of one seed. */
+/** The timing that all clusters share for one seed. */
 interface Frame {
   readonly fromUs: Micros;
   readonly shiftUs: Micros;
   readonly endUs: Micros;
-  /** By cluster. */
+  /** Indexed by cluster. */
   readonly recovered: readonly boolean[];
   readonly swaps: readonly (NodeSwap | null)[];
 }
@@ -165,7 +171,8 @@ function frameOf(given: readonly Scenario[], algorithms: readonly Algorithm[]): 
   );
   const lastUs = Math.max(...scenarios.map((one, index) => lastDeedUs(one, of(index))));
   const limitUs = Math.min(lastUs + PATIENCE * noticedUs, shiftUs + 1000 * TIME_MS_MAX);
-  // What nobody has noticed yet looks calm: every cluster gets the time that the slowest takes to notice.
+  // An undetected fault looks like recovery, so every cluster first runs for the slowest cluster's
+  // detection time.
   const ends = scenarios.map((one, index) => {
     const probe = new Probe(one, of(index));
     return probe.first(probe.isCalm, Math.min(lastUs + noticedUs, limitUs), limitUs);
@@ -179,7 +186,7 @@ function frameOf(given: readonly Scenario[], algorithms: readonly Algorithm[]): 
   };
 }
 
-/** All seeds of a job, cluster by cluster. */
+/** Runs all seeds of a job and returns one result per cluster. */
 export function compareBatch(
   { scenarios, firstSeed, runs }: CompareJob,
   algorithms: readonly Algorithm[],
@@ -214,15 +221,15 @@ export function compareBatch(
   return results;
 }
 
-/** The scenario of a row: a plain run with the row's hash. */
+/** Returns a standalone scenario that reproduces the row's trace hash. */
 export function scenarioOfRow(scenario: Scenario, row: CompareRow): Scenario {
   const { seed, shiftMs, untilMs, swapped } = row;
   return { ...applySwap(scenario, swapped), seed, shiftMs, untilMs };
 }
 
 /**
- * The same faults for all: commands and shift of the first scenario. `vary`: without a shift of its own it gets
- * one over the longest routine period of them all.
+ * Gives every scenario the commands and `shiftMs` of the first. With `vary`, a scenario without a
+ * shift gets a random one, up to the longest heartbeat or ping interval of any cluster.
  */
 export function underOneScript(
   scenarios: readonly Scenario[],
@@ -239,11 +246,14 @@ export function underOneScript(
 }
 
 export interface CompareOrder extends Omit<CompareJob, 'claims'> {
-  /** By cluster: what judges its runs; absent: nothing does. */
+  /** The properties to check, indexed by cluster. If absent, none are checked. */
   readonly properties?: readonly (readonly Property[])[];
 }
 
-/** Runs all seeds of all clusters; they must have gone through `underOneScript` and been checked. */
+/**
+ * Runs all seeds of all clusters. The scenarios must come from `applySharedFaults` and be
+ * validated.
+ */
 export async function runComparison(order: CompareOrder, runJobs: RunJobs): Promise<Comparison> {
   const { scenarios, runs, properties } = order;
   const claims = properties !== undefined && { claims: true };

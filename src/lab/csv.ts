@@ -1,17 +1,16 @@
 /**
- * The rows of a lab as comma-separated values, for spreadsheets: one line for each row, times in ms,
- * one column for each type of message that occurs and for each figure of the workload. New columns come
- * last, so that whoever reads by position still finds the old ones.
+ * Formats lab results as CSV, with times in milliseconds and a column for each message type and
+ * workload metric. Add new columns at the end, so that scripts that read by position keep working.
  */
 import { formatCsvRow } from '../lib/csv';
 import type { LabRow } from './batch';
 import { isCensored } from './censoring';
 import { messagesOf, workloadFigures } from './measures';
 
-/** All types that occur, in alphabetical order. */
+/** Returns the message types that occur in any row, in alphabetical order. */
 function typesOf(rows: readonly LabRow[]): readonly string[] {
   const types = new Set<string>();
-  // Sorted below: the order in which they are found makes no difference.
+  // Key order does not matter here, because the result is sorted.
 
   for (const { messages } of rows) for (const type of Object.keys(messages)) types.add(type);
   return [...types].sort((a, b) => (a < b ? -1 : 1));
@@ -25,7 +24,7 @@ function formatStatus(row: LabRow, metric: string, value: number | null): string
   return value === null ? null : 'complete';
 }
 
-/** The lines of the table, its head first. */
+/** Returns the CSV lines, starting with the header. */
 export function csvLines(rows: readonly LabRow[]): readonly string[] {
   const types = typesOf(rows);
   const figures = workloadFigures(rows);

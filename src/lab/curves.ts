@@ -1,6 +1,6 @@
 /**
- * Published curves to be held against a sweep of ours: what was measured by others, or what a formula says. Each
- * holds for its own set-up, which is named beside it.
+ * Published measurements and formulas to compare with a parameter sweep. Each curve is valid only
+ * for the setup described with it.
  */
 import type { Json } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
@@ -8,13 +8,14 @@ import type { Scenario } from '../scenario/types';
 export interface Curve {
   readonly id: 'raftFigure16' | 'bullyWorst' | 'changRoberts';
   readonly measure: 'downtimeMs' | 'messages';
-  /** Its value for one of the values that are swept over; null: it has none there. */
+  /** Returns the curve's value for a swept value, or null if the curve has none. */
   readonly at: (value: Json) => number | null;
 }
 
 /**
- * The medians of the extended Raft paper's figure 16, upper graph, by the range of the election timeout, ms: read off
- * the curves of `leaderelection/benchmarks-randomness.svg` in github.com/ongardie/dissertation (1,000 crashes each).
+ * Median downtime in milliseconds by election timeout range, from the upper graph of Figure 16 in
+ * the extended Raft paper. Read from `leaderelection/benchmarks-randomness.svg` in
+ * github.com/ongardie/dissertation (1,000 crashes each).
  */
 const FIGURE_16: { readonly [range: string]: number } = {
   '[150,151]': 1199,
@@ -27,13 +28,19 @@ const FIGURE_16: { readonly [range: string]: number } = {
 const count = (value: Json): number | null =>
   typeof value === 'number' && Number.isInteger(value) && value > 1 ? value : null;
 
-/** The lowest notices that the highest is gone: every one asks all above itself, and is answered. */
+/**
+ * Bully's worst case: the lowest node detects that the highest has crashed, and every node
+ * challenges all higher nodes and gets their answers.
+ */
 const bullyWorst = (value: Json): number | null => {
   const n = count(value);
   return n && n * n - n - 1;
 };
 
-/** Chang and Roberts: n times the n-th harmonic number on average, and once around with the news. */
+/**
+ * Chang and Roberts: n times the n-th harmonic number on average, plus n messages to announce the
+ * leader.
+ */
 const changRoberts = (value: Json): number | null => {
   const n = count(value);
   if (n === null) return null;
@@ -42,7 +49,7 @@ const changRoberts = (value: Json): number | null => {
   return n * harmonic + n;
 };
 
-/** The curves that belong to a sweep of this scenario over this name. */
+/** Returns the curves that apply to a sweep of this scenario over the parameter `over`. */
 export function curvesFor({ algorithm, params }: Scenario, over: string): readonly Curve[] {
   const variant = params?.['variant'];
   if (algorithm === 'raft' && over === 'electionTimeoutMs') {

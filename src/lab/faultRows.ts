@@ -1,34 +1,35 @@
 /**
- * The rows of the table of faults: each class of fault as commands for any algorithm, in the algorithm's
- * own times. Nothing here knows an algorithm or judges a run.
+ * The rows of the fault table. Each fault class is expressed as commands that work for any
+ * algorithm, scaled to its timeouts.
  */
 import type { NodeId } from '../engine/protocol';
 import type { Command, Network, Scenario } from '../scenario/types';
 
-/** What a row is told of the quiet cluster that it is to disturb. */
+/** The state of the stable cluster that a fault is injected into. */
 export interface Quiet {
-  /** Who leads it, and the others in list order: four of them. */
+  /** The current leader. `others` are the remaining four nodes, in list order. */
   readonly leader: NodeId;
   readonly others: readonly NodeId[];
-  /** When the fault begins. */
+  /** The time at which the fault begins. */
   readonly atMs: number;
-  /** How long a dead leader can go unnoticed, or the longest time of the parameters if that is longer. */
+  /** The failure detection time, or the longest configured interval if that is longer. */
   readonly unitMs: number;
-  /** Requests may be sent. */
+  /** True if the algorithm accepts client requests. */
   readonly serves: boolean;
-  /** More than a component's own belief makes a leader: a majority's, or a grant. */
+  /**
+   * True if leadership requires a majority or a grant, rather than agreement within a connected
+   * component.
+   */
   readonly isBacked: boolean;
 }
 
-/** One class of fault. */
 export interface FaultRow {
   readonly id: string;
-  /** As the table names it. */
+  /** The row's label in the table. */
   readonly name: string;
-  /** What is done, in plain words. */
   readonly deed: string;
   readonly disturb: (quiet: Quiet) => readonly Command[];
-  /** The document of a cluster that must be refused; absent: the cluster is sound. */
+  /** Invalid scenario fields that validation must reject. Absent if the scenario is valid. */
   readonly refused?: Partial<Scenario>;
 }
 
@@ -46,7 +47,7 @@ function exact(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-/** Suspicions by two of the others, so that there are elections while the fault lasts. */
+/** Makes two followers time out, so that elections happen during the fault. */
 function stirred({ others, atMs, unitMs }: Quiet): readonly Command[] {
   return [0.7, 1.9].map((units, index) => ({
     atMs: exact(atMs + units * unitMs),
@@ -55,7 +56,7 @@ function stirred({ others, atMs, unitMs }: Quiet): readonly Command[] {
   }));
 }
 
-/** The network has other rules from the fault on, through three elections. */
+/** Changes the network settings and then triggers three elections. */
 function network(rules: (quiet: Quiet) => Network): FaultRow['disturb'] {
   return (quiet) => [
     { atMs: quiet.atMs, do: 'set', network: rules(quiet) },
@@ -65,8 +66,8 @@ function network(rules: (quiet: Quiet) => Network): FaultRow['disturb'] {
 }
 
 /**
- * Clocks that are wrong, and messages that take nearly as long as may be. Where leading needs more than
- * the belief of those in reach, the leader is then cut off, so that only its clock tells it to stop.
+ * Combines clock faults with message delays close to the assumed bound. If leadership requires a
+ * majority or a grant, the leader is then isolated, so that only its clock can make it step down.
  */
 function clocks(set: (quiet: Quiet) => readonly Command[]): FaultRow['disturb'] {
   return (quiet) => [
@@ -94,8 +95,9 @@ function drift(ofLeader: number, ofOthers: number): FaultRow['disturb'] {
 }
 
 /**
- * A majority commits something, all of it crashes, and what it knew is gone from the disks of two: those
- * two and the ones that were cut off are a majority that never heard of it. Then two disks more.
+ * A majority commits an entry and crashes, and two of its nodes lose their disks. With the two
+ * partitioned nodes, they form a majority that has never seen the entry. Two more disks are wiped
+ * later.
  */
 function emptied({ leader, others, atMs, unitMs, serves, isBacked }: Quiet): readonly Command[] {
   const [a = '', b = '', c = '', d = ''] = others;
@@ -110,7 +112,7 @@ function emptied({ leader, others, atMs, unitMs, serves, isBacked }: Quiet): rea
   };
   const put: Command = { atMs: at(0.2), do: 'request', node: leader, op: { put: ['x', 'kept'] } };
   return [
-    // Where no majority is asked, there is nothing that a minority could fail to hear of.
+    // The partition matters only if leadership requires a majority or a grant.
     ...(isBacked ? [apart] : []),
     ...(serves ? [put] : []),
     { atMs: at(1), do: 'crash', node: [leader, a, b] },

@@ -1,7 +1,7 @@
 /** Parses the fault table in docs/faults.md, which the page shows when it compares algorithms. */
 import { faultRows } from './faultRows';
 
-/** Letters by column and row. */
+/** Result codes, keyed by `getCellKey`. */
 export type Cells = ReadonlyMap<string, string>;
 
 export function keyOf(column: string, row: string): string {
@@ -10,7 +10,7 @@ export function keyOf(column: string, row: string): string {
 
 export const TABLE_HEAD = '<!-- measured: do not edit by hand -->';
 
-/** The letters that a text of this kind shows, by column and row; empty if it shows none. */
+/** Reads the result codes from a generated document. Empty if it has no table. */
 export function cellsOf(text: string): Cells {
   const rows = text
     .slice(text.indexOf(TABLE_HEAD))

@@ -1,4 +1,7 @@
-/** What is done in parts, wherever threads are to be had: the command's, or the page's workers. By name. */
+/**
+ * Handlers for batch jobs, by kind. They run in the CLI's worker threads and in the browser's web
+ * workers.
+ */
 import { loadProperties } from '../properties/registry';
 import { loadWithWorkload } from '../scenario/withWorkload';
 import type { Algorithm } from '../engine/protocol';
@@ -29,7 +32,7 @@ async function compare(job: CompareJob): Promise<unknown> {
   return compareBatch(job, algorithms, await Promise.all(properties));
 }
 
-/** Does one job of a kind. A job and its answer are plain data, and the answer depends on the job alone. */
+/** Jobs and results are plain data, and a result depends only on its job. */
 export type Perform = (job: never) => Promise<unknown>;
 
 export const LAB_JOBS = { lab, compare } satisfies { readonly [kind: string]: Perform };

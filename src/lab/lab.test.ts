@@ -1,4 +1,4 @@
-/** The outcome of a lab does not depend on how many do the work, nor on who is done first. */
+/** A lab's results must not depend on the number of workers or the order in which jobs finish. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Stream } from '../lib/random';
@@ -24,7 +24,7 @@ const order = (runs: number): LabOrder => ({
   election: 'last',
 });
 
-/** Jobs done one by one in an order drawn by `seed`; each is handed over as a thread would: copied. */
+/** Runs the jobs in a random order, and clones their data as a worker thread would. */
 const shuffled =
   (seed: string): RunJobs =>
   <T>(_: string, jobs: readonly object[]) => {
@@ -39,8 +39,8 @@ const shuffled =
     return Promise.resolve(answers);
   };
 
-describe('a lab', () => {
-  it('cuts all seeds into jobs, each seed once', () => {
+describe("runLab", () => {
+  it("splits the seeds into jobs without gaps or overlaps", () => {
     for (const runs of [1, 7, 40, 41, 999, 20_001]) {
       const jobs = labJobs(order(runs));
       let next = 100;
@@ -53,7 +53,7 @@ describe('a lab', () => {
     }
   });
 
-  it('gives the same whatever is done first, and however the seeds are cut', async () => {
+  it("gives the same report for any job order and split", async () => {
     const { report } = await runLab(order(60), shuffled('one'));
     expect(report.perRun.map(({ seed }) => seed)).toEqual(
       Array.from({ length: 60 }, (_, n) => String(100 + n)),
@@ -64,7 +64,7 @@ describe('a lab', () => {
     expect(atOnce.rows).toEqual(report.perRun);
   });
 
-  it('is a table too, with a column for each type of message', async () => {
+  it("exports CSV with a column for each message type", async () => {
     const { report } = await runLab(order(5), shuffled('one'));
     const [head = '', ...lines] = csvLines(report.perRun);
     const names = head.split(',');
@@ -81,7 +81,7 @@ describe('a lab', () => {
     });
   });
 
-  it('quotes cells that a reader would take for two', () => {
+  it("quotes CSV cells that contain commas or quotes", () => {
     const [, line = ''] = csvLines([
       {
         seed: '1',

@@ -1,6 +1,6 @@
 /**
- * Many seeds over many workers: cuts the seeds into jobs and puts the answers together again. Who does
- * the jobs is the caller's affair; the outcome does not depend on it.
+ * Splits a range of seeds into jobs and combines their results into one report. The caller supplies
+ * the job runner, which does not affect the result.
  */
 import type { Scenario } from '../scenario/types';
 import type { Property } from '../properties/types';
@@ -10,30 +10,33 @@ import type { LabReport } from './measures';
 import { report } from './measures';
 import type { Selection } from './selection';
 
-/** Does all jobs, anywhere and in any order; resolves to their answers in the order of the jobs. */
+/** Runs the jobs on any threads and in any order, and resolves to their results in job order. */
 export type RunJobs = <T>(kind: string, jobs: readonly object[]) => Promise<readonly T[]>;
 
 export interface LabOrder {
-  /** Checked against its algorithm. */
+  /** Must already be validated against its algorithm. */
   readonly scenario: Scenario;
   readonly runs: number;
   readonly firstSeed: number;
   readonly election: Selection;
-  /** What the runs are judged by; absent: nothing is judged. */
+  /** The properties to check in every run. If absent, none are checked. */
   readonly properties?: readonly Property[];
 }
 
-/** Seeds in one job: enough to be worth a message, few enough that workers end together. */
+/**
+ * Jobs are large enough to amortize messaging, and small enough that the workers finish at about
+ * the same time.
+ */
 const JOB_RUNS_MAX = 250;
 const JOBS_MIN = 40;
 
-/** Consecutive seeds. */
+/** `runs` consecutive seeds, starting at `firstSeed`. */
 export interface Seeds {
   readonly firstSeed: number;
   readonly runs: number;
 }
 
-/** The seeds in ranges, one for each job; how they are cut makes no difference to the outcome. */
+/** Returns one range per job. The split does not affect the results. */
 export function seedRanges({ runs, firstSeed }: Seeds): readonly Seeds[] {
   const size = Math.min(JOB_RUNS_MAX, Math.max(1, Math.ceil(runs / JOBS_MIN)));
   const ranges: Seeds[] = [];
@@ -43,19 +46,18 @@ export function seedRanges({ runs, firstSeed }: Seeds): readonly Seeds[] {
   return ranges;
 }
 
-/** The jobs of a lab. */
 export function labJobs({ scenario, election, properties, ...seeds }: LabOrder): readonly LabJob[] {
   const claims = properties !== undefined && { claims: true };
   return seedRanges(seeds).map((range) => ({ scenario, ...range, election, ...claims }));
 }
 
-/** What came of a lab. `stopped`: runs that a guard ended early; their rows are in the report too. */
+/** `stopped` lists the runs that reached a resource limit. Their rows are in the report too. */
 export interface LabOutcome {
   readonly report: LabReport;
   readonly stopped: readonly Stopped[];
 }
 
-/** Runs all trials. Rejects as the pool does. */
+/** Rejects if the job runner rejects. */
 export async function runLab(order: LabOrder, runJobs: RunJobs): Promise<LabOutcome> {
   const results = await runJobs<BatchResult>('lab', labJobs(order));
   const rows: LabRow[] = results.flatMap((one) => one.rows);

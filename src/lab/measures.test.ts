@@ -1,4 +1,6 @@
-/** Percentiles by hand, and that what did not end is counted and never mixed in. */
+/**
+ * Tests percentiles against hand-computed values, and the handling of runs that never recovered.
+ */
 import { describe, expect, it } from 'vitest';
 import type { LabRow } from './batch';
 import { ELECTION_METRICS } from './censoring';
@@ -23,8 +25,8 @@ const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): LabRow 
   ...(downtimeMs === null && { neverRecovered: ELECTION_METRICS }),
 });
 
-describe('a measure', () => {
-  it('takes percentiles by nearest rank: each is a value that occurred', () => {
+describe("computeDistribution", () => {
+  it("uses nearest-rank percentiles", () => {
     expect([5, 25, 50, 75, 95, 99].map((percent) => percentile(hundred, percent))).toEqual([
       5, 25, 50, 75, 95, 99,
     ]);
@@ -33,20 +35,20 @@ describe('a measure', () => {
     expect(percentile([1, 2, 3, 4], 50)).toBe(2);
   });
 
-  it('does not depend on the order of the values, not even in the last bit', () => {
+  it("gives bit-identical results for any input order", () => {
     const odd = [0.1, 1e9, 0.2, 3.3, 1e-7, 12345.678, 0.7];
     expect(measure(odd)).toEqual(measure([...odd].reverse()));
     expect(measure(odd)).toMatchObject({ min: 1e-7, p50: 0.7, max: 1e9 });
   });
 
-  it('of nothing is nothing, not zero', () => {
+  it("returns null rather than zero for an empty input", () => {
     const { neverRecovered, ...statistics } = measure([]);
     expect(neverRecovered).toBe(0);
     expect(Object.values(statistics)).toEqual(Array.from({ length: 9 }, () => null));
   });
 });
 
-describe('a report', () => {
+describe("buildLabReport", () => {
   it('ranks a run that never recovered above all others', () => {
     const rows = [row('1', 100), row('2', null), row('3', 300)];
     const { runs, unfinished, measures, perRun } = report(rows, 3);
@@ -65,7 +67,7 @@ describe('a report', () => {
     expect(perRun).toEqual(rows);
   });
 
-  it('counts the time with two leaders once a run, however many elections it had', () => {
+  it("counts split-brain time once per run, however many elections the run had", () => {
     const rows = [row('1', 1, 80), row('1', 2, 80), row('1', null, 80), row('2', 4, 0)];
     expect(report(rows, 2).measures.splitBrainMs).toMatchObject({ min: 0, max: 80, mean: 40 });
   });

@@ -22,50 +22,52 @@ export interface Measure {
   readonly neverRecovered: number;
 }
 
-/** What `sim lab` prints. */
+/** The report that the `lab` subcommand prints. */
 export interface LabReport {
-  /** Runs that were made. */
   readonly runs: number;
-  /** Elections that had not ended when their run did, and runs that had no such election. */
+  /**
+   * The number of elections still open at the end of their run, plus the runs without the requested
+   * election.
+   */
   readonly unfinished: number;
   /** The number of rows with each outcome. */
   readonly outcomes: Readonly<Record<Outcome, number>>;
   readonly measures: {
-    /** Of an election the part in which nobody was seated. */
+    /** The part of an election during which there was no established leader. */
     readonly downtimeMs: Measure;
-    /** All of it. */
+    /** The full duration of an election. */
     readonly doubtMs: Measure;
     readonly electedMs: Measure;
     readonly rounds: Measure;
-    /** Sends of all types together. */
+    /** The number of messages of all types sent during an election. */
     readonly messages: Measure;
-    /** These are totals over a whole run. */
+    /** Leaderless and split-brain time are totals over the whole run. */
     readonly leaderlessMs: Measure;
     readonly splitBrainMs: Measure;
-    /** The figures of the workload, by name; absent where there is none. */
+    /** The workload's metrics by name. Absent if the scenario has no workload. */
     readonly workload?: { readonly [figure: string]: Measure };
-    /** From the instant on from which clusters are compared; absent where none are. */
+    /** Measured from the start of the comparison. Present only when clusters are compared. */
     readonly compared?: { readonly leaderlessMs: Measure; readonly splitBrainMs: Measure };
   };
-  /** How the properties fared; absent where nobody asked for them. */
+  /** The results of the property checks. Absent unless they were requested. */
   readonly claims?: readonly ClaimReport[];
   readonly perRun: readonly LabRow[];
 }
 
 /**
- * The percentile by nearest rank: the smallest value such that at least `percent` of all are no
- * larger. Always a value that occurred.
+ * Nearest-rank percentile: the smallest value such that at least `percent`% of the values are no
+ * larger. The result is always one of the values.
  */
 export function percentile(sorted: ArrayLike<number>, percent: number): number | null {
   const rank = Math.max(1, Math.ceil((percent * sorted.length) / 100));
   return sorted[rank - 1] ?? null;
 }
 
-/** The distribution of these values, in any order. `Infinity` stands for a run that never recovered. */
+/** The values may be in any order. `Infinity` represents a run that never recovered. */
 export function measure(values: readonly number[]): Measure {
   // oxlint-disable-next-line conclave/no-restricted-syntax -- a typed array sorts by number
   const sorted = new Float64Array(values).sort();
-  // Summed in sorted order, so that not even the last bit hangs on how they came in.
+  // Summed in sorted order, so that floating-point rounding does not depend on the input order.
   const sum = sorted.reduce((total, value) => total + value, 0);
   const keepFinite = (value: number | null = null): number | null =>
     Number.isFinite(value) ? value : null;
@@ -83,17 +85,16 @@ export function measure(values: readonly number[]): Measure {
   };
 }
 
-/** Messages of all types within the election. */
 export function messagesOf({ messages }: LabRow): number {
-  // A sum: the order of the types makes no difference.
+  // Key order does not affect a sum.
 
   return Object.values(messages).reduce((total, sends) => total + sends, 0);
 }
 
-/** All figures of the workload that occur, in the order in which a run lists them. */
+/** Returns the names of the workload metrics in any row, in the order in which a run lists them. */
 export function workloadFigures(rows: readonly LabRow[]): readonly string[] {
   const names = new Set<string>();
-  // The same workload lists the same figures in the same order.
+  // Key order is deterministic, because a workload always lists its metrics in the same order.
 
   for (const { workload = {} } of rows) for (const name of Object.keys(workload)) names.add(name);
   return [...names];
@@ -121,11 +122,12 @@ export function readWorkloadMetric(row: LabRow, name: string): number {
   return isCensored(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
 }
 
-/** The report of all rows, which must be in the order of their seeds. */
+/** The rows must be in seed order. */
 export function report(rows: readonly LabRow[], runs: number): LabReport {
   const measureRows = (some: readonly LabRow[], metric: Metric): Measure =>
     measure(some.map((row) => readMetric(row, metric)).filter((one) => one !== null));
-  // Rows of one run follow each other and share what is of the run.
+  // The rows of one run are adjacent and repeat its totals, so the totals are read from the first
+  // row only.
   const firstOfRun = rows.filter((row, index) => row.seed !== rows[index - 1]?.seed);
   const measureCompared = (metric: keyof Compared): Measure =>
     measure(

@@ -1,4 +1,7 @@
-/** Shards put together are the undivided run, and what is no whole is refused by name. */
+/**
+ * Merged shards must equal the unsharded report, and shards that do not fit must be named in the
+ * error.
+ */
 import { expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { loadProperties } from '../properties/registry';
@@ -26,7 +29,7 @@ const here: RunJobs = <T>(_: string, jobs: readonly object[]) =>
 async function shard(name: string, firstSeed: number, runs: number): Promise<Shard> {
   const order = { scenario: SCENARIO, election: 'all', properties, firstSeed, runs } as const;
   const { report } = await runLab(order, here);
-  // As it comes out of a file.
+  // Round-trip through JSON, as when the report is read from a file.
   const file = { ...report, election: 'all', scenario: SCENARIO };
   return { name, file: JSON.parse(JSON.stringify(file)) as Shard['file'] };
 }
@@ -34,13 +37,13 @@ async function shard(name: string, firstSeed: number, runs: number): Promise<Sha
 const whole = await shard('whole', 5, 12);
 const [a, b, c] = [await shard('a', 5, 4), await shard('b', 9, 5), await shard('c', 14, 3)];
 
-it('puts them in order, claims and all', () => {
+it("merges shards in any order, including their property reports", () => {
   expect(whole.file.claims?.some(({ broken }) => broken > 0)).toBe(true);
   expect(merge([c, a, b])).toEqual(whole.file);
   expect(merge([whole])).toEqual(whole.file);
 });
 
-it('refuses what is no whole, in words', () => {
+it("explains why gaps, overlaps and mismatched shards are rejected", () => {
   expect(merge([a, c])).toBe(
     'A shard is missing between a and c. No report contains seeds 9 to 13.',
   );

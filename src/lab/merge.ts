@@ -1,6 +1,6 @@
 /**
- * Reports of ranges of seeds put together: the rows in the order of their seeds, and the figures made from
- * them as the lab makes them. What comes out is the report of the undivided run.
+ * Merges the reports of consecutive seed ranges. The statistics are recomputed from the rows, so
+ * the result equals the report of an unsharded run.
  */
 import type { Scenario, Versions } from '../scenario/types';
 import type { LabRow } from './batch';
@@ -10,17 +10,17 @@ import type { LabReport } from './measures';
 import { report } from './measures';
 import type { Selection } from './selection';
 
-/** A report as it stands in a file: what it is of, and what came of it. */
+/** A lab report as saved to a file, with the settings that produced it. */
 export interface LabFile extends LabReport {
-  /** Which election of each run counts. */
+  /** The election that is measured in each run. */
   readonly election: Selection;
-  /** What was run; every row is the run of it with the row's seed. */
+  /** Each row is a run of this scenario with the row's seed. */
   readonly scenario: Scenario;
   /** The versions that computed it. Absent in older reports. */
   readonly made?: Versions;
 }
 
-/** A report with the name under which a person knows it. */
+/** A shard's report, with the name to use in error messages. */
 export interface Shard {
   readonly name: string;
   readonly file: LabFile;
@@ -29,7 +29,7 @@ export interface Shard {
 const firstSeed = ({ file }: Shard): number => Number(file.perRun[0]?.seed);
 const lastSeed = ({ file }: Shard): number => Number(file.perRun.at(-1)?.seed);
 
-/** Why these two, one after the other, are no whole; null if they are. */
+/** Explains why two adjacent shards cannot be merged, or returns null if they can. */
 function misfit(before: Shard, after: Shard): string | null {
   const same = (of: (file: LabFile) => unknown): boolean =>
     JSON.stringify(of(before.file)) === JSON.stringify(of(after.file));
@@ -50,7 +50,7 @@ function misfit(before: Shard, after: Shard): string | null {
   return `A shard is missing between ${both}. No report contains ${missing}.`;
 }
 
-/** Each claim with the counts of all shards together. */
+/** Sums each property's counts across all shards. */
 function allClaims(files: readonly LabFile[]): readonly ClaimReport[] | undefined {
   return files[0]?.claims?.map((first, index) => {
     const same = files.flatMap(({ claims = [] }) => claims[index] ?? []);
@@ -74,7 +74,7 @@ function upgradeRow(row: Omit<LabRow, 'outcome'> & Partial<LabRow>): LabRow {
   return { ...row, outcome: 'unknown', ...(isOpen && { neverRecovered: ELECTION_METRICS }) };
 }
 
-/** One report of all shards, in whatever order they come; or the sentence that says why there is none. */
+/** Merges the shards, given in any order. Returns an error message if they do not fit together. */
 export function merge(shards: readonly Shard[]): LabFile | string {
   const inOrder = [...shards].sort((a, b) => firstSeed(a) - firstSeed(b));
   const [first] = inOrder;

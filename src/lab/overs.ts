@@ -1,4 +1,4 @@
-/** What can be changed step by step, and values to begin with: those around what the scenario has. */
+/** The parameters that can be swept, with suggested values around the scenario's own. */
 import type { Algorithm, Json } from '../engine/protocol';
 import { variantFor } from '../engine/variants';
 import { filledParams } from '../scenario/assemble';
@@ -10,7 +10,10 @@ export interface Over {
 }
 
 const STEPS = [0.5, 1, 2, 4];
-/** How wide the range of a random wait is, as shares of its least: from hardly random to the paper's. */
+/**
+ * Widths of a randomized timeout range as fractions of its lower bound, from nearly fixed to the
+ * Raft paper's range.
+ */
 const WIDTHS = [0.03, 0.17, 0.33, 1];
 
 function around(value: Json, unit?: string): readonly Json[] | null {
@@ -25,7 +28,10 @@ function around(value: Json, unit?: string): readonly Json[] | null {
   return WIDTHS.map((width) => [low, low + Math.max(1, Math.round(low * width))]);
 }
 
-/** Nodes and loss first, then the parameters of the algorithm that have steps, then those of the workload. */
+/**
+ * Lists the node count and loss rate first, then the algorithm's sweepable parameters, then the
+ * workload's.
+ */
 export function oversOf(scenario: Scenario, whole: Algorithm): readonly Over[] {
   const algorithm = variantFor(whole, scenario.params);
   const params = filledParams(scenario, algorithm);
@@ -45,6 +51,6 @@ export function oversOf(scenario: Scenario, whole: Algorithm): readonly Over[] {
   ];
 }
 
-/** As people type them: `3, 5, 7`, and `[150,155], [150,300]`. */
+/** Formats values as users type them: `3, 5, 7` or `[150,155], [150,300]`. */
 export const listed = (values: readonly Json[]): string =>
   values.map((value) => JSON.stringify(value)).join(', ');

@@ -1,6 +1,6 @@
 /**
- * A row of the lab is the run that `sim run --seed` makes, hash and all, also where the seed decides how
- * the run is put together and not only what happens in it.
+ * A lab row must have the same hash as `sim run --seed`, even when the seed affects how the run is
+ * assembled.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
@@ -16,7 +16,7 @@ import { runBatch } from './batch';
 
 const SEEDS = ['1', '2', '3', '4', '5'];
 
-/** True if some of these seeds are put together otherwise than the first. */
+/** True if the assembled run differs between seeds in more than the seed itself. */
 function isDrawn(scenario: Scenario, algorithm: Algorithm): boolean {
   const built = (seed: string): object => ({
     ...assemble({ ...scenario, seed }, algorithm),
@@ -25,7 +25,7 @@ function isDrawn(scenario: Scenario, algorithm: Algorithm): boolean {
   return SEEDS.some((seed) => !isDeepStrictEqual(built(seed), built('1')));
 }
 
-/** The scenario with each choice of each parameter, one at a time, in each variant. */
+/** Returns the scenario once for each variant and each choice of each parameter. */
 function choicesOf(scenario: Scenario, { params, variantNames }: Algorithm): readonly Scenario[] {
   const variants = variantNames.length === 0 ? [{}] : variantNames.map((variant) => ({ variant }));
   const chosen: readonly { readonly [name: string]: Json }[] = [
@@ -51,11 +51,11 @@ async function drawnScenarios(id: string, kind?: string) {
   return { algorithm, drawn };
 }
 
-describe('a row of the lab', () => {
+describe("a lab row", () => {
   const kinds = [undefined, ...workloadKinds];
 
   it.each(kinds)(
-    'is the run of its seed where the seed draws the set-up (workload: %s)',
+    "matches a single run when the seed affects the setup (workload: %s)",
     async (kind) => {
       const found: string[] = [];
       for (const { id } of registry) {
@@ -72,7 +72,7 @@ describe('a row of the lab', () => {
           expect(rows.map(({ traceHash }) => traceHash)).toEqual(hashes);
         }
       }
-      // The order of a ring is drawn: were nothing found, this would prove nothing.
+      // A ring's order is random, so finding no such scenario would mean that the test is vacuous.
       expect(found).toContain('ring');
     },
   );

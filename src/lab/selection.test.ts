@@ -1,4 +1,4 @@
-/** Which election the lab reports: above all the one after a fault, whatever came before or after it. */
+/** Tests which election a lab measures, especially the first one after a fault. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { BEATS } from '../narration/beat';
@@ -27,7 +27,7 @@ const starts = (scenario: Scenario, election: Selection): readonly (number | nul
 ];
 
 describe('the election after the first fault', () => {
-  it('is that of the crash, not the one with which the run begins, nor a later one', () => {
+  it("is the one caused by the crash, not the initial or a later one", () => {
     const twice = withCommands(
       { atMs: 1000, do: 'crash', node: 'leader' },
       { atMs: 2500, do: 'crash', node: 'leader' },
@@ -36,7 +36,7 @@ describe('the election after the first fault', () => {
     expect(starts(twice, 'last')).toEqual([2500]);
   });
 
-  it('passes over a fault that is there from the start', () => {
+  it("skips the initial election if a fault is present from the start", () => {
     const blocked = withCommands(
       { atMs: 0, do: 'block', types: ['AppendEntriesReply'], to: 'n1' },
       { atMs: 1000, do: 'crash', node: 'leader' },
@@ -44,18 +44,18 @@ describe('the election after the first fault', () => {
     expect(starts(blocked, 'fault')).toEqual([1000]);
   });
 
-  it('is the one that the fault fell into where no other follows', () => {
+  it("is the election open during the fault if no other follows", () => {
     expect(starts(withCommands({ atMs: 20, do: 'crash', node: 'n1' }), 'fault')).toEqual([0]);
   });
 
-  it('is none where the fault did nothing, or cost no leader', () => {
+  it("is absent if the fault had no effect or the leader survived", () => {
     const nobody = withCommands({ atMs: 1, do: 'crash', node: 'leader' });
     expect(starts(nobody, 'fault')).toEqual([null]);
     const spare = withCommands({ atMs: 2000, do: 'crash', node: 'follower' });
     expect(starts(spare, 'fault')).toEqual([null]);
   });
 
-  it('gives the downtime of the crash where votes are split so often that terms follow each other', () => {
+  it("covers the whole downtime when split votes take several terms", () => {
     const opened = libraryOf(raft)
       .find(({ id }) => id === 'raft/published-downtime')
       ?.load();
@@ -69,14 +69,14 @@ describe('the election after the first fault', () => {
   });
 });
 
-describe('what the lab reports if nobody says', () => {
-  it('is that election where the scenario has a fault, and the last one elsewhere', () => {
+describe("the default election selection", () => {
+  it("is `fault` if the scenario has a fault, and otherwise `last`", () => {
     expect(usualSelection(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe('fault');
     expect(usualSelection(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe('last');
     expect(usualSelection({ v: 2, algorithm: 'raft', nodes: 5 })).toBe('last');
   });
 
-  it('takes for a fault what the page marks as one', () => {
+  it("counts the same commands as faults as the UI does", () => {
     const marked = Object.entries(BEATS)
       .filter(([, { sign }]) => ['crash', 'tear', 'fault'].includes(sign))
       .map(([kind]) => kind);

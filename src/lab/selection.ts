@@ -1,25 +1,25 @@
-/**
- * Which elections of a run the lab reports, and from which command on a run has a fault.
- */
+/** Selects which elections of a run are measured, and defines which commands count as faults. */
 import type { Fact } from '../engine/protocol';
 import type { ElectionRecord } from '../properties/reigns';
 import type { Deed, Scenario } from '../scenario/types';
 
-/** Its first, its last, its Nth (from 1), each of them, or the first after the first fault. */
+/**
+ * The first, the last, every election, the first after the first fault, or the Nth (counting from
+ * 1).
+ */
 export type Selection = 'first' | 'last' | 'all' | 'fault' | number;
 
-/** What a command does when it harms the cluster: what strip and timeline mark as a fault too. */
+/** The commands that count as faults. The leader bar and the timeline mark the same ones. */
 export const FAULTS: ReadonlySet<Deed['do']> = new Set<Deed['do']>([
   ...(['crash', 'pause', 'wipe', 'partition', 'cut', 'block', 'clock', 'set'] as const),
   ...(['drop', 'duplicate', 'delay', 'deliver'] as const),
 ]);
 
-/** The election to report where nobody says which. */
 export function usualSelection({ commands = [] }: Scenario): Selection {
   return commands.some((command) => FAULTS.has(command.do)) ? 'fault' : 'last';
 }
 
-/** The event of the first fault that did something; null if none did. */
+/** Returns the event index of the first fault that took effect, or null if none did. */
 function firstFault(facts: readonly Fact[]): number | null {
   for (const fact of facts) {
     if (fact.fact !== 'command' || fact.effect !== 'done') continue;
@@ -29,8 +29,8 @@ function firstFault(facts: readonly Fact[]): number | null {
 }
 
 /**
- * The first election that opens at the first fault or later. The one with which a run begins answers no
- * fault. Where no other follows, it is the one that the fault fell into.
+ * Returns the first election that starts at or after the first fault, ignoring the run's initial
+ * election. If there is none, returns the election that was open when the fault occurred.
  */
 function afterFault(
   elections: readonly ElectionRecord[],
@@ -44,7 +44,7 @@ function afterFault(
   );
 }
 
-/** The elections of a run that the lab is asked for; none if the run has no such election. */
+/** Returns an empty list if the run has no such election. */
 export function selected(
   elections: readonly ElectionRecord[],
   facts: readonly Fact[],

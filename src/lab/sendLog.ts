@@ -1,28 +1,28 @@
 /**
- * As much of a trace as counting messages takes: which event sent which type. One log serves run after run
- * of a batch, so that a trial allocates nothing here.
+ * A minimal trace for counting messages: which event sent which message type. One log is reused
+ * across the runs of a batch to avoid allocations.
  */
 import type { Counts } from '../session/summary';
 
 const FIRST_CAPACITY = 4096;
 
-/** Sends of one run in the order they were made. A duplicate is no send: the network made it. */
+/** The sends of one run, in order. Duplicates made by the network are not included. */
 export class SendLog {
   private count = 0;
   private events = new Int32Array(FIRST_CAPACITY);
   private typeIds = new Uint8Array(FIRST_CAPACITY);
-  /** Begins with a name that nothing has: V8 would take an empty list for one of numbers. */
+  /** Starts with an unused name, because V8 would treat an empty array as an array of numbers. */
   private readonly names = [''];
-  /** The numbers of all names in the order of the alphabet. */
+  /** The type IDs, sorted by name. */
   private alphabetical: readonly number[] = [];
   private readonly tally = new Uint32Array(256);
 
-  /** Forgets the run; the next one begins. */
+  /** Resets the log for the next run. */
   clear(): void {
     this.count = 0;
   }
 
-  /** An event, by its number, sent a message of this wire name. */
+  /** Records that the event with this index sent a message with this wire name. */
   add(event: number, type: string): void {
     const at = this.count++;
     if (at >= this.events.length) this.grow();
@@ -50,7 +50,7 @@ export class SendLog {
     this.typeIds = typeIds;
   }
 
-  /** How many sends events before `event` made. */
+  /** Returns the number of sends made before `event`. */
   private before(event: number): number {
     let low = 0;
     let high = this.count;
@@ -62,7 +62,10 @@ export class SendLog {
     return low;
   }
 
-  /** Sends by wire name made by the events from `from` to `to`, both included; null: to the end. */
+  /**
+   * Counts sends by wire name for the events `from` to `to`, inclusive. A null `to` means the end
+   * of the run.
+   */
   between(from: number, to: number | null): Counts {
     const last = to === null ? this.count : this.before(to + 1);
     this.tally.fill(0);

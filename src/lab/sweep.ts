@@ -1,13 +1,15 @@
-/** One thing of a scenario changed step by step: a parameter, the number of nodes, the loss of every link. */
+/**
+ * Helpers for parameter sweeps, which vary an algorithm parameter, the node count or the loss rate.
+ */
 import type { Json } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 
-/** The scenario with another value of `name`; what stands there may not be valid, as in any document. */
+/** Returns the scenario with `name` set to `value`. The result still has to be validated. */
 export function changed(scenario: Scenario, name: string, value: Json): object {
   if (name === 'nodes') return { ...scenario, nodes: value };
   if (name === 'loss') return { ...scenario, network: { ...scenario.network, loss: value } };
   const { workload } = scenario;
-  // `workload.clients`: a parameter of what the leader is for.
+  // Names such as `workload.clients` refer to a parameter of the workload.
   const [, ofWorkload] = /^workload\.(.+)$/.exec(name) ?? [];
   if (ofWorkload !== undefined && workload !== undefined) {
     return { ...scenario, workload: { ...workload, [ofWorkload]: value } };
@@ -16,8 +18,8 @@ export function changed(scenario: Scenario, name: string, value: Json): object {
 }
 
 /**
- * The values of a list as people type it: `3,5,7`, `on,off`, and with ranges `[150,155],[150,300]`. What is no
- * JSON is a word.
+ * Parses a list such as `3,5,7`, `on,off` or `[150,155],[150,300]`. An item that is not JSON is
+ * taken as a string.
  */
 export function valuesOf(list: string): readonly Json[] {
   const parts = list.match(/\s*\[[^\]]*\]|[^,]+/g) ?? [];

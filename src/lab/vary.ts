@@ -1,14 +1,17 @@
 /**
- * The instant of a fault varies from seed to seed: over one period of what the cluster does when nothing is
- * wrong, its heartbeats or pings. Then many runs measure the algorithm, and not the point of the period at
- * which the fault happens to be written.
+ * Shifts the faults by a random offset for each seed, up to one heartbeat or ping interval. The
+ * statistics then describe the algorithm rather than the phase at which the fault happens to be
+ * scheduled.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 import { filledParams } from '../scenario/assemble';
 import { variantFor } from '../engine/variants';
 
-/** How often the cluster does what it does when nothing is wrong, and how long a dead leader can go unnoticed. */
+/**
+ * Returns the heartbeat or ping interval, and the longest time that a leader crash can go
+ * undetected.
+ */
 export function periodsMs(
   scenario: Scenario,
   whole: Algorithm,
@@ -19,7 +22,7 @@ export function periodsMs(
   return { routineMs: routineUs / 1000, detectionMs: detectionUs / 1000 };
 }
 
-/** The scenario with a shift over this period; one that has a shift keeps it. */
+/** Adds a random `shiftMs` from 0 to `periodMs`, unless the scenario already has a shift. */
 export function varied(scenario: Scenario, periodMs: number): Scenario {
   return scenario.shiftMs === undefined ? { ...scenario, shiftMs: [0, periodMs] } : scenario;
 }

@@ -1,8 +1,11 @@
-/** The table of answers: one row each, and nothing that a stranger writes becomes a formula or another cell. */
+/**
+ * Tests the CSV export of graded answers: one row per answer, with no formula or cell injection
+ * from untrusted text.
+ */
 import { expect, it } from 'vitest';
 import { formatAnswersCsv } from './answersTable';
 
-it('has a row for each answer, safe to open in a spreadsheet', () => {
+it("writes one row per answer and escapes spreadsheet formulas", () => {
   const right = { task: 'Crash it', solved: true, event: 12, atMs: -1.5, acts: 1, link: '#s=a' };
   const why = 'The link is corrupted, so it was not graded.';
   const none = {
@@ -31,7 +34,7 @@ it('has a row for each answer, safe to open in a spreadsheet', () => {
   ]);
 });
 
-it('appends the columns of the input without repeating a column name', () => {
+it("appends the input's columns and renames duplicate column names", () => {
   const answer = {
     by: '',
     task: null,

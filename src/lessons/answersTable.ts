@@ -1,10 +1,14 @@
-/** Graded answers as CSV. The columns carried over from the input follow Conclave's own. */
+/**
+ * Exports graded answers as CSV. Columns copied from the input come after Conclave's own columns.
+ */
 import { BYTE_ORDER_MARK, formatCsvRow } from '../lib/csv';
 import type { GradedAnswer } from './grading';
 
 const COLUMNS = ['by', 'note', 'task', 'solved', 'event', 'atMs', 'acts', 'why', 'link'] as const;
 
-/** `base` is the URL of the page, which makes the links clickable. */
+/**
+ * Prefixes each answer's link fragment with `base`, the app's URL, so that the link is clickable.
+ */
 export const withBaseUrl = (answers: readonly GradedAnswer[], base: string): GradedAnswer[] =>
   answers.map((answer) => ({ ...answer, link: answer.link && base + answer.link }));
 
@@ -21,6 +25,6 @@ export function formatAnswersCsv(answers: readonly GradedAnswer[]): string {
   return [header, ...rows].map((row) => `${formatCsvRow(row)}\r\n`).join('');
 }
 
-/** The file that both the page and `grade --out` save. */
+/** Contents of the CSV file saved by both the web app and `grade --out`. */
 export const formatAnswersFile = (answers: readonly GradedAnswer[]): string =>
   BYTE_ORDER_MARK + formatAnswersCsv(answers);

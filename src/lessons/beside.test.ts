@@ -1,4 +1,7 @@
-/** Clusters beside the run of a scene: under its faults, with what they know of them. */
+/**
+ * Tests that a scene's comparison clusters inherit those faults of the main run that their
+ * algorithm supports.
+ */
 import { describe, expect, it } from 'vitest';
 import { readLesson } from './read';
 
@@ -14,14 +17,14 @@ async function besideOf(commands: readonly object[], ...beside: readonly object[
     : { runs: [], problems: read.problems.map(({ path }) => path) };
 }
 
-describe('a cluster beside the run of a scene', () => {
-  it('gets its faults and their wait, and no end of its own', async () => {
+describe("a scene's comparison cluster", () => {
+  it("inherits the main run's faults and shift, and drops its own end time", async () => {
     const { runs } = await besideOf([CRASH], { ...BULLY, untilMs: 100 });
     expect(runs).toMatchObject([{ algorithm: 'bully', commands: [CRASH], shiftMs: 200 }]);
     expect(runs?.[0]).not.toHaveProperty('untilMs');
   });
 
-  it('starts under a leader that it can elect, which then gets the faults of the first leader', async () => {
+  it("starts with a leader it can elect, and the original leader's faults target that leader", async () => {
     const initial = { leader: 'n1' };
     const scenario = { ...RAFT, initial, commands: [{ ...CRASH, node: 'n1' }] };
     const scene = { title: 'One', scenario, beside: [{ ...BULLY, initial }, BULLY] };
@@ -32,13 +35,13 @@ describe('a cluster beside the run of a scene', () => {
     ]);
   });
 
-  it('keeps faults of its own', async () => {
+  it("keeps its own faults", async () => {
     const own = { atMs: 700, do: 'pause', node: 'n1' };
     const { runs } = await besideOf([CRASH], { ...BULLY, commands: [own] });
     expect(runs).toMatchObject([{ commands: [own] }]);
   });
 
-  it('goes without what its algorithm does not know', async () => {
+  it("omits commands that its algorithm does not support", async () => {
     const { runs } = await besideOf(
       [CRASH, { atMs: 900, do: 'block', types: ['RequestVote'] }],
       BULLY,
@@ -46,7 +49,7 @@ describe('a cluster beside the run of a scene', () => {
     expect(runs?.[0]?.commands).toEqual([CRASH]);
   });
 
-  it('is named where something is wrong with it', async () => {
+  it("is identified in the path of a validation problem", async () => {
     const wrong = { ...BULLY, params: { heartbeatMs: 5 } };
     expect(await besideOf([], BULLY, wrong)).toEqual({
       runs: [],

@@ -1,4 +1,7 @@
-/** Clusters beside the run of a scene: whole scenarios, each under the faults of that run unless it has its own. */
+/**
+ * Loads the comparison clusters of a lesson scene. Each is a complete scenario that inherits the
+ * faults of the main run unless it has its own commands.
+ */
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
 import { fitted } from '../scenario/fitted';
@@ -9,13 +12,16 @@ import type { Problem, Result, Scenario } from '../scenario/types';
 import { findVersionWarning } from '../scenario/versionWarning';
 import { makeStartReachable, retargetFaults } from '../session/comparedStart';
 
-/** A cluster that stands beside the first. */
+/** A cluster that is shown next to the scene's main cluster for comparison. */
 export interface BesideRun {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
 }
 
-/** The clusters of a scene, under the faults of its run: `first`. They end when it does. */
+/**
+ * Loads a scene's comparison clusters and applies the faults of the main run, `first`. The clusters
+ * end when the main run does.
+ */
 export async function loadBeside(
   given: readonly Scenario[],
   first: BesideRun,
@@ -40,7 +46,7 @@ export async function loadBeside(
     const { untilMs: _, ...scenario } = read.value.scenario;
     await loadProperties(algorithm.id, algorithm.workload?.id);
     const isBare = scenario.commands === undefined;
-    // A cluster with commands of its own is a recorded run, which must replay as it was stored.
+    // A cluster with its own commands is a recorded run, which must replay exactly as it was saved.
     const start = isBare ? makeStartReachable({ scenario, algorithm }, first) : scenario;
     const fit = fitted({ ...start, ...(isBare && { commands, shiftMs }) }, algorithm);
     if (!fit.ok) return fit;

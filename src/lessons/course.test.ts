@@ -1,6 +1,6 @@
 /**
- * Every lesson that comes with the page does what its author meant: each scene opens and ends, exactly one answer is
- * right, and each task can be solved, though not by doing nothing. Where one condition is made false, it is seen.
+ * Checks every built-in lesson: each scene starts and ends, exactly one answer is correct, and each
+ * task is solvable but not without an action. Also checks that a broken condition is detected.
  */
 import { describe, expect, it } from 'vitest';
 import { decodeLink, encodeLink, openLink } from '../scenario/link';
@@ -17,7 +17,7 @@ import type { Option, Scene } from './types';
 const lessons = await shelf();
 
 describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, { load }) => {
-  it('holds, scene by scene', async () => {
+  it("passes the checks for every scene", async () => {
     const lesson = await load();
     const solutions = await solutionsOf(id, lesson);
     for (const loaded of lesson.scenes) {
@@ -31,13 +31,15 @@ describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, 
     }
   });
 
-  it('has notes for whoever teaches it, in each scene', async () => {
+  it("has instructor notes in every scene", async () => {
     const { lesson } = await load();
     expect(lesson.scenes.filter(({ notes }) => notes === undefined)).toEqual([]);
   });
 });
 
-/** Whoever hands in the run of a task by a link hands in the run of that task. */
+/**
+ * True if the task's run is still recognized as that task after a round trip through a share link.
+ */
 function isKnownByLink({ scenario, algorithm }: LoadedScene): boolean {
   const link = encodeLink({ scenario, made: versionsNow(algorithm) });
   const decoded = decodeLink(link.ok ? link.value : '');
@@ -45,7 +47,7 @@ function isKnownByLink({ scenario, algorithm }: LoadedScene): boolean {
   return opened.ok && isRunOf(scenario, opened.value.scenario);
 }
 
-it('has the course first, and solutions for nothing else', () => {
+it("lists the course first and has no solutions for unknown lessons", () => {
   const ids = lessons.map(({ id }) => id);
   const isCourse = lessons.map(({ algorithm }) => algorithm === null);
   expect(isCourse.lastIndexOf(true)).toBeLessThan(
@@ -89,8 +91,8 @@ it('introduces each exam term in bold, in exactly one scene of the first lesson'
   }
 });
 
-describe('a condition that is false', () => {
-  /** Never in any of these runs: n1 and n5 do not crash by themselves. */
+describe("detection of broken conditions", () => {
+  /** Never met in these runs, because nodes do not crash on their own. */
   const NEVER = { when: 'crashes', node: 'n1', nth: 50 } as const;
   const YES: Option = {
     text: 'yes',
@@ -133,24 +135,24 @@ describe('a condition that is false', () => {
     },
   });
 
-  it('is told of none where all are true', async () => {
+  it("reports no problems when all conditions are met", async () => {
     expect(await problemsOf(SCENE)).toBe('');
     expect(await problemsOf(TASK)).toBe('');
   });
 
-  it('is seen in "from" and in "until"', async () => {
+  it("reports a \"from\" or \"until\" that is never reached", async () => {
     expect(await problemsOf({ ...SCENE, from: NEVER })).toContain('"from" is never reached.');
     expect(await problemsOf({ ...SCENE, until: NEVER })).toContain('"until" is never reached.');
   });
 
-  it('is seen in "right", and so is one that is true too often', async () => {
+  it("reports a question with no correct answer or with several", async () => {
     expect(await problemsOf(answers({ right: NEVER }, {}))).toBe('None of the answers is correct.');
     expect(await problemsOf(answers({}, { right: { not: NEVER } }))).toBe(
       'More than one answer is correct: "yes", "no".',
     );
   });
 
-  it('is seen in "goal", as are one met already and too many commands', async () => {
+  it("reports an unmet goal, a goal met without any action, and too many actions", async () => {
     const task = TASK.task as NonNullable<Scene['task']>;
     const withGoal = (goal: typeof task.goal): Scene => ({ ...TASK, task: { ...task, goal } });
     expect(await problemsOf(withGoal(NEVER))).toBe(

@@ -1,4 +1,7 @@
-/** docs/lessons.md: its lesson holds, and its tables have every key, condition and figure, each example valid. */
+/**
+ * Checks docs/lessons.md: the example lesson works, the tables list every key, condition and
+ * metric, and each example is valid.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -21,7 +24,7 @@ const [LESSON, SOLUTIONS] = ['lesson', 'solutions'].map(
     ) as unknown,
 );
 
-/** Every key of a lesson; the compiler asks for those that are missing. */
+/** All lesson keys. The type makes a missing key a compile error. */
 const LESSON_KEYS: Readonly<Record<keyof Lesson, true>> = {
   v: true,
   title: true,
@@ -30,7 +33,7 @@ const LESSON_KEYS: Readonly<Record<keyof Lesson, true>> = {
   end: true,
 };
 
-/** Every key of a scene; the compiler asks for those that are missing. */
+/** All scene keys. The type makes a missing key a compile error. */
 const SCENE_KEYS: Readonly<Record<keyof Scene, true>> = {
   title: true,
   part: true,
@@ -45,7 +48,7 @@ const SCENE_KEYS: Readonly<Record<keyof Scene, true>> = {
   show: true,
 };
 
-/** The cells of the table under a heading, or of the one after that with this first column. */
+/** Returns the cells of the first table after `heading` whose first column is titled `first`. */
 function table(heading: string, first: string): string[][] {
   const part = PAGE.slice(PAGE.indexOf(`## ${heading}`));
   const rows = part.slice(part.indexOf(`| ${first} |`)).split('\n\n')[0] ?? '';
@@ -65,7 +68,7 @@ async function expectValid(scene: object): Promise<void> {
   expect(read.ok ? [] : read.problems).toEqual([]);
 }
 
-it('the lesson holds, and its solution solves the task', async () => {
+it("the example lesson passes its checks, and its solution solves the task", async () => {
   const read = await readLesson(LESSON, 'link');
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const solutions = readSolutions(SOLUTIONS, read.value);
@@ -77,14 +80,14 @@ it('the lesson holds, and its solution solves the task', async () => {
   expect(reports[1]?.task?.solution?.solved).toBe(true);
 });
 
-it('the keys of a lesson are named before those of its scenes', () => {
+it("lists all top-level keys of a lesson", () => {
   const [said = ''] = /^A lesson has the keys .*$/m.exec(PAGE) ?? [];
   expect(named(said)).toEqual(Object.keys(LESSON_KEYS));
 });
 
 describe('the table of keys', () => {
   const rows = table('Keys', 'Key');
-  it('has every key of a scene', () => {
+  it("lists every scene key", () => {
     expect(rows.map(([key]) => named(key)[0])).toEqual(Object.keys(SCENE_KEYS));
   });
   it.each(rows)('%s: %s is valid', async (key, example) => {
@@ -96,12 +99,12 @@ describe('the tables of conditions', () => {
   it.each(table('Conditions', 'Condition'))('%s: %s is valid', async (_name, example) => {
     await expectValid({ task: { text: 'x', goal: jsonIn(example) } });
   });
-  it.each(table('Conditions', 'State'))('%s is a state', async (state) => {
+  it.each(table('Conditions', 'State'))("%s is a valid state condition", async (state) => {
     await expectValid({ from: { when: named(state)[0], forMs: 5 } });
   });
 });
 
-it('the tables of figures have every figure, with the words that it has in the code', async () => {
+it("the metric tables list every metric and placeholder, with the descriptions used in the code", async () => {
   const rows = table('Metrics', 'Metric');
   const of = (owner: string): string[] =>
     rows.filter(([, whose]) => whose === owner).flatMap(([names]) => named(names));

@@ -1,6 +1,6 @@
 /**
- * Figures of the run in the texts of a lesson: `{{downtimeMs}}` becomes `287 ms`. What a text says of a run is read
- * from that run, so it cannot claim what did not happen.
+ * Fills placeholders in lesson text with metrics from the run: `{{downtimeMs}}` becomes `287 ms`.
+ * Reading the values from the run keeps the text consistent with what actually happened.
  */
 import type { Micros } from '../engine/protocol';
 import { figureNames, figureOver } from '../session/figures';
@@ -8,10 +8,10 @@ import type { Judged } from '../session/goals';
 import { leaderlessSpans, sharedUs } from '../session/leaderless';
 import type { Playhead, Reign } from '../session/types';
 
-/** `{{name}}` in a text. */
+/** Matches a `{{name}}` placeholder. */
 const SLOT = /\{\{\s*([A-Za-z]+)\s*\}\}/g;
 
-/** `0 ms`, `9.5 ms`, `287 ms`, `1.2 s`, `12 s`. */
+/** Examples: `0 ms`, `9.5 ms`, `287 ms`, `1.2 s`, `12 s`. */
 export function duration(ms: number): string {
   if (ms < 10) return `${Math.round(ms * 10) / 10} ms`;
   if (ms < 999.5) return `${Math.round(ms)} ms`;
@@ -27,19 +27,19 @@ function reignAt({ reigns }: Judged, us: Micros): Reign | undefined {
 
 const leaderAt = (run: Judged, us: Micros): string => reignAt(run, us)?.leader ?? 'nobody';
 
-/** Its term, ballot or epoch: the number that the algorithm gives to a try. */
+/** Formats the term, ballot or epoch of the leader at the given time. */
 const attemptAt = (run: Judged, us: Micros): string => String(reignAt(run, us)?.attempt ?? 'none');
 
-/** What a text can say beside the figures of the run. */
+/** Placeholders that are available in addition to the run's metrics. */
 const WORDS: Readonly<Record<string, Tell>> = {
-  /** Who leads at the end. */
+  /** The leader at the end of the time range. */
   leader: (run, _from, to) => leaderAt(run, to.us),
-  /** Who led when the scene opened. */
+  /** The leader at the start of the scene. */
   oldLeader: (run, from) => leaderAt(run, from.us),
-  /** In which term, ballot or epoch. */
+  /** The leader's term, ballot or epoch. */
   attempt: (run, _from, to) => attemptAt(run, to.us),
   oldAttempt: (run, from) => attemptAt(run, from.us),
-  /** How long nobody led in the last election that ended in it. */
+  /** Time without a leader during the last election that ended in the time range. */
   downtimeMs: (run, from, to) => {
     const last = run.elections.findLast(
       ({ endUs }) => endUs !== null && endUs > from.us && endUs <= to.us,
@@ -47,18 +47,18 @@ const WORDS: Readonly<Record<string, Tell>> = {
     const spans = leaderlessSpans(run.reigns, to.us);
     return duration(last ? sharedUs(spans, last.startUs, last.endUs ?? to.us) / 1000 : 0);
   },
-  /** How long all of it takes. */
+  /** The duration of the time range. */
   lengthMs: (_run, from, to) => duration((to.us - from.us) / 1000),
 };
 
 export const WORD_NAMES: readonly string[] = Object.keys(WORDS);
 
-/** The names that a text may use with this run. */
+/** Returns the placeholder names that lesson text may use with this run. */
 export function slotNames(run: Judged): readonly string[] {
   return [...WORD_NAMES, ...figureNames(run)];
 }
 
-/** The names that a text uses. */
+/** Returns the names of the placeholders that appear in `text`. */
 export function slotsOf(text: string): readonly string[] {
   return [...text.matchAll(SLOT)].map(([, name = '']) => name);
 }
@@ -70,12 +70,18 @@ function valueOf(name: string, run: Judged, from: Playhead, to: Playhead): strin
   return name.endsWith('Ms') ? duration(value) : String(Math.round(value * 100) / 100);
 }
 
-/** The text with the figures of the run between two places; a name that it does not know stays as it is written. */
+/**
+ * Replaces placeholders with values measured between `from` and `to`. Unknown placeholders are left
+ * unchanged.
+ */
 export function fillText(text: string, run: Judged, from: Playhead, to: Playhead): string {
   return text.replace(SLOT, (slot, name: string) => valueOf(name, run, from, to) ?? slot);
 }
 
-/** The text with only those slots that `names` has; of others the inner braces stay, so that they mean nothing. */
+/**
+ * Rewrites each `{{name}}` that is not in `names` as `{name}`, so that it is no longer treated as a
+ * placeholder.
+ */
 export function withSlots(text: string, names: readonly string[]): string {
   return text.replace(SLOT, (slot, name: string) => (names.includes(name) ? slot : `{${name}}`));
 }

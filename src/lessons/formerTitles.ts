@@ -1,7 +1,10 @@
 /** Answers and solutions files name lessons and tasks by title, so those saved before a rename carry the old title. */
 import type { LoadedScene } from './read';
 
-/** The ID of each renamed built-in lesson, by its released title. Only lessons with a task can have answers. */
+/**
+ * Maps the former title of each renamed built-in lesson to its ID. Lessons without a task are
+ * omitted because they cannot have answers.
+ */
 export const FORMER_TITLES: ReadonlyMap<string, string> = new Map([
   ['The herd: one dies, and everybody wakes up', 'course/3-the-herd'],
   ['Reads from an old leader', 'course/4-reads-from-an-old-leader'],
@@ -18,7 +21,7 @@ export const FORMER_TITLES: ReadonlyMap<string, string> = new Map([
   ['ZooKeeper: whoever stands first in the queue leads', 'zookeeper'],
 ]);
 
-/** The current title of each renamed built-in task, by its released title. */
+/** Maps the former title of each renamed built-in task to its current title. */
 const FORMER_TASK_TITLES: ReadonlyMap<string, string> = new Map([
   ['Who is missing?', 'Safety and liveness'],
   ['Tear it yourself', 'Partition the network yourself'],
@@ -32,7 +35,7 @@ const FORMER_TASK_TITLES: ReadonlyMap<string, string> = new Map([
   ['Give it back', 'Voluntary release'],
 ]);
 
-/** Finds the lesson that has this title, or else the one that used to have it. */
+/** Finds a lesson by its current title, falling back to former titles. */
 export function findLessonByTitle<T extends { readonly id: string; readonly title: string }>(
   lessons: readonly T[],
   title: string | null,
@@ -44,7 +47,7 @@ export function findLessonByTitle<T extends { readonly id: string; readonly titl
   );
 }
 
-/** Finds the task that has this title, or else the one that used to have it. */
+/** Finds a task's scene by its current title, falling back to former titles. */
 export function findTaskByTitle(
   scenes: readonly LoadedScene[],
   title: string | undefined,

@@ -1,4 +1,7 @@
-/** Answers are judged by their runs, whatever their links say; every solution that we know is accepted. */
+/**
+ * Tests that answers are graded by replaying their runs, regardless of link metadata, and that
+ * known solutions are accepted.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { pack, unpack } from '../scenario/link';
 import type { Command, LinkContent } from '../scenario/types';
@@ -33,35 +36,34 @@ beforeAll(async () => {
   [crash, two] = lesson.scenes as [LoadedScene, LoadedScene];
 });
 
-/** What comes of one link. */
 function one(link: string): GradedAnswer {
   const { answers } = graded(lesson, link);
   expect(answers).toHaveLength(1);
   return answers[0] as GradedAnswer;
 }
 
-/** The link with something else in it, as somebody could write it who knows how. */
+/** Rewrites the contents of a link, as a cheating student could. */
 function changed(link: string, change: (content: LinkContent) => unknown): string {
   const text = unpack(link);
   if (!text.ok) throw new Error('no link');
   return pack(JSON.stringify(change(JSON.parse(text.value) as LinkContent)));
 }
 
-it('judges a whole class, line by line', async () => {
+it("grades the submissions of an entire class", async () => {
   const { text, expected } = await classPile();
   const { answers, skippedLines, found, isCut } = graded(lesson, text);
   const told = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
   expect(told).toEqual(expected);
   expect(lessonNamedIn(text)).toBe(CLASS_LESSON.title);
   expect({ found, isCut }).toEqual({ found: expected.length, isCut: false });
-  // Seven could not do it, and eight say goodbye under their link.
+  // Seven students submit no link, and eight sign off on the line below theirs.
   expect(skippedLines).toHaveLength(15);
   const damaged = answers.filter(({ why }) => why?.includes('corrupted'));
   expect(damaged[0]).toMatchObject({ note: 'Student 4', why: expect.stringMatching(/Copy the/) });
 });
 
-describe('what a link says of itself', () => {
-  it('is not believed', () => {
+describe("answer metadata in a link", () => {
+  it("is not trusted", () => {
     const lazy = answerTo(lesson, two, [], 'Eve');
     expect(one(lazy)).toMatchObject({ by: 'Eve', task: 'Two at once', solved: false, acts: 0 });
     const claims = changed(answerTo(lesson, crash, [CRASH]), (content) => ({
@@ -71,7 +73,7 @@ describe('what a link says of itself', () => {
     expect(one(claims)).toMatchObject({ task: 'Two at once', solved: false });
   });
 
-  it('is not needed: of tasks with the same run it is one that is solved', () => {
+  it("is optional: among tasks with the same run, the solved one is chosen", () => {
     const bare = (link: string): string => changed(link, ({ answer: _, ...rest }) => rest);
     expect(one(bare(answerTo(lesson, two, [TEAR])))).toMatchObject({
       by: '',
@@ -81,7 +83,7 @@ describe('what a link says of itself', () => {
     });
   });
 
-  it('does not make commands of the script what was done by hand', () => {
+  it("does not help if user actions are disguised as scripted commands or the seed is changed", () => {
     const smuggled = changed(answerTo(lesson, two, [TEAR]), (content) => ({
       ...content,
       scenario: { ...content.scenario, commands: [TEAR] },
@@ -100,7 +102,7 @@ describe('what a link says of itself', () => {
   });
 });
 
-it('says where the goal was met, as the page counts events, and by how many changes too many', () => {
+it("reports when the goal was met and whether the action limit was exceeded", () => {
   const { event, atMs } = one(answerTo(lesson, crash, [CRASH]));
   expect(atMs).toBe(500);
   expect(event).toBeGreaterThan(1);
@@ -112,7 +114,7 @@ it('says where the goal was met, as the page counts events, and by how many chan
   });
 });
 
-it('counts what was done before the scene opens', () => {
+it("counts actions taken before the scene starts", () => {
   const [early] = [{ atMs: 1, do: 'pause', node: 'n1', forMs: 1, origin: 'hand' }] as const;
   const link = changed(answerTo(lesson, two, [TEAR]), (content) => ({
     ...content,
@@ -121,7 +123,7 @@ it('counts what was done before the scene opens', () => {
   expect(one(link)).toMatchObject({ solved: false, acts: 2 });
 });
 
-it('says of a run of another version that it may have gone another way', () => {
+it("notes that an unsolved run from another version may have had a different outcome", () => {
   const older = (link: string): string =>
     changed(link, (content) => ({ ...content, made: { ...content.made, engine: 999 } }));
   expect(one(older(answerTo(lesson, two, [TEAR])))).toMatchObject({ solved: true });
@@ -132,7 +134,7 @@ it('says of a run of another version that it may have gone another way', () => {
   });
 });
 
-it('gives up a run that is too long, and judges no more answers than it may', () => {
+it("enforces the limits on events per run and on the number of answers", () => {
   const solved = answerTo(lesson, crash, [CRASH]);
   const links = [solved, answerTo(lesson, two, []), solved];
   const events = (one(solved).event ?? 0) + 1;
@@ -145,13 +147,13 @@ it('gives up a run that is too long, and judges no more answers than it may', ()
   ]);
 });
 
-it('counts a link that one line repeats once, and the same link on another line again', () => {
+it("counts a link repeated on one line once, but counts it again on another line", () => {
   const link = `http://127.0.0.1/${answerTo(lesson, crash, [CRASH])}`;
   const mail = `Ada: <a href="${link}">${link}</a>\nCy: ${link}<${link}>\nBob: ${link}`;
   expect(graded(lesson, mail).answers.map(({ note }) => note)).toEqual(['Ada', 'Cy', 'Bob']);
 });
 
-it('has nothing to say of a text without links', () => {
+it("returns no answers for text without links", () => {
   expect(graded(lesson, 'Hello\n\nsee you')).toMatchObject({
     answers: [],
     skippedLines: ['Hello', 'see you'],

@@ -1,6 +1,7 @@
 /**
- * Answers to the tasks of a lesson, found in whatever text they came in, and judged by their runs. A link may say what
- * it likes: whose run it is, what was done in it and whether that solves the task follows from playing it again.
+ * Grades answers to a lesson's tasks, extracted from arbitrary submitted text. A link's metadata is
+ * not trusted: replaying the run determines which task it belongs to, which actions were taken and
+ * whether they solve the task.
  */
 import { migrateEventCounts } from '../scenario/bullyVersion1';
 import { decodeLink, openLink } from '../scenario/link';
@@ -18,31 +19,40 @@ import type { Submission } from './submissions/types';
 import { TaskRun } from './taskRun';
 import type { Slices } from './taskRun';
 
-/** What came of the task in the run of one answer. */
+/** The result of replaying one answer against its task. */
 export interface Verdict {
-  /** The title of the scene whose task it is; null: none of this lesson, or it could not be opened. */
+  /**
+   * Title of the task's scene. Null if the answer matches no task in this lesson or could not be
+   * opened.
+   */
   readonly task: string | null;
   readonly solved: boolean;
-  /** How many events had happened when the goal was met, as the page counts them, and when that was. */
+  /** The event count (as displayed in the app) and the time at which the goal was met. */
   readonly event: number | null;
   readonly atMs: number | null;
-  /** Commands by hand, up to there. */
+  /** Number of user actions taken before the goal was met. */
   readonly acts: number | null;
-  /** Why it does not count, where that is not just the goal. */
+  /** The reason the answer was rejected, if there is one other than missing the goal. */
   readonly why?: string;
 }
 
 export interface GradedAnswer extends Verdict {
-  /** Whose it is, as the link says; empty: it does not say. */
+  /** The student name stored in the link. Empty if the link has none. */
   readonly by: string;
-  /** Who the input says it is from: the name in its table row, the sender of its email, or the words beside the link. */
+  /**
+   * The student name found in the input: the name in the table row, the email sender, or the text
+   * next to the link.
+   */
   readonly note: string;
-  /** `#s=...`; empty for a student who handed in no link. */
+  /** The `#s=...` URL fragment. Empty if the student submitted no link. */
   readonly link: string;
   readonly columns?: NonNullable<Submission['columns']>;
 }
 
-/** Whoever sends a text decides how long it is, and how much its runs have to do: neither is judged without end. */
+/**
+ * Limits on grading work. Submissions are untrusted, so both the number of answers and the length
+ * of each run are capped.
+ */
 interface Most {
   readonly answers: number;
   readonly events: number;
@@ -77,15 +87,15 @@ function verdictOf({ scene, task }: TaskRun, state: TaskState, isForeign: boolea
   };
 }
 
-/** Judges the answers in a text, a little at a time. Call `goOn` until it says true. */
+/** Grades the answers in a text incrementally. Call `advance` until it returns true. */
 export class Grading {
-  /** Judged so far, in the order of the text. */
+  /** The answers graded so far, in input order. */
   readonly answers: GradedAnswer[] = [];
-  /** How many there are; null: not known yet. */
+  /** Total number of answers to grade. Null until the input has been scanned. */
   found: number | null = null;
-  /** Lines of text that belong to no answer. */
+  /** Input lines that could not be attributed to any answer. */
   skippedLines: readonly string[] = [];
-  /** There are more answers than are judged at a time. */
+  /** True if the input exceeds the answer limit, so the remaining answers are not graded. */
   isCut = false;
   private readonly work: Slices<void>;
 
@@ -97,7 +107,7 @@ export class Grading {
     this.work = this.all(lesson, text);
   }
 
-  /** Works for a moment; true once all is done. */
+  /** Does one short slice of work. Returns true when grading is complete. */
   goOn(): boolean {
     return this.work.next().done === true;
   }
@@ -179,7 +189,8 @@ function* judgedRun(
   if (!content.ok) return unjudged(wordsOf(content));
   const { scenario } = migrateEventCounts({ scenario: content.value.scenario }, made, algorithm);
   const own = alike.filter(({ scene }) => isRunOf(scene.scenario, scenario));
-  // Several tasks may begin with the same run: then it is the one that is named, else one that it solves.
+  // Several tasks may start from the same run. Prefer the task that the link names, or else any
+  // task that the run solves.
   const scenes = tasks.map(({ scene }) => scene);
   const title = findTaskByTitle(scenes, answer?.task)?.scene.title;
   const isNamed = ({ scene }: TaskRun): boolean => scene.scene.title === title;
@@ -199,10 +210,12 @@ function* judgedRun(
   return unjudged(alike.some(isNamed) ? REWRITTEN : NOT_OURS);
 }
 
-/** Links that are asked which lesson they answer. */
+/** Maximum number of links to inspect when looking for the lesson title. */
 const ASKED_MAX = 20;
 
-/** The title of the lesson that the first answer of a text names; null: none does. */
+/**
+ * Returns the lesson title recorded in the first answer link in `text`, or null if there is none.
+ */
 export function lessonNamedIn(text: string): string | null {
   let asked = 0;
   for (const fragment of readSubmissions(text)) {
@@ -213,7 +226,6 @@ export function lessonNamedIn(text: string): string | null {
   return null;
 }
 
-/** Begins to judge the answers in a text. */
 export function grade(lesson: LoadedLesson, text: string, most: Most = MOST): Grading {
   return new Grading(lesson, text, most);
 }

@@ -1,21 +1,30 @@
 /**
- * Everything a page or a command needs to play a lesson.
+ * Lesson playback API for the web app and the CLI.
  *
- * - `readLesson(document)`, `readLessonText(text)`: the lesson with the scenario and algorithm of every scene, or what
- *   is wrong with it. Properties are loaded, so a session can be made of any scene at once.
- * - `readLessonLink(address)`, `lessonLink(lesson)`: the same from a link, and the link of a lesson.
- * - `lessonShape(document, mode)`: a lesson by its form alone; `loadRun(scenario)`: what a run of a scene is made of.
- * - `rehearse(scene)`: plays the scene ahead, untouched, on a session of its own, so that nothing of what comes is
- *   seen. `goOn()` works for a moment and says whether it is done; then `from`, `until`, `options` and `fill` are known.
- * - `standAt(session, place)`: puts the playhead exactly there; with `rehearsal.from` it opens the scene.
- * - `overAt(run, scene, from)`: where the run on the stage, changed by hand or not, came to the end of its scene.
- * - `judgeOptions(run, question, from, to)`: of each option whether the run makes it right.
- * - `taskNow(run, task, from, isOver)`: whether the task is solved at the playhead, and by how many commands by hand.
- *   Once `overAt` has found the end, say so: some goals can only be known then.
- * - `fillText(text, run, from, to)`: a text with the figures of that stretch in place of `{{leader}}`.
- * - `shelf()`: the lessons that come with the page.
+ * - `readLesson(document)`, `readLessonText(text)`: validate a lesson and load each scene's
+ * scenario, algorithm and properties, so that a session can be created synchronously for any scene.
+ * - `readLessonLink(url)`, `encodeLessonLink(lesson)`: load a lesson from a share link, and create
+ * such a link.
+ * - `parseLessonSchema(document, mode)`: validate only the structure.
+ * `loadSceneScenario(scenario)`: load one scene's scenario and algorithm.
+ * - `startSceneDryRun(scene)`: play the scene ahead without user actions, in a separate session so
+ * that the outcome stays hidden. Call `advance()` until it returns true; `from`, `until`, `options`
+ * and `fill` are then available.
+ * - `seekToPosition(session, position)`: move the playhead to an exact position. Pass the dry run's
+ * `from` to open the scene.
+ * - `findSceneEnd(run, scene, from)`: find where the displayed run, including any user actions,
+ * reached the end of its scene.
+ * - `evaluateAnswerOptions(run, question, from, to)`: determine which options the run makes
+ * correct.
+ * - `evaluateTask(run, task, from, isOver)`: check whether the task is solved at the playhead, and
+ * with how many user actions. Pass `isOver` once `findSceneEnd` has found the end, because some
+ * goals can only be evaluated then.
+ * - `fillPlaceholders(text, run, from, to)`: replace placeholders such as `{{leader}}` with values
+ * from that time range.
+ * - `loadLessonCatalog()`: list the built-in lessons.
  *
- * Grading is imported from `grading.ts` directly, so that playing a lesson does not load the HTML and CSV parsers.
+ * Grading is imported from its own module, so that playing a lesson does not load the HTML and CSV
+ * parsers.
  */
 export type { Lesson, Scene, Question, Option, Task, Moment, SceneView } from './types';
 export type { LoadedLesson, LoadedScene } from './read';

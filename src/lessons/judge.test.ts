@@ -1,4 +1,4 @@
-/** A scene on the stage: what is true of it changes with the playhead, with what is done by hand, and with undo. */
+/** Tests scene evaluation as the playhead moves, the user acts and actions are undone. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createSession } from '../session/createSession';
 import type { Playhead, Session } from '../session/types';
@@ -42,13 +42,13 @@ describe('a task', () => {
     loaded = await load(TASK);
   });
 
-  it('opens just after the event that it waits for', () => {
+  it("starts just after the event that meets its \"from\" condition", () => {
     const { session, from } = opened(loaded);
     expect(session.playhead).toEqual(from);
     expect(session.reigns[0]?.fromEvent).toBe(from.event - 1);
   });
 
-  it('is solved where the goal is met, not before, and not after an undo', () => {
+  it("is solved once the goal is met, but not before or after an undo", () => {
     const { session, from } = opened(loaded);
     session.act({ do: 'partition', groups: [['n5'], ['rest']] });
     session.seekUs(from.us + 5_000_000);
@@ -63,7 +63,7 @@ describe('a task', () => {
     expect(taskNow(session, task, from)).toEqual({ solved: false, met: false, at: null, acts: 0 });
   });
 
-  it('is met but not solved with more commands than it allows; what comes later does not count', () => {
+  it("is met but not solved if it takes too many actions, and ignores later actions", () => {
     const { session, from } = opened(loaded);
     session.act({ do: 'pause', node: 'n1', forMs: 1 });
     session.act({ do: 'partition', groups: [['n5'], ['rest']] });
@@ -72,7 +72,7 @@ describe('a task', () => {
     expect(taskNow(session, task, from)).toMatchObject({ solved: false, met: true, acts: 2 });
   });
 
-  it('is over at the event that ends the scene, or when nothing has for a minute', () => {
+  it("ends when its \"until\" condition is met, or after one minute", () => {
     const { session, from } = opened(loaded);
     session.seekUs(from.us + 1_000_000);
     expect(overAt(session, TASK, from)).toBeNull();
@@ -85,7 +85,7 @@ describe('a task', () => {
     expect(overAt(session, TASK, from)?.us).toBe(from.us + 60_000_000);
   });
 
-  it('may ask for something that only the end can tell', async () => {
+  it("can have a goal that is only evaluated at the end of the scene", async () => {
     const goal = { all: [{ when: 'crashes' }, { figure: 'leaders', atMost: 0 }] } as const;
     const quiet = { text: 'Crash one without an election.', goal };
     const { session, from } = opened(await load({ ...TASK, task: quiet }));
@@ -95,7 +95,7 @@ describe('a task', () => {
   });
 });
 
-it('an answer follows from the run: it is another once somebody has changed that', async () => {
+it("the correct answer changes when the user changes the run", async () => {
   const ask = {
     text: 'Does the leader last?',
     options: [
@@ -118,7 +118,7 @@ it('an answer follows from the run: it is another once somebody has changed that
   expect(answers()).toEqual([false, true]);
 });
 
-describe('a rehearsal', () => {
+describe("a scene dry run", () => {
   const SCENE: Scene = {
     title: 'Charged',
     scenario: 'payments/twice',
@@ -126,7 +126,7 @@ describe('a rehearsal', () => {
     say: '{{doubleCharges}} too many, {{ leader }} leads, {{crashes}} crashes.',
   };
 
-  it('comes to the same in small slices as in large ones', async () => {
+  it("gives the same result with small and large slices", async () => {
     const loaded = await load(SCENE);
     const [small, large] = [rehearse(loaded), rehearse(loaded)];
     let slices = 1;
@@ -138,7 +138,7 @@ describe('a rehearsal', () => {
     expect(small.fill(SCENE.say ?? '')).toBe(large.fill(SCENE.say ?? ''));
   });
 
-  it('ends at its instant, with the scenario, or after 10 s', async () => {
+  it("ends at the \"until\" time, at the end of the scenario, or after 10 s", async () => {
     const bully = { v: 2, algorithm: 'bully', nodes: 3 } as const;
     const untilOf = async (scene: Partial<Scene>): Promise<number | undefined> => {
       const rehearsal = rehearse(await load({ title: 'One', scenario: bully, ...scene }));
@@ -150,7 +150,7 @@ describe('a rehearsal', () => {
     expect(await untilOf({ from: { atMs: 50 } })).toBe(10_050_000);
   });
 
-  it('opens before anything has happened, or at an instant once all of it has', async () => {
+  it("starts before the first event, or after all events at the \"from\" time", async () => {
     const fromOf = async (scene: Partial<Scene>): Promise<Playhead | null> => {
       const raft = { title: 'One', scenario: 'raft/old-leader' };
       const rehearsal = rehearse(await load({ ...raft, ...scene }));
@@ -166,7 +166,7 @@ describe('a rehearsal', () => {
     expect(await fromOf({ from: { atMs: 400 } })).toEqual(session.playhead);
   });
 
-  it('says so where the end lies before the event that opens it', async () => {
+  it("reports an end time that precedes the start", async () => {
     const late = { from: { when: 'seated' }, until: { atMs: 1 } } as const;
     const rehearsal = rehearse(await load({ ...TASK, ...late }));
     while (!rehearsal.goOn());
@@ -174,8 +174,8 @@ describe('a rehearsal', () => {
   });
 });
 
-describe('figures in texts', () => {
-  it('has times as one says them', () => {
+describe("placeholders in lesson text", () => {
+  it("formats durations with rounding and a unit", () => {
     const times = [0, 0.04, 9.94, 9.96, 287.4, 999.4, 999.6, 1234, 9949, 9951, 61_000].map(
       duration,
     );
@@ -194,7 +194,7 @@ describe('figures in texts', () => {
     ]);
   });
 
-  it('are those of the stretch; what is no figure stays', async () => {
+  it("fills in values from the time range and leaves unknown placeholders unchanged", async () => {
     const { scenario, algorithm } = await load({ title: 'One', scenario: 'raft/leader-crashes' });
     const session = createSession(scenario, algorithm);
     session.seekUs(3_000_000);

@@ -1,6 +1,7 @@
 /**
- * What a run on the stage has come to, measured by its scene: whether the scene is over, which option is right,
- * whether the task is solved. Nothing here computes the run on; it reads what has been played.
+ * Evaluates the displayed run against its lesson scene: whether the scene has ended, which answer
+ * is correct and whether the task is solved. Evaluation only reads events that have already been
+ * simulated.
  */
 import type { Micros } from '../engine/protocol';
 import { usOf } from '../scenario/assemble';
@@ -11,13 +12,19 @@ import type { Goal } from '../scenario/types';
 import { SCENE_MS, SEARCH_MS } from './limits';
 import type { Question, Scene, Task } from './types';
 
-/** Puts the playhead exactly there, between the events of one instant too. The run is computed that far. */
+/**
+ * Moves the playhead to an exact position, even between events with the same timestamp. Simulates
+ * up to there if needed.
+ */
 export function standAt(session: Session, place: Playhead): void {
   session.seekEvent(place.event);
   if (session.playhead.us < place.us) session.advanceTo(place.us, 0);
 }
 
-/** The last instant of a scene: its own, the scenario's, or a while after it opened. What it waits for comes before. */
+/**
+ * Returns the latest time at which a scene ends: its own end time, the scenario's, or a fixed
+ * duration after its start. An `until` condition may end it earlier.
+ */
 export function lastUsOf({ until }: Scene, run: RunView, from: Playhead): Micros {
   if (until !== undefined && 'atMs' in until) return usOf(until.atMs);
   const { untilMs } = run.scenario;
@@ -31,10 +38,13 @@ interface Watched {
   readonly watch: GoalWatch;
 }
 
-/** What is being looked for in each run; a fork begins anew. */
+/** Goal watches cached by run and goal. A watch is discarded when its run forks. */
 const watched = new WeakMap<object, WeakMap<object, Watched>>();
 
-/** The watch of a goal over a run from a place on, so that asking on every frame looks at new events only. */
+/**
+ * Returns a cached watch for `goal` starting at `from`, so that polling on every frame examines
+ * only new events.
+ */
 function watchOf(run: RunView, goal: Goal, from: Playhead): GoalWatch {
   let goals = watched.get(run);
   if (goals === undefined) watched.set(run, (goals = new WeakMap()));
@@ -49,7 +59,10 @@ function watchOf(run: RunView, goal: Goal, from: Playhead): GoalWatch {
   return watch;
 }
 
-/** Where the run has come to the end of its scene, at the playhead or before it; null: not yet. */
+/**
+ * Returns the position, at or before the playhead, where the scene ended. Null if it has not ended
+ * yet.
+ */
 export function overAt(run: RunView, scene: Scene, from: Playhead): Playhead | null {
   const { until } = scene;
   const { playhead } = run;
@@ -61,7 +74,10 @@ export function overAt(run: RunView, scene: Scene, from: Playhead): Playhead | n
   return playhead.us < us ? null : { event: Math.min(run.trace.countAt(us), playhead.event), us };
 }
 
-/** Of each option of a question whether the stretch makes it right, and from which place on. */
+/**
+ * For each option of a question, returns whether it is correct between `from` and `to`, and the
+ * position where it became correct.
+ */
 export function judgeOptions(
   run: Judged,
   { options }: Question,
@@ -71,21 +87,27 @@ export function judgeOptions(
   return options.map(({ right }) => judgeGoal(run, right, from, to));
 }
 
-/** How far a person has come with a task. */
+/** The learner's progress on a task. */
 export interface TaskState {
-  /** The goal is met, with no more commands than allowed. */
+  /** True if the goal is met within the allowed number of user actions. */
   readonly solved: boolean;
-  /** The goal is met, whatever it took. */
+  /** True if the goal is met, regardless of the number of user actions. */
   readonly met: boolean;
-  /** Where it was met; null: not yet, or that is known only when the scene is over. */
+  /**
+   * Position where the goal was met. Null if it is not met yet, or can only be evaluated at the end
+   * of the scene.
+   */
   readonly at: Playhead | null;
-  /** Commands by hand up to where the goal was met; also one before the scene opens changes what comes of it. */
+  /**
+   * Number of user actions before the goal was met. Actions before the scene's start count too,
+   * because they affect the outcome.
+   */
   readonly acts: number;
 }
 
 /**
- * How the task stands at the playhead, or at another place that was computed. `isOver`: the scene has ended, so that
- * goals of its whole length count.
+ * Evaluates a task at the playhead, or at the already simulated position `to`. Pass `isOver` once
+ * the scene has ended, to evaluate goals that span the entire scene.
  */
 export function taskNow(
   run: RunView,

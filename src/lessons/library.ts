@@ -1,6 +1,6 @@
 /**
- * The lessons that come with the page: those of the course, and one that an algorithm may have in its folder. They are
- * found by where they stand; nothing knows one by name.
+ * The built-in lessons: the course, plus an optional lesson in each algorithm's folder. Lessons are
+ * discovered by file location, so none is registered by name.
  */
 import { registry } from '../algorithms/registry';
 import { readLesson } from './read';
@@ -9,16 +9,21 @@ import type { Lesson, Scene } from './types';
 
 type Load = () => Promise<Lesson>;
 
-/** A lesson on the shelf. */
+/** A built-in lesson as listed in the catalog. */
 export interface ShelfLesson {
-  /** Stays the same while its file does: `course/1-why`, `raft`. */
+  /**
+   * Derived from the file path and stable as long as that is, for example `course/1-why` or `raft`.
+   */
   readonly id: string;
-  /** The algorithm that it is about; null: it belongs to the course. */
+  /** ID of the algorithm that the lesson covers. Null for course lessons. */
   readonly algorithm: string | null;
   readonly title: string;
   readonly about: string;
   readonly scenes: readonly Scene[];
-  /** Checks it and loads what its scenes need. Rejects if it is not as it should be: a test reads every one. */
+  /**
+   * Validates the lesson and loads its scenes. Rejects if the lesson is invalid; a test loads every
+   * built-in lesson to rule that out.
+   */
   readonly load: () => Promise<LoadedLesson>;
 }
 
@@ -28,7 +33,10 @@ interface Place {
   readonly read: Load;
 }
 
-/** The name of the file without its ending, or of the folder where every file has the same name. */
+/**
+ * The ID comes from the file name for course lessons, and from the folder name for algorithm
+ * lessons, which all have the same file name.
+ */
 function placeOf(path: string, read: Load): Place {
   const [file = '', folder = ''] = path.split('/').reverse();
   if (folder === 'course')
@@ -36,7 +44,7 @@ function placeOf(path: string, read: Load): Place {
   return { id: folder, algorithm: folder, read };
 }
 
-/** The course in the order of its files' names, then the algorithms in the registry's order, then others. */
+/** Lists course lessons by file name, then algorithm lessons in registry order, then any others. */
 function places(): readonly Place[] {
   const files = {
     ...import.meta.glob<Lesson>('./course/*.json', { import: 'default' }),
@@ -52,13 +60,13 @@ function places(): readonly Place[] {
     .sort((a, b) => rank(a) - rank(b) || (a.id < b.id ? -1 : 1));
 }
 
-/** The lessons that come with the page, in the order in which they are offered. */
+/** Returns the built-in lessons in display order. */
 export async function shelf(): Promise<readonly ShelfLesson[]> {
   return Promise.all(
     places().map(async ({ id, algorithm, read }) => {
       const document = await read();
       const load = async (): Promise<LoadedLesson> => {
-        // As strict as a link: our own lessons have no excuse for unknown keys.
+        // Use the strict `link` mode: built-in lessons must not contain unknown keys.
         const lesson = await readLesson(document, 'link');
         if (lesson.ok) return lesson.value;
         const [first] = lesson.problems;

@@ -1,21 +1,24 @@
-/** Every cap of a lesson that a scenario does not have already, in one place. */
+/** Limits that apply to lessons in addition to the scenario limits. */
 
-/** Most scenes of one lesson, and options of one question. */
+/** Maximum number of scenes per lesson and of options per question. */
 export const SCENES_MAX = 200;
 export const OPTIONS_MAX = 8;
-/** Most goals inside one `all`, `any` or `then`, and how deep these may stand in one another. */
+/** Maximum number of goals inside one `all`, `any` or `then`, and their maximum nesting depth. */
 export const GOALS_MAX = 12;
 export const GOAL_DEPTH_MAX = 5;
-/** Largest figure that a goal may name. */
+/** Maximum value of `atLeast` or `atMost` in a metric goal. */
 export const FIGURE_MAX = 1_000_000_000;
-/** Most commands by hand that a task may allow. */
+/** Maximum number of user actions that a task may allow. */
 export const ACTS_MAX = 100;
-/** How long a scene goes on, in ms, where neither it nor its scenario says when it ends. */
+/** Scene duration when neither the scene nor its scenario specifies an end time. */
 export const SCENE_MS = 10_000;
-/** How far a scene is searched for an event that it waits for, in ms from where the search begins. */
+/**
+ * Virtual time to simulate while searching for a scene's `from` or `until` condition, measured from
+ * the start of the search.
+ */
 export const SEARCH_MS = 60_000;
-/** Most answers that are judged at a time, and most events that the run of one may have. */
+/** Maximum number of answers graded at once, and of events in the run of one answer. */
 export const ANSWERS_MAX = 2_000;
 export const ANSWER_EVENTS_MAX = 200_000;
-/** Largest file of answers: the emails of a whole course. */
+/** Large enough for the emails of an entire course. */
 export const ANSWERS_BYTES_MAX = 32 * 1024 * 1024;

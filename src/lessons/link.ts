@@ -1,4 +1,4 @@
-/** A lesson in an address: `#l=`, then its document as `fragment.ts` packs it. */
+/** Encodes a lesson as a URL fragment: `#l=` followed by the compressed lesson document. */
 import type { LinkKind } from '../scenario/fragment';
 import { fromFragment, toFragment } from '../scenario/fragment';
 import type { Result } from '../scenario/types';
@@ -8,16 +8,16 @@ import type { Lesson } from './types';
 
 const LESSON: LinkKind = { prefix: '#l=', of: 'lesson' };
 
-/** The fragment that holds this lesson; refused where it would be too long for a link. */
+/** Returns the URL fragment for a lesson. Fails if the lesson is too large for a link. */
 export const lessonLink = (lesson: Lesson): Result<string> => toFragment(LESSON, lesson);
 
-/** Reads a link: a fragment or a whole address. */
+/** Loads a lesson from a URL fragment or a full URL. */
 export async function readLessonLink(address: string): Promise<Result<LoadedLesson>> {
   const document = fromFragment(LESSON, address);
   return document.ok ? readLesson(document.value, 'link') : document;
 }
 
-/** True for text that is meant as a link to a lesson rather than as a file name or a document. */
+/** True if `text` is meant as a lesson link rather than a file name or a document. */
 export function looksLikeLessonLink(text: string): boolean {
   const [given = ''] = text.trimStart().split(/\s/, 1);
   const { prefix } = LESSON;

@@ -1,6 +1,7 @@
 /**
- * What only a whole lesson and its runs can tell of a scene: that what it waits for can happen there, that every node,
- * message, rule, figure and scene that it names exists.
+ * Semantic validation of lesson scenes, which needs the entire lesson and the scene's run. Checks
+ * that start and end conditions can be awaited, and that every referenced node, message, rule,
+ * metric and scene exists.
  */
 import type { Findings } from '../scenario/meaning';
 import { misfitOf } from '../scenario/conditionShape';
@@ -111,7 +112,10 @@ class Checker {
     for (const [at, goal] of goals.entries()) this.goal(goal, [...path, at]);
   }
 
-  /** The next is looked for from where the one before it was met. */
+  /**
+   * Each step of a `then` goal is searched for from where the previous step was met, so only the
+   * last step may depend on the end of the scene.
+   */
   private steps(goals: readonly Goal[], path: Path): void {
     this.goals(goals, path);
     for (const [at, goal] of goals.slice(0, -1).entries()) {
@@ -170,7 +174,7 @@ class Checker {
   }
 }
 
-/** Adds what is wrong with what is said after the last scene: no run stands there that could fill in a figure. */
+/** Reports placeholders in the lesson's closing text, which has no run to supply their values. */
 export function checkEnd({ end = '' }: Lesson, found: Findings): void {
   for (const name of slotsOf(end)) {
     const problem = `The closing text is not associated with a run, so the placeholder ${quote(name)} cannot be filled in.`;
@@ -178,7 +182,10 @@ export function checkEnd({ end = '' }: Lesson, found: Findings): void {
   }
 }
 
-/** Adds what is wrong with a scene, measured by a run of its scenario that has not begun. */
+/**
+ * Validates the scene at index `at` against a new session of its scenario, and adds any problems to
+ * `found`.
+ */
 export function checkScene(lesson: Lesson, at: number, run: Session, found: Findings): void {
   const scene = lesson.scenes[at] as Scene;
   const titles = lesson.scenes.map(({ title }) => title);

@@ -1,4 +1,4 @@
-/** What a lesson may be: one case for every way it can be wrong, with the place it names and the words it uses. */
+/** Tests lesson validation, with one case per kind of error and its expected path and message. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../scenario/types';
@@ -217,7 +217,7 @@ const MEANING: readonly Case[] = [
 describe.each([
   ['its form', FORM],
   ['what it means', MEANING],
-])('refused for %s', (_, cases) => {
+])("rejects a lesson because of %s", (_, cases) => {
   it.each(cases)('%s', async (_name, document, path, words) => {
     const problems = await problemsOf(document);
     expect(problems.map((one) => one.path)).toEqual([path]);
@@ -225,7 +225,7 @@ describe.each([
   });
 });
 
-it('is opened with the scenario and the algorithm of every scene', async () => {
+it("loads the scenario and algorithm of every scene", async () => {
   const payments = { ...SCENE, title: 'Two', scenario: 'payments/twice' };
   const figure = { figure: 'doubleCharges', atLeast: 1 };
   const read = await readLesson(
@@ -238,7 +238,7 @@ it('is opened with the scenario and the algorithm of every scene', async () => {
   expect(scenes.map(({ scenario }) => scenario.v)).toEqual([2, 2]);
 });
 
-it('leaves keys that it does not know out of a file and says so; nowhere else', async () => {
+it("drops unknown keys from a file with a note, but rejects them in a link", async () => {
   const document = {
     ...scene({ colour: 'red', task: { text: 'a', goal: { ...CRASH, x: 1 } } }),
     y: 1,
@@ -250,8 +250,8 @@ it('leaves keys that it does not know out of a file and says so; nowhere else', 
   expect((await problemsOf(document, 'link')).map(({ path }) => path)).toEqual(places);
 });
 
-describe('hostile documents', () => {
-  it('never reach a prototype, and are no larger and no deeper than a scenario may be', async () => {
+describe("malicious documents", () => {
+  it("cannot pollute prototypes or exceed the size and depth limits", async () => {
     const evil = JSON.stringify(scene({})).replace(
       '"title":"One"',
       '"title":"One","__proto__":{"x":1}',
@@ -265,7 +265,7 @@ describe('hostile documents', () => {
     expect(await problemsOf(lesson(...Array.from({ length: 201 }, () => SCENE)))).toHaveLength(1);
   });
 
-  it('get a plain answer, whatever stands in any one place', async () => {
+  it("get short, printable error messages for any value at any path", async () => {
     const whole = scene({ from: { atMs: 5 }, until: CRASH, say: 'x', ask: ASK, show: { pace: 5 } });
     const places = pathsOf(whole);
     await fc.assert(
@@ -288,7 +288,7 @@ describe('hostile documents', () => {
 
 type Path = readonly string[];
 
-/** The path to everything inside a value. */
+/** Lists the paths of all values nested in `value`. */
 function pathsOf(value: unknown, path: Path = []): Path[] {
   if (typeof value !== 'object' || value === null) return [path];
   return [path, ...Object.entries(value).flatMap(([key, item]) => pathsOf(item, [...path, key]))];
@@ -305,7 +305,7 @@ function replaced(whole: unknown, [key, ...rest]: Path, value: unknown): unknown
   return { ...object, [key]: replaced(object[key], rest, value) };
 }
 
-it('reads keys of another case in a file, and names the nearest of one that is misspelt', async () => {
+it("corrects the case of keys in a file and suggests the closest key for a typo", async () => {
   const { title, ...rest } = SCENE;
   const scenario = { ...BULLY, Seed: '7' };
   const written = { ...lesson({ ...rest, Title: title, scenario, saay: 'x' }), About: 'Why.' };

@@ -1,5 +1,6 @@
 /**
- * From a document to a lesson that can be played: its form checked, and every scene with its scenario and algorithm.
+ * Turns a lesson document into a playable lesson: validates it and loads each scene's scenario and
+ * algorithm.
  */
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
@@ -20,26 +21,27 @@ import { checkEnd, checkScene } from './meaning';
 import { lessonShape } from './shape';
 import type { Lesson, Scene } from './types';
 
-/** A scene with what its run is made of. */
+/** A lesson scene together with its loaded scenario and algorithm. */
 export interface LoadedScene {
   readonly scene: Scene;
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
-  /** The clusters that it is compared with. */
+  /** The scene's comparison clusters. */
   readonly beside?: readonly BesideRun[];
 }
 
 export interface LoadedLesson {
   readonly lesson: Lesson;
-  /** In their order, one for each scene of the lesson. */
+  /** One entry per scene of the lesson, in the same order. */
   readonly scenes: readonly LoadedScene[];
 }
 
 type Run = Pick<LoadedScene, 'scenario' | 'algorithm'>;
 
 /**
- * What somebody did in the run before it became a scene is part of its script: what is done by hand is the learner's. A
- * scenario that is shifted moves its script, so what was done is moved back first.
+ * Turns user commands recorded by the lesson's author into scripted commands, so that only the
+ * learner's actions count as user actions. `shiftMs` delays scripted commands, so the shift is
+ * subtracted from their times first.
  */
 export function asScript(scenario: Scenario): Scenario {
   const { commands, ...rest } = scenario;
@@ -53,7 +55,7 @@ export function asScript(scenario: Scenario): Scenario {
   return { ...rest, commands: commands.map(scripted) };
 }
 
-/** What the run of a scene is made of: a scenario of the library, or its own. */
+/** Loads a scene's scenario and algorithm from a scenario library ID or an inline scenario. */
 export async function loadRun(scenario: Scene['scenario'], mode: Mode): Promise<Result<Run>> {
   if (typeof scenario !== 'string') {
     const read = await loadDocument(scenario, mode);
@@ -66,14 +68,13 @@ export async function loadRun(scenario: Scene['scenario'], mode: Mode): Promise<
   return refuseAt('', problem, 'Use a scenario library ID, such as raft/old-leader.');
 }
 
-/** The problems of a part of the document, with the path to it before their own. */
 function within(path: string, problems: readonly Problem[]): readonly Problem[] {
   return problems.map(({ path: inner, problem, hint }) =>
     problemAt(inner === '' ? path : `${path}.${inner}`, problem, hint),
   );
 }
 
-/** Checks a document as a lesson and loads what its scenes need. */
+/** Validates a lesson document and loads each scene's scenario, algorithm and properties. */
 export async function readLesson(
   document: unknown,
   mode: Mode = 'file',
@@ -116,7 +117,7 @@ export async function readLesson(
   return { ok: true, value, ...(notes.length > 0 && { notes }) };
 }
 
-/** Reads the text of a lesson's file. */
+/** Parses and loads the contents of a lesson file. */
 export async function readLessonText(text: string): Promise<Result<LoadedLesson>> {
   const document = parseFile(text);
   return document.ok ? readLesson(document.value) : document;

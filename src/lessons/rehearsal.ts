@@ -1,6 +1,7 @@
 /**
- * A scene played ahead as it goes when nobody touches it: where it opens and ends, which option is right, and the
- * figures for its texts. It works in slices, so that a page stays awake, and on a session of its own.
+ * Plays a lesson scene ahead without user actions to find its start, its end, the correct answer
+ * and its placeholder values. Uses a separate session and works in slices to keep the UI
+ * responsive.
  */
 import { usOf } from '../scenario/assemble';
 import { createSession } from '../session/createSession';
@@ -14,12 +15,12 @@ import { SEARCH_MS } from './limits';
 import type { LoadedScene } from './read';
 import type { Moment } from './types';
 
-/** Events computed in one slice: a few milliseconds of wall time. */
+/** Takes a few milliseconds of wall-clock time. */
 const SLICE_EVENTS = 1_000;
 
 const START: Playhead = { event: 0, us: 0 };
 
-/** What a scene waits for and never comes to, in words. */
+/** Describes a scene's `from` or `until` condition that is never reached. */
 export interface Missing {
   readonly of: 'from' | 'until';
   readonly why: string;
@@ -27,23 +28,32 @@ export interface Missing {
 
 const TOO_EARLY = 'The scene starts after that time.';
 
-/** A place that is looked for: an instant, or where a goal is met. Ends at `lastUs` at the latest. */
+/**
+ * A search for a fixed time or for the position where a goal is met. Ends at `lastUs` at the
+ * latest.
+ */
 interface Search {
   readonly lastUs: number;
   readonly watch: GoalWatch | null;
 }
 
 export class Rehearsal {
-  /** Where the scene opens; null: not found yet, or it never does. */
+  /** The scene's start position. Null if it has not been found yet or is never reached. */
   from: Playhead | null = null;
-  /** Where it ends; null: not found yet, or it never does. */
+  /** The scene's end position. Null if it has not been found yet or is never reached. */
   until: Playhead | null = null;
-  /** Of each option whether it is right; empty before the end is found, and where nothing is asked. */
+  /**
+   * Whether each answer option is correct. Empty until the end is found, or if the scene has no
+   * question.
+   */
   options: readonly Judgement[] = [];
-  /** What never comes; null: all is well so far. */
+  /** Set when the scene's start or end turns out to be unreachable. */
   missing: Missing | null = null;
   private search: Search;
-  /** One for each option; they look at every slice too, so that nothing is left for the end. */
+  /**
+   * One watch per answer option. They are updated on every slice, so that no long computation is
+   * left for the end.
+   */
   private answers: readonly GoalWatch[] = [];
 
   constructor(
@@ -52,11 +62,11 @@ export class Rehearsal {
   ) {
     const { from = { atMs: 0 } } = scene.scene;
     this.search = searchFor(from, START, usOf(SEARCH_MS));
-    // At 0 ms is before anything has happened, as when a scenario is opened.
+    // A start at 0 ms means before the first event, as when a scenario is opened.
     if ('atMs' in from && from.atMs === 0) this.found(START);
   }
 
-  /** The run that is played ahead, as far as it has been computed. */
+  /** The dry run's session, as far as it has been simulated. */
   get run(): RunView {
     return this.session;
   }
@@ -65,7 +75,7 @@ export class Rehearsal {
     return this.until !== null || this.missing !== null;
   }
 
-  /** Works for a moment; true once everything is known. */
+  /** Simulates one slice of events. Returns true when the dry run is complete. */
   goOn(eventsMax = SLICE_EVENTS): boolean {
     if (this.done) return true;
     const { session, search } = this;
@@ -81,7 +91,7 @@ export class Rehearsal {
     return this.done;
   }
 
-  /** A text of the scene with the figures of its run. */
+  /** Fills the placeholders in `text` with values from the dry run. */
   fill(text: string): string {
     const { from, until, session } = this;
     return from === null ? text : fillText(text, session, from, until ?? session.frontier);
@@ -117,7 +127,10 @@ function searchFor(moment: Moment, from: Playhead, lastUs: number): Search {
   return { lastUs, watch: watchGoal(moment, from) };
 }
 
-/** Begins to play a scene ahead; call `goOn` until it says true. `session`: a run of its scenario, untouched. */
+/**
+ * Starts a dry run of a scene. Call `advance` until it returns true. `session` must be an
+ * unmodified run of the scene's scenario.
+ */
 export function rehearse(
   scene: LoadedScene,
   session = createSession(scene.scenario, scene.algorithm),

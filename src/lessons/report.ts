@@ -1,6 +1,6 @@
 /**
- * Whether a lesson is as its author meant it, scene by scene, without a page: what opens and ends each, which answer is
- * right and by what, whether a task can be solved and is not solved already.
+ * Checks lesson scenes without a browser. Reports where each scene starts and ends, which answer is
+ * correct and why, and whether its task can be solved and needs any action at all.
  */
 import { usOf } from '../scenario/assemble';
 import type { Command, Goal } from '../scenario/types';
@@ -17,20 +17,25 @@ import { rehearse } from './rehearsal';
 import type { Rehearsal } from './rehearsal';
 import type { Task } from './types';
 
-/** A place as `sim run --trace` numbers it: the last event that has happened there. */
+/**
+ * A position in a run. `event` is the last event handled there, numbered as in `sim run --trace`.
+ */
 export interface PlaceReport {
   readonly atMs: number;
   readonly event: number | null;
-  /** What it was, where it happened at that very instant. */
+  /** Description of the event. Present only if the event occurred at exactly this time. */
   readonly what?: string;
 }
 
 export interface OptionReport {
   readonly text: string;
   readonly right: boolean;
-  /** Where it became right; null: never, or that is known only at the end of the scene. */
+  /**
+   * Position where the option became correct. Null if it never did, or if it can only be evaluated
+   * at the end of the scene.
+   */
   readonly by: PlaceReport | null;
-  /** The figures that decide it, as they are over the scene. */
+  /** Values, over the entire scene, of the metrics that the option's condition uses. */
   readonly figures?: { readonly [name: string]: number };
   readonly because: string;
 }
@@ -38,7 +43,7 @@ export interface OptionReport {
 export interface TaskReport {
   readonly text: string;
   readonly solvedByDoingNothing: boolean;
-  /** What came of the solution; absent where none was given. */
+  /** Result of running the model solution. Absent if no solution was given. */
   readonly solution?: {
     readonly solved: boolean;
     readonly acts: number;
@@ -52,11 +57,11 @@ export interface SceneReport {
   readonly from: PlaceReport | null;
   readonly until: PlaceReport | null;
   readonly say?: string;
-  /** What the scenario does to the run in this scene. */
+  /** The scripted commands that fire during this scene. */
   readonly commands: readonly { readonly atMs: number; readonly did: string }[];
   readonly options?: readonly OptionReport[];
   readonly task?: TaskReport;
-  /** What is not as it should be, in words; empty if all is well. */
+  /** Descriptions of the problems found. Empty if the scene passes all checks. */
   readonly problems: readonly string[];
 }
 
@@ -69,7 +74,6 @@ function placeReport(run: RunView, place: Playhead | null): PlaceReport | null {
   return { atMs, event, ...(isThen && { what: happenedAt(run, event) }) };
 }
 
-/** The names of all figures in a goal. */
 function figuresIn(goal: Goal): readonly string[] {
   if ('figure' in goal) return [goal.figure];
   if ('not' in goal) return figuresIn(goal.not);
@@ -95,7 +99,10 @@ function optionReports({ scene: { scene }, run, from, until, options }: Rehearsa
   });
 }
 
-/** The scene played from where it opens to its end, with these commands done by hand at their times. */
+/**
+ * Plays a scene from its start to its end, applying `commands` as user actions at their specified
+ * times.
+ */
 export function played(
   { scene, scenario, algorithm }: LoadedScene,
   from: Playhead,
@@ -122,7 +129,9 @@ function commandsIn(run: Session, from: Playhead, until: Playhead): SceneReport[
   });
 }
 
-/** Plays one scene. `solution`: commands by hand that are said to solve its task. */
+/**
+ * Plays one scene and reports on it. `solution` holds the user commands that should solve its task.
+ */
 export function reportScene(loaded: LoadedScene, solution?: readonly Command[]): SceneReport {
   const { scene, scenario, algorithm } = loaded;
   const { title, say, ask, task } = scene;
@@ -131,7 +140,8 @@ export function reportScene(loaded: LoadedScene, solution?: readonly Command[]):
   while (!rehearsal.goOn());
   const { from, until, missing } = rehearsal;
   const problems: string[] = [];
-  // What ends a task may be what somebody has to do.
+  // A task's `until` condition may depend on a learner's action, so not reaching it is not a
+  // problem.
   if (missing !== null && !(missing.of === 'until' && task !== undefined)) {
     problems.push(`"${missing.of}" is never reached. ${missing.why}`);
   }

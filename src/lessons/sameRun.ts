@@ -1,14 +1,20 @@
-/** Whether a run is that of a scene, with nothing in it but what somebody did by hand. */
+/** Checks that a submitted run is a scene's run with nothing added except user commands. */
 import type { Command, Scenario } from '../scenario/types';
 
-/** All that decides a run but its commands. Both come from the schema, so that equal ones are equal texts. */
+/**
+ * Serializes everything that determines a run except its commands. Validation fixes the key order,
+ * so equal setups produce equal strings.
+ */
 function setUpOf(scenario: Scenario): string {
   const { commands: _, name: _name, about: _about, notes: _notes, ...rest } = scenario;
   const { watch: _watch, view: _view, point: _point, ...setUp } = rest;
   return JSON.stringify(setUp);
 }
 
-/** `script`: the scenario of the scene. What a person does is written behind its commands. */
+/**
+ * True if `scenario` equals the scene's scenario, `script`, apart from user commands appended to
+ * the scripted ones.
+ */
 export function isRunOf(script: Scenario, scenario: Scenario): boolean {
   const { commands: own = [] } = script;
   const { commands = [] } = scenario;

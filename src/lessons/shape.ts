@@ -1,6 +1,6 @@
 /**
- * The shape of a lesson: which keys there are and what may stand in each. Scenarios inside are checked by their own
- * reader, and what only a run can tell in `meaning.ts`.
+ * The schema of a lesson document: its keys and their allowed values. Embedded scenarios are
+ * checked by the scenario validator, and anything that needs a run by the semantic checks.
  */
 import { conditionFields, someNodes } from '../scenario/conditionShape';
 import { either, field, listOf } from '../scenario/field';
@@ -36,7 +36,7 @@ import type { Lesson, LessonVersion, Moment, Scene } from './types';
 
 const LASTING_WORDS = ['led', 'rivals', 'leaderless', 'majorityLost'] as const;
 const isLastingWord = (word: unknown): boolean => LASTING_WORDS.some((one) => one === word);
-/** The key by which one tells what kind of goal it is. */
+/** Keys that identify the kind of a goal. A goal has exactly one of them. */
 const KINDS = ['when', 'figure', 'all', 'any', 'not', 'then'] as const;
 
 const has = (value: unknown, key: string): boolean =>
@@ -84,7 +84,8 @@ function goal(object: ObjectMaker, depth = GOAL_DEPTH_MAX): Field<Goal> {
     if (kind === 'figure') return simple.figure;
     if (kind === 'when') {
       const when: unknown = Reflect.get(value as object, 'when');
-      // Rivals are an event, and with a duration a state that lasts.
+      // `rivals` (split brain) is an event condition by default, and a state condition when it has
+      // `forMs`.
       const lasts = has(value, 'forMs') || (isLastingWord(when) && when !== 'rivals');
       return lasts ? lasting : simple.when;
     }
@@ -100,7 +101,7 @@ function lesson(object: ObjectMaker): Field<Lesson> {
   const title = textOf(LABEL_POINTS_MAX);
   const prose = proseOf(ABOUT_POINTS_MAX);
   const scenario = either<Scene['scenario']>((value) =>
-    // What is no text is checked as a scenario, by the scenario's reader.
+    // A value that is not a library ID is checked later by the scenario validator.
     typeof value === 'string' ? textOf() : (anyJson as unknown as Field<Scene['scenario']>),
   );
   const option = object({ text: prose, right: condition, because: prose, see: maybe(title) });
@@ -146,7 +147,10 @@ const keys = new Set<string>();
 const strictLesson: Field<Lesson> = lesson(noting(keys));
 const looseLesson: Field<Lesson> = lesson(loosely);
 
-/** The document as a lesson by its shape alone, copied as plain JSON first. In a file keys may have another case. */
+/**
+ * Copies the document as plain JSON and validates only its structure. In `file` mode, keys are
+ * case-insensitive.
+ */
 export function lessonShape(document: unknown, mode: Mode): Result<Lesson> {
   const plain = plainJson(document);
   if (!plain.ok) return plain;

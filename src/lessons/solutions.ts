@@ -1,6 +1,6 @@
 /**
- * Solutions of a lesson's tasks, as a document of its own: by the title of the scene, the commands that a person does
- * by hand at their times. They stand beside the lesson and never in it, so that whoever gets the lesson does not.
+ * Reads a solutions document, which maps scene titles to the timed user commands that solve their
+ * tasks. Solutions are kept in a separate file so that sharing a lesson does not reveal them.
  */
 import { isJsonObject, plainJson } from '../scenario/plain';
 import { oneOf, problemAt, quote, refuse, refuseAt } from '../scenario/problems';
@@ -9,10 +9,12 @@ import type { Command, Problem, Result } from '../scenario/types';
 import { findTaskByTitle } from './formerTitles';
 import type { LoadedLesson } from './read';
 
-/** By the title of the scene. */
+/** Solution commands by scene title. */
 export type Solutions = ReadonlyMap<string, readonly Command[]>;
 
-/** Checks a document as the solutions of this lesson; every command by the scenario's own reader. */
+/**
+ * Validates a solutions document against a lesson. Commands are checked by the scenario validator.
+ */
 export function readSolutions(document: unknown, { scenes }: LoadedLesson): Result<Solutions> {
   const plain = plainJson(document);
   if (!plain.ok) return plain;

@@ -1,4 +1,4 @@
-/** The run of a task with what somebody did in it, played as far as its scene goes, a little at a time. */
+/** Incrementally replays a learner's run of a task, up to the end of its scene. */
 import { usOf } from '../scenario/assemble';
 import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
@@ -9,13 +9,16 @@ import type { LoadedScene } from './read';
 import { rehearse } from './rehearsal';
 import type { Task } from './types';
 
-/** Work that stops after each moment, and gives something in the end. */
+/** A generator that yields after each short slice of work and returns the result at the end. */
 export type Slices<T> = Generator<void, T>;
 
-/** Events computed in one slice: a few milliseconds of wall time. */
+/** Takes a few milliseconds of wall-clock time. */
 const SLICE_EVENTS = 1_000;
 
-/** Where a scene opens, and ends when nobody touches it; null: only the learner ends it. */
+/**
+ * A scene's start, and its end without user actions. `endUs` is null if only a learner's action can
+ * end the scene.
+ */
 interface Stretch {
   readonly from: Playhead;
   readonly endUs: number | null;
@@ -29,11 +32,14 @@ export class TaskRun {
     readonly task: Task,
   ) {}
 
-  /** How the task stands in the end, or where the goal is met; null: that takes more events. */
+  /**
+   * Returns the task state when the goal is met or the scene ends. Returns null if that takes more
+   * than `eventsMax` events.
+   */
   *with(scenario: Scenario, eventsMax: number): Slices<TaskState | null> {
     const { scene, algorithm } = this.scene;
     const { from, endUs } = (this.stretch ??= yield* this.found());
-    // As on the page, the run itself ends with the scene.
+    // End the run together with the scene, as the web app does.
     const { untilMs: _, ...open } = scenario;
     const run = createSession(
       endUs === null ? scenario : { ...open, untilMs: endUs / 1000 },

@@ -1,48 +1,59 @@
 /**
- * What a lesson is: a document like a scenario, played scene by scene. The course that comes with the page, a
- * lecturer's class and a student's exercise are all of this one form. Types only.
+ * Types of the lesson document, which is played scene by scene. The built-in course, lectures and
+ * student exercises all use this format.
  */
 import type { NodeId } from '../engine/protocol';
 import type { Goal, Scenario } from '../scenario/types';
 
-/** The version of the form that is written today. */
+/** The current lesson format version. */
 export type LessonVersion = 1;
 
 export interface Lesson {
   readonly v: LessonVersion;
   readonly title: string;
-  /** What it is for, in a sentence or two: read before the first scene. */
+  /** A one- or two-sentence summary, shown before the first scene. */
   readonly about?: string;
   readonly scenes: readonly Scene[];
-  /** What to take along, said after the last scene: plain text with `**strong**`, a paragraph a line. */
+  /**
+   * Closing text, shown after the last scene. Plain text with `**bold**`, one paragraph per line.
+   */
   readonly end?: string;
 }
 
 /**
- * One run, or a stretch of it, with what is said and asked about it. `say`, `text`, `because`, `hint` and `notes`
- * are plain text with `**strong**`, words of the glossary and figures of the run: `{{downtimeMs}}`, `{{leader}}`.
+ * A run, or a time range of one, with its explanation, question and task. `say`, `text`, `because`,
+ * `hint` and `notes` are plain text with `**bold**`, glossary terms and placeholders such as
+ * `{{downtimeMs}}` and `{{leader}}`.
  */
 export interface Scene {
   readonly title: string;
-  /** Opens a part of the lesson, which goes on until the next scene that has one. */
+  /**
+   * Title of a lesson section that starts at this scene and continues until the next scene with a
+   * `part`.
+   */
   readonly part?: string;
-  /** One of the library (`raft/old-leader`), or a whole scenario. */
+  /** A scenario library ID such as `raft/old-leader`, or an inline scenario. */
   readonly scenario: string | Scenario;
-  /** Clusters that are compared with it, under its faults where they name none. */
+  /** Comparison clusters. A cluster without its own commands inherits the faults of `scenario`. */
   readonly beside?: readonly Scenario[];
-  /** Where it opens, paused. Left out: at 0 ms. */
+  /** Position at which the scene opens, paused. Defaults to 0 ms. */
   readonly from?: Moment;
-  /** Where playing ends; nothing after it is ever shown. Left out: the end of the run. */
+  /**
+   * Position at which playback stops; later events are never shown. Defaults to the end of the run.
+   */
   readonly until?: Moment;
   readonly say?: string;
   readonly ask?: Question;
   readonly task?: Task;
-  /** For whoever teaches; never shown to the class. */
+  /** Instructor notes, never shown to the class. */
   readonly notes?: string;
   readonly show?: SceneView;
 }
 
-/** An instant, or the event that meets a condition; `from` is searched from 0 ms, `until` from `from` on. */
+/**
+ * A fixed time, or the event that satisfies a condition. `from` is searched from 0 ms, and `until`
+ * from `from`.
+ */
 export type Moment = { readonly atMs: number } | Goal;
 
 export interface Question {
@@ -52,30 +63,36 @@ export interface Question {
 
 export interface Option {
   readonly text: string;
-  /** Holds of the run between `from` and `until` if this is the answer. Exactly one option's does. */
+  /**
+   * The option is correct if this goal holds between `from` and `until`. Exactly one option must be
+   * correct.
+   */
   readonly right: Goal;
-  /** Said after the answer was seen. */
+  /** Explanation shown after the answer is revealed. */
   readonly because: string;
-  /** The title of a scene of this lesson that explains it. */
+  /** Title of a scene in this lesson that explains the answer. */
   readonly see?: string;
 }
 
-/** Something to be done by hand. */
+/** An exercise that the learner solves by acting on the simulation. */
 export interface Task {
   readonly text: string;
-  /** Counted from `from` on. */
+  /** Evaluated starting at the scene's `from` position. */
   readonly goal: Goal;
-  /** Most commands by hand that may be used. */
+  /** Maximum number of user actions allowed. */
   readonly atMost?: number;
   readonly hint?: string;
-  /** Why it worked: said once it is solved, with the figures of the run on the stage up to there. */
+  /**
+   * Explanation shown once the task is solved. Its placeholders are filled from the learner's run
+   * up to that point.
+   */
   readonly done?: string;
 }
 
-/** How a scene is looked at when it opens. */
+/** View settings applied when a scene opens. */
 export interface SceneView {
   readonly select?: NodeId;
   readonly messages?: 'focus' | 'all';
-  /** Virtual ms per wall second. Left out: Auto. */
+  /** Playback speed in virtual ms per wall-clock second. Defaults to Auto. */
   readonly pace?: number;
 }

@@ -1,7 +1,7 @@
 /**
- * The type of the one generator we draw from: seedrandom's `alea`, imported by its own path so that
- * nothing else of the package is loaded. Not the package's index, which seeds itself from the clock.
- * Always pass a seed; `state: true` makes `state()` available, an earlier state resumes it exactly.
+ * Types for seedrandom's `alea`, the only random generator used. It is imported by path to avoid
+ * the package index, which seeds itself from the clock. Always pass a seed. `state: true` enables
+ * `state()`, and a saved state resumes the sequence exactly.
  */
 declare module 'seedrandom/lib/alea.js' {
   /** The generator's whole state, plain JSON: enough to resume it bit for bit. */
@@ -13,19 +13,22 @@ declare module 'seedrandom/lib/alea.js' {
   }
 
   export interface AleaOptions {
-    /** `true`: make `state()` available. An earlier state: resume from it, whatever the seed says. */
+    /** `true` enables `state()`. A saved state resumes from that state and ignores the seed. */
     readonly state?: true | Readonly<AleaState>;
   }
 
   export interface Alea {
-    /** The next number in [0, 1), 32 bits of it random. */
+    /** Returns the next number in [0, 1), with 32 random bits. */
     (): number;
-    /** As above with 53 random bits. Takes two draws. */
+    /** Returns the next number in [0, 1), with 53 random bits. Uses two draws. */
     double(): number;
     /** The next signed 32-bit integer. Takes one draw. */
     int32(): number;
     quick(): number;
-    /** A copy of the state; only there when the generator was made with the `state` option. */
+    /**
+     * Returns a copy of the state. Available only if the generator was created with the `state`
+     * option.
+     */
     state(): AleaState;
   }
 

@@ -1,9 +1,12 @@
-/** Groups that may share members: who is in one of them alone, and who is in several. */
+/**
+ * Splits overlapping groups, such as those of a network partition, into exclusive and shared
+ * members.
+ */
 
 export interface Sides<T> {
-  /** Each group without those that it shares; none is empty. */
+  /** Each group without its shared members. Empty groups are omitted. */
   readonly sides: readonly (readonly T[])[];
-  /** In reach of more than one side. */
+  /** Members that belong to more than one group. */
   readonly between: readonly T[];
 }
 

@@ -1,4 +1,6 @@
-/** The sink tells apart what differs, goes back to a saved state, and has fixed digests. */
+/**
+ * Tests that the rolling hash distinguishes inputs, restores saved states and has stable digests.
+ */
 import { expect, it } from 'vitest';
 import { hashText, Sink } from './hash';
 
@@ -8,12 +10,12 @@ function digest(...words: readonly number[]): string {
   return sink.digest();
 }
 
-it('has digests that never change between builds or browsers', () => {
+it("produces the same digests in every build and browser", () => {
   expect(digest(1, 2, 3)).toMatchInlineSnapshot(`"8ae6e97045629ae19e57329fea84dd50"`);
   expect(hashText('RequestVote')).toMatchInlineSnapshot(`3743895542`);
 });
 
-it('tells order, length, sign and large numbers apart', () => {
+it("distinguishes order, length, sign and large numbers", () => {
   const inputs = [
     [],
     [0],
@@ -30,7 +32,7 @@ it('tells order, length, sign and large numbers apart', () => {
   expect(digests.size).toBe(inputs.length);
 });
 
-it('has no collision among 100,000 neighbouring inputs, in any of its four words', () => {
+it("has no collisions in either half of the digest among 100,000 consecutive inputs", () => {
   const seen = [new Set<string>(), new Set<string>()];
   for (let i = 0; i < 100_000; i++) {
     const text = digest(7, i);
@@ -40,7 +42,7 @@ it('has no collision among 100,000 neighbouring inputs, in any of its four words
   expect(seen.map((set) => set.size)).toEqual([100_000, 100_000]);
 });
 
-it('goes on from a saved state', () => {
+it("resumes from a saved state", () => {
   const sink = new Sink();
   sink.word(1);
   const saved = sink.save();

@@ -1,12 +1,13 @@
 /**
- * A 128-bit rolling sink: whole numbers go in one by one, a digest can be read at any time. Made to
- * tell runs apart, not to resist an attacker. Only 32-bit integer arithmetic, so equal everywhere.
+ * A 128-bit rolling hash that takes integers one at a time and can be read at any point. It
+ * distinguishes runs and is not cryptographic. It uses only 32-bit integer arithmetic, so results
+ * are identical on every platform.
  */
 
-/** The sink's whole state. */
+/** The complete state of a `RollingHash`. */
 export type HashState = readonly [number, number, number, number];
 
-/** A 32-bit FNV-1a of a string's UTF-16 units: how strings enter the sink. */
+/** Returns the 32-bit FNV-1a hash of a string's UTF-16 code units. */
 export function hashText(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) {
@@ -17,14 +18,20 @@ export function hashText(text: string): number {
 
 const HEX = '0123456789abcdef';
 
-/** Four 32-bit lanes; every word enters all four by different multiplications and rotations. */
+/**
+ * Has four 32-bit lanes, and mixes each word into all of them with different multiplications and
+ * rotations.
+ */
 export class Sink {
   private a = 0x243f6a88;
   private b = 0x85a308d3 | 0;
   private c = 0x13198a2e;
   private d = 0x03707344;
 
-  /** Adds one 32-bit word; larger or fractional numbers are cut to 32 bits: use `number` for those. */
+  /**
+   * Adds one 32-bit word. Larger or fractional values are truncated, so use `number` for larger
+   * integers.
+   */
   word(value: number): void {
     const v = value | 0;
     let a = Math.imul(this.a ^ v, 0x9e3779b1);
@@ -42,7 +49,8 @@ export class Sink {
   /** Adds a whole number of up to 53 bits, sign included. */
   number(value: number): void {
     this.word(value);
-    // The upper word of a small number is its sign; only large ones need the division.
+    // The upper word of a 32-bit number is its sign extension, so only larger numbers need the
+    // division.
     this.word((value | 0) === value ? value >> 31 : Math.floor(value / 4294967296));
   }
 
@@ -54,7 +62,7 @@ export class Sink {
     [this.a, this.b, this.c, this.d] = state;
   }
 
-  /** The digest so far: 32 hexadecimal digits. Reading it changes nothing. */
+  /** Returns the current digest as 32 hexadecimal digits, without changing the state. */
   digest(): string {
     let { a, b, c, d } = this;
     let out = '';

@@ -1,4 +1,7 @@
-/** Small histories whose answer is plain, and random ones against a search through all orders. */
+/**
+ * Tests the linearizability checker on small known histories, and on random histories against a
+ * brute-force search.
+ */
 import { describe, expect, it } from 'vitest';
 import { misfits } from './linearize';
 import type { Operation } from './linearize';
@@ -11,7 +14,7 @@ const read = (value: number, from: number, to: number): Operation => {
   return { kind: 'read', value, from, to };
 };
 
-/** True if some order of all operations explains every read: tried out, operation by operation. */
+/** True if some order of the operations explains every read, found by trying all orders. */
 function isExplained(left: readonly Operation[], value: number): boolean {
   if (left.every(({ kind, to }) => kind === 'write' && to === null)) return true;
   const end = Math.min(...left.map(({ to }) => to ?? Infinity));
@@ -21,23 +24,23 @@ function isExplained(left: readonly Operation[], value: number): boolean {
   });
 }
 
-describe('reads of one register', () => {
-  it('fit: of what was there, of a write under way, of one that never ended', () => {
+describe("linearizability of register reads", () => {
+  it("accepts reads of the current value, a concurrent write or an unfinished write", () => {
     expect(misfits([read(0, 0, 1), write(1, 2, 6), read(0, 3, 4), read(1, 5, 7)], 0)).toEqual([]);
     expect(misfits([write(1, 0, null), read(0, 1, 2), read(1, 3, 4)], 0)).toEqual([]);
   });
 
-  it('do not fit: of an older value after a newer write, or after a newer read', () => {
+  it("rejects a stale read after a newer write or read", () => {
     expect(misfits([write(1, 0, 1), write(2, 2, 3), read(1, 4, 5)], 0)).toEqual([2]);
     expect(misfits([write(1, 0, 10), read(1, 1, 2), read(0, 3, 4)], 0)).toEqual([2]);
   });
 
-  it('do not fit: of what nobody has written, or not yet', () => {
+  it("rejects a read of a value that was never written or not yet written", () => {
     expect(misfits([read(7, 0, 1)], 0)).toEqual([0]);
     expect(misfits([read(1, 0, 1), write(1, 2, 3)], 0)).toEqual([0]);
   });
 
-  it('agree with a search through all orders', () => {
+  it("agrees with a brute-force search on random histories", () => {
     const stream = new Stream('linearize');
     let wrong = 0;
     for (let round = 0; round < 600; round++) {

@@ -1,10 +1,13 @@
 /**
- * Whether what readers of one register were told fits one order of all operations, each at some instant
- * between its call and its answer (Herlihy and Wing 1990); and if not, which answers do not. Every value is
- * written once, so the zones of Gibbons and Korach (1997) decide it. Knows no simulator.
+ * Checks a single register's history for linearizability (Herlihy and Wing 1990) and finds the
+ * offending reads. Each value is written only once, so the zone test of Gibbons and Korach (1997)
+ * decides it. Independent of the simulator.
  */
 
-/** One operation. Times in any one unit; `to` null: no answer came, it may have taken effect at any time. */
+/**
+ * A read or write, with times in any consistent unit. If `to` is null, no response arrived and the
+ * operation may have taken effect at any time.
+ */
 export interface Operation {
   readonly kind: 'read' | 'write';
   readonly value: number;
@@ -12,7 +15,7 @@ export interface Operation {
   readonly to: number | null;
 }
 
-/** All accepted operations of one value: its earliest end and its latest begin. */
+/** The earliest end and latest start among all accepted operations on one value. */
 interface Cluster {
   readonly from: number;
   readonly end: number;
@@ -21,7 +24,7 @@ interface Cluster {
 
 const FIRST: Cluster = { from: -Infinity, end: -Infinity, begin: -Infinity };
 
-/** True if the two may stand one after the other as wholes, in some order. */
+/** True if all operations of one zone can be ordered before all operations of the other. */
 function fit(a: Cluster, b: Cluster): boolean {
   const isAForward = a.end < a.begin;
   const isBForward = b.end < b.begin;
@@ -32,8 +35,9 @@ function fit(a: Cluster, b: Cluster): boolean {
 }
 
 /**
- * The positions of the reads whose answer fits no order, in the order of their answers; a read that does
- * not fit is left out when the later ones are looked at. `initial`: what the register holds unwritten.
+ * Returns the indices of the reads that violate linearizability, in order of completion. A
+ * violating read is ignored when later reads are checked. `initial` is the register's value before
+ * any write.
  */
 export function misfits(operations: readonly Operation[], initial: number): readonly number[] {
   const clusters = new Map<number, Cluster>([[initial, FIRST]]);
@@ -47,7 +51,7 @@ export function misfits(operations: readonly Operation[], initial: number): read
   const wrong: number[] = [];
   for (const { at, value, from, end } of reads) {
     const was = clusters.get(value);
-    // Nobody has written it, or nobody had when the answer came.
+    // The value was never written, or its write had not started when the read returned.
     if (was === undefined || end < was.from) {
       wrong.push(at);
       continue;

@@ -1,10 +1,10 @@
-/** The shared list against plain arrays; it never changes an older version. */
+/** Tests the persistent list against plain arrays, and that older versions never change. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { append, at, empty, slice, toArray, truncate } from './list';
 import type { List } from './list';
 
-it('behaves like an array that is copied at every change', () => {
+it("behaves like an array that is copied on every change", () => {
   const step = fc.oneof(
     fc.record({ append: fc.array(fc.nat(9), { maxLength: 150 }) }),
     fc.record({ truncate: fc.nat(300) }),

@@ -1,7 +1,7 @@
 /**
- * A long list that shares its past: chunks of 64, plain JSON, never changed in place. Appending to a
- * log of thousands of entries copies one chunk and the spine, not the log, so that keyframes and
- * step-by-step history stay small.
+ * An immutable list with structural sharing, stored as plain JSON in chunks of 64. Appending to a
+ * long log copies only the last chunk and the chunk array, which keeps keyframes and step history
+ * small.
  */
 
 const CHUNK = 64;
@@ -12,7 +12,6 @@ export interface List<T> {
   readonly chunks: readonly (readonly T[])[];
 }
 
-/** A list of nothing. */
 export function empty<T>(): List<T> {
   return { length: 0, chunks: [] };
 }
@@ -21,18 +20,17 @@ export function length<T>(list: List<T>): number {
   return list.length;
 }
 
-/** The item at a position from 0; undefined outside, and where it was forgotten. */
+/** Returns the item at a 0-based index, or undefined if it is out of range or was discarded. */
 export function at<T>(list: List<T>, index: number): T | undefined {
   if (index < 0 || index >= list.length) return undefined;
   return list.chunks[Math.floor(index / CHUNK)]?.[index % CHUNK] ?? undefined;
 }
 
-/** What stands in place of the items of a whole chunk. */
+/** Placeholder for a chunk whose items have all been discarded. */
 const FORGOTTEN: readonly null[] = Array.from({ length: CHUNK }, () => null);
 
 /**
- * The list without its first `count` items, which all others outlive at their places: the positions stay, and `at`
- * finds nothing there.
+ * Returns the list with its first `count` items discarded. The remaining items keep their indices.
  */
 export function forget<T>(list: List<T>, count: number): List<T> {
   const chunks = list.chunks.map((chunk, place): readonly T[] => {
@@ -45,7 +43,7 @@ export function forget<T>(list: List<T>, count: number): List<T> {
   return { length: list.length, chunks };
 }
 
-/** A new list with the items at the end. */
+/** Returns a new list with the items added at the end. */
 export function append<T>(list: List<T>, ...items: readonly T[]): List<T> {
   if (items.length === 0) return list;
   const chunks = list.chunks.slice();
@@ -66,7 +64,7 @@ export function append<T>(list: List<T>, ...items: readonly T[]): List<T> {
   return { length: list.length + items.length, chunks };
 }
 
-/** A new list of the first `size` items; the same list if it is not longer. */
+/** Returns a list of the first `size` items, or the same list if it is no longer than that. */
 export function truncate<T>(list: List<T>, size: number): List<T> {
   if (size >= list.length) return list;
   if (size <= 0) return empty();

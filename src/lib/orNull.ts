@@ -1,10 +1,10 @@
 /**
- * Kinds of message fields whose values may be null. At run time they are the plain kinds: only the types of
- * the messages, which are made from the schemas, know the difference.
+ * Field kinds for nullable message fields. At run time they equal the plain kinds; only the message
+ * types derived from schemas differ.
  */
 declare const MARK: unique symbol;
 
-/** The mark on a kind. */
+/** A type brand that marks a field kind as nullable. */
 export interface CanBeNull {
   readonly [MARK]: true;
 }

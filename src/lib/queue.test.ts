@@ -1,9 +1,9 @@
-/** The ordered queue against a sorted array, and its order on ties. */
+/** Tests the priority queue against a sorted array, including the order of ties. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Queue } from './queue';
 
-it('gives twelve equal times back in the order they came in', () => {
+it("returns items with equal times in insertion order", () => {
   const queue = new Queue<{ time: number; seq: number }>();
   for (let seq = 0; seq < 12; seq++) queue.push({ time: 5, seq });
   const seen = Array.from({ length: 12 }, () => queue.pop()?.seq);
@@ -11,7 +11,7 @@ it('gives twelve equal times back in the order they came in', () => {
   expect(queue.pop()).toBeUndefined();
 });
 
-it('agrees with a sorted array under any mix of pushes and pops, few or many', () => {
+it("matches a sorted array for any sequence of pushes and pops", () => {
   fc.assert(
     fc.property(
       fc.array(fc.option(fc.nat(20), { freq: 3, nil: null }), { maxLength: 300, size: 'max' }),

@@ -1,9 +1,9 @@
 /**
- * The ordered queue, on (time, sequence). A plain heap does not keep equal times in order of insertion,
- * so the sequence number is part of the key: two items never compare equal.
+ * A priority queue ordered by (time, sequence number). Heaps are not stable, so the sequence number
+ * is part of the key and no two items compare equal.
  */
 
-/** What the queue orders. Both fields must not change while the item is queued. */
+/** The sort key of a queued item. Neither field may change while the item is queued. */
 export interface Queued {
   readonly time: number;
   readonly seq: number;
@@ -40,7 +40,7 @@ class Heap<T extends Queued> {
     return first;
   }
 
-  /** Puts `item` at the root and lets it down to its place. */
+  /** Places `item` at the root and sifts it down. */
   private sink(item: T): void {
     const items = this.items;
     const size = items.length;
@@ -62,15 +62,20 @@ class Heap<T extends Queued> {
   }
 }
 
-/** So many items are quicker kept in order than in a heap; a small cluster never has more. */
+/**
+ * Up to this many items, a sorted array is faster than a heap. A small cluster never queues more.
+ */
 const FEW = 32;
 
 /** A priority queue of items, smallest (time, seq) first. */
 export class Queue<T extends Queued> {
-  /** The first `count` are in order, the earliest last. Its length never changes: growing it would cost more than the rest. */
+  /**
+   * The first `count` entries are sorted with the earliest last. The length is fixed, because
+   * resizing would dominate the cost.
+   */
   private readonly few = new Array<T | null>(FEW).fill(null) as T[];
   private count = 0;
-  /** What came while there was no room among the few. */
+  /** Items pushed while the sorted array was full. */
   private readonly more = new Heap<T>();
 
   get size(): number {
@@ -103,7 +108,7 @@ export class Queue<T extends Queued> {
     return items.length > 0 && (count === 0 || before(items[0] as T, few[count - 1] as T));
   }
 
-  /** The items, in no particular order: enough to restore from. */
+  /** Returns the items in no particular order, for `load`. */
   save(): readonly T[] {
     return [...this.few.slice(0, this.count), ...this.more.items];
   }

@@ -1,8 +1,8 @@
-/** Streams: fixed by the seed, resumed exactly, fair enough to draw from. */
+/** Tests that random streams are deterministic, resumable and roughly uniform. */
 import { expect, it } from 'vitest';
 import { Stream } from './random';
 
-it('draws the same numbers for the same seed, others for another', () => {
+it("produces the same numbers for the same seed and different numbers for another", () => {
   const first = (seed: string): number[] => {
     const stream = new Stream(seed);
     return Array.from({ length: 5 }, () => stream.between(0, 999_999));

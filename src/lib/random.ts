@@ -1,7 +1,7 @@
 /**
- * Seeded random streams. One stream per purpose, so that a draw for one thing never shifts the luck
- * of another. The generator is seedrandom's `alea`: 32 bits a draw, equal in every engine, and its
- * state is four numbers, so a snapshot of a stream is small.
+ * Seeded random streams. Each purpose has its own stream, so a draw for one never shifts the
+ * numbers of another. The generator is seedrandom's `alea`, which gives 32 bits per draw, is
+ * identical in every JavaScript engine, and has a state of only four numbers.
  */
 import alea from 'seedrandom/lib/alea.js';
 import type { Alea, AleaState } from 'seedrandom/lib/alea.js';
@@ -9,18 +9,18 @@ import type { Alea, AleaState } from 'seedrandom/lib/alea.js';
 /** The whole state of a stream, as a plain value. */
 export type StreamState = AleaState;
 
-/** One stream of draws, fixed by its seed. Many are never drawn from: each is seeded when it is. */
+/** A deterministic stream of random numbers. Seeded lazily, because many streams are never used. */
 export class Stream {
   private generator: Alea | null = null;
 
   constructor(private readonly seed: string) {}
 
-  /** A fraction in [0, 1) with 32 bits. */
+  /** Returns a number in [0, 1) with 32 random bits. */
   draw(): number {
     return this.generator === null ? this.begin()() : this.generator();
   }
 
-  /** A whole number in [lo, hi], both included; one draw. The span must be below 2^32. */
+  /** Returns an integer in [lo, hi] using one draw. The range must be smaller than 2^32. */
   between(lo: number, hi: number): number {
     return lo + Math.floor(this.draw() * (hi - lo + 1));
   }
@@ -29,7 +29,7 @@ export class Stream {
     return (this.generator ?? this.begin()).state();
   }
 
-  /** Goes back to a saved state; the next draws are those that followed the save. */
+  /** Restores a saved state, so that the draws after the save repeat. */
   load(state: StreamState): void {
     this.generator = alea('', { state });
   }

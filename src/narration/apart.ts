@@ -1,6 +1,6 @@
 /**
- * The only leader beside a torn network: who cannot reach it, and what they can do without it. Read from the facts,
- * so that it can be said of any instant of the run.
+ * Describes a sole leader during a network partition: which nodes cannot reach it, and whether they
+ * are too few to elect another. Uses recorded facts, so it works for any time in the run.
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -11,7 +11,10 @@ import { allVote } from './members';
 import { serversOf } from './service';
 import { list } from './words';
 
-/** What is said of this leader where some cannot talk with it, or with what made it leader; null: all that are up can. */
+/**
+ * Returns a phrase naming the live nodes that cannot communicate with the leader (or with the
+ * servers that granted its leadership), or null if there are none.
+ */
 export function ledApart(
   run: RunView,
   { node, attempt }: Believer,

@@ -1,6 +1,6 @@
 /**
- * The algorithm's own word for a try ("term", "ballot"), read from its face, so that sentences of this
- * room can say "term 2" without knowing which algorithm it is.
+ * Looks up what an algorithm calls an attempt ("term", "ballot") in its presentation, so that
+ * captions can say "term 2" without knowing the algorithm.
  */
 import type { Algorithm, Attempt, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -9,7 +9,10 @@ import type { Values } from './words';
 
 const known = new WeakMap<Algorithm, string>();
 
-/** Key of the word for an attempt: the face's own, else that on its badges; null while no node wears one. */
+/**
+ * Returns the translation key for the algorithm's name for an attempt: the presentation's
+ * `attemptWord`, or else the label on a node's badge. Null while no node has a badge.
+ */
 export function badgeWord(run: RunView): string | null {
   const { attemptWord } = run.algorithm.face;
   if (attemptWord !== undefined) return attemptWord;
@@ -26,14 +29,17 @@ export function badgeWord(run: RunView): string | null {
   return null;
 }
 
-/** The same for a reader; null where the number says nothing to one: then the face says why somebody leads. */
+/**
+ * Like `getAttemptLabelKey`, but null if attempt numbers mean nothing to the reader. In that case
+ * the presentation's `leadsBy` explains why a node is the leader.
+ */
 export function spokenWord(run: RunView): string | null {
   return run.algorithm.face.leadsBy === undefined ? badgeWord(run) : null;
 }
 
 /**
- * The phrase `key`, or `keyIn` with the word and number of the attempt where a reader counts by them.
- * Every key used here stands in the catalogue in both forms.
+ * Creates the phrase `key`, or `key` + "In" with the attempt's label and number ("term 2") if
+ * captions show attempt numbers. The text catalog must contain both forms of the key.
  */
 export function attemptPhrase(
   run: RunView,

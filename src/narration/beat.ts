@@ -1,23 +1,28 @@
 /**
- * What a beat is: a group of events worth one sentence. Here stands all that goes by kind: how grave it is, and
- * the sign that marks it on strip and timeline, with its name. Beats are found, and said, in `turnPhrase.ts` (what
- * the algorithm did) and `commandPhrase.ts`.
+ * Defines key events: groups of simulation events that together deserve one caption. Each kind of
+ * key event has a priority and a symbol that marks it on the leader bar and the timeline.
  */
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
 
 type Colour = 'alarm' | 'green' | 'ground' | 'ink' | 'lead' | 'muted';
 
 export interface SignLook {
-  /** 10 px high, at (0, 0): told apart by shape, so that none needs its colour. */
+  /**
+   * SVG path, 10 px high and centered on (0, 0). Each symbol has a distinct shape, so none depends
+   * on color alone.
+   */
   readonly path: string;
   readonly paint: { readonly fill?: Colour; readonly stroke?: Colour; readonly width?: number };
-  /** In a list of what happened at one place of the strip. */
+  /** Label used when listing the events at one position of the leader bar. */
   readonly name: string;
-  /** Never hidden behind a count, unless it marks single tries of an election. */
+  /**
+   * The symbol is never collapsed into a count, unless it marks an individual attempt within an
+   * election.
+   */
   readonly grave?: true;
 }
 
-/** Gravest first. */
+/** Ordered from most to least severe. */
 const SIGN_LOOKS = {
   violation: {
     path: 'M0 -6 L6 5 L-6 5 Z',
@@ -55,7 +60,7 @@ const SIGN_LOOKS = {
     name: 'leader established',
     grave: true,
   },
-  /** A crown that fell. */
+  /** An upside-down crown. */
   lost: {
     path: 'M-5 -4 L-5 3 L-2 0 L0 5 L2 0 L5 3 L5 -4 Z',
     paint: { fill: 'ground', stroke: 'ink' },
@@ -77,21 +82,23 @@ export type Sign = keyof typeof SIGN_LOOKS;
 
 export const SIGNS: Readonly<Record<Sign, SignLook>> = SIGN_LOOKS;
 
-/** Gravest first. */
 export const SIGN_NAMES = Object.keys(SIGNS) as readonly Sign[];
 
 interface KindOfBeat {
-  /** 0 to 100. The gravest beat of a moment is the one that is told. */
+  /** Priority from 0 to 100. The caption shows the recent key event with the highest priority. */
   readonly gravity: number;
   readonly sign: Sign;
-  /** Somebody changed the cluster from outside: what came before is old news. */
+  /** The cluster was changed from outside, which makes earlier key events outdated. */
   readonly deed?: true;
-  /** They are many: where marks crowd, what they belong to stands for them. */
+  /**
+   * Key events of this kind are numerous. When symbols overlap, the symbol of the enclosing
+   * election represents them.
+   */
   readonly many?: true;
 }
 
 const KINDS = {
-  // Faults and their undoing: what a command did.
+  // Kinds caused by commands: faults and their repairs.
   crash: { gravity: 70, sign: 'crash', deed: true },
   restart: { gravity: 60, sign: 'mend', deed: true },
   pause: { gravity: 60, sign: 'fault', deed: true },
@@ -102,7 +109,7 @@ const KINDS = {
   join: { gravity: 60, sign: 'mend', deed: true },
   block: { gravity: 65, sign: 'fault', deed: true },
   unblock: { gravity: 55, sign: 'mend', deed: true },
-  /** The disk of a node that is down was emptied; of one that was up it is a crash. */
+  /** The disk of a crashed node was wiped. Wiping a live node counts as a crash instead. */
   wipe: { gravity: 65, sign: 'fault', deed: true },
   clock: { gravity: 65, sign: 'fault', deed: true },
   set: { gravity: 65, sign: 'fault', deed: true },
@@ -112,27 +119,27 @@ const KINDS = {
   deliver: { gravity: 60, sign: 'fault' },
   timeout: { gravity: 45, sign: 'other' },
   act: { gravity: 50, sign: 'other' },
-  // A person chooses the order of events.
+  // Kinds for when the user controls the order of events.
   hold: { gravity: 55, sign: 'other' },
   choose: { gravity: 45, sign: 'other' },
   unhold: { gravity: 55, sign: 'other' },
   request: { gravity: 20, sign: 'other' },
   missed: { gravity: 20, sign: 'other' },
-  // What the algorithm did.
+  // Kinds caused by the algorithm itself.
   electionOpened: { gravity: 30, sign: 'election' },
-  /** A node opened a try: a term, a ballot, a circulation. */
+  /** A node started an attempt: a term, a ballot or a round of a ring election. */
   attempt: { gravity: 40, sign: 'election', many: true },
-  /** A node began to believe it leads. */
+  /** A node started to believe that it is the leader. */
   ballotDecided: { gravity: 50, sign: 'election', many: true },
-  /** A leader was seated. */
+  /** A leader was established. */
   accepted: { gravity: 80, sign: 'leader' },
   unseated: { gravity: 65, sign: 'lost' },
   leaseLost: { gravity: 65, sign: 'lost' },
-  /** One more node believes it leads, while another still does. */
+  /** A node started to believe that it is the leader while another node still does. */
   twoLeaders: { gravity: 90, sign: 'violation' },
-  /** What the scenario is there to show, where no other beat says it. */
+  /** The scenario's highlight, when it is not part of another key event. */
   point: { gravity: 96, sign: 'other' },
-  /** A property was broken. */
+  /** A property was violated. */
   broken: { gravity: 100, sign: 'violation' },
   ended: { gravity: 95, sign: 'other' },
 } as const satisfies { readonly [kind: string]: KindOfBeat };
@@ -142,29 +149,34 @@ export type BeatKind = keyof typeof KINDS;
 export const BEATS: Readonly<Record<BeatKind, KindOfBeat>> = KINDS;
 
 export interface Beat {
-  /** The first event of the group. */
+  /** Index of the first simulation event in the group. */
   readonly event: number;
-  /** Events handled once all of the group has happened: where to stand to see it. */
+  /**
+   * Number of events processed once the whole group has happened. Seek to this position to show the
+   * key event.
+   */
   readonly until: number;
   readonly us: Micros;
   readonly kind: BeatKind;
   readonly gravity: number;
-  /** The node it is about; null if about several or none. */
+  /** The affected node, or null if several nodes or none are affected. */
   readonly node: NodeId | null;
   readonly nodes: readonly NodeId[];
   readonly phrase: Phrase;
 }
 
-/** True if its sign never gives way to others where they crowd. */
+/** Returns true if the key event's symbol stays visible even when symbols overlap. */
 export function staysMarked({ kind }: Beat): boolean {
   const { sign, many } = BEATS[kind];
   return sign !== 'other' && many !== true;
 }
 
-/** A beat without its place. */
+/** A key event without its position in the run. */
 export type Told = Pick<Beat, 'kind' | 'gravity' | 'nodes' | 'phrase'>;
 
-/** Builds what a beat tells, with the gravity of its kind or a higher one. */
+/**
+ * The description gets the priority (`gravity`) of its kind, or `minPriority` if that is higher.
+ */
 export function told(
   kind: BeatKind,
   nodes: readonly NodeId[],

@@ -1,4 +1,7 @@
-/** Shows that beats group what belongs together, in order, the same however the run was looked at. */
+/**
+ * Tests that key events group related facts, are ordered, and do not depend on when the run was
+ * queried.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { toy } from '../engine/testing/toy';
@@ -26,8 +29,8 @@ const MANY: readonly Command[] = [
   { atMs: 2500, do: 'pause', node: 'leader', forMs: 200 },
 ];
 
-describe('beats', () => {
-  it('make one beat of a command and all it causes at once', () => {
+describe("key events", () => {
+  it("combines a command and its immediate effects into one key event", () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]).goOn(1e6);
     const at = beatsOf(run).all.filter(({ us }) => us === 1e6);
     expect(at.map(({ kind, node }) => [kind, node])).toEqual([['crash', run.reigns[0]?.leader]]);
@@ -36,14 +39,14 @@ describe('beats', () => {
     expect(facts).toEqual(['crashed', 'command', 'unseated']);
   });
 
-  it('tell a restart and what the node does on it as one', () => {
+  it("combines a restart command with the node's restart step", () => {
     const run = runOf(MANY).goOn(3e6);
     const beat = beatsOf(run).all.find(({ kind }) => kind === 'restart');
     expect(beat?.until).toBe((beat?.event ?? 0) + 2);
     expect(run.trace.kind((beat?.event ?? 0) + 1)).toBe('restart');
   });
 
-  it('tell two commands of one instant as two', () => {
+  it("keeps two commands with the same timestamp separate", () => {
     const run = runOf([
       { atMs: 1000, do: 'crash', node: 'leader' },
       { atMs: 1000, do: 'crash', node: 'any' },
@@ -55,7 +58,7 @@ describe('beats', () => {
     );
   });
 
-  it('name who lost its majority by a partition, and how the network is split', () => {
+  it("names the sides of a partition and the leader that lost its majority", () => {
     const run = runOf([{ atMs: 1000, do: 'partition', groups: [['leader', 'any'], ['rest']] }]);
     const beat = beatsOf(run.goOn(1e6)).all.at(-1) ?? null;
     const leader = run.reigns[0]?.leader ?? '';
@@ -65,7 +68,7 @@ describe('beats', () => {
     expect(spoken(beat)).toContain(`[${one}] and [${other}]`);
   });
 
-  it('tell an election whole: opened, tried, decided, accepted', () => {
+  it("reports each stage of an election: opened, attempted, decided, accepted", () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]).goOn(1.6e6);
     const kinds = beatsOf(run).all.map(({ kind }) => kind);
     expect(kinds.slice(0, 4)).toEqual(['electionOpened', 'attempt', 'ballotDecided', 'accepted']);
@@ -77,7 +80,7 @@ describe('beats', () => {
     );
   });
 
-  it('tell two believers, and that the old one stays when the new one is accepted', () => {
+  it("reports two leaders, and mentions the stale one when the new one is accepted", () => {
     let seen = 0;
     for (let seed = 1; seed <= 5; seed++) {
       const run = runOf(
@@ -98,7 +101,7 @@ describe('beats', () => {
     expect(seen).toBeGreaterThan(2);
   });
 
-  it('tell why a leader stepped down, in the words of the face', () => {
+  it("uses the presentation's reason for a leader stepping down", () => {
     const run = runOf([{ atMs: 1000, do: 'timeout', node: 'follower' }]).goOn(1.1e6);
     const beat = beatsOf(run).all.find(({ kind }) => kind === 'unseated') ?? null;
     expect(spoken(beat)).toBe(
@@ -106,21 +109,21 @@ describe('beats', () => {
     );
   });
 
-  it('tell a missed command with its reason', () => {
+  it("reports a skipped command with the reason", () => {
     const run = runOf([{ atMs: 10, do: 'crash', node: 'leader' }]).goOn(2e4);
     const beat = beatsOf(run).all.at(-1) ?? null;
     expect(beat?.kind).toBe('missed');
     expect(spoken(beat)).toBe('The action had no effect because there is no leader.');
   });
 
-  it('tell the end of a pause, with what the node does at once', () => {
+  it("reports the end of a timed pause", () => {
     const run = runOf([{ atMs: 1000, do: 'pause', node: 'follower', forMs: 400 }]).goOn(1.4e6);
     const beat = beatsOf(run).all.find(({ us }) => us === 1.4e6) ?? null;
     expect(beat?.kind).toBe('resume');
     expect(spoken(beat)).toMatch(/^n\d resumes/);
   });
 
-  it('are in order, their spans apart', () => {
+  it("orders key events without overlap", () => {
     const { all } = beatsOf(runOf(MANY).goOn(3e6));
     expect(all.length).toBeGreaterThan(12);
     for (const [i, beat] of all.entries()) {
@@ -129,7 +132,7 @@ describe('beats', () => {
     }
   });
 
-  it('are the same looked at after every event or once at the end', () => {
+  it("gives the same result whether queried after every event or once at the end", () => {
     for (const algorithm of [raft, toy]) {
       const scenario = scenarioOf(algorithm, { commands: MANY, untilMs: 3000 });
       const watched = new Recording(scenario, algorithm, (_step, run) => beatsOf(run)).goOn(3e6);
@@ -139,7 +142,7 @@ describe('beats', () => {
     }
   });
 
-  it('are made anew after a fork', () => {
+  it("rebuilds the list after a fork", () => {
     const run = runOf(MANY).goOn(1.3e6);
     const before = beatsOf(run);
     expect(before.all.some(({ kind }) => kind === 'partition')).toBe(true);
@@ -152,7 +155,7 @@ describe('beats', () => {
     expect(beatsOf(run).all.some(({ kind }) => kind === 'crash')).toBe(true);
   });
 
-  it('tell a broken property at its instant, and take it back when the finding goes', () => {
+  it("reports a property violation at its time, and removes it when the violation is withdrawn", () => {
     const run = runOf(MANY).goOn(1e6);
     const event = run.trace.countAt(8e5);
     run.broken = [finding('M1', 'bug', event, 8e5), finding('M2', 'lesson', event, 8e5)];
@@ -168,18 +171,18 @@ describe('beats', () => {
     expect(beatsOf(run).all.some(({ kind }) => kind === 'broken')).toBe(false);
   });
 
-  it('tell the end of the run last', () => {
+  it("reports the end of the run last", () => {
     const run = runOf(MANY).goOn(9e6);
     const last = beatsOf(run).all.at(-1);
     expect([last?.kind, last?.us, last?.until]).toEqual(['ended', 3e6, run.trace.length]);
   });
 });
 
-describe('moving by beats', () => {
+describe("navigating by key event", () => {
   const run = runOf(MANY).goOn(3e6);
   const beats = beatsOf(run);
 
-  it('forward visits every beat once, backward the same ones', () => {
+  it("visits each key event once, both forward and backward", () => {
     const stops: number[] = [];
     for (let at = 0; ;) {
       const next = beats.next(at);
@@ -198,7 +201,7 @@ describe('moving by beats', () => {
     expect(back.reverse()).toEqual(stops.slice(0, -1));
   });
 
-  it('finds the next reign', () => {
+  it("finds the next established leader", () => {
     for (const reign of run.reigns) {
       expect(beats.nextReign(reign.fromEvent)?.us).toBe(reign.fromUs);
     }
@@ -206,8 +209,8 @@ describe('moving by beats', () => {
   });
 });
 
-describe('marks', () => {
-  it('never let faults, elections or violations be hidden', () => {
+describe("key event symbols", () => {
+  it("always shows faults and elections, but not individual attempts", () => {
     const { all } = beatsOf(runOf(MANY).goOn(3e6));
     const always = all.filter(staysMarked).map(({ kind }) => kind);
     expect(always).toEqual(

@@ -1,7 +1,6 @@
 /**
- * The beats of a run: its facts grouped by instant, so that one command with all it causes at once is
- * one beat. Grows with the run; a fork makes it anew. What each beat says is in `commandPhrase.ts`
- * and `turnPhrase.ts`.
+ * Builds a run's list of key events by grouping its facts by timestamp, so that a command and its
+ * immediate effects form one key event. The list grows with the run and is rebuilt after a fork.
  */
 import type { Fact, Micros, Phrase } from '../engine/protocol';
 
@@ -16,46 +15,58 @@ import { phrase } from './words';
 
 type Finding = ReturnType<RunView['findings']>[number];
 
-/** Facts of one instant that belong together. */
+/** Facts with the same timestamp that form one key event. */
 interface Group {
   readonly us: Micros;
   readonly event: number;
-  /** The last event that has a part in it. */
+  /** Index of the last event in the group. */
   last: number;
   readonly facts: Fact[];
   election: Election | null;
 }
 
 interface Marking {
-  /** Puts the scenario's point among the beats. */
+  /** Adds the scenario's highlight to the key events. */
   mark: (run: RunView, beats: readonly Beat[]) => readonly Beat[];
-  /** What the scenario says of its point, if that has just happened after `events` events. */
+  /**
+   * Returns the scenario's text for its highlight, if the highlight has just happened after
+   * `events` events.
+   */
   said?: (run: RunView, events: number) => Phrase | undefined;
-  /** Where play comes to the point among the events from `from` on and before `to`; null: not there. */
+  /**
+   * Returns the event count at which playback reaches the highlight, or null if the highlight does
+   * not end within events [from, to).
+   */
   reached?: (run: RunView, from: number, to: number) => number | null;
 }
 
-/** Key of a phrase that says in a scenario's own words what it comes down to. */
+/** Key of the phrase that holds the scenario author's text for the highlight. */
 export const POINT = 'narration:point';
 
-/** How points are told, once `point.ts` is loaded. */
+/**
+ * Hooks that add scenario highlights to the key events. They do nothing until `installHighlights`
+ * is called.
+ */
 export const marking: Marking = { mark: (_run, beats) => beats };
 
-/** The beats of one run up to its frontier, in order. Made by `beatsOf`. */
+/** The key events of a run up to its frontier, in order. Obtain an instance with `getKeyEvents`. */
 export class Beats {
-  /** Beats made from facts; the last one may still grow while its instant lasts. */
+  /**
+   * Key events built from facts. The last one may still change while more events share its
+   * timestamp.
+   */
   private readonly grouped: Beat[] = [];
   private open: Group | null = null;
-  /** True if the last of `grouped` is the open group's. */
+  /** True if the last entry of `grouped` describes the open group. */
   private openIsTold = false;
   private facts = 0;
   private elections = 0;
-  /** Broken properties and the end of the run. */
+  /** Key events for property violations and the end of the run. */
   private extra: readonly Beat[] = [];
   private extraKey = '';
   private events = 0;
   private merged: readonly Beat[] = [];
-  /** With the scenario's point. */
+  /** The merged key events, including the scenario's highlight. */
   private marked: readonly Beat[] = [];
   private markedUs: readonly Micros[] = [];
 
@@ -64,35 +75,39 @@ export class Beats {
     readonly revision: number,
   ) {}
 
-  /** How many facts have been taken in. */
+  /** Number of facts processed so far. */
   get length(): number {
     return this.facts;
   }
 
-  /** All beats, in the order of their events. */
+  /** All key events, ordered by event index. */
   get all(): readonly Beat[] {
     return this.marked;
   }
 
-  /** The first beat that has not fully happened after `events` events; null if none is known. */
+  /**
+   * Returns the first key event that is not complete after `events` events, or null if none is
+   * known.
+   */
   next(events: number): Beat | null {
     return this.marked.find((beat) => beat.until > events) ?? null;
   }
 
-  /** The last beat that had fully happened before `events` events. */
+  /** Returns the last key event that was complete before `events` events had been processed. */
   previous(events: number): Beat | null {
     return this.marked.findLast((beat) => beat.until < events) ?? null;
   }
 
-  /** The first beat after `events` events in which a leader is accepted. */
+  /** Returns the first key event after `events` events in which a leader is established. */
   nextReign(events: number): Beat | null {
     const reign = this.run.reigns.find((one) => one.fromEvent >= events);
     return reign === undefined ? null : this.next(reign.fromEvent);
   }
 
   /**
-   * The gravest beat with fromUs < us <= toUs, the latest of equals; null if there is none. What was
-   * done to the cluster makes what came before old news: "n5 leads" is not told of a crashed n5.
+   * Returns the highest-priority key event with fromUs < us <= toUs (the latest one on a tie), or
+   * null. A change to the cluster makes earlier key events outdated, so that "n5 is the leader" is
+   * not shown after n5 has crashed.
    */
   gravest(fromUs: Micros, toUs: Micros): Beat | null {
     let best: Beat | null = null;
@@ -102,14 +117,15 @@ export class Beats {
       if (beat.us <= fromUs) break;
       if (beat.gravity < floor || (floor > 0 && beat.gravity === BEATS.point.gravity)) continue;
       if (best === null || beat.gravity > best.gravity) best = beat;
-      // Not even two leaders are told with a reason that has been mended since.
+      // A repair hides all earlier key events, even a split brain, whose stated cause may no longer
+      // exist.
       if (BEATS[beat.kind].deed && BEATS[beat.kind].sign === 'mend') break;
       if (BEATS[beat.kind].deed) floor = BEATS.twoLeaders.gravity;
     }
     return best;
   }
 
-  /** Takes in what the run has added. */
+  /** Processes the events added to the run since the last call. */
   extend(): void {
     const { trace, ended } = this.run;
     const isNews = trace.length !== this.events || (ended === null) === this.hasEnded();
@@ -152,7 +168,10 @@ export class Beats {
     return grew;
   }
 
-  /** The group of an event: that of its instant; but a command begins a group of its own. */
+  /**
+   * Returns the group for an event. Events with the same timestamp share a group, except that a
+   * command always starts a new one.
+   */
   private groupFor(event: number, us: Micros): Group {
     const { open } = this;
     const begins = open === null || open.us !== us || this.isCommand(open, event);
@@ -186,7 +205,10 @@ export class Beats {
     return said === null ? null : beat(said, group.event, until, group.us);
   }
 
-  /** Broken properties and the end: they can change with every event, so they are looked at anew. */
+  /**
+   * Rechecks property violations and the end of the run, which can change with every event. Returns
+   * true if they changed.
+   */
   private takeExtra(findings: readonly Finding[]): boolean {
     const { run } = this;
     const broken = findings.filter(isNews);
@@ -212,14 +234,17 @@ function beat(said: Told, event: number, until: number, us: Micros): Beat {
 }
 
 /**
- * True if a finding is something that happened. Where its assumptions failed, a number that is not as foretold, or that
- * something is still not so, tells nothing that the sentences about the run do not say better.
+ * Returns true if a property result deserves a key event. Expected violations are left out if they
+ * concern a count or a condition that is still unmet, because other captions describe those better.
  */
 function isNews({ breach, verdict, kind, isOfNow }: Finding): boolean {
   return breach !== null && (verdict !== 'lesson' || (kind !== 'COUNT' && isOfNow !== true));
 }
 
-/** A lesson is no alarm: it ranks below what can be seen of it, two nodes that lead. */
+/**
+ * An expected violation is not an error, so it ranks below its visible effect, two conflicting
+ * leaders.
+ */
 function brokenBeat({ id, verdict, breach }: Finding): Beat {
   const { event, us, why, nodes } = breach as NonNullable<typeof breach>;
   const isLesson = verdict === 'lesson';
@@ -239,7 +264,10 @@ function endBeat(run: RunView): readonly Beat[] {
 
 const known = new WeakMap<RunView, Beats>();
 
-/** The beats of a run, up to its frontier. Cheap when nothing was added. */
+/**
+ * Returns the key events of a run up to its frontier. Cheap if the run has not grown since the last
+ * call.
+ */
 export function beatsOf(run: RunView): Beats {
   chronicleOf(run);
   let beats = known.get(run);

@@ -1,4 +1,4 @@
-/** Shows what stands under the stage while playing, and that it is never ahead of the picture. */
+/** Tests the caption shown during playback, including that it never runs ahead of the playhead. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -18,12 +18,12 @@ function runOf(commands: readonly Command[], seed = '1', untilMs = 4000): Record
 
 const stateAt = (run: Recording, us: number): string => say(stateSentence(run, us), inWords);
 
-describe('captionAt', () => {
+describe("getPlaybackCaption", () => {
   const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]);
   const [first, second] = run.reigns;
   const fresh = second?.fromUs ?? 0;
 
-  it('tells no two leaders of a torn network once it is healed', () => {
+  it("stops reporting conflicting leaders once the partition heals", () => {
     const healed = runOf([
       { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] },
       { atMs: 1600, do: 'heal' },
@@ -34,13 +34,14 @@ describe('captionAt', () => {
     expect(captionAt(healed, 1_600_000, 1000).beat?.kind).toBe('heal');
   });
 
-  it('tells the gravest beat of the last 1.8 s of wall time, with its instant', () => {
+  it("shows the most important key event of the last 1.8 wall-clock seconds, with its time", () => {
     const during = captionAt(run, 1e6 + 80_000, 50);
     expect(during.us).toBe(1e6);
     expect(say(during.phrase, inWords)).toBe(`${first?.leader}, the leader for term 1, crashes.`);
     expect(captionAt(run, 1e6 + 89_999, 50).beat?.kind).toBe('crash');
     expect(captionAt(run, 1e6 + 90_000, 50).beat).toBeNull();
-    // At a faster pace the same instants are within the window, and a new leader is graver news.
+    // At a higher speed both events are within the window, and the new leader has the higher
+    // priority.
     expect(captionAt(run, fresh + 10_000, 1000).beat?.kind).toBe('accepted');
   });
 
@@ -69,7 +70,7 @@ describe('captionAt', () => {
     expect(format(300_500)).not.toContain('5 of 5');
   });
 
-  it('says how things stand between beats', () => {
+  it("describes the cluster state between key events", () => {
     expect(captionAt(run, 9e5, 50)).toMatchObject({ us: null, beat: null });
     expect(say(captionAt(run, 9e5, 50).phrase, inWords)).toBe(
       `${first?.leader} is the leader for term 1, and all nodes agree.`,
@@ -79,7 +80,7 @@ describe('captionAt', () => {
     );
   });
 
-  it('is never ahead of the picture', () => {
+  it("never reports an event after the given time", () => {
     for (let us = 0; us <= 2e6; us += 4441) {
       for (const pace of [1, 50, 100_000]) {
         const caption = captionAt(run, us, pace);
@@ -89,7 +90,7 @@ describe('captionAt', () => {
     expect(captionAt(run, fresh - 1, 50).beat?.kind).not.toBe('accepted');
   });
 
-  it('in Auto keeps a beat for 1.8 s, whatever the pace was, and never takes it up again', () => {
+  it("shows a key event for 1.8 s at Auto speed and never shows it again", () => {
     const left = new Set<unknown>();
     let before: unknown = null;
     for (let us = 0; us <= 2e6; us += 1499) {
@@ -105,15 +106,15 @@ describe('captionAt', () => {
     expect(captionAt(run, 0, 'auto').beat?.kind).toBe('electionOpened');
   });
 
-  it('is the same object while it says the same', () => {
+  it("returns the same object while the text is unchanged", () => {
     expect(captionAt(run, 9.01e5, 50)).toBe(captionAt(run, 9.1e5, 50));
     expect(captionAt(run, 1_000_500, 50)).toBe(captionAt(run, 1_001_000, 50));
     expect(captionAt(run, 1_001_000, 50)).not.toBe(captionAt(run, 9.1e5, 50));
   });
 });
 
-describe('stateSentence', () => {
-  it('tells who still believes in a leader that is gone, then who wants to lead', () => {
+describe("describeClusterState", () => {
+  it("names the nodes that still follow a crashed leader, then the candidate", () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]);
     const gone = run.reigns[0]?.leader ?? '';
     const others = list(run.world.candidates.filter((id) => id !== gone));
@@ -126,7 +127,7 @@ describe('stateSentence', () => {
     );
   });
 
-  it('tells two believers under a partition, and one believer without a majority', () => {
+  it("describes a leader without a majority, then two leaders, during a partition", () => {
     const run = runOf([{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }], '2');
     const [old, fresh] = run.reigns;
     expect(stateAt(run, 1e6)).toBe(
@@ -137,7 +138,7 @@ describe('stateSentence', () => {
     );
   });
 
-  it('tells a paused leader, a node alone, and everybody down', () => {
+  it("describes a paused leader, a single node, and all nodes down", () => {
     const paused = runOf([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 60 }]);
     expect(stateAt(paused, 1e6)).toBe(
       `${paused.reigns[0]?.leader} is the leader for term 1, but it is paused.`,
@@ -148,7 +149,7 @@ describe('stateSentence', () => {
     expect(stateAt(one, 9e5)).toBe('n1 is the leader for term 1 because it is the only node.');
   });
 
-  it('agrees with ground truth at every fact of a run', () => {
+  it("matches the actual cluster state after every event", () => {
     const scenario = scenarioOf(raft, {
       commands: [
         { atMs: 500, do: 'crash', node: 'leader' },
@@ -181,7 +182,7 @@ describe('describeNode', () => {
       .map((phrase) => say(phrase, inWords))
       .join(', ');
 
-  it('names role, term, belief and what keeps a node from acting', () => {
+  it("lists the role, term, believed leader and paused state", () => {
     const run = runOf([{ atMs: 1000, do: 'pause', node: 'follower' }], '1', 1010);
     const leader = run.reigns[0]?.leader ?? '';
     expect(words(run, leader)).toBe('leader, term 1, believes it is the leader');
@@ -189,7 +190,7 @@ describe('describeNode', () => {
     expect(words(run, held)).toBe(`follower, term 1, follows ${leader}, paused`);
   });
 
-  it('says whose clock runs at another rate, and by how much', () => {
+  it("reports clock drift and its rate", () => {
     const run = runOf(
       [
         { atMs: 1000, do: 'clock', node: 'leader', ppm: 50_000 },
@@ -204,7 +205,7 @@ describe('describeNode', () => {
     expect(said.filter((text) => text.includes('clock'))).toHaveLength(2);
   });
 
-  it('never names a crashed leader a leader', () => {
+  it("describes a crashed leader only as down", () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }], '1', 1001);
     expect(words(run, run.reigns[0]?.leader ?? '')).toBe('down');
   });

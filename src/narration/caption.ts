@@ -1,6 +1,6 @@
 /**
- * What stands under the stage while the run plays: the gravest beat of the last moments, or else how
- * things stand. Paused or stepping, `stepSentence.ts` speaks instead.
+ * Chooses the caption shown during playback: the most important recent key event, or else the state
+ * of the cluster. While paused or stepping, `describeEvent` provides the caption instead.
  */
 import type { Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -13,14 +13,17 @@ import { secondsBefore } from './pace';
 import { stateSentence } from './state';
 import { followersOf } from './turnPhrase';
 
-/** Wall seconds for which a beat stays in the caption. */
+/** How long a key event stays in the caption, in wall-clock seconds. */
 export const CAPTION_SECONDS = 1.8;
 
 export interface Caption {
   readonly phrase: Phrase;
-  /** Why, in a sentence behind it where there is room; null where the first one says it. */
+  /**
+   * A second sentence giving the reason, shown if it fits. Null if the first sentence already gives
+   * the reason.
+   */
   readonly more: Phrase | null;
-  /** The instant of the beat; null for a sentence about how things stand. */
+  /** Time of the key event, or null if the caption describes the state of the cluster. */
   readonly us: Micros | null;
   readonly beat: Beat | null;
 }
@@ -28,13 +31,14 @@ export interface Caption {
 const last = new WeakMap<RunView, Caption>();
 
 /**
- * The caption at `us` when virtual time runs at `pace`: Auto, or virtual ms per wall second. Returns the
- * same object while it says the same, so that it can be compared by identity.
+ * Returns the caption at `us`. `pace` is 'auto' or a speed in virtual ms per wall-clock second. The
+ * same object is returned while the text is unchanged, so callers can compare by identity.
  */
 export function captionAt(run: RunView, us: Micros, pace: number | 'auto'): Caption {
   const fromUs =
     pace === 'auto' ? secondsBefore(run, us, CAPTION_SECONDS) : us - CAPTION_SECONDS * pace * 1000;
-  // The first beat of a run lies at 0 and is part of any window that reaches back to it.
+  // The first key event of a run is at time 0, and must be included in any window that reaches back
+  // to 0.
   const beats = beatsOf(run);
   let beat = beats.gravest(fromUs === 0 ? -1 : fromUs, us);
   while (beat !== null && isOutdated(run, beat, us)) beat = beats.gravest(beat.us, us);
@@ -52,15 +56,17 @@ export function captionAt(run: RunView, us: Micros, pace: number | 'auto'): Capt
 }
 
 /**
- * True if the cluster at `us` contradicts what a beat says about it in the present tense: a node has stopped believing
- * that it leads, or the beat counts followers and their number has changed.
+ * Returns true if the cluster at `us` contradicts a key event's present-tense caption: a node no
+ * longer believes that it is the leader, or the caption counts followers and their number has
+ * changed.
  */
 function isOutdated(
   run: RunView,
   { kind, node, phrase, until, us: beatUs }: Beat,
   us: Micros,
 ): boolean {
-  // Violations and a scenario's highlight report an event, and need their time to be read.
+  // Violations and scenario highlights report an event rather than a state, so they stay long
+  // enough to be read.
   if (beatUs === us || kind === 'broken' || kind === 'ended' || phrase.key === POINT) return false;
   const { believers } = chronicleOf(run);
   const current = believers.at(us).map((believer) => believer.node);
@@ -69,7 +75,10 @@ function isOutdated(
   return followersOf(run, node, until) !== followersOf(run, node, run.trace.countAt(us));
 }
 
-/** How things stand at `us`; at the playhead with what stands in the way of a leader. */
+/**
+ * Describes the state of the cluster at `us`. At the playhead, anything that blocks an election or
+ * the leader takes precedence.
+ */
 function standing(run: RunView, us: Micros): Phrase {
   return (us === run.playhead.us ? obstacle(run) : null) ?? stateSentence(run, us);
 }

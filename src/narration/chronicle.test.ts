@@ -1,4 +1,4 @@
-/** Shows that the chronicle answers "how was it at t" as a plain walk over the facts does. */
+/** Tests that run history lookups give the same results as a linear scan of the facts. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Fact } from '../engine/protocol';
@@ -17,7 +17,9 @@ const FAULTS = scenarioOf(raft, {
   ],
 });
 
-/** The leaders in their own eyes after every fact up to `us`. */
+/**
+ * Reference implementation: scans the facts up to `us` for nodes that believe they are the leader.
+ */
 function walked(facts: readonly Fact[], us: number): string {
   const thinks = new Map<string, number | null>();
   for (const fact of facts) {
@@ -30,8 +32,8 @@ function walked(facts: readonly Fact[], us: number): string {
   return JSON.stringify([...thinks].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-describe('Track', () => {
-  it('gives the last value at an instant and after a number of events', () => {
+describe("TimeSeries", () => {
+  it("returns the latest value by time and by event count", () => {
     const track = new Track('none');
     const fact = (event: number, us: number) => ({ event, us }) as unknown as Fact;
     track.push(fact(3, 10), 'a');
@@ -42,16 +44,16 @@ describe('Track', () => {
     expect(track.last).toBe('c');
   });
 
-  it('counts ascending numbers', () => {
+  it("counts the sorted numbers up to a limit", () => {
     expect([0, 1, 2, 3, 4].map((limit) => above([1, 1, 3], limit))).toEqual([0, 2, 2, 3, 3]);
   });
 });
 
-describe('chronicleOf', () => {
+describe("getRunHistory", () => {
   const run = new Recording(FAULTS, raft).goOn(5e6);
   const chronicle = chronicleOf(run);
 
-  it('knows at every fact who thinks itself leader, who is up, who is seated', () => {
+  it("tracks leadership claims, live nodes and established leaders", () => {
     let atOnce = 0;
     for (const { us } of run.facts) {
       const believers = [...chronicle.believers.at(us)].sort((a, b) => (a.node < b.node ? -1 : 1));
@@ -68,14 +70,14 @@ describe('chronicleOf', () => {
     }
   });
 
-  it('knows when all agree: in a reign, not in an election', () => {
+  it("reports agreement under a stable leader but not during an election", () => {
     const reign = run.reigns[0];
     expect(chronicle.agreed.at((reign?.fromUs ?? 0) + 30_000)).toBe(true);
     expect(chronicle.agreed.at(1000)).toBe(false);
     expect(chronicle.agreed.at(1_200_000)).toBe(false);
   });
 
-  it('counts distinct attempts in a stretch of events', () => {
+  it("counts distinct attempts in a range of events", () => {
     const all = run.facts.filter((fact) => fact.fact === 'attempt');
     const keys = new Set(all.map(({ key }) => key));
     expect(chronicle.attemptsIn(0, run.trace.length)).toBe(keys.size);
@@ -83,7 +85,7 @@ describe('chronicleOf', () => {
     expect(chronicle.attemptsIn(all[0]?.event ?? 0, (all[0]?.event ?? 0) + 1)).toBe(1);
   });
 
-  it('grows in place with the run and is made anew after a fork', () => {
+  it("grows in place with the run and is rebuilt after a fork", () => {
     const growing = new Recording(FAULTS, raft).goOn(4e5);
     const first = chronicleOf(growing);
     growing.goOn(5e6);

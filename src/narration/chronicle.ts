@@ -1,6 +1,7 @@
 /**
- * The facts of a run, arranged so that "how was it at t" is a binary search: who was up, who believed
- * in whom, who was seated. Grows with the run's facts; a fork makes it anew. It judges nothing.
+ * Indexes a run's facts so that the state at any time (live nodes, beliefs, established leaders) is
+ * found by binary search. The index grows with the run, is rebuilt after a fork, and checks no
+ * properties.
  */
 import type { Attempt, Fact, LinkName, NodeId, Seat, Micros } from '../engine/protocol';
 import type { HeldKind } from '../scenario/types';
@@ -8,7 +9,7 @@ import type { RunView } from '../session/types';
 import type { NetworkRules } from './networkRules';
 import { UNTOUCHED, withRules } from './networkRules';
 
-/** One value over time. */
+/** A value that changes during a run, searchable by time or by event count. */
 export class Track<T> {
   private readonly uss: Micros[] = [];
   private readonly events: number[] = [];
@@ -22,37 +23,37 @@ export class Track<T> {
     this.values.push(value);
   }
 
-  /** The value at the frontier. */
+  /** The latest value, at the run's frontier. */
   get last(): T {
     return this.values.length === 0 ? this.initial : (this.values.at(-1) as T);
   }
 
-  /** The value once everything up to and including the instant `us` has happened. */
+  /** Returns the value after all events up to and including time `us`. */
   at(us: Micros): T {
     const count = above(this.uss, us);
     return count === 0 ? this.initial : (this.values[count - 1] as T);
   }
 
-  /** The value once `events` events have been handled. */
+  /** Returns the value after `events` events have been processed. */
   after(events: number): T {
     const count = above(this.events, events - 1);
     return count === 0 ? this.initial : (this.values[count - 1] as T);
   }
 
-  /** All that came with the first `events` events, in order. */
+  /** Returns the changes made by the first `events` events, in order. */
   changes(events: number): readonly Change<T>[] {
     const count = above(this.events, events - 1);
     return this.values.slice(0, count).map((value, at) => ({ us: this.uss[at] as Micros, value }));
   }
 }
 
-/** A value, and when it came. */
+/** A value and the time at which it was set. */
 export interface Change<T> {
   readonly us: Micros;
   readonly value: T;
 }
 
-/** How many of the ascending numbers are at most `limit`. */
+/** Counts the entries of a sorted array that are at most `limit`, using binary search. */
 export function above(ascending: readonly number[], limit: number): number {
   let low = 0;
   let high = ascending.length;
@@ -64,11 +65,11 @@ export function above(ascending: readonly number[], limit: number): number {
   return low;
 }
 
-/** A live node that believes itself leader. */
+/** A live node that believes it is the leader. */
 export interface Believer {
   readonly node: NodeId;
   readonly attempt: Attempt | null;
-  /** The event in which it began to believe so. */
+  /** Index of the event in which the node started to believe that it is the leader. */
   readonly since: number;
 }
 
@@ -77,21 +78,20 @@ export interface Belief {
   readonly attempt: Attempt | null;
 }
 
-/** What is known of one node over time. */
 export interface NodeTracks {
   readonly up: Track<boolean>;
   readonly paused: Track<boolean>;
-  /** True from the emptying of its disk until it crashes again. */
+  /** True from the time the node's disk is wiped until its next crash. */
   readonly wiped: Track<boolean>;
   readonly diskStuck: Track<boolean>;
   readonly role: Track<string>;
   readonly belief: Track<Belief>;
 }
 
-/** Facts that can make nodes agree or disagree. */
+/** Fact types that can change whether the nodes agree on a leader. */
 const TURNING: readonly Fact['fact'][] = ['belief', 'up', 'crashed', 'paused', 'resumed'];
 
-/** Facts after which a try may end otherwise than the one before. */
+/** Fact types after which a new attempt may end differently from the previous one. */
 const FRESH: readonly Fact['fact'][] = [
   ...(['seated', 'unseated', 'links', 'up', 'crashed', 'paused', 'resumed', 'clock'] as const),
 ];
@@ -109,20 +109,25 @@ function freshTracks(): NodeTracks {
   };
 }
 
-/** All tracks of a run. Made by `chronicleOf`. */
+/** The time series of a run's cluster and node state. Obtain an instance with `getRunHistory`. */
 export class Chronicle {
   readonly seats = new Track<readonly Seat[]>([]);
   readonly believers = new Track<readonly Believer[]>([]);
-  /** The directed links that are cut. */
+  /** The directed network links that are down. */
   readonly cuts = new Track<ReadonlySet<LinkName>>(new Set());
   readonly rules = new Track<NetworkRules>(UNTOUCHED);
-  /** What is held back. */
+  /** The kinds of events that are on hold. */
   readonly holding = new Track<readonly HeldKind[]>([]);
-  /** True while all candidates that are up, not paused and of the cluster believe in the same leader. */
+  /**
+   * True while all live, unpaused candidates that are cluster members believe in the same leader.
+   */
   readonly agreed = new Track<boolean>(false);
-  /** While somebody leads: most tries of one node since the last change of seats, fault or mending. */
+  /**
+   * The most attempts that any one node has started under an established leader, counted since the
+   * last leadership change, fault or repair.
+   */
   readonly idleTries = new Track<number>(0);
-  /** Event of each attempt that was opened, ascending. */
+  /** Event index of each attempt that was started, in ascending order. */
   readonly attemptEvents: number[] = [];
   readonly attemptKeys: Attempt[] = [];
   private readonly nodes = new Map<NodeId, NodeTracks>();
@@ -143,7 +148,7 @@ export class Chronicle {
     return this.candidates.has(id);
   }
 
-  /** How many facts have been taken in. */
+  /** Number of facts processed so far. */
   get length(): number {
     return this.factEvents.length;
   }
@@ -157,12 +162,15 @@ export class Chronicle {
     return tracks;
   }
 
-  /** True if messages from one node can reach the other once `events` events have been handled. */
+  /** Returns true if the link from `from` to `to` is up after `events` events. */
   linked(from: NodeId, to: NodeId, events: number): boolean {
     return !this.cuts.after(events).has(`${from}>${to}`);
   }
 
-  /** How many candidates that are up have links both ways with this one, itself included. */
+  /**
+   * Counts the live candidates that are connected to `node` in both directions, including `node`
+   * itself.
+   */
   reach(node: NodeId, events: number): number {
     let count = 0;
     for (const id of this.candidates) {
@@ -172,24 +180,27 @@ export class Chronicle {
     return count;
   }
 
-  /** How many facts lie before the instant `us`. */
+  /** Counts the facts recorded before time `us`. */
   factsBefore(us: Micros): number {
     const events = this.run.trace.countAt(us - 1);
     return above(this.factEvents, events - 1);
   }
 
-  /** The facts of the events in [from, to). */
+  /** Returns the facts of the events in [from, to). */
   factsIn(from: number, to: number): readonly Fact[] {
     const first = above(this.factEvents, from - 1);
     return this.run.facts.slice(first, above(this.factEvents, to - 1));
   }
 
-  /** True if the event changed a role, a belief, a seat or the links, or opened an attempt. */
+  /**
+   * Returns true if the event recorded a fact, such as a new attempt or a change of role, belief,
+   * leadership or links.
+   */
   hasFacts(event: number): boolean {
     return this.factEvents[above(this.factEvents, event - 1)] === event;
   }
 
-  /** Distinct attempts opened by events in [from, to). */
+  /** Counts the distinct attempts started by the events in [from, to). */
   attemptsIn(from: number, to: number): number {
     const keys = new Set<Attempt>();
     const last = above(this.attemptEvents, to - 1);
@@ -199,7 +210,7 @@ export class Chronicle {
     return keys.size;
   }
 
-  /** Takes in what the run has added. */
+  /** Processes the facts added to the run since the last call. */
   extend(): void {
     const { facts } = this.run;
     for (let i = this.factEvents.length; i < facts.length; i++) {
@@ -221,7 +232,7 @@ export class Chronicle {
     }
   }
 
-  /** True for the role of a node that does not belong to the cluster. */
+  /** Returns true if a node with this role is not a cluster member. */
   private isOutside(role: string): boolean {
     return this.run.algorithm.face.roles[role]?.outside === true;
   }
@@ -307,7 +318,10 @@ export class Chronicle {
 
 const chronicles = new WeakMap<RunView, Chronicle>();
 
-/** The chronicle of a run, up to its frontier. Cheap when nothing was added. */
+/**
+ * Returns the history of a run up to its frontier. Cheap if the run has not grown since the last
+ * call.
+ */
 export function chronicleOf(run: RunView): Chronicle {
   let chronicle = chronicles.get(run);
   const isStale =

@@ -1,7 +1,7 @@
 /**
- * What a command did, in one sentence: who was crashed, how the network was split, or why nothing was
- * done. It tells what followed at the same instant only where that changes who leads. Messages, clocks,
- * rules and holds are put into words in `manualPhrase.ts`.
+ * Describes the effect of a command in one sentence: which nodes crashed, how the network was
+ * partitioned, or why nothing happened. Immediate consequences are mentioned only if they change
+ * the leader.
  */
 import { MISSED } from '../engine/missed';
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
@@ -18,7 +18,7 @@ import type { CommandFact, Happening } from './happening';
 import { rivalsAfter } from './rivals';
 import { list, listWithCommas, phrase, time, word } from './words';
 
-/** The sentence of a command that fired. */
+/** Describes a command that has fired, including one that had no effect. */
 export function tellCommand(run: RunView, command: CommandFact, happening: Happening): Told {
   const { deed, targets } = command;
   if (command.effect === 'missed') return told('missed', [], phrase(`missed.${command.why}`));
@@ -69,7 +69,9 @@ export function tellCommand(run: RunView, command: CommandFact, happening: Happe
   }
 }
 
-/** Single messages, settings, and events chosen by hand. */
+/**
+ * Describes commands that target a single message, change settings, or control the order of events.
+ */
 function tellHand(
   run: RunView,
   deed: Deed & { do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldWord },
@@ -95,19 +97,24 @@ function tellHand(
 
 type HoldWord = 'hold' | 'choose' | 'unhold';
 
-/** Whom a fault cost its majority, though it is itself unharmed. */
+/** Returns the leader that lost its majority through a fault without failing itself, or null. */
 function robbed(happening: Happening): NodeId | null {
   return happening.unseated.find(({ why }) => why === 'linksLost')?.node ?? null;
 }
 
-/** The phrase, with the leader that lost its majority by it where there is one. */
+/**
+ * Extends the phrase to name the leader that lost its majority through the fault, if there is one.
+ */
 function withRobbed(said: Phrase, happening: Happening): Phrase {
   const leader = robbed(happening);
   if (leader === null) return said;
   return { key: `${said.key}Robs`, values: { ...said.values, leader } };
 }
 
-/** Nodes that crash or lose power, with their disks or without them. A disk may be emptied while its node is down. */
+/**
+ * Describes a crash, power loss or disk wipe. A disk can also be wiped while its node is already
+ * down.
+ */
 function fallen(
   run: RunView,
   what: 'crash' | 'power' | 'wipe',
@@ -129,7 +136,10 @@ function fallen(
   return told('crash', targets, withRobbed(phrase(what, { node }), happening));
 }
 
-/** A restart may at once make a leader, where the algorithm lets the strongest just say so. */
+/**
+ * A restarted node can become the leader immediately if the algorithm lets the highest-ranked node
+ * declare itself leader.
+ */
 function restart(run: RunView, targets: readonly NodeId[], happening: Happening): Told {
   const claimant = newBelievers(happening).find(({ node }) => targets.includes(node));
   const chronicle = chronicleOf(run);
@@ -219,13 +229,16 @@ function timeout(
   return told('timeout', targets, phrase('timeoutNamed', { node, timer }));
 }
 
-/** The nodes that the arguments of an action name: one node, a list, or lists by kind of change. */
+/**
+ * Collects the node IDs in an action's arguments, which may be one node, a list, or lists keyed by
+ * kind of change.
+ */
 function findNames(args: unknown): string[] {
   if (typeof args === 'string') return [args];
   return typeof args === 'object' && args !== null ? Object.values(args).flatMap(findNames) : [];
 }
 
-/** What was asked of a node, and about whom if the action is about others. */
+/** Describes an action sent to a node, naming any other nodes that the action concerns. */
 function act(run: RunView, deed: Deed & { do: 'act' }, targets: readonly NodeId[]): Phrase {
   const { action, args = null } = deed;
   const isAbout = run.algorithm.face.aboutNodes?.[action] !== undefined;
@@ -235,7 +248,7 @@ function act(run: RunView, deed: Deed & { do: 'act' }, targets: readonly NodeId[
   return phrase('actAbout', { node: list(targets), whom: list(whom), ...values });
 }
 
-/** What a node was told, in the words of the face where it has some. */
+/** Returns the presentation's label for an action, or the raw action name if it has none. */
 function actionWord(run: RunView, action: string): string {
   const key = `action.${action}`;
   return run.algorithm.face.texts.en[key] === undefined ? action : word(key);

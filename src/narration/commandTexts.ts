@@ -1,26 +1,26 @@
 /**
- * What commands did, in English, where a sentence is put together from clauses: clocks, rules of links,
- * what is held. Every combination stands in the catalogue, so that a key is never made up.
+ * English caption templates for commands. Sentences about clocks, link rules and holds are built
+ * from clauses. Every combination is generated up front, so that each key used at run time exists.
  */
 import { list } from './words';
 
 type Texts = { [key: string]: string };
 
-/** What a clock does from now on; the first part of its key. */
+/** Clauses for a clock's new rate, indexed by the first part of the template key. */
 const RATES: { readonly [key: string]: string } = {
   '': '',
   Fast: 'now runs {{rate}}% fast',
   Slow: 'now runs {{rate}}% slow',
   True: 'now runs at the correct rate',
 };
-/** By how much its reading jumped; the second part. */
+/** Clauses for a clock jump, indexed by the second part of the template key. */
 const JUMPS: { readonly [key: string]: string } = {
   '': '',
   Ahead: 'jumps forward by {{span}}',
   Back: 'jumps back by {{span}}',
 };
 
-/** "jumps" of one clock, "jump" of several. */
+/** Turns "runs" and "jumps" into "run" and "jump" for sentences about several clocks. */
 function plural(clause: string): string {
   return clause.replace(/\b(run|jump)s\b/g, '$1');
 }
@@ -39,14 +39,17 @@ function clockTexts(): Texts {
   return all;
 }
 
-/** Whose rules change; the first part of the key. */
+/** Clauses for the links whose rules change, indexed by the first part of the template key. */
 const PLACES: { readonly [key: string]: string } = {
   Network: 'on all links',
   Link: 'between {{from}} and {{to}}',
   LinkOneWay: 'from {{from}} to {{to}}',
   LinkSome: 'on links involving {{nodes}}',
 };
-/** The rules, in the order of their keys: each is there or not. */
+/**
+ * Clauses for the link rules, in the order in which they appear in the template key. Each clause is
+ * optional.
+ */
 const DELAYS: { readonly [key: string]: string } = {
   '': '',
   Delay: 'take {{delay}}',
@@ -85,7 +88,7 @@ function setTexts(): Texts {
   return all;
 }
 
-/** What is held, by the first letters of the kinds. */
+/** Names of the held event kinds, indexed by their initials. */
 const HELD: { readonly [key: string]: string } = {
   M: 'messages',
   T: 'timers',
@@ -147,7 +150,7 @@ const single: Texts = {
   unhold: 'All held events are released.',
 };
 
-/** What the commands of every day did. */
+/** Templates for the most common commands. */
 const usual = {
   crash: '{{node}} crashes.',
   crashMany: '{{nodes}} crash.',
@@ -198,7 +201,7 @@ const usual = {
   requestGet: 'A client asks {{node}} for the value of “{{item}}”.',
 };
 
-/** A machine without power is told of as a process that crashes is. */
+/** Derives the power loss templates from the crash templates. */
 function powerTexts(): Texts {
   const all: Texts = {};
   for (const [key, text] of Object.entries(usual)) {

@@ -1,33 +1,37 @@
 /**
- * Playing in Auto: moves a session on by a span of wall time that the caller measured. One frame is cut
- * into strides, because a message can set out in the middle of it and must be slowed for at once:
- * asked once a frame, Auto would let it fly by unseen. Keeps nothing between calls.
+ * Advances a session at Auto speed by a wall-clock duration that the caller measured. Each frame is
+ * split into substeps, because playback must slow down as soon as a message is sent, or the message
+ * could arrive unseen within the frame. Keeps no state between calls.
  */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { autoPace, eased } from './pace';
 import type { AutoPace } from './pace';
 
-/** What cruising needs of a session. */
+/** The subset of a session that Auto playback needs. */
 export type Cruised = RunView & { advanceTo(us: Micros, eventsMax: number): boolean };
 
-/** Where playing stands between two frames. */
+/** Playback state that the caller carries from one frame to the next. */
 export interface Cruise {
-  /** The playhead, with the fraction that a whole microsecond cannot hold. */
+  /** The playhead time, including fractions of a microsecond. */
   readonly exactUs: number;
-  /** The pace at which it runs, on its way to the one wanted. */
+  /** The current speed, which eases toward the target speed. */
   readonly msPerSecond: number;
 }
 
-/** A stride is this part of the shortest delay: what a message can lose of its time on screen. */
+/**
+ * A substep lasts the minimum message delay divided by this number, which limits how much of a
+ * message's flight can be skipped.
+ */
 const STRIDES_PER_DELAY = 16;
-/** At most so many strides a frame: at the fastest paces a frame is coarse anyway. */
+/** Limit on substeps per frame. At the highest speeds a frame is coarse anyway. */
 const STRIDES_MAX = 64;
 
 /**
- * Moves on by `seconds` of wall time, computing at most `eventsMax` events. Returns where it stands, what
- * Auto wants there and why, and whether it got as far as it should. `advanceTo`: what moves the playhead
- * in place of the session, if it may stop earlier. `paceAt`: what Auto goes by, if that is not this run alone.
+ * Advances by `seconds` of wall-clock time, computing at most `eventsMax` events. Returns the new
+ * state, the target speed with its reason, and whether the target time was reached. Pass
+ * `advanceTo` to move the playhead with a function that may stop early, and `paceAt` if the speed
+ * depends on more than this run.
  */
 export function cruise(
   session: Cruised,

@@ -1,4 +1,7 @@
-/** Shows that every dead end is seen, names the way on, and is not seen where there is none. */
+/**
+ * Tests that each kind of dead end is detected with the right remedy, and that there are no false
+ * positives.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as paxos } from '../algorithms/paxos/index';
@@ -20,13 +23,13 @@ const CRASH = (...nodes: string[]): Command => ({ atMs: 1000, do: 'crash', node:
 const words = (run: Recording): string =>
   say(deadEnd(run)?.phrase ?? { key: '' }, plainly(run.algorithm.face.texts.en));
 
-describe('deadEnd', () => {
-  it('is none while a leader is seated or may still be elected', () => {
+describe("findDeadEnd", () => {
+  it("returns null while a leader is established or can still be elected", () => {
     const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]);
     for (const us of [0, 1e5, 9e5, 1e6, 1.1e6, 2e6]) expect(deadEnd(run.goOn(us))).toBeNull();
   });
 
-  it('offers to restart the node that fell last when the majority is lost', () => {
+  it("offers to restart the last crashed node when the majority is lost", () => {
     const run = runOf([CRASH('n5'), CRASH('n2'), CRASH('n4')]).goOn(1.5e6);
     const end = deadEnd(run);
     expect(end).toMatchObject({ wayOn: 'restart', node: 'n4' });
@@ -35,7 +38,7 @@ describe('deadEnd', () => {
     );
   });
 
-  it('says that the last leader still believes it leads, but can decide nothing', () => {
+  it("reports that a leader without a majority cannot make progress", () => {
     const rest: Command[] = ['n1', 'n2', 'n3'].map((node) => ({ atMs: 1000, do: 'crash', node }));
     const run = runOf(rest, { initial: { leader: 'n5' } }).goOn(1.01e6);
     expect(words(run)).toBe(
@@ -54,7 +57,7 @@ describe('deadEnd', () => {
     expect(deadEnd(cut)).toMatchObject({ wayOn: 'heal' });
   });
 
-  it('names the node at which a ring is broken, and brings it back', () => {
+  it("names the crashed node that breaks a ring and offers to restart it", () => {
     const scenario = { v: 2, algorithm: 'ring', nodes: 5, seed: '7', commands: [CRASH('leader')] };
     const run = new Recording(scenario as Scenario, ring).goOn(6e6);
     expect(words(run)).toBe(
@@ -66,7 +69,7 @@ describe('deadEnd', () => {
     expect(new Recording(mended, ring).goOn(6e6).world.seats).toHaveLength(1);
   });
 
-  it('says who leads on a torn ring, and lets the leader begin anew once it is whole', () => {
+  it("names the leader of a partitioned ring and offers a new election after it heals", () => {
     const tear: Command = {
       atMs: 1000,
       do: 'partition',
@@ -103,7 +106,7 @@ describe('deadEnd', () => {
     });
   });
 
-  it('says why those that a cut keeps from a chosen leader go on following it', () => {
+  it("explains why nodes cut off from a chosen Paxos leader keep following it", () => {
     const commands = [{ atMs: 1000, do: 'partition', groups: [['n4', 'n5'], ['rest']] }];
     const single = { v: 2, algorithm: 'paxos', nodes: 5, seed: '1', params: { variant: 'single' } };
     const run = new Recording({ ...single, commands } as unknown as Scenario, paxos).goOn(6e6);
@@ -113,12 +116,12 @@ describe('deadEnd', () => {
     expect(deadEnd(run)).toMatchObject({ wayOn: 'heal' });
   });
 
-  it('counts in the singular', () => {
+  it("uses the singular when one node is up", () => {
     const run = runOf([CRASH('n1', 'n2', 'n3', 'n4')], { initial: { leader: 'n1' } }).goOn(1.5e6);
     expect(words(run)).toMatch(/only 1 of 5 nodes is up\. A majority is 3/);
   });
 
-  it('is none while a command of the scenario is still to mend it', () => {
+  it("returns null while a scheduled command will repair the fault", () => {
     const crash = CRASH('n1', 'n2', 'n3', 'n4', 'n5');
     const run = runOf([crash, { atMs: 2000, do: 'restart', node: ['n1', 'n2', 'n3'] }]);
     expect(deadEnd(run.goOn(1.5e6))).toBeNull();
@@ -127,13 +130,13 @@ describe('deadEnd', () => {
     expect(deadEnd(late.goOn(2.5e6))).toMatchObject({ wayOn: 'restart' });
   });
 
-  it('offers to restart one when all are down', () => {
+  it("offers to restart a node when all are down", () => {
     const run = runOf([CRASH('n1', 'n2', 'n3', 'n4', 'n5')]).goOn(2e6);
     expect(deadEnd(run)).toMatchObject({ wayOn: 'restart', node: 'n5' });
     expect(deadEnd(run)?.phrase.key).toContain('endAllDown');
   });
 
-  it('offers to heal when no majority can talk', () => {
+  it("offers to heal the network when no side has a majority", () => {
     const groups = [['n1', 'n2'], ['n3', 'n4'], ['n5']];
     const run = runOf([{ atMs: 1000, do: 'partition', groups }]).goOn(1.5e6);
     expect(deadEnd(run)).toMatchObject({ wayOn: 'heal' });
@@ -141,7 +144,7 @@ describe('deadEnd', () => {
     expect(deadEnd(two.goOn(1.01e6))).toBeNull();
   });
 
-  it('offers to wake a node when too many are paused for good', () => {
+  it("offers to resume a node when a majority is paused indefinitely", () => {
     const pause = (forMs?: number): Command => ({
       atMs: 5,
       do: 'pause',
@@ -152,7 +155,7 @@ describe('deadEnd', () => {
     expect(deadEnd(runOf([pause(3000)]).goOn(1e6))).toBeNull();
   });
 
-  it('offers another seed when votes are split without end', () => {
+  it("offers a new seed after repeated split votes", () => {
     const params = { electionTimeoutMs: [150, 150], heartbeatMs: 50 };
     const run = runOf([], { params, nodes: 4, network: { delayMs: 10 } });
     let tries = 0;
@@ -163,7 +166,7 @@ describe('deadEnd', () => {
     expect(Math.ceil(tries)).toBe(TRIES_MANY);
   });
 
-  it('offers a replay when the scenario is over, but not while one looks at its past', () => {
+  it("offers a replay at the end of the scenario, but not at earlier times", () => {
     const run = runOf([], { untilMs: 1000 }).goOn(2e6);
     run.headTo(1e6);
     expect(deadEnd(run)).toMatchObject({ wayOn: 'replay' });
@@ -171,7 +174,7 @@ describe('deadEnd', () => {
     expect(deadEnd(run)).toBeNull();
   });
 
-  it('offers another seed when a guard stopped the run', () => {
+  it("offers a new seed when a run limit stopped the run", () => {
     const run = runOf([]).goOn(1e6);
     for (const reason of ['guardInstant', 'guardEvents'] as const) {
       const ended = { reason, us: 1e6, detail: '' };
@@ -181,13 +184,13 @@ describe('deadEnd', () => {
   });
 });
 
-describe('deadEnd without votes', () => {
+describe("findDeadEnd for algorithms without voting", () => {
   const runBully = (commands: readonly Command[], more: Partial<Scenario> = {}): Recording => {
     const { untilMs: _until, ...open } = scenarioOf(bully, { commands });
     return new Recording({ ...open, ...more }, bully);
   };
 
-  it('offers to restart or to resume where nobody is left to act', () => {
+  it("offers to restart or resume a node when none is running", () => {
     const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const down = runBully([{ atMs: 1000, do: 'crash', node: all }]).goOn(2e6);
     expect(deadEnd(down)).toMatchObject({ wayOn: 'restart', node: 'n5' });
@@ -200,7 +203,7 @@ describe('deadEnd without votes', () => {
     expect(deadEnd(two), 'two are enough here').toBeNull();
   });
 
-  it('says what nothing will change any more, and who leads then', () => {
+  it("names the final leaders when no events remain", () => {
     const told = (nodes: number, commands: readonly Command[]): string => {
       const run = runBully(commands, { nodes, untilMs: 20_000 }).goOn(2e7);
       expect(run.ended?.reason).toBe('quiet');
@@ -220,7 +223,7 @@ describe('deadEnd without votes', () => {
     );
   });
 
-  it('offers to let messages through, or to heal, when one node tries again and again in vain', () => {
+  it("offers to unblock messages or heal the network when one node keeps retrying", () => {
     const endless: readonly Command[] = [
       { atMs: 1000, do: 'block', types: ['COORDINATOR'] },
       { atMs: 1000, do: 'crash', node: 'n5' },

@@ -1,7 +1,7 @@
 /**
- * No dead ends: when the cluster cannot find a leader by itself, or the run goes no further, this says
- * so and names the one way on. Read from the run at its playhead. Not a dead end: what a command that is
- * still to come will mend.
+ * Detects dead ends, where the cluster cannot elect a leader by itself or the run cannot continue,
+ * and suggests one remedy. Reads the run at its playhead. A fault that a scheduled command will
+ * repair is not a dead end.
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -14,18 +14,18 @@ import { list, phrase } from './words';
 
 export type { DeadEnd } from './lacking';
 
-/** Tries within one election after which nobody waits for the next one. */
+/** Number of failed attempts within one election after which the election counts as a dead end. */
 export const TRIES_MANY = 8;
 
-/** What can mend a cluster by itself, if it is still to come. */
+/** Commands that repair a fault. While one is still scheduled, the cluster is not stuck. */
 const MENDING: ReadonlySet<string> = new Set(['restart', 'resume', 'heal', 'join', 'unblock']);
 
-/** The dead end at the playhead, or null while the cluster may still find its way. */
+/** Returns the dead end at the playhead, or null if the cluster may still recover. */
 export function deadEnd(run: RunView): DeadEnd | null {
   return over(run) ?? stuck(run);
 }
 
-/** True if it is only that the scenario has come to its end. */
+/** Returns true if the dead end is only the scenario reaching its end time. */
 export const isOver = (end: DeadEnd): boolean => end.phrase.key === phrase('endUntil').key;
 
 function over(run: RunView): DeadEnd | null {
@@ -38,7 +38,7 @@ function over(run: RunView): DeadEnd | null {
     case 'quiet':
       return stuck(run) ?? waitsFor(run) ?? { phrase: lasting(run), wayOn: 'replay' };
     case 'held': {
-      // What is held of a node that has crashed since will not happen, chosen or not.
+      // Held events of a node that has since crashed will never happen, even if released.
       const waits = run.pending().some(({ held }) => held);
       const way = waits ? null : stuck(run);
       return way ?? { phrase: phrase('endHeld'), wayOn: 'unhold' };
@@ -54,7 +54,10 @@ function over(run: RunView): DeadEnd | null {
   }
 }
 
-/** Nobody leads, and what they wait for will not come by itself: a node that is down, or a link. */
+/**
+ * Detects that there is no leader because the nodes are waiting for a crashed node, a cut link or a
+ * stalled disk.
+ */
 function waitsFor(run: RunView): DeadEnd | null {
   const { world, algorithm } = run;
   const { candidates } = world;
@@ -78,7 +81,10 @@ function stuckDisk(run: RunView): DeadEnd | null {
     : { phrase: phrase('endDisk', { node }), wayOn: 'freeDisk', node };
 }
 
-/** No event is left: who leads now leads for good, two at once included. */
+/**
+ * Describes a run with no events left, in which the current leaders are final, even if there are
+ * several.
+ */
 function lasting(run: RunView): Phrase {
   const { world } = run;
   const { candidates, seats } = world;
@@ -109,12 +115,15 @@ function stuck(run: RunView): DeadEnd | null {
   return lacking(run) ?? endless(run);
 }
 
-/** True if not all that want to lead can talk with each other. */
+/** Returns true if the link between any two candidates is down. */
 function isCut({ candidates, linked }: RunView['world']): boolean {
   return candidates.some((a) => candidates.some((b) => a !== b && !linked(a, b)));
 }
 
-/** One leads, and some will never hear of it by themselves: the algorithm knows why. */
+/**
+ * Detects that there is a leader but some nodes will never learn of it by themselves. The
+ * algorithm's presentation supplies the reason.
+ */
 function stranded(run: RunView): DeadEnd | null {
   const { world, algorithm } = run;
   const tell = algorithm.face.stranded;
@@ -129,7 +138,9 @@ function downOf({ world }: RunView): readonly NodeId[] {
   return world.candidates.filter((id) => !world.node(id).up);
 }
 
-/** True if a command that is still to come mends something, or a pause will end by itself. */
+/**
+ * Returns true if a scheduled command will repair a fault, or a timed pause is still due to end.
+ */
 function mendsByItself(run: RunView): boolean {
   const { event, us } = run.playhead;
   return run.commands.some(({ command, outcome, us: dueUs }) => {
@@ -142,15 +153,16 @@ function mendsByItself(run: RunView): boolean {
 }
 
 /**
- * Tries enough, and nobody was elected. Why is told only where the ballots show it. Luck is blamed last: another
- * seed mends nothing where somebody is down, a disk stuck, a link cut or a type of message blocked.
+ * Detects an election with too many failed attempts. A split vote is reported only if the attempts
+ * show one. Otherwise randomness is blamed last, because a new seed cannot fix a crashed node, a
+ * stalled disk, a cut link or a blocked message type.
  */
 function endless(run: RunView): DeadEnd | null {
   const { world } = run;
   const { event } = run.playhead;
   const open = run.elections.findLast(({ startEvent }) => startEvent < event);
   if (open === undefined || (open.endEvent !== null && open.endEvent < event)) return null;
-  // Since something was mended, they have to try anew.
+  // Count only the attempts made since the last repair.
   const mended = run.commands.findLast(
     ({ command, outcome }) =>
       MENDING.has(command.do) && outcome?.effect !== 'missed' && (outcome?.event ?? event) < event,
@@ -158,7 +170,8 @@ function endless(run: RunView): DeadEnd | null {
   const from = Math.max(open.startEvent, mended?.outcome?.event ?? 0);
   const { most, rounds, contested } = triesIn(run, from, event);
   const byMajority = run.algorithm.mandate === 'majority';
-  // Where no votes are counted, many tries of many nodes at once are the rule.
+  // Without majority voting, many nodes normally start attempts at once, so count attempts per
+  // node.
   const count = byMajority ? rounds : most;
   if (count < TRIES_MANY) return null;
   if (isCut(world)) return { phrase: phrase('endTriesCut', { count }), wayOn: 'heal' };
@@ -166,7 +179,7 @@ function endless(run: RunView): DeadEnd | null {
   if (blocked.length > 0) return { phrase: phrase('endTriesBlocked', { count }), wayOn: 'unblock' };
   const disk = stuckDisk(run);
   if (disk !== null) return disk;
-  // Each time several asked: that is luck, whoever is down.
+  // Every attempt had several candidates, so the cause is randomness even if some nodes are down.
   if (byMajority && contested === rounds) {
     return { phrase: phrase('endSplitVotes', { count }), wayOn: 'newSeed' };
   }
@@ -177,7 +190,10 @@ function endless(run: RunView): DeadEnd | null {
   return { phrase: said, wayOn: 'restart', node };
 }
 
-/** Of the tries in [from, to): most of one node, distinct ones, and how many several nodes opened. */
+/**
+ * Counts the attempts in events [from, to): the most by one node, the distinct attempts, and those
+ * started by more than one node.
+ */
 function triesIn(
   run: RunView,
   from: number,

@@ -1,6 +1,6 @@
-/** How a run goes wrong and where it comes to an end, in English. */
+/** English caption templates for dead ends and for the end of a run. */
 
-/** Where a run gets stuck, and why. The button beside it says the way on. */
+/** Templates that explain why a run is stuck. The remedy appears on a button next to the text. */
 const ends = {
   endAllDown: 'All nodes are down, so there can be no leader until one restarts.',
   endAllPaused: 'All live nodes are paused, so nothing will happen until one resumes.',
@@ -85,7 +85,7 @@ const ends = {
   endError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
-/** What broke, and how the run ended, in the strip and as beats. */
+/** Templates for the end of a run, used in key events and on the leader bar. */
 const breaks = {
   endedUntil: 'The scenario has ended.',
   endedQuiet: 'No events remain, so nothing will change from here on.',

@@ -1,6 +1,6 @@
 /**
- * What happened in a stretch of events of one instant, sorted by what it means for who leads. Made from
- * the sparse facts; the sentences are in `commandPhrase.ts` and `turnPhrase.ts`.
+ * Summarizes the facts of consecutive events with the same timestamp, grouped by their effect on
+ * leadership. Key event captions are written from this summary.
  */
 import type { Attempt, Fact, NodeId, UnseatReason } from '../engine/protocol';
 import type { Election, RunView } from '../session/types';
@@ -9,7 +9,7 @@ import type { Believer } from './chronicle';
 
 export type CommandFact = Extract<Fact, { fact: 'command' }>;
 
-/** A seat that was taken or lost. */
+/** Identifies a leadership that was gained or lost. */
 export interface Seating {
   readonly node: NodeId;
   readonly attempt: Attempt;
@@ -17,7 +17,7 @@ export interface Seating {
 
 export interface Happening {
   readonly event: number;
-  /** Events handled when all of it has happened. */
+  /** Number of events processed once all summarized events have happened. */
   readonly until: number;
   readonly command: CommandFact | null;
   readonly refusals: readonly Extract<Fact, { fact: 'refused' }>[];
@@ -29,12 +29,12 @@ export interface Happening {
   readonly groups: readonly (readonly NodeId[])[] | null;
   readonly roles: readonly { readonly node: NodeId; readonly why: string }[];
   readonly election: Election | null;
-  /** Live nodes that believed they led just before, and just after. */
+  /** The live nodes that believed they were the leader just before and just after these events. */
   readonly before: readonly Believer[];
   readonly after: readonly Believer[];
 }
 
-/** What the facts of the events in [event, until) amount to. */
+/** Summarizes the facts of the events in [event, until). */
 export function happeningOf(
   run: RunView,
   event: number,
@@ -63,7 +63,10 @@ export function happeningOf(
   };
 }
 
-/** Those who believe they lead now and did not before (or not in this attempt). */
+/**
+ * Returns the nodes that believe they are the leader now but did not before, or did so in a
+ * different attempt.
+ */
 export function newBelievers(happening: Happening): readonly Believer[] {
   return happening.after.filter(
     ({ node, attempt }) =>

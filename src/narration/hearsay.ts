@@ -1,16 +1,22 @@
 /**
- * What word of a leader's claim can have reached whom: followed from message to message, so that "it has
- * not heard of term 2" is said only where nothing it handled can have told it. Judges no belief.
+ * Traces from message to message which nodes could have learned of a leadership claim, so that a
+ * caption says "has not seen term 2" only if no message the node handled could have carried that
+ * information. Node beliefs are not consulted.
  */
 import type { Attempt, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { Believer } from './chronicle';
 
-/** The spread of one claim: of its attempt, or of the claim itself where attempts have no number. */
+/**
+ * Tracks how one claim spreads: its attempt number, or the claim itself if attempts are not
+ * numbered.
+ */
 class Hearsay {
-  /** The event in which each node first could know. */
+  /** For each node, the first event in which it could have learned of the claim. */
   private readonly heard = new Map<NodeId, number>();
-  /** The first message of the claimant to each node since it claimed, by the event that sent it. */
+  /**
+   * For each node, the event in which the claimant first sent it a message after making the claim.
+   */
   private readonly told = new Map<NodeId, number>();
   private scanned: number;
   private facts = 0;
@@ -18,25 +24,31 @@ class Hearsay {
   constructor(
     private readonly run: RunView,
     private readonly claim: Believer,
-    /** The number that spreads with the claim; null: only the claim does. */
+    /** The attempt number that spreads with the claim, or null if only the claim itself spreads. */
     private readonly attempt: Attempt | null,
   ) {
     this.scanned = attempt === null ? claim.since : this.opening(attempt);
   }
 
-  /** The event in which the attempt was first opened; that of the claim if nobody opened it. */
+  /**
+   * Returns the event that first started the attempt, or the event of the claim if no node started
+   * it.
+   */
   private opening(attempt: Attempt): number {
     const fact = this.run.facts.find((one) => one.fact === 'attempt' && one.key === attempt);
     return Math.min(fact?.event ?? this.claim.since, this.claim.since);
   }
 
-  /** True if something the node has handled, of `events` events, can have told it. */
+  /**
+   * Returns true if a message that the node handled in the first `events` events could have
+   * informed it of the claim.
+   */
   canKnow(node: NodeId, events: number): boolean {
     this.extend();
     return (this.heard.get(node) ?? Infinity) < events;
   }
 
-  /** True if the claimant has sent the node anything since it claimed. */
+  /** Returns true if the claimant has sent the node any message since making the claim. */
   hasTold(node: NodeId, events: number): boolean {
     this.extend();
     return (this.told.get(node) ?? Infinity) < events;
@@ -51,7 +63,9 @@ class Hearsay {
     }
   }
 
-  /** Whoever opens the attempt knows of it, and so does the claimant. */
+  /**
+   * The claimant and any node that starts the same attempt know of it without receiving a message.
+   */
   private seed(event: number): void {
     const { facts } = this.run;
     for (; this.facts < facts.length; this.facts++) {
@@ -90,11 +104,14 @@ interface Kept {
   readonly claims: Map<string, Hearsay>;
 }
 
-/** So many claims are followed at once; older ones are followed anew when asked for. */
+/** Older claims are evicted from the cache and traced again on demand. */
 const CLAIMS_MAX = 8;
 const kept = new WeakMap<RunView, Kept>();
 
-/** How far word of a claim has spread. Cheap when nothing was added to the run. */
+/**
+ * Returns the tracker for how far a claim has spread. Cheap if the run has not grown since the last
+ * call.
+ */
 export function hearsayOf(run: RunView, claim: Believer, isNumbered: boolean): Hearsay {
   let all = kept.get(run);
   if (all === undefined || all.revision !== run.revision) {

@@ -1,7 +1,7 @@
 /**
- * What a beat says while the run plays. What the algorithm did by itself is told by the sentence of the event that
- * did it, as when one steps there: that one gives the reason. Where the beat is about more than one event, the
- * reason stands behind it, to be read where there is room.
+ * Builds the playback caption of a key event. Actions of the algorithm use the sentence of the
+ * causing event, as when stepping, because that sentence gives the reason. If the key event covers
+ * more than that one event, the reason becomes a second sentence, shown if it fits.
  */
 import type { Fact, NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -13,11 +13,11 @@ import { NAMESPACE } from './words';
 
 export interface InPlay {
   readonly phrase: Phrase;
-  /** Why, where that is a sentence of its own. */
+  /** The reason, if it needs a separate sentence. */
   readonly more: Phrase | null;
 }
 
-/** True for the fact that a beat of this kind is made of. */
+/** Tests whether a fact is the one that produced a key event of a given kind. */
 type Finds = (fact: Fact, node: NodeId | null) => boolean;
 
 const isOf = (fact: Fact, node: NodeId | null): boolean =>
@@ -41,7 +41,8 @@ export function inPlay(run: RunView, beat: Beat): InPlay {
   const before = known.get(beat);
   if (before !== undefined) return before;
   const said = told(run, beat);
-  // What came of an action is known only when the next event has happened.
+  // The result of an action is known only after the next event, so do not cache the caption before
+  // then.
   if (beat.kind !== 'act' || run.trace.length > beat.event + 1) known.set(beat, said);
   return said;
 }
@@ -52,13 +53,17 @@ function told(run: RunView, beat: Beat): InPlay {
   const event = phrase.key === POINT ? null : eventOf(run, beat);
   if (event === null) return plain;
   const why = stepSentence(run, event);
-  // A sentence that any algorithm could have says nothing that the beat does not.
+  // A generic sentence, one that is not specific to the algorithm, adds nothing to the key event's
+  // own phrase.
   if (why.key.startsWith(`${NAMESPACE}:`)) return plain;
   const isWhole = node !== null && nodes.length === 1 && kind !== 'leaseLost';
   return isWhole ? { phrase: why, more: null } : { phrase, more: why };
 }
 
-/** What the node did that was asked for something: the event that follows the command at the same instant. */
+/**
+ * Finds the event in which a node carries out an action, which follows the command at the same
+ * timestamp.
+ */
 function deedOf({ trace }: RunView, command: number, us: number): number | null {
   for (let event = command + 1; event < trace.length && trace.timeUs(event) === us; event++) {
     if (trace.kind(event) === 'act') return event;
@@ -66,16 +71,20 @@ function deedOf({ trace }: RunView, command: number, us: number): number | null 
   return null;
 }
 
-/** The event that made the beat what it is; null where the beat says it better. */
+/**
+ * Returns the event that caused the key event, or null if the key event's own phrase describes it
+ * better.
+ */
 function eventOf(run: RunView, { kind, event, until, node, us }: Beat): number | null {
   if (kind === 'act') return node === null ? null : deedOf(run, event, us);
   const finds = FACTS[kind];
-  // How a run begins is no deed of anybody.
+  // Events at time 0 only set up the run, so they need no reason.
   if (finds === undefined || us === 0) return null;
   const facts = chronicleOf(run).factsIn(event, until);
   const found = facts.find((fact) => finds(fact, node));
   if (found === undefined) return null;
-  // A leader that others have accepted is told by the beat; one that was granted the lead, with why.
+  // A leader accepted by other nodes keeps the key event's phrase. A leader that was granted
+  // leadership gets the event's sentence, which gives the reason.
   const isGranted = facts.some(({ fact, event: at }) => fact === 'seated' && at === found.event);
   return kind === 'accepted' && !isGranted ? null : found.event;
 }

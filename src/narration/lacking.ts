@@ -1,6 +1,7 @@
 /**
- * Too few: without a majority of the nodes that vote, or of the servers that hand out the lead, nobody can be
- * elected however often one tries. Says who is missing, and what would mend it. Read from the world at the playhead.
+ * Detects that no leader can be elected because a majority of the voters, or of the servers that
+ * grant leadership, is unavailable. Reports the missing nodes and a remedy, based on the world at
+ * the playhead.
  */
 import type { NodeId, Phrase, VoterGroups } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -15,18 +16,24 @@ export type WayOn =
 export interface DeadEnd {
   readonly phrase: Phrase;
   readonly wayOn: WayOn;
-  /** Whom to restart or resume, whose disk is stuck, or who shall look for a leader. */
+  /**
+   * The node that the remedy applies to: the one to restart, resume, time out, or whose disk is
+   * stalled.
+   */
   readonly node?: NodeId;
 }
 
-/** What is missing, or null if a leader can be found with what there is. Somebody must lack one: nobody is seated. */
+/**
+ * Returns the dead end caused by a missing quorum, or null if enough nodes are available. Call only
+ * when there is no established leader.
+ */
 export function lacking(run: RunView): DeadEnd | null {
   const { algorithm } = run;
   const byMajority = algorithm.mandate === 'majority' || algorithm.quorum === true;
   return (byMajority ? fewNodes(run) : null) ?? fewServers(run);
 }
 
-/** Nodes that must agree by majority, sorted by what keeps them from it. */
+/** A group of nodes that decides by majority, split by availability. */
 interface Assembly {
   readonly total: number;
   readonly needed: number;
@@ -46,12 +53,15 @@ function assembly({ world }: RunView, ids: readonly NodeId[]): Assembly {
   };
 }
 
-/** Who believes that it leads; it does not know what is missing. */
+/** Returns a candidate that believes it is the leader, unaware that the quorum is missing. */
 function believer({ world }: RunView): NodeId | undefined {
   return world.candidates.find((id) => world.node(id).belief.leader === id);
 }
 
-/** The same where the members of the cluster have changed, or some nodes stand outside: without figures. */
+/**
+ * Checks the quorum when the membership has changed or some nodes are not voters. These phrases
+ * give no counts.
+ */
 function fewVoters(run: RunView, groups: VoterGroups): DeadEnd | null {
   for (const group of groups) {
     const { needed, down, live, paused } = assembly(run, group);
@@ -102,7 +112,10 @@ function fewNodes(run: RunView): DeadEnd | null {
   return { phrase: said, wayOn: 'heal' };
 }
 
-/** True if some node has links both ways with so many of them, itself included. */
+/**
+ * Returns true if some live node is connected in both directions to `needed` live nodes, including
+ * itself.
+ */
 function hasMeeting(run: RunView, live: readonly NodeId[], needed: number): boolean {
   return live.some((id) => live.filter((to) => canTalk(run, id, to)).length >= needed);
 }
@@ -133,12 +146,12 @@ function fewServers(run: RunView): DeadEnd | null {
   return { phrase: told('endServersCut'), wayOn: 'heal' };
 }
 
-/** The first node that hangs in a write to a disk that is stuck. */
+/** Returns the first node that is blocked on a write to a stalled disk. */
 export function hanging({ world }: RunView): NodeId | undefined {
   return world.ids.find((id) => world.node(id).writingUntilUs === Infinity);
 }
 
-/** Of these nodes that are down, the one that crashed last; null if there are none. */
+/** Returns the node in `down` that crashed most recently, or null if `down` is empty. */
 export function lastToFall(run: RunView, down: readonly NodeId[]): NodeId | null {
   for (let i = run.facts.length - 1; i >= 0 && down.length > 0; i--) {
     const fact = run.facts[i];

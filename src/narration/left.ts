@@ -1,4 +1,7 @@
-/** How long something still runs, in true time: a timer that is armed, or an instant on somebody's own clock. */
+/**
+ * Computes and formats the time left, in true simulation time, until a timer fires or a node's
+ * local clock reaches a deadline.
+ */
 import type {
   Face,
   Micros,
@@ -20,8 +23,9 @@ export function timerOf(node: NodeView, name: string, key?: string): TimerView |
 }
 
 /**
- * True time from `us` until the instant, in us; negative when it is past; null if there is no such timer.
- * The world stands where its last event left it: clocks have run on since.
+ * Returns the true time in microseconds from `us` to the deadline: negative if it has passed, null
+ * if the timer does not exist. The world reflects its last event, so the time since then is
+ * subtracted.
  */
 export function leftUs(world: WorldView, us: Micros, until: Until): Micros | null {
   if ('timer' in until) {
@@ -33,7 +37,10 @@ export function leftUs(world: WorldView, us: Micros, until: Until): Micros | nul
   return left - (us - world.us);
 }
 
-/** What is left, in steps that can be read while it runs down: in quiet times at most five a second. */
+/**
+ * Formats a countdown, rounded up so that it stays readable. At the idle playback speed it changes
+ * at most five times per second.
+ */
 export function remaining({ algorithm, params }: RunView, us: Micros): string {
   const { routineUs } = algorithm.face.periods(params);
   const step = PACES.find((one) => one >= routineUs / 5000) ?? 1;
@@ -41,13 +48,19 @@ export function remaining({ algorithm, params }: RunView, us: Micros): string {
   return ms < 1000 ? `${ms} ms` : `${Number((ms / 1000).toFixed(1))} s`;
 }
 
-/** The same from the playhead, in words; null where nothing is left. */
+/**
+ * Formats the time from the playhead to a deadline. Returns null if there is no deadline or it has
+ * passed.
+ */
 export function leftIn(run: RunView, until: Until | null): string | null {
   const us = until === null ? null : leftUs(run.world, run.playhead.us, until);
   return us === null || us <= 0 ? null : remaining(run, us);
 }
 
-/** Which of these nodes has the timer that ends first, and in how long; null: none runs. */
+/**
+ * Finds the node whose timer fires first, with the formatted time left. Returns null if no matching
+ * timer is running.
+ */
 export function firstDue(
   run: RunView,
   ids: readonly NodeId[],

@@ -1,6 +1,6 @@
 /**
- * What is said of commands on single messages, clocks, disks, rules and holds: each in words, true to
- * what the run shows, and a beat of its own.
+ * Tests the captions of commands that affect single messages, clocks, disks, link rules and holds.
+ * Each must match the run and form its own key event.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -34,7 +34,7 @@ function runOf(commands: readonly Given[], more: Partial<Scenario> = {}): Record
   );
 }
 
-/** What is said of each command of a run, in order. */
+/** Returns the caption of each command in a run, in order. */
 function said(commands: readonly Given[], more: Partial<Scenario> = {}): readonly string[] {
   const run = runOf(commands, more).goOn(3e6);
   const events = run.facts.flatMap((fact) => (fact.fact === 'command' ? [fact.event] : []));
@@ -43,8 +43,8 @@ function said(commands: readonly Given[], more: Partial<Scenario> = {}): readonl
     .map(spoken);
 }
 
-describe('every command is told in its own words', () => {
-  it('on single messages', () => {
+describe("command captions", () => {
+  it("describes commands on single messages", () => {
     expect(
       said([
         { atMs: 1, do: 'drop', message: 'n1>n2#1' },
@@ -60,7 +60,7 @@ describe('every command is told in its own words', () => {
     ]);
   });
 
-  it('on clocks and disks', () => {
+  it("describes clock and disk commands", () => {
     expect(
       said([
         { atMs: 100, do: 'clock', node: 'n2', ppm: 50_000 },
@@ -96,7 +96,7 @@ describe('every command is told in its own words', () => {
     ]);
   });
 
-  it('on rules and parameters', () => {
+  it("describes changes to link rules and parameters", () => {
     const curve = { dist: 'longTail', p50: 5, p99: 90, min: 1 } as const;
     expect(
       said([
@@ -117,7 +117,7 @@ describe('every command is told in its own words', () => {
     ]);
   });
 
-  it('events chosen by hand', () => {
+  it("describes holding and releasing events", () => {
     const spokenOf = said(
       [
         { atMs: 2, do: 'hold', kinds: ['messages', 'timers'], nodes: ['n2', 'n4'] },
@@ -148,8 +148,8 @@ describe('every command is told in its own words', () => {
   });
 });
 
-describe('a fault by hand is a beat', () => {
-  it('marked on the strip, and in the caption when it happens', () => {
+describe("injected faults as key events", () => {
+  it("marks a fault on the leader bar and shows it in the caption", () => {
     const run = runOf([
       { atMs: 500, do: 'clock', node: 'n2', ppm: 1000 },
       { atMs: 900, do: 'set', network: { loss: 0.5 } },
@@ -163,7 +163,7 @@ describe('a fault by hand is a beat', () => {
     expect(say(captionAt(run, 5e5, 10).phrase, inWords)).toBe("n2's clock now runs 0.1% fast.");
   });
 
-  it('an emptied disk of a live node is a crash, of a dead one is not', () => {
+  it("counts a disk wipe as a crash only if the node was up", () => {
     const run = runOf([
       { atMs: 500, do: 'wipe', node: 'n2' },
       { atMs: 600, do: 'wipe', node: 'n2' },
@@ -173,8 +173,8 @@ describe('a fault by hand is a beat', () => {
   });
 });
 
-describe('a run that waits to be told what happens next', () => {
-  it('is no dead end but one step from going on', () => {
+describe("a run whose remaining events are all on hold", () => {
+  it("offers to release the held events", () => {
     const { untilMs: _open, ...open } = scenarioOf(raft, {
       initial: { leader: 'n1' },
       commands: [{ atMs: 5, do: 'hold' }],
@@ -190,8 +190,8 @@ describe('a run that waits to be told what happens next', () => {
   });
 });
 
-describe('a run in which nothing that is held can happen any more', () => {
-  it('offers what helps instead', () => {
+describe("a run whose held events can no longer happen", () => {
+  it("offers a restart instead of a release", () => {
     const { untilMs: _open, ...open } = scenarioOf(raft, {
       commands: [
         { atMs: 5, do: 'hold', kinds: ['timers'] },
@@ -204,7 +204,7 @@ describe('a run in which nothing that is held can happen any more', () => {
   });
 });
 
-/** Commands that meet a run by chance. */
+/** Generates random commands to inject into a run. */
 const deed: fc.Arbitrary<object> = fc.oneof(
   fc.record({
     do: fc.constantFrom('drop', 'duplicate', 'deliver', 'choose'),
@@ -227,8 +227,8 @@ const deed: fc.Arbitrary<object> = fc.oneof(
   fc.constant({ do: 'unhold' }),
 );
 
-describe('the check of claims', () => {
-  it('finds a disk that was not emptied, a clock that was not set, another message', () => {
+describe("findSentenceErrors", () => {
+  it("detects a false disk wipe, a wrong clock rate, a false release and a wrong message", () => {
     const spoil = (from: string, to: string): readonly string[] => {
       const wrong: string[] = [];
       const commands: readonly Given[] = [
@@ -255,7 +255,7 @@ describe('the check of claims', () => {
   });
 });
 
-describe('every event of runs with all of it has a true sentence', () => {
+describe("every event has an accurate sentence in runs with random commands", () => {
   it.each([
     ['raft', raft],
     ['raft without sentences of its own', { ...raft, face: { ...raft.face, sentences: {} } }],

@@ -1,6 +1,7 @@
 /**
- * What commands on single messages, clocks, rules and holds did, in one sentence each. They claim what
- * was done and no more: what becomes of a message that was hurried is told by the event it ends in.
+ * Describes commands that affect single messages, clocks, link rules and holds, in one sentence
+ * each. A sentence states only what the command did. The fate of an affected message is described
+ * by the event that delivers or drops it.
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { Deed, DiskChange, HeldKind, LinkRules, Targets } from '../scenario/types';
@@ -12,23 +13,22 @@ import type { Values } from './words';
 
 type DeedOf<W extends Deed['do']> = Extract<Deed, { do: W }>;
 
-/** One node or several: the key, or the key with `Many`. */
+/** Creates the phrase `key` for one target node, or `key` + "Many" for several. */
 export function several(key: string, targets: readonly NodeId[], values: Values = {}): Phrase {
   if (targets.length === 1) return phrase(key, { node: targets[0] ?? '', ...values });
   return phrase(`${key}Many`, { nodes: list(targets), ...values });
 }
 
-/** A span given in ms. */
 function span(ms: number): string {
   return time(Math.round(ms * 1000));
 }
 
-/** A ratio in percent, without the noise of binary fractions. */
+/** Formats a ratio as a percentage, rounding away floating-point noise. */
 function percent(ratio: number): string {
   return String(Math.round(ratio * 1e6) / 1e4);
 }
 
-/** The message that the command meant: its word and its ends. */
+/** Returns the name, sender and receiver of the message that the command targeted. */
 function letter(run: RunView, { message = -1 }: CommandFact): Values {
   const { from, to } = run.trace.sent(message);
   return { message: messageWord(run, run.message(message)), from, to };
@@ -82,9 +82,9 @@ export function hold({ kinds, nodes }: DeedOf<'hold'>, targets: readonly NodeId[
   return nodes === undefined ? phrase(key) : phrase(`${key}Some`, { nodes: list(targets) });
 }
 
-// ---------------------------------------------------------------------------------- settings
+// Settings
 
-/** Parameters and values as a scenario writes them: no words of ours, so nothing to translate. */
+/** Formats parameters and values as they appear in a scenario, so they need no translation. */
 function assignments(params: DeedOf<'set'> & { readonly params: object }): string {
   return Object.entries(params.params)
     .map(([name, value]) => `${name} = ${Array.isArray(value) ? value.join('–') : String(value)}`)
@@ -112,7 +112,7 @@ function rules({ delayMs, loss, duplicate, fifo }: LinkRules): {
   return { key, values };
 }
 
-/** The one node of a list that the command really meant; null if there are several or it is a role. */
+/** Returns the single node that `targets` names, or null if it names several nodes or a role. */
 function named(targets: Targets, done: readonly NodeId[]): NodeId | null {
   const one = typeof targets === 'string' ? targets : targets.length === 1 ? targets[0] : undefined;
   return one !== undefined && done.includes(one) ? one : null;

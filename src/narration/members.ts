@@ -1,12 +1,15 @@
 /**
- * Who belongs to the cluster, where that can change: sentences wait for nobody else, and count a majority only where
- * all nodes have a vote from the beginning to the end.
+ * Membership queries for algorithms whose cluster can change. Captions ignore nonmembers, and give
+ * majority counts only if every node is a voter throughout the run.
  */
 import type { NodeId, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import type { Chronicle } from './chronicle';
 
-/** True unless the members were changed, or some nodes stand outside: then a majority is not one of all nodes. */
+/**
+ * Returns false if the membership was changed or some nodes are not voters. A quorum is then not a
+ * majority of all nodes.
+ */
 export function allVote({ algorithm, commands, world }: RunView): boolean {
   const { aboutNodes } = algorithm.face;
   if (aboutNodes === undefined) return true;
@@ -17,7 +20,9 @@ export function allVote({ algorithm, commands, world }: RunView): boolean {
   return !isChanged && (algorithm.voters?.(world, null) ?? null) === null;
 }
 
-/** Of these nodes those that belonged to the cluster at an instant, as far as they knew. */
+/**
+ * Returns the nodes in `ids` that were cluster members at time `us`, according to their own role.
+ */
 export function belonging(
   { algorithm }: RunView,
   chronicle: Chronicle,

@@ -1,4 +1,4 @@
-/** How a message is named wherever it is drawn or listed. */
+/** Formats message names consistently for every view that draws or lists messages. */
 import type { MessageFace } from '../engine/protocol';
 
 interface Named {
@@ -6,12 +6,18 @@ interface Named {
   readonly face: Pick<MessageFace, 'carries' | 'shape'>;
 }
 
-/** The real name with the key field, if there is one: `RequestVote`, `ELECTION(17)`. */
+/**
+ * Returns the protocol's name for the message, with its key field if it has one: `RequestVote`,
+ * `ELECTION(17)`.
+ */
 export function formatMessageName({ type, face: { carries } }: Named): string {
   return carries === undefined ? type : `${type}(${carries})`;
 }
 
-/** The name for lists and diagrams, which have no outline to tell a refusal from a grant. */
+/**
+ * Returns the message name for lists and diagrams, which cannot show a rejection by shape and so
+ * append "(rejected)".
+ */
 export function formatMessageLabel(message: Named): string {
   const name = formatMessageName(message);
   return message.face.shape === 'refusal' ? `${name} (rejected)` : name;

@@ -1,9 +1,9 @@
-/** How captions name a message. */
+/** Formats message names for captions. */
 import type { AnyMessage } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { formatMessageName } from './messageName';
 
-/** The real name of a message for a caption, with its key field if it has one. */
+/** Returns the protocol's name for a message, with its key field if it has one. */
 export function messageWord(run: RunView, message: AnyMessage | null): string {
   if (message === null) return '';
   const { type } = message;

@@ -1,14 +1,16 @@
 /**
- * What commands have made of the network: rules of links that were set, message types that are stopped.
- * Folded from the facts of a run; every change makes a new value.
+ * The link rules and blocked message types that commands have set. The value is accumulated from a
+ * run's facts and is immutable: each change creates a new one.
  */
 import type { Blocked, Fact, LinkName } from '../engine/protocol';
 import type { LinkRules } from '../scenario/types';
 
 export interface NetworkRules {
-  /** Rules set for every link, over those of the scenario; empty if none were. */
+  /**
+   * Rules that commands set for all links, overriding the scenario's rules. Empty if none were set.
+   */
   readonly everywhere: LinkRules;
-  /** Rules set for single directed links. */
+  /** Rules set for individual directed links. */
   readonly links: ReadonlyMap<LinkName, LinkRules>;
   readonly blocked: readonly Blocked[];
 }
@@ -17,7 +19,10 @@ export const UNTOUCHED: NetworkRules = { everywhere: {}, links: new Map(), block
 
 type RulesFact = Extract<Fact, { fact: 'rules' }>;
 
-/** The rules after some were set. What is set for all links holds for those with rules of their own too. */
+/**
+ * Returns the network rules after a `rules` fact. Rules set for all links also apply to links that
+ * have their own rules.
+ */
 export function withRules(now: NetworkRules, { links: named, rules }: RulesFact): NetworkRules {
   const links = new Map(now.links);
   for (const link of named ?? links.keys()) links.set(link, { ...links.get(link), ...rules });

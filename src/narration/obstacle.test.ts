@@ -1,4 +1,4 @@
-/** What stands in the way of a leader, as it is read while the run plays. */
+/** Tests the playback captions that explain what blocks a leader or an election. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
@@ -21,42 +21,47 @@ async function open(id: string, commands: readonly Command[]): Promise<Session> 
   return createSession(scenario, algorithm, 0, () => []);
 }
 
-/** The caption in play at an instant, so slow that nothing that happened before is still told. */
+/**
+ * Returns the playback caption at a time, using a speed so low that no earlier key event is still
+ * shown.
+ */
 function told(run: Session, ms: number): string {
   run.seekUs(ms * 1000);
   const { phrase } = captionAt(run, run.playhead.us, 0.001);
   return say(phrase, plainly(run.algorithm.face.texts.en));
 }
 
-/** What is left in ms, as the caption says it; null where it says something else. */
+/**
+ * Parses the remaining time in ms from a caption. Returns null if the caption has a different form.
+ */
 function leftIn(text: string, begins: string): number | null {
   const words = / blocks all other candidates for another ([\d.]+) (ms|s)\.$/;
   const [, left, unit] = text.startsWith(begins) ? (words.exec(text) ?? []) : [];
   return left === undefined ? null : Number(left) * (unit === 's' ? 1000 : 1);
 }
 
-describe('a disk that is stuck', () => {
+describe("a stalled disk", () => {
   const stuck = (...node: string[]): Command => ({
     atMs: 1,
     do: 'set',
     disk: { node, stuck: true },
   });
 
-  it('is told beside who leads', async () => {
+  it("is reported along with the leader", async () => {
     expect(told(await open('raft', [stuck('n1')]), 2000)).toMatch(
       /^n[2-5] is the leader, but n1 cannot respond because its disk is stalled\.$/,
     );
   });
 
-  it('is blamed, and not the seed, where it costs the majority', async () => {
+  it("is blamed instead of the seed when it prevents a majority", async () => {
     const run = await open('raft', [stuck('n1', 'n2', 'n3')]);
     run.seekUs(5_000_000);
     expect(deadEnd(run)).toMatchObject({ wayOn: 'freeDisk', node: 'n1' });
   });
 });
 
-describe('what is out of the ordinary under a leader', () => {
-  /** All that is said of how things stand in a scenario of the library, looked at every 10 ms. */
+describe("unusual conditions under a leader", () => {
+  /** Collects the distinct captions of a library scenario, sampled every 10 ms. */
   async function saidIn(id: string): Promise<string> {
     const loaded = (await findEntry(id))?.load();
     if (loaded?.ok !== true) throw new Error(`There is no scenario ${id}`);
@@ -87,16 +92,16 @@ describe('what is out of the ordinary under a leader', () => {
       /n1 is the leader, but it is paused\. When[^]*n2 is the leader, but .* it will charge the invoice[^]*has already been paid/,
     ],
     ['register/bottleneck', /n1 is the leader\. Requests are queuing/],
-  ])('is told in %s', async (id, words) => {
+  ])("are reported in %s", async (id, words) => {
     expect(await saidIn(id)).toMatch(words);
   });
 
-  it.each(['orchestrator/respawn', 'register/calm'])('is not made up in %s', async (id) => {
+  it.each(['orchestrator/respawn', 'register/calm'])("are not reported in %s", async (id) => {
     expect(await saidIn(id)).not.toMatch(/leads(\.| and) |is the leader(\.|, but) /);
   });
 });
 
-it('says of a removed node that it does not know', async () => {
+it("reports that a removed node does not know it is no longer a voter", async () => {
   const run = await open('raft', [
     { atMs: 1000, do: 'act', node: 'leader', action: 'remove', args: 'n2' },
   ]);
@@ -105,7 +110,7 @@ it('says of a removed node that it does not know', async () => {
   );
 });
 
-describe('whoever waits for one that is gone sees how long still', () => {
+describe("counts down the lease or session of a crashed leader", () => {
   it.each([
     ['kubernetes', 25_000, 'There is no leader because n1 is down, and its lease'],
     ['etcd', 40_000, 'There is no leader because n4 is down, and its lease'],
@@ -116,7 +121,7 @@ describe('whoever waits for one that is gone sees how long still', () => {
     const run = await open(id, [LEADER]);
     const left = leftIn(told(run, ms), begins) ?? 0;
     expect(left, told(run, ms)).toBeGreaterThan(0);
-    // It runs down, and nobody leads before it has.
+    // The countdown decreases, and no new leader is established long before it ends.
     expect(leftIn(told(run, ms + left / 2), begins)).toBeLessThan(left);
     run.seekUs(200e6);
     const next = run.reigns.find(({ fromUs }) => fromUs > 20e6);
@@ -124,7 +129,7 @@ describe('whoever waits for one that is gone sees how long still', () => {
   });
 });
 
-describe('says what a leader still waits for', () => {
+describe("explains what an election is waiting for", () => {
   it.each([
     [
       'raft',
@@ -166,7 +171,7 @@ describe('says what a leader still waits for', () => {
   });
 });
 
-it('says who is missing where votes are, though somebody will be back', async () => {
+it("names the missing voters even if they are scheduled to restart", async () => {
   const gone: Command = { atMs: 20_000, do: 'crash', node: ['n1', 'n2', 'n5'] };
   const back: Command = { atMs: 60_000, do: 'restart', node: ['n1', 'n2', 'n5'] };
   const run = await open('raft', [gone, back]);
@@ -175,7 +180,7 @@ it('says who is missing where votes are, though somebody will be back', async ()
   );
 });
 
-it('says that a leader is cut off from what it leads by', async () => {
+it("reports a leader that cannot reach the nodes that renew its lease", async () => {
   const cut: Command = { atMs: 20_000, do: 'partition', groups: [['leader'], ['rest']] };
   const run = await open('kubernetes', [{ atMs: 20_000, do: 'crash', node: 's1' }]);
   expect(told(run, 22_000)).toMatch(
@@ -187,7 +192,7 @@ it('says that a leader is cut off from what it leads by', async () => {
   );
 });
 
-it('tells in play why somebody asks, and why it leads', async () => {
+it("explains during playback why a node starts an election and why it wins", async () => {
   const run = await open('raft', [LEADER]);
   run.seekUs(21e6);
   const election = run.elections.at(-1);

@@ -1,7 +1,7 @@
 /**
- * What stands in the way: of a leader that it cannot renew its lease; while nobody leads, too few nodes or servers,
- * a lease that must run out first, votes that are missing; a stuck disk. Read from the world at the playhead, because it says how
- * long and how many.
+ * Describes what blocks the cluster: a leader that cannot renew its lease, a stalled disk or, while
+ * there is no leader, a missing quorum, an unexpired lease or missing votes. Reads the world at the
+ * playhead, because the phrases include countdowns and counts.
  */
 import type { Held, NodeId, Phrase, WorldView } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -10,7 +10,7 @@ import { firstDue, leftIn } from './left';
 import { cutLeader, serversChoose, untaken } from './service';
 import { list, phrase, word } from './words';
 
-/** Null where nothing special is in the way. */
+/** Returns null if there is no specific obstacle to report. */
 export function obstacle(run: RunView): Phrase | null {
   const { world } = run;
   if (world.seats.length > 0)
@@ -28,12 +28,12 @@ export function obstacle(run: RunView): Phrase | null {
   );
 }
 
-/** Who is up and believes that it leads. */
+/** Returns the live candidates that believe they are the leader. */
 function claimants(world: WorldView): readonly NodeId[] {
   return world.candidates.filter((id) => world.node(id).belief.leader === id);
 }
 
-/** One that believes it leads is paused in the middle of its work. */
+/** Describes a node that believes it is the leader and is paused in the middle of its work. */
 function sleeper({ world, algorithm }: RunView): Phrase | null {
   const node = claimants(world).find((id) => world.node(id).paused);
   const what = node === undefined ? null : (algorithm.face.onWaking?.(world, node) ?? null);
@@ -45,7 +45,7 @@ function sleeper({ world, algorithm }: RunView): Phrase | null {
     : phrase('sleepsLed', { ...values, leader });
 }
 
-/** A disk that is stuck, beside whoever believes to lead. */
+/** Describes a stalled disk, and names the node that believes it is the leader, if any. */
 function stuckDisk(run: RunView): Phrase | null {
   const { world } = run;
   const node = hanging(run);
@@ -60,7 +60,10 @@ function stuckDisk(run: RunView): Phrase | null {
   return leader === undefined ? phrase('hangs', { node }) : phrase('hangsLed', { node, leader });
 }
 
-/** A node that has a vote by its own log and none by that of the only leader. */
+/**
+ * Describes a node that is a voter according to its own log but not according to the sole leader's
+ * log.
+ */
 function unaware({ world, algorithm }: RunView): Phrase | null {
   const [leader, rival] = claimants(world);
   if (leader === undefined || rival !== undefined) return null;
@@ -72,21 +75,30 @@ function unaware({ world, algorithm }: RunView): Phrase | null {
   return node === undefined ? null : phrase('unaware', { node, leader });
 }
 
-/** The same while nobody leads: it asks for votes, and has none by the configuration in force. */
+/**
+ * Describes a node that requests votes while there is no leader, although it is not a voter in the
+ * current configuration.
+ */
 function unawareAsks(run: RunView): Phrase | null {
   const voters = run.algorithm.voters?.(run.world, null)?.flat();
   const asker = voters && tallies(run).find(({ node }) => !voters.includes(node));
   return asker === undefined ? null : phrase('unawareAsks', { node: asker.node });
 }
 
-/** What algorithm or workload have to say under an undisputed leader. A torn network matters more. */
+/**
+ * Returns the algorithm's or workload's own status text under an undisputed leader. A network
+ * partition takes precedence.
+ */
 function underLeader({ world, algorithm }: RunView): Phrase | null {
   const [leader, rival] = claimants(world);
   if (leader === undefined || rival !== undefined || world.groups.length > 1) return null;
   return world.node(leader).paused ? null : (algorithm.face.underLeader?.(world, leader) ?? null);
 }
 
-/** What must run out before anybody new may lead, while nobody does; null: nothing. */
+/**
+ * Returns the lease or similar grant that must expire before a new leader can take over. Null if
+ * there is none, or if there is a leader.
+ */
 export function heldNow(run: RunView): Held | null {
   const { world, algorithm } = run;
   if (world.seats.length > 0 || claimants(world).length > 0) return null;
@@ -106,7 +118,7 @@ function held(run: RunView): Phrase | null {
   return phrase(found.isOld === true ? 'heldOld' : key, { ...values, node: found.of });
 }
 
-/** What the algorithm itself says is missing. */
+/** Returns the algorithm's own explanation of what the election is waiting for. */
 function awaited(run: RunView): Phrase | null {
   const found = run.algorithm.face.awaits?.(run.world) ?? null;
   if (found?.until === undefined) return found;
@@ -121,7 +133,7 @@ interface Tally {
   readonly silent: readonly NodeId[];
 }
 
-/** The votes of everyone who asks for them. */
+/** Returns the vote tally of each live candidate that is requesting votes. */
 function tallies({ world, algorithm }: RunView): readonly Tally[] {
   return world.candidates.flatMap((node): readonly Tally[] => {
     const { up, state } = world.node(node);
@@ -143,7 +155,7 @@ function votes(run: RunView): Phrase | null {
   if (first === undefined) return null;
   const { node, yes, needed, silent } = first;
   if (second !== undefined) {
-    // Where the members are changing, not all need the same number.
+    // During a membership change, candidates may need different numbers of votes.
     if (all.some((one) => one.needed !== needed)) {
       const counts = list(all.map((one) => `${one.node} has ${one.yes} of ${one.needed}`));
       return phrase('votesOfEach', { counts });
@@ -161,7 +173,9 @@ function votes(run: RunView): Phrase | null {
   return phrase('votes', values);
 }
 
-/** Nobody knows a leader or asks to be one: whose patience ends first. */
+/**
+ * Names the node that will time out first, when no node knows a leader or has started an election.
+ */
 function firstToAsk(run: RunView): Phrase | null {
   const { world, algorithm } = run;
   const awake = world.candidates.filter((id) => world.node(id).up && !world.node(id).paused);

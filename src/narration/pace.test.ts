@@ -1,6 +1,7 @@
 /**
- * Shows that Auto is a pure function of the run and the instant, slows for what must be seen, and gives
- * an election the wall time that was promised. Nothing here is timed: wall time is computed.
+ * Tests that the Auto speed is a pure function of the run and the time, slows down for notable
+ * events, and plays an election in the intended duration. Wall-clock time is computed, not
+ * measured.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
@@ -22,12 +23,12 @@ function median(numbers: readonly number[]): number {
   return [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? NaN;
 }
 
-describe('paces', () => {
-  it('step by 1, 2, 5 from 1 to 100,000', () => {
+describe("playback speeds", () => {
+  it("form a 1-2-5 series from 1 to 100,000", () => {
     expect([PACES[0], PACES.at(-1), PACES.length]).toEqual([1, 100_000, 16]);
   });
 
-  it('brake at once and rise within 300 ms, however the time is cut', () => {
+  it("drop immediately and rise within 300 ms, regardless of step size", () => {
     expect(eased(50, 8, 0.001)).toBe(8);
     expect(eased(8, 50, 0)).toBe(8);
     expect(eased(8, 50, EASE_SECONDS)).toBeGreaterThan(8 + 0.94 * 42);
@@ -37,20 +38,20 @@ describe('paces', () => {
   });
 });
 
-describe('autoPace', () => {
+describe("computeAutoSpeed", () => {
   const run = runOf(1).goOn(3e6);
   const [first, second] = run.reigns;
 
-  it('is one routine period a second when all is quiet', () => {
+  it("plays one routine period per second while the cluster is idle", () => {
     expect(autoPace(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'paceQuiet' });
   });
 
-  it('is the longest detection timeout in 8 s while nobody leads', () => {
+  it("plays the longest detection timeout in 8 s while there is no leader", () => {
     expect(autoPace(run, 1.05e6)).toEqual({ msPerSecond: 300 / 8, why: 'paceElection' });
     expect(autoPace(run, 100_000).why).toBe('paceElection');
   });
 
-  it('is the shortest delay in 0.6 s while a story message flies', () => {
+  it("plays the shortest delay in 0.6 s while a notable message is in flight", () => {
     const us = (second?.fromUs ?? 0) - 1000;
     const slow = autoPace(run, us);
     expect(slow.why).toBe('paceMessage');
@@ -58,7 +59,7 @@ describe('autoPace', () => {
     expect(autoPace(run, (first?.fromUs ?? 0) + 20_000).why).toBe('paceQuiet');
   });
 
-  it('is the same live and looked back at, in any order', () => {
+  it("gives the same speed live and in reverse order afterward", () => {
     const live: unknown[] = [];
     const growing = runOf(1);
     const instants = Array.from({ length: 900 }, (_, i) => i * 3331);
@@ -70,7 +71,7 @@ describe('autoPace', () => {
     expect(back.toReversed()).toEqual(live);
   });
 
-  it('does not stop for delays near nothing, nor leave its bounds', () => {
+  it("does not stall on near-zero delays or exceed the maximum speed", () => {
     const tiny = runOf(1, { network: { delayMs: [0.001, 20] } }).goOn(1e6);
     for (let us = 0; us <= 1e6; us += 1009) {
       expect(autoPace(tiny, us).msPerSecond).toBeGreaterThan(4);
@@ -82,7 +83,7 @@ describe('autoPace', () => {
     expect(autoPace(long, 0)).toEqual({ msPerSecond: 100_000, why: 'paceQuiet' });
   });
 
-  it('does not go on slowly for a node that is down, cut off or paused', () => {
+  it("does not stay slow for a follower that is down, cut off or paused", () => {
     const faults: readonly Command[] = [
       { atMs: 1000, do: 'crash', node: 'follower' },
       { atMs: 1000, do: 'pause', node: 'follower' },
@@ -97,8 +98,8 @@ describe('autoPace', () => {
   });
 });
 
-describe('autoPace under a partition', () => {
-  it('slows for the first tries of a node that is cut off, not for ever', () => {
+describe("computeAutoSpeed during a partition", () => {
+  it("slows down only for the first attempts of a node that is cut off", () => {
     const cut: Command = { atMs: 1000, do: 'partition', groups: [['follower'], ['rest']] };
     const heal: Command = { atMs: 3000, do: 'heal' };
     const run = runOf(3, { commands: [cut, heal] }).goOn(4e6);
@@ -115,10 +116,10 @@ describe('autoPace under a partition', () => {
   });
 });
 
-describe('secondsBefore', () => {
+describe("rewindByWallSeconds", () => {
   const run = runOf(1).goOn(3e6);
 
-  it('is where wall time says it is, easing aside', () => {
+  it("matches the computed playback duration, apart from easing", () => {
     expect(secondsBefore(run, 9.9e5, 1.8)).toBeCloseTo(9.9e5 - 90_000, 6);
     const us = (run.reigns[1]?.fromUs ?? 0) + 100_000;
     const from = secondsBefore(run, us, 2);
@@ -128,7 +129,7 @@ describe('secondsBefore', () => {
     expect(secondsBefore(run, 1000, 1.8)).toBe(0);
   });
 
-  it('never goes back while time goes on', () => {
+  it("never decreases as time advances", () => {
     let last = 0;
     for (let us = 0; us <= 2e6; us += 491) {
       const from = secondsBefore(run, us, 1.8);
@@ -139,20 +140,20 @@ describe('secondsBefore', () => {
   });
 });
 
-describe('an election in Auto', () => {
+describe("a Raft election at Auto speed", () => {
   const runs = Array.from({ length: 100 }, (_, i) => runOf(i + 1).goOn(5e6));
   const spans = runs.flatMap((run) => {
     const reign = run.reigns.find(({ fromUs }) => fromUs > 1e6);
     return reign === undefined ? [] : [wallSeconds(run, 1e6, reign.fromUs)];
   });
 
-  it('takes 5 to 9 s from crash to new leader, in the median over 100 seeds', () => {
+  it("takes a median of 5 to 9 s from crash to new leader over 100 seeds", () => {
     expect(spans.length).toBe(100);
     expect(median(spans)).toBeGreaterThan(5);
     expect(median(spans)).toBeLessThan(9);
   });
 
-  it('shows each vote pill for at least 0.6 s', () => {
+  it("shows each vote message for at least 0.6 s", () => {
     let shortest = Infinity;
     for (const run of runs.slice(0, 30)) {
       for (let index = 0; index < run.trace.sends; index++) {
@@ -165,7 +166,7 @@ describe('an election in Auto', () => {
     expect(shortest).toBeLessThan(0.7);
   });
 
-  it('is played frame by frame as it was computed, and no pill is swallowed by a frame', () => {
+  it("takes the computed time when played frame by frame, without skipping any vote message", () => {
     const frame = 1 / 60;
     for (let seed = 1; seed <= 10; seed++) {
       const run = runOf(seed).goOn(1e6).headTo(1e6);
@@ -183,7 +184,7 @@ describe('an election in Auto', () => {
       expect(Math.abs(frames * frame - computed)).toBeLessThan(0.4);
       for (const [sent, seconds] of seen) {
         const { fate, endedUs } = run.trace.sent(sent);
-        // One frame is lost at either end, and what flew before the stride ended.
+        // Allow for one lost frame at each end, plus the flight time before the substep ended.
         if (fate === 'delivered' && endedUs <= at.exactUs) expect(seconds).toBeGreaterThan(0.53);
       }
       expect(seen.size).toBeGreaterThan(3);
@@ -191,8 +192,8 @@ describe('an election in Auto', () => {
   });
 });
 
-describe('cruise', () => {
-  it('keeps fractions of a microsecond, and stops where the events allowed are used up', () => {
+describe("advanceAutoPlayback", () => {
+  it("keeps fractions of a microsecond and stops when the event budget runs out", () => {
     const run = runOf(1).goOn(1e6).headTo(1e6);
     let at = { exactUs: 1e6, msPerSecond: 37.5 };
     for (let i = 0; i < 1000; i++) at = cruise(run, at, 1e-5, 10);
@@ -202,7 +203,7 @@ describe('cruise', () => {
   });
 });
 
-describe('an election of Bully in Auto', () => {
+describe("a Bully election at Auto speed", () => {
   const runs = Array.from({ length: 30 }, (_, i) =>
     new Recording(
       scenarioOf(bully, { seed: String(i + 1), commands: [CRASH], untilMs: 5000 }),
@@ -210,7 +211,7 @@ describe('an election of Bully in Auto', () => {
     ).goOn(5e6),
   );
 
-  it('shows each question, each answer and each announcement for at least 0.6 s', () => {
+  it("shows each ELECTION, OK and COORDINATOR message for at least 0.6 s", () => {
     let shortest = Infinity;
     let shown = 0;
     for (const run of runs.slice(0, 10)) {
@@ -226,7 +227,7 @@ describe('an election of Bully in Auto', () => {
     expect(shortest).toBeLessThan(0.7);
   });
 
-  it('takes less than half a minute from crash to new leader, in the median', () => {
+  it("takes a median of less than 30 s from crash to new leader", () => {
     const spans = runs.flatMap((run) => {
       const reign = run.reigns.find(({ fromUs }) => fromUs > 1e6);
       return reign === undefined ? [] : [wallSeconds(run, 1e6, reign.fromUs)];
@@ -237,8 +238,8 @@ describe('an election of Bully in Auto', () => {
   });
 });
 
-describe('what the bar says beside the pace', () => {
-  it('is never a message on its way while time is held', () => {
+describe("the reason shown next to the speed", () => {
+  it("reports held events instead of a message in flight during a hold", () => {
     const held = runOf(1, { commands: [CRASH, { atMs: 1200, do: 'hold' }] }).goOn(1.21e6);
     expect(autoPace(held, 1.205e6).why).toBe('paceHeld');
     expect(autoPace(held, 1.1e6).why).not.toBe('paceHeld');

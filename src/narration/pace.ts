@@ -1,44 +1,51 @@
 /**
- * Auto: how fast virtual time should run at an instant, and why. A pure function of (run, t): the same
- * forward, backward and when scrubbed. Paces are virtual ms per wall second. Nothing here knows a clock.
+ * Computes the Auto playback speed, in virtual ms per wall-clock second, and the reason for it. The
+ * speed is a pure function of the run and the time, so it is the same when playing forward,
+ * backward or scrubbing.
  */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { chronicleOf } from './chronicle';
 import { storyInFlight } from './story';
 
-/** The paces a person may choose: 1-2-5 steps from 1 to 100,000 virtual ms per wall second. */
+/**
+ * The speeds the user can choose: a 1-2-5 series from 1 to 100,000 virtual ms per wall-clock
+ * second.
+ */
 export const PACES: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000,
 ];
 
-/** Quiet: one routine period takes so many wall seconds. */
+/** Wall-clock seconds that one period of routine traffic takes while the cluster is idle. */
 export const QUIET_SECONDS = 1;
-/** Nobody leads: the longest detection timeout takes so many wall seconds. */
+/** Wall-clock seconds that the longest failure detection timeout takes while there is no leader. */
 export const DETECTION_SECONDS = 8;
-/** The shortest possible flight of a story message takes so many wall seconds. */
+/** Wall-clock seconds that the shortest possible flight of a notable message takes. */
 export const FLIGHT_SECONDS = 0.6;
-/** After so many mean delays a message in flight no longer slows. */
+/** A message that has been in flight for this many mean delays no longer slows playback. */
 export const SLOW_DELAYS = 3;
 /**
- * While somebody leads, only so many tries of one node slow: a node that is cut off from the leader
- * tries again and again, and the tenth time is like the second.
+ * While there is a leader, only this many attempts by one node slow playback. A node that is cut
+ * off from the leader retries forever, and later attempts show nothing new.
  */
 export const IDLE_TRIES = 2;
-/** Wall seconds in which the pace gets 95 % of the way when it rises; it falls at once. */
+/**
+ * Wall-clock seconds in which a rising speed covers 95% of the way to its target. Slowing down is
+ * immediate.
+ */
 export const EASE_SECONDS = 0.3;
 
-/** Auto never leaves these bounds, whatever a scenario's times are. */
+/** The Auto speed stays within these bounds regardless of the scenario's timing. */
 const SLOWEST = 0.01;
 const FASTEST = 100_000;
 
 export interface AutoPace {
   readonly msPerSecond: number;
-  /** Key in this room's catalogue: what the bar says beside the pace. */
+  /** Narration text key of the reason that is shown next to the speed. */
   readonly why: 'paceQuiet' | 'paceElection' | 'paceMessage' | 'paceHeld';
 }
 
-/** The pace of Auto at `us`, which must not lie beyond the frontier: the slowest that applies. */
+/** Returns the slowest Auto speed that applies at `us`, which must not be beyond the frontier. */
 export function autoPace(run: RunView, us: Micros): AutoPace {
   const { routineUs, detectionUs } = run.algorithm.face.periods(run.params);
   const quiet = bounded(routineUs / 1000 / QUIET_SECONDS);
@@ -61,12 +68,18 @@ function bounded(msPerSecond: number): number {
   return msPerSecond > SLOWEST ? Math.min(msPerSecond, FASTEST) : SLOWEST;
 }
 
-/** The shortest flight that is worth the time; a minimum near 0 would stop everything. */
+/**
+ * Returns the shortest message delay to slow down for. The lower bound keeps a minimum delay near 0
+ * from stalling playback.
+ */
 function shortestUs({ delayUs }: RunView): Micros {
   return Math.max(delayUs.min, delayUs.mean / 4);
 }
 
-/** Nobody is seated, and some candidate is up and awake, so that its timers run. */
+/**
+ * Returns true if there is no established leader and some candidate is up and not paused, so that
+ * its timers run.
+ */
 function electionIsOn(run: RunView, us: Micros): boolean {
   const chronicle = chronicleOf(run);
   if (chronicle.seats.at(us).length > 0) return false;
@@ -77,8 +90,9 @@ function electionIsOn(run: RunView, us: Micros): boolean {
 }
 
 /**
- * The pace after `seconds` of wall time on the way from `before` to `wanted`. Braking is immediate: a
- * message that must be seen is often gone before an ease would have slowed. Rising eases.
+ * Returns the speed after easing from `before` toward `target` for `seconds` of wall-clock time.
+ * Slowing down is immediate, because a message could otherwise arrive before playback had slowed
+ * enough to show it.
  */
 export function eased(before: number, wanted: number, seconds: number): number {
   if (wanted <= before) return wanted;
@@ -87,14 +101,18 @@ export function eased(before: number, wanted: number, seconds: number): number {
   return pace > wanted * 0.98 ? wanted : pace;
 }
 
-/** Looking back, so many events are followed one by one; then comes a leap to the last fact before them. */
+/**
+ * When rewinding, this many events are visited one by one before jumping to the last fact before
+ * them.
+ */
 const LOOKBACK_EACH = 48;
-/** After so many leaps the pace is taken for constant. */
+/** After this many jumps, rewinding assumes a constant speed. */
 const LOOKBACK_LEAPS = 4;
 
 /**
- * The instant from which Auto, without easing, takes `seconds` of wall time to get to `us`; not before
- * the start. It only grows with `us`: what has left the last moments never comes back into them.
+ * Returns the virtual time (at least 0) from which Auto playback, without easing, takes `seconds`
+ * of wall-clock time to reach `us`. The result never decreases as `us` grows, so an expired caption
+ * never reappears.
  */
 export function secondsBefore(run: RunView, us: Micros, seconds: number): Micros {
   let at = us;
@@ -110,14 +128,17 @@ export function secondsBefore(run: RunView, us: Micros, seconds: number): Micros
   return Math.max(0, at - left * autoPace(run, at).msPerSecond * 1000);
 }
 
-/** The instant of the last fact before `us`: where nothing comes of an event, the pace hardly changes. */
+/**
+ * Returns the time of the last fact before `us`. Events without facts barely change the speed, so
+ * they can be skipped.
+ */
 function lastFactUs(run: RunView, us: Micros): Micros {
   const { facts } = run;
   const fact = facts[chronicleOf(run).factsBefore(Math.ceil(us)) - 1];
   return fact?.us ?? 0;
 }
 
-/** The instant of the last event before `us`. */
+/** Returns the time of the last event before `us`, or 0 if there is none. */
 function previousEventUs({ trace }: RunView, us: Micros): Micros {
   const count = trace.countAt(Math.ceil(us) - 1);
   return count === 0 ? 0 : trace.timeUs(count - 1);

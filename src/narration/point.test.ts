@@ -1,6 +1,6 @@
 /**
- * Every scenario of the library comes to the point that its description promises: it happens, it is told in play,
- * next and previous beat stop there, and the picture shows what the sentence says.
+ * Tests the highlight of every library scenario: it happens, it appears in the playback caption,
+ * key event navigation stops at it, and the scene matches its text.
  */
 import { describe, expect, it } from 'vitest';
 import { part } from '../lib/testing/amount';
@@ -32,13 +32,16 @@ const isOptional = (id: string): boolean =>
 
 const all = (await library()).filter(({ id, point }) => point !== '' || !isOptional(id));
 
-/** How far a scenario without an end is played: its point comes sooner. */
+/** How long to play a scenario that has no end time. Every highlight occurs before this. */
 const FAR_MS = 15_000;
 
-/** Nothing is told for so long. */
+/** Longer than any caption stays on screen. */
 const AFTERWARDS_US = 2_500_000;
 
-/** Computes on until the point has come, its instant is whole, or the scenario is over. */
+/**
+ * Computes the run until the highlight occurs or the scenario ends. Returns the highlight's event,
+ * or -1.
+ */
 function playToPoint(session: Session): number {
   const endUs = (session.scenario.untilMs ?? FAR_MS) * 1000;
   while (pointEvent(session) < 0 && session.ended === null && session.frontier.us < endUs) {
@@ -47,24 +50,27 @@ function playToPoint(session: Session): number {
   return pointEvent(session);
 }
 
-/** Where one stands after each press of "next beat" or "previous beat". */
+/** Returns the playhead position after each move to the next or previous key event. */
 function stops(first: number, step: (events: number) => Beat | null): readonly number[] {
   const places: number[] = [];
   for (let beat = step(first); beat !== null; beat = step(beat.until)) places.push(beat.until);
   return places;
 }
 
-// -------------------------------------------------------------- what a sentence claims of the picture
+// Claims that a sentence makes about the scene
 
 interface Seen {
   readonly scene: Scene;
-  /** Sends of refusals that this event sent or received. */
+  /** Send indexes of the rejections that this event sent or received. */
   readonly refusals: readonly number[];
 }
 
 const nodeIn = ({ scene }: Seen, id = '') => scene.nodes.find((node) => node.id === id);
 
-/** Wears a crown, as a leader or as one that takes itself for it. */
+/**
+ * Returns true if the node is drawn with a crown, as the established leader or as a node that
+ * believes it is the leader.
+ */
 function isCrowned(seen: Seen, id?: string): boolean {
   const node = nodeIn(seen, id);
   return node !== undefined && (node.glyph === 'crown' || node.seated);
@@ -77,7 +83,10 @@ type Holds = (seen: Seen, first?: string, second?: string) => boolean;
 
 type Claim = readonly [words: RegExp, holds: Holds];
 
-/** How things stand: as long as it is told, it must be so. Nodes stand in brackets. */
+/**
+ * Claims about the cluster state, which must hold for as long as the caption is shown. Capture
+ * groups are node IDs.
+ */
 const STATES: readonly Claim[] = [
   [/(n\d)(?:, which)?(?: alone)? (?:leads|is (?:still )?the (?:leader|master))/g, isCrowned],
   [/(n\d)(?: [^.\d]*?)? (?:becomes|is) the coordinator/g, isCrowned],
@@ -99,7 +108,7 @@ const STATES: readonly Claim[] = [
   [/([a-z]\d)\b/g, (seen, node) => nodeIn(seen, node) !== undefined],
 ];
 
-/** What has just happened: the picture shows it at that instant. */
+/** Claims about what just happened, which must hold in the scene at that time. */
 const EVENTS: readonly Claim[] = [
   [/(n\d) (?:takes the lead|becomes the leader)/g, isCrowned],
   [/takes over before n\d has stepped down/g, (seen) => crownsOf(seen) === 2],
@@ -112,7 +121,7 @@ const EVENTS: readonly Claim[] = [
   [/refuse[sd]?\b|rejects?\b/g, ({ refusals }) => refusals.length > 0],
 ];
 
-/** What a sentence says that the picture does not show. */
+/** Returns the claims in a sentence that the scene contradicts. */
 function lies(
   sentence: string,
   seen: Seen,
@@ -125,7 +134,7 @@ function lies(
   );
 }
 
-/** What becomes wrong while the caption still says it, at the pace of Auto. */
+/** Returns the claims that become false while the caption is still shown at Auto speed. */
 function liesWhileTold(session: Session, beat: Beat, said: string): readonly string[] {
   const later = session.facts.filter(({ event }) => event >= beat.until);
   for (const { event, us } of later) {
@@ -139,7 +148,7 @@ function liesWhileTold(session: Session, beat: Beat, said: string): readonly str
 
 const sceneOf = (session: Session): Scene => buildScene(session, viewOf({ messages: 'all' }));
 
-/** What is drawn once the event's beat has happened, and which refusals the event has to do with. */
+/** Captures the current scene and the rejections that the event sent or received. */
 function seenAt(session: Session, event: number): Seen {
   const { face } = session.algorithm;
   const isRefusal = (sent: number): boolean => {
@@ -166,8 +175,8 @@ async function opened(id: string, change: Partial<Scenario> = {}): Promise<Sessi
   return createSession({ ...scenario, ...change }, algorithm);
 }
 
-describe('the points of the library', () => {
-  it('has one for every scenario, and none for what is not there', () => {
+describe("highlights of library scenarios", () => {
+  it("defines a highlight for every scenario and for no unknown ones", () => {
     const ids = all.map(({ id }) => id);
     const owners = [...new Set(ids.map((id) => id.slice(0, id.indexOf('/'))))];
     const told = owners.flatMap((owner) =>
@@ -201,8 +210,8 @@ describe('the points of the library', () => {
   });
 });
 
-describe('a point', () => {
-  it('of the scenario before does not stop the next one', async () => {
+describe("a highlight", () => {
+  it("does not carry over to the next scenario opened in the session", async () => {
     const session = await opened('bully/short-wait');
     const event = playToPoint(session);
     expect(marking.reached?.(session, 0, Infinity)).toBeGreaterThan(event);
@@ -212,7 +221,7 @@ describe('a point', () => {
     expect(marking.reached?.(session, 0, Infinity)).toBeNull();
   });
 
-  it('is said beside two leaders, however little room there is', async () => {
+  it("is shown in full despite conflicting leaders and a short length limit", async () => {
     const session = await opened('bully/original-split');
     session.seekEvent(playToPoint(session) + 1);
     const words = plainly(session.algorithm.face.texts.en);
@@ -223,13 +232,13 @@ describe('a point', () => {
   });
 });
 
-describe('what holds them to it can fail', () => {
-  it('a point that does not come is missed', async () => {
+describe("the highlight checks", () => {
+  it("detect a highlight that never happens", async () => {
     const calm = await opened('raft/old-leader', { commands: [] });
     expect(playToPoint(calm)).toBe(-1);
   });
 
-  it('what is no longer so while it is still told is found', async () => {
+  it("detect a claim that becomes false while it is shown", async () => {
     const session = await opened('bully/short-wait');
     playToPoint(session);
     session.computeTo(AFTERWARDS_US, Infinity);
@@ -237,7 +246,7 @@ describe('what holds them to it can fail', () => {
     expect(liesWhileTold(session, beat!, 'n3 and n4 both lead')).toEqual(['n3 and n4 both lead']);
   });
 
-  it('every claim is refused where it is not so', async () => {
+  it("reject a false example of every claim", async () => {
     const session = await opened('bully/slow-answer');
     const event = playToPoint(session);
     session.seekEvent(event + 1);
@@ -272,8 +281,8 @@ describe('what holds them to it can fail', () => {
   });
 });
 
-describe('once a person has had a hand in it', () => {
-  it('the point stays a beat, told by the event itself', async () => {
+describe("after a manual command", () => {
+  it("the highlight stays a key event but uses the event's own sentence", async () => {
     const session = await opened('payments/fenced-bank');
     session.seekUs(900_000);
     session.act({ do: 'crash', node: 'u1' });
@@ -284,7 +293,7 @@ describe('once a person has had a hand in it', () => {
     expect(said).toContain('rejects the Charge from n1');
   });
 
-  it('what is done after it makes it old news', async () => {
+  it("a later command replaces the highlight in the caption", async () => {
     const session = await opened('payments/fenced-bank');
     session.seekEvent(playToPoint(session) + 1);
     const { us } = session.playhead;

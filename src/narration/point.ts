@@ -1,6 +1,6 @@
 /**
- * The point of a scenario as a beat: what its description promises is told when it happens. Loaded with
- * the first document that can have one.
+ * Adds a scenario's highlight, the event that its description promises, to the key events. This
+ * module is loaded with the first document that can have a highlight.
  */
 import type { Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -9,7 +9,10 @@ import type { Beat } from './beat';
 import { beatsOf, marking, POINT } from './beats';
 import { stepSentence } from './stepSentence';
 
-/** True if a person had a hand in it: then what was written of the scenario may no longer be so. */
+/**
+ * Returns true if a manual command took effect by this event, in which case the scenario's text may
+ * no longer be accurate.
+ */
 function wasChanged({ commands }: RunView, event: number): boolean {
   return commands.some(
     ({ origin, outcome }) =>
@@ -17,7 +20,10 @@ function wasChanged({ commands }: RunView, event: number): boolean {
   );
 }
 
-/** The event of the point as a beat of its own, or in place of `host`, the beat that it is part of. */
+/**
+ * Creates the highlight's key event, either standalone or as a replacement for `host`, the key
+ * event that contains it.
+ */
 function told(run: RunView, event: number, host: Beat | undefined): Beat {
   const { trace, world, scenario } = run;
   const say = wasChanged(run, event) ? undefined : scenario.point?.say;
@@ -39,7 +45,7 @@ function told(run: RunView, event: number, host: Beat | undefined): Beat {
   };
 }
 
-/** What was told last, so that it stays the same object while it says the same. */
+/** The last result, cached so that an unchanged highlight keeps its object identity. */
 interface Known {
   readonly revision: number;
   readonly event: number;
@@ -49,13 +55,16 @@ interface Known {
   readonly beats: readonly Beat[];
 }
 
-/** From now on points are told. `eventOf`: the event that meets the point of a run's scenario, or -1. */
+/**
+ * Enables highlights for all runs. `findHighlightEvent` returns the event that matches the
+ * highlight of a run's scenario, or -1.
+ */
 export function tellPoints(eventOf: (run: RunView) => number): void {
   marking.said = (run, events) =>
     beatsOf(run).all.find(({ until, phrase }) => until === events && phrase.key === POINT)?.phrase;
   const marked = new WeakMap<RunView, Known>();
   marking.reached = (run, from, to) => {
-    // Brings what is marked up to date.
+    // Getting the key events also refreshes the cached highlight.
     if (beatsOf(run).all.length === 0) return null;
     const beat = marked.get(run)?.beat;
     const isTold = beat?.phrase.key === POINT && beat.until > from && beat.until <= to;
@@ -64,7 +73,8 @@ export function tellPoints(eventOf: (run: RunView) => number): void {
   marking.mark = (run, among) => {
     const event = eventOf(run);
     if (event < 0) {
-      // The same session may have had another scenario, or another past.
+      // Drop the cached highlight, which may belong to an earlier scenario or fork of the same
+      // session.
       marked.delete(run);
       return among;
     }

@@ -1,6 +1,7 @@
 /**
- * Two nodes that each believe they lead, in English: what the one that is ahead does, then why the other
- * has not stopped. Every combination stands in the catalogue, so that a key is never made up.
+ * English caption templates for two nodes that both believe they are the leader: what the newer
+ * leader does, then why the other has not stepped down. Every combination is generated up front, so
+ * that each key used at run time exists.
  */
 
 const HEADS: { readonly [key: string]: string } = {
@@ -10,7 +11,10 @@ const HEADS: { readonly [key: string]: string } = {
   believes: '{{node}} believes it is the leader',
 };
 
-/** The second sentence. `{news}` stands for learning of the newer attempt, or of the claim itself. */
+/**
+ * Templates for the second sentence. `{news}` is replaced with wording for learning of the newer
+ * attempt or of the claim itself.
+ */
 const REASONS: { readonly [key: string]: string } = {
   Torn: ' {{other}} has not {news} because of the partition.',
   OneWay: ' {{other}} has not {news} because the link from {{node}} to {{other}} is down.',

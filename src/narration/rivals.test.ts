@@ -1,4 +1,7 @@
-/** Shows what is said of two nodes that both believe they lead, and why the one behind has not stopped. */
+/**
+ * Tests the captions for two nodes that both believe they are the leader, including why the stale
+ * one has not stepped down.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -27,18 +30,18 @@ function saidOf(run: Recording, events = run.trace.length): string {
 
 const SPLIT: Command = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] };
 
-describe('two believed leaders in Raft', () => {
+describe("conflicting leaders in Raft", () => {
   const run = runOf(raft, [SPLIT, { atMs: 3000, do: 'heal' }], { seed: '2' }).goOn(2.9e6);
   const [old, fresh] = run.reigns;
   const term = String(fresh?.attempt);
 
-  it('tells of a torn network which term the old one has not heard of', () => {
+  it("names the term that the stale leader has not seen because of the partition", () => {
     expect(saidOf(run)).toBe(
       `${fresh?.leader} is the leader for term ${term}, but ${old?.leader} believes it is still the leader. ${old?.leader} has not seen term ${term} because of the partition.`,
     );
   });
 
-  it('says so while playing too, as the gravest beat and between beats', () => {
+  it("reports the conflict during playback, as a key event and as the cluster state", () => {
     const us = fresh?.fromUs ?? 0;
     const beat = captionAt(run, us, 50).beat;
     expect(beat?.nodes).toEqual([fresh?.leader, old?.leader]);
@@ -48,7 +51,7 @@ describe('two believed leaders in Raft', () => {
     expect(between).toBe(saidOf(run));
   });
 
-  it('is the same asked live or looked back at', () => {
+  it("gives the same text live and afterward", () => {
     const live: string[] = [];
     const growing = runOf(raft, [SPLIT], { seed: '2' });
     for (let us = 0; us <= 2.9e6; us += 41_003) live.push(saidOf(growing.goOn(us)));
@@ -58,7 +61,7 @@ describe('two believed leaders in Raft', () => {
     expect(live.filter((text) => text !== '').length).toBeGreaterThan(10);
   });
 
-  it('has nothing to say once the old one has stopped', () => {
+  it("reports no conflict once the stale leader has stepped down", () => {
     const healed = runOf(raft, [SPLIT, { atMs: 3000, do: 'heal' }], { seed: '2' }).goOn(4e6);
     expect(rivalsAfter(healed, healed.trace.length)).toBeNull();
     expect(rivalsInBrief(healed, healed.trace.length)).toBeNull();
@@ -66,7 +69,7 @@ describe('two believed leaders in Raft', () => {
     expect(gaveWay?.node).toBe(old?.leader);
   });
 
-  it('says that only one way is cut, and that the old one is paused', () => {
+  it("reports a paused stale leader, and no lasting conflict after a one-way cut", () => {
     const oneWay = runOf(raft, [{ atMs: 1000, do: 'pause', node: 'leader' }], { seed: '2' });
     expect(saidOf(oneWay.goOn(2e6))).toMatch(
       /believes it is still the leader\. n\d is paused and has not/,
@@ -76,17 +79,18 @@ describe('two believed leaders in Raft', () => {
     const gone = run.reigns[0]?.leader ?? '';
     const beat = beatsOf(run).all.at(-1);
     expect(beat?.kind).toBe('cut');
-    // It goes on hearing the others: their first question in a newer term makes it stop.
+    // The old leader still receives messages, so the first vote request with a newer term makes it
+    // step down.
     expect(saidOf(run.goOn(2e6))).toBe('');
     expect(run.world.node(gone).belief.leader).not.toBe(gone);
   });
 });
 
-describe('two believed leaders in Bully', () => {
+describe("conflicting leaders in Bully", () => {
   const preset = examplesOf(bully).find(({ id }) => id === 'two-leaders');
   const scenario = preset?.scenario as unknown as Scenario;
 
-  it('tells that the network is torn, and after healing that nobody told the other', () => {
+  it("blames the partition, then the missing notification after it heals", () => {
     const run = new Recording(scenario, bully);
     const heal = scenario.commands?.find((command) => command.do === 'heal');
     const healUs = Number(heal?.atMs) * 1000;

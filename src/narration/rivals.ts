@@ -1,6 +1,7 @@
 /**
- * Two nodes that each believe they lead: who they are, and why the one that is behind has not stopped.
- * Every reason is read from the run: a cut, a pause, or that no word of the other can have reached it.
+ * Describes nodes that each believe they are the leader, and why the stale one has not stepped
+ * down. Every reason is derived from the run: a cut link, a pause, or that no message could have
+ * informed the node.
  */
 import type { Phrase, Seat } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -12,10 +13,12 @@ import { allVote } from './members';
 import { serversOf } from './service';
 import { list, phrase } from './words';
 
-/** How the sentence begins: what the one that is ahead does or is. */
+/** Selects the opening clause, which describes the newer leader. */
 export type RivalHead = 'takes' | 'restarts' | 'leads' | 'believes';
 
-/** Why the other one has not stopped; the last part of the key. */
+/**
+ * The reason why the stale leader has not stepped down. Forms the last part of the template key.
+ */
 type Reason =
   | 'Torn'
   | 'OneWay'
@@ -29,7 +32,7 @@ type Reason =
   | 'Plain';
 
 interface Pair {
-  /** In the newer attempt, or, where attempts have no number, the one that claimed last. */
+  /** The claim with the newer attempt or, if attempts are not numbered, the most recent claim. */
   readonly ahead: Believer;
   readonly behind: Believer;
 }
@@ -61,8 +64,8 @@ function reasonOf(run: RunView, { ahead, behind }: Pair, events: number): Reason
 }
 
 /**
- * Whether two that are seated can both decide something. Where a majority decides, an old leader can decide nothing;
- * two of one attempt each have a majority of its own.
+ * Returns true if several established leaders can all make decisions. Under majority voting a stale
+ * leader cannot, unless both leaders are in the same attempt, each with its own majority.
  */
 export function canBothLead(run: RunView, seats: readonly Pick<Seat, 'attempt'>[]): boolean {
   const { mandate } = run.algorithm;
@@ -73,8 +76,9 @@ export function canBothLead(run: RunView, seats: readonly Pick<Seat, 'attempt'>[
 }
 
 /**
- * The sentence about the nodes that believe they lead once `events` events have been handled; null if
- * there are fewer than two. `head`: what to say of the one that is ahead; by default whether it is seated.
+ * Describes the nodes that believe they are the leader after `events` events, or returns null if
+ * there are fewer than two. By default, `opening` depends on whether the newer leader is
+ * established.
  */
 export function rivalsAfter(run: RunView, events: number, head?: RivalHead): Phrase | null {
   const chronicle = chronicleOf(run);
@@ -95,7 +99,8 @@ export function rivalsAfter(run: RunView, events: number, head?: RivalHead): Phr
     if (!allVote(run)) return phrase('rivalsSplitMembers', values);
     return phrase(`rivalsSplit${reasonOf(run, pair, events)}`, values);
   }
-  // Who is behind by number but claimed last does not "still" believe it.
+  // A node with the older attempt that claimed leadership last does not "still" believe it is the
+  // leader, so use different wording.
   if (behind.since > ahead.since) {
     const late = isSeated ? 'rivalsLate' : 'rivalsLateBelieves';
     return attemptPhrase(run, late, ahead.attempt, values);
@@ -105,7 +110,10 @@ export function rivalsAfter(run: RunView, events: number, head?: RivalHead): Phr
   return attemptPhrase(run, key, ahead.attempt, values);
 }
 
-/** The same in a few words, to stand behind another sentence; null if there are fewer than two. */
+/**
+ * Returns a short description of conflicting leaders to append to another sentence, or null if
+ * there is no conflict.
+ */
 export function rivalsInBrief(run: RunView, events: number): Phrase | null {
   const believers = chronicleOf(run).believers.after(events);
   const [first, second] = believers;

@@ -1,6 +1,7 @@
 /**
- * The servers that hand out the lead, where they are not the nodes that want it: who they are, whether a leader still
- * reaches them, and whether they are ready. Read from the world at the playhead.
+ * Describes the servers of a coordination service, which grant leadership to client nodes: which
+ * nodes they are, whether the leader can reach them, and whether they are ready. Reads the world at
+ * the playhead.
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -15,15 +16,16 @@ export function serversOf({ world, algorithm }: RunView): readonly NodeId[] {
   });
 }
 
-/** True if both are up and messages pass both ways. */
+/** Returns true if both nodes are up and connected in both directions. */
 export function canTalk({ world }: RunView, a: NodeId, b: NodeId): boolean {
   if (!world.node(a).up || !world.node(b).up) return false;
   return a === b || (world.linked(a, b) && world.linked(b, a));
 }
 
 /**
- * The only leader, if it cannot renew what it leads by: it reaches no server, or too few of those that promised it.
- * Null: it can, or there is no such thing here.
+ * Describes a sole leader that cannot renew its lease because it reaches no server, or too few of
+ * the nodes that granted the lease. Returns null if it can renew, or if the algorithm does not
+ * grant leadership.
  */
 export function cutLeader(run: RunView): Phrase | null {
   const { world, algorithm } = run;
@@ -48,7 +50,7 @@ export function cutLeader(run: RunView): Phrase | null {
   return left === null ? phrase(key, values) : phrase(`${key}Until`, { ...values, left });
 }
 
-/** While nobody believes to lead: whom the servers have as the leader all the same. */
+/** Describes a node that the servers list as the leader while no node believes it is the leader. */
 export function untaken(run: RunView): Phrase | null {
   const { world, algorithm, reigns, playhead } = run;
   const named = serversOf(run).length > 0 ? algorithm.authority(world) : null;
@@ -60,17 +62,20 @@ export function untaken(run: RunView): Phrase | null {
   return phrase(hasLed ? 'turnOver' : 'turnUntaken', { node: named.leader });
 }
 
-/** The servers have no leader of their own yet: until then nobody is made leader. */
+/**
+ * Describes servers that have not yet elected their own leader, and so cannot grant leadership to a
+ * client.
+ */
 export function serversChoose(run: RunView): Phrase | null {
   const { world, algorithm } = run;
   const { roles } = algorithm.face;
   const all = serversOf(run);
   const live = all.filter((id) => world.node(id).up);
   const glyphs = live.map((id) => roles[world.node(id).role]?.glyph);
-  // A server that has not started has no role, and is not part of any election.
+  // A server that has not started has no role and takes no part in an election.
   if (glyphs.includes('keeps') || glyphs.includes(undefined)) return null;
   if (glyphs.some((glyph) => glyph !== 'plain')) return phrase('serversChoose');
   const first = firstDue(run, live, () => true);
-  // The only server needs nobody's vote, but lets its patience end as any other does.
+  // A single server needs no votes, but still waits for its election timeout.
   return first && phrase(all.length === 1 ? 'serverStarts' : 'serversWait', first);
 }

@@ -1,4 +1,7 @@
-/** Shows narration on real sessions: the same forward, backward, after forks and undone forks. */
+/**
+ * Tests that narration of a real session is consistent when playing forward, seeking backward,
+ * forking and undoing a fork.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -26,13 +29,13 @@ function open(algorithm: Algorithm, commands: readonly Command[], seed = '1'): S
 const words = (run: Session, phrase: { key: string }): string =>
   say(phrase, plainly(run.algorithm.face.texts.en));
 
-/** What narration says and does at an instant. */
+/** Returns the caption, Auto speed and dead end at a time. */
 function told(run: Session, us: number): unknown {
   return [captionAt(run, us, 'auto').phrase, autoPace(run, us), deadEnd(run)];
 }
 
 describe('narration of a session', () => {
-  it('is the same at an instant reached forward and sought from the future', () => {
+  it("is the same whether a time is reached by playing forward or seeking backward", () => {
     for (const algorithm of [raft, bully, ring]) {
       const run = open(algorithm, [CRASH, { atMs: 1600, do: 'restart', node: 'crashed' }]);
       const forward: unknown[] = [];
@@ -49,7 +52,7 @@ describe('narration of a session', () => {
     }
   });
 
-  it('tells of a run forked by hand as of one written so from the start, and takes it back', () => {
+  it("treats a manual fork like a scripted run, and reverts on undo", () => {
     const run = open(raft, [CRASH]);
     run.advanceTo(2e6, 1e6);
     const before = beatsOf(run).all;
@@ -69,7 +72,7 @@ describe('narration of a session', () => {
     expect(undone).toEqual(before);
   });
 
-  it('has the sentence of every event by replay that it had live', () => {
+  it("gives every event the same sentence on replay as it had live", () => {
     for (const algorithm of [raft, bully]) {
       const run = open(algorithm, [CRASH]);
       const live: string[] = [];
@@ -82,7 +85,7 @@ describe('narration of a session', () => {
     }
   });
 
-  it('steps from story to story in a run nobody has looked at', () => {
+  it("steps between notable events in a run that has not been narrated yet", () => {
     const run = open(raft, [CRASH]);
     run.seekUs(2e6);
     const first = nextStory(run, run.trace.countAt(1e6 - 1)) ?? 0;
@@ -93,8 +96,8 @@ describe('narration of a session', () => {
   });
 });
 
-describe('the beats of bully', () => {
-  it('tell that the highest takes the lead on its return, while another still leads', () => {
+describe("key events of Bully", () => {
+  it("reports that the highest node takes over on restart while another still leads", () => {
     const run = open(bully, [CRASH, { atMs: 3000, do: 'restart', node: 'crashed' }]);
     run.seekUs(4e6);
     const texts = beatsOf(run).all.map(({ phrase }) => words(run, phrase));
@@ -104,7 +107,7 @@ describe('the beats of bully', () => {
     );
   });
 
-  it('tell two leaders under a partition, and that a heal alone changes nothing', () => {
+  it("reports two leaders during a partition and after it heals", () => {
     const groups = [['n4', 'n5'], ['rest']];
     const run = open(bully, [
       { atMs: 1000, do: 'partition', groups },

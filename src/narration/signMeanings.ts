@@ -1,4 +1,4 @@
-/** What each sign means, in the key of the strip; loaded with that. */
+/** Legend text for each event symbol on the leader bar. Loaded together with the legend. */
 import type { Sign } from './beat';
 
 export const SIGN_MEANINGS: Readonly<Record<Sign, string>> = {

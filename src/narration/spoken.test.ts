@@ -1,4 +1,6 @@
-/** Shows what stands in the caption while several nodes believe they lead, and that it never grows too long. */
+/**
+ * Tests the caption of a paused run, especially with conflicting leaders, and its length limits.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -32,7 +34,7 @@ const torn: Scenario = {
   commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
 };
 
-it('says why somebody leads from the start', () => {
+it("explains why a node is the initial leader", () => {
   const crash = examplesOf(bully).find(({ id }) => id === 'leader-crashes');
   const session = open(bully, crash?.scenario as unknown as Scenario, 100);
   expect(words(session, 400)).toBe('n5 is the initial leader because it has the highest ID.');
@@ -52,7 +54,7 @@ it('composes at most two sentences, and never puts a node name right after a num
   expect(composed).toBeGreaterThan(50);
 });
 
-describe('the caption of a paused run with two believed leaders', () => {
+describe("the caption of a paused run with conflicting leaders", () => {
   it('names the leader and explains why the stale leader has not stepped down', () => {
     const session = open(raft, torn, 2900);
     const text = words(session, 400);
@@ -62,14 +64,14 @@ describe('the caption of a paused run with two believed leaders', () => {
     expect(text).toMatch(/has not seen term \d+ because of the partition\.$/);
   });
 
-  it('tells them in place of an event that changed nothing, where there is no room for both', () => {
+  it("replaces a routine event with the conflict when both do not fit", () => {
     const session = open(raft, torn, 2900);
     expect(words(session, 120)).toMatch(
       /^n\d is the leader for term \d+, but n\d believes it is still/,
     );
   });
 
-  it('never tells more than fits, and always tells of both', () => {
+  it("stays within the length limit and always names both leaders", () => {
     const two = examplesOf(bully).find(({ id }) => id === 'two-leaders');
     const scenario = two?.scenario as unknown as Scenario;
     const session = open(bully, scenario, 6000);
@@ -87,7 +89,7 @@ describe('the caption of a paused run with two believed leaders', () => {
     expect(both).toBeGreaterThan(10);
   });
 
-  it('does not say it twice where the event itself tells it', () => {
+  it("does not repeat the conflict when the event sentence already describes it", () => {
     const session = open(raft, torn, 900);
     session.act({ do: 'partition', groups: [['leader'], ['rest']] });
     expect(

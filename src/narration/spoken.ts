@@ -1,6 +1,6 @@
 /**
- * What the caption says of a run at its playhead, and how much of it has room: the same on the page and in all that is taken
- * along.
+ * Builds the caption for a run at its playhead and shortens it to fit. Shared by the page and by
+ * exports.
  */
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -13,23 +13,29 @@ import { stepSentence } from './stepSentence';
 import { isStoryEvent, story } from './story';
 import { phrase as plain } from './words';
 
-/** What the caption says now: a sentence and its instant; null for how things stand. */
+/**
+ * The caption at the playhead: a sentence and its time. The time is null if the sentence describes
+ * the state of the cluster.
+ */
 export interface Spoken {
   readonly phrase: Phrase;
-  /** Why, where that is a sentence of its own. */
+  /** The reason, if it needs a separate sentence. */
   readonly more: Phrase | null;
   readonly us: Micros | null;
-  /** The beat it tells while playing. */
+  /** The key event that the caption describes during playback. */
   readonly beat: Beat | null;
-  /** Paused while several nodes believe they lead: who, and why, in full and in brief. */
+  /** Full and brief descriptions of conflicting leaders. Set only while paused. */
   readonly rivals: { readonly full: Phrase; readonly brief: Phrase } | null;
-  /** Paused: who leads and why, or why nobody does; null where the sentence itself is about that. */
+  /**
+   * The leader and the reason for it, or why there is no leader. Null during playback, or if the
+   * main sentence already covers it.
+   */
   readonly standing: Phrase | null;
 }
 
 /**
- * Playing: the gravest beat of the last moments. Paused: the sentence of the event just handled, or what the
- * scenario says of its point.
+ * During playback, returns the most important recent key event. While paused, returns the sentence
+ * for the last event, or the scenario's text for its highlight.
  */
 export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'): Spoken | null {
   const { event, us } = run.playhead;
@@ -53,7 +59,10 @@ export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'
   };
 }
 
-/** True if the node that acted began to lead in this event, or was elected by it: its sentence says so, and why. */
+/**
+ * Returns true if the acting node claimed or won leadership in this event. The event's own sentence
+ * then names the leader and the reason.
+ */
 function makesLeader(run: RunView, event: number): boolean {
   const { us, actor } = run.trace.event(event);
   if (run.reigns.some(({ fromEvent, leader }) => fromEvent === event && leader === actor))
@@ -62,8 +71,9 @@ function makesLeader(run: RunView, event: number): boolean {
 }
 
 /**
- * The words of what is said, with what stands beside it as far as `most` characters allow: the reason, how things
- * stand, or the rivals: in full, in brief, or in place of an event that changed nothing.
+ * Formats a caption, adding the reason, the cluster state or the conflicting leaders as far as
+ * `maxLength` characters allow. Conflicting leaders appear in full, in brief, or instead of a
+ * routine event.
  */
 export function captionWords(
   run: RunView,
@@ -83,7 +93,8 @@ export function captionWords(
     return join(text, full) ?? join(text, firstSentence(full)) ?? join(text, brief) ?? text;
   }
   if (stands === null) return text;
-  // A story event comes first, and the cluster's state is shortened to fit. A routine event comes last or is left out.
+  // A notable event comes first, and the cluster state is shortened to fit. A routine event comes
+  // last or is left out.
   const full = say(stands);
   const state = VOTE_COUNT.test(text) && VOTE_COUNT.test(full) ? mainClause(full) : full;
   const brief = firstSentence(state);
@@ -96,7 +107,10 @@ export function captionWords(
 
 const SENTENCES_MAX = 2;
 
-/** An event and the cluster's state may both count the votes; once is enough. */
+/**
+ * Detects a vote count, so that a caption does not give it in both the event sentence and the
+ * cluster state.
+ */
 const VOTE_COUNT = /\d+ of the \d+ votes/;
 
 export function splitSentences(text: string): readonly string[] {

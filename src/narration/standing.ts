@@ -1,6 +1,6 @@
 /**
- * How things stand and why, for a paused run: who leads and by what, or what keeps everybody from it. Read from the
- * world at the playhead.
+ * Explains the state of a paused run: which node is the leader and why, or what prevents an
+ * election. Reads the world at the playhead.
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -10,19 +10,22 @@ import { obstacle } from './obstacle';
 import { stateSentence } from './state';
 import { NAMESPACE, phrase, word } from './words';
 
-/** How things stand at the playhead, with the reason. */
+/** Describes the state of the cluster at the playhead, including the reason for it. */
 export function standing(run: RunView): Phrase {
   return obstacle(run) ?? leader(run) ?? withWinner(run, stateSentence(run, run.playhead.us));
 }
 
-/** Of one that has just won, why it has. */
+/** Adds the reason why a node won to a phrase that announces its election. */
 function withWinner(run: RunView, state: Phrase): Phrase {
   const isElected = state.key.startsWith(`${NAMESPACE}:stateElected`);
   const said = isElected ? leadsBy(run, 'hasWon', String(state.values?.['node'])) : state;
   return said.values?.['why'] === word(`${NAMESPACE}:whyFromStart`) ? state : said;
 }
 
-/** Who leads from the start, told of the event by which all know it; null: any other event. */
+/**
+ * Describes the initial leader if the last event established it at time 0. Returns null for any
+ * other event.
+ */
 export function fromStart(run: RunView): Phrase | null {
   const { event } = run.playhead;
   const [seat] = run.world.seats;
@@ -32,12 +35,15 @@ export function fromStart(run: RunView): Phrase | null {
   return leadsBy(run, 'leadsFromStart', seat.node, 'whyGiven');
 }
 
-/** The only leader, if nobody else takes itself for one; null: there is more to say than why it leads. */
+/**
+ * Explains why the sole, undisputed leader leads. Returns null if there is something more important
+ * to report.
+ */
 function leader(run: RunView): Phrase | null {
   const { world } = run;
   const [seat, second] = world.seats;
   if (seat === undefined || second !== undefined || world.candidates.length === 1) return null;
-  // Beside a torn network it matters more who is out of its reach.
+  // During a network partition it is more important to report which nodes the leader cannot reach.
   if (world.groups.length > 1) return null;
   const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
   if (believers.join() !== seat.node) return null;
@@ -45,8 +51,8 @@ function leader(run: RunView): Phrase | null {
 }
 
 /**
- * A sentence of this key, or the one with the number of the try, that says why this node leads. `given`: the reason
- * where there is none but that the run began so.
+ * Creates the phrase `key`, or its variant with the attempt number, explaining why `node` is the
+ * leader. `fallbackReason` is used if the node simply began the run as the leader.
  */
 export function leadsBy(run: RunView, key: string, node: NodeId, given = 'whyFromStart'): Phrase {
   const { world, params, algorithm, playhead } = run;

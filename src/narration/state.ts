@@ -1,6 +1,7 @@
 /**
- * How things stand, in one sentence: who leads at an instant, who agrees, or why nobody does. Read from
- * the facts, so that it can be said of any instant of the run. Also each node in a few phrases.
+ * Describes the state of the cluster in one sentence: the leader and who follows it, or why there
+ * is none. Uses recorded facts, so it works for any time in the run. Also describes individual
+ * nodes.
  */
 import type { Attempt, NodeId, NodeView, Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -13,14 +14,14 @@ import { allVote, belonging } from './members';
 import { serversOf } from './service';
 import { NAMESPACE, list, phrase, word } from './words';
 
-/** Live candidates at an instant; those outside the cluster count only where nobody else is up. */
+/** Returns the candidates that are up at `us`. Nonmembers are included only if no member is up. */
 function liveAt(run: RunView, chronicle: Chronicle, us: Micros): readonly NodeId[] {
   const live = run.world.candidates.filter((id) => chronicle.node(id).up.at(us));
   const members = belonging(run, chronicle, us, live);
   return members.length === 0 ? live : members;
 }
 
-/** The state sentence at `us`, which must not lie beyond the frontier. */
+/** Describes the cluster at `us`, which must not be beyond the frontier. */
 export function stateSentence(run: RunView, us: Micros): Phrase {
   const chronicle = chronicleOf(run);
   const live = liveAt(run, chronicle, us);
@@ -29,7 +30,7 @@ export function stateSentence(run: RunView, us: Micros): Phrase {
   const [first, second] = believers;
   if (first === undefined) return leaderless(run, chronicle, us, live);
   if (second !== undefined) {
-    // The believers are at hand: there are at least two, so there is a sentence.
+    // At least two nodes claim leadership here, so the fallback phrase is never used.
     return rivalsAfter(run, run.trace.countAt(us)) ?? phrase('stateNobody');
   }
   const isSeated = chronicle.seats.at(us).some(({ node }) => node === first.node);
@@ -62,14 +63,14 @@ function led(
   return tell(isWhole ? 'stateAgreed' : 'stateAgreedUp');
 }
 
-/** True if the node was seated in this attempt at some time until `us`. */
+/** Returns true if the node was the established leader in this attempt at any time up to `us`. */
 export function hasLed(run: RunView, node: NodeId, attempt: Attempt | null, us: Micros): boolean {
   return run.reigns.some(
     (reign) => reign.leader === node && reign.attempt === attempt && reign.fromUs <= us,
   );
 }
 
-/** One node believes it leads, without the mandate that would seat it. */
+/** Describes a node that believes it is the leader but does not satisfy the leadership rule. */
 function unheard(
   run: RunView,
   chronicle: Chronicle,
@@ -89,7 +90,8 @@ function unheard(
   if (run.algorithm.mandate === 'granted') {
     return phrase(serversOf(run).length > 0 ? 'stateUnbacked' : 'stateLapsed', { node });
   }
-  // Nobody in its reach knows of a newer try: it has just won, and the news is on its way.
+  // If no other live node knows of an equal or newer attempt, this node has just won and its
+  // announcement is still in flight.
   const isNews = live.every((id) => {
     const other = chronicle.node(id).belief.at(us);
     return other.leader === node || (other.attempt ?? -1) < (attempt ?? 0);
@@ -100,7 +102,7 @@ function unheard(
   return attemptPhrase(run, 'stateUnheard', attempt, { node, count, total });
 }
 
-/** True if somebody has tried in the election that is open. */
+/** Returns true if some node has started an attempt in the election that is open at `us`. */
 function isChoosing(run: RunView, chronicle: Chronicle, us: Micros): boolean {
   const events = run.trace.countAt(us);
   const open = run.elections.findLast(({ startEvent }) => startEvent < events);
@@ -108,7 +110,7 @@ function isChoosing(run: RunView, chronicle: Chronicle, us: Micros): boolean {
   return chronicle.factsIn(open.startEvent, events).some(({ fact }) => fact === 'attempt');
 }
 
-/** What it takes to win, as a sentence. */
+/** Returns the sentence that explains how a candidate wins the election. */
 function toWin(run: RunView): string {
   if ('toWin' in run.algorithm.face.texts.en) return word('toWin');
   return word(`${NAMESPACE}:${serversOf(run).length > 0 ? 'serversDecide' : 'undecided'}`);
@@ -137,7 +139,8 @@ function leaderless(
   const [leader] = leaders;
   if (leader === undefined) {
     if (isChoosing(run, chronicle, us)) return phrase('stateChoosing', { how: toWin(run) });
-    // Who needs a service for it asks that for a session or for a look long before it asks for the lead.
+    // Clients of a coordination service open a session or read its state long before they request
+    // leadership, so avoid saying that nothing has started.
     return phrase(run.algorithm.face.layout === 'tiers' ? 'stateVacant' : 'stateNobody');
   }
   if (leaders.size > 1) return phrase('stateStale', { leaders: list([...leaders]) });
@@ -151,8 +154,8 @@ function leaderless(
 }
 
 /**
- * One node at the playhead in a few short phrases: role, badge, whom it believes in, what keeps it
- * from acting. For the text twin and for accessible names, to be joined by commas.
+ * Describes a node at the playhead as short phrases to be joined with commas: its role, badge,
+ * believed leader and any impairments. Used for the text alternative and accessible names.
  */
 export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
   const node = run.world.node(id);
@@ -166,7 +169,7 @@ export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
     said.push(phrase('nodeBadge', { word: word(badge.word), value: badge.value }));
   }
   const { leader } = node.belief;
-  // A server that only hands out the lead follows nobody.
+  // A server that only grants leadership has no leader to follow.
   const hasBelief = node.candidate || leader !== null;
   if (!hasBelief) return [...said, ...hindered(node)];
   if (leader === null) said.push(phrase('nodeKnowsNobody'));
@@ -175,7 +178,7 @@ export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
   return [...said, ...hindered(node)];
 }
 
-/** What keeps a node from acting, or from acting in time. */
+/** Describes conditions that stop or delay a node: a pause, a disk write or clock drift. */
 function hindered(node: NodeView): readonly Phrase[] {
   const said: Phrase[] = [];
   if (node.paused) said.push(phrase('nodePaused'));

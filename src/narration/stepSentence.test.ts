@@ -1,4 +1,7 @@
-/** Shows that every event of whole runs has its sentence, and that none claims what its step lacks. */
+/**
+ * Tests that every event of a complete run has a sentence, and that no sentence claims anything its
+ * step does not show.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as bully } from '../algorithms/bully/index';
@@ -12,7 +15,7 @@ import { Recording, scenarioOf } from './testing/record';
 import { plainly } from './testing/plainly';
 import { say } from './words';
 
-/** A run in which every kind of event and every fate occurs. */
+/** A scenario that produces every kind of event and every message outcome. */
 const TROUBLE: Partial<Scenario> = {
   network: { delayMs: [5, 15], loss: 0.05, duplicate: 0.05 },
   disk: { writeMs: [0, 4] },
@@ -37,12 +40,12 @@ const TROUBLE: Partial<Scenario> = {
   ],
 };
 
-/** A face that has no sentence of its own, so that the general ones are spoken. */
+/** Removes the presentation's own sentences, so that the generic ones are used. */
 function mute(algorithm: Algorithm): Algorithm {
   return { ...algorithm, face: { ...algorithm.face, sentences: {} } };
 }
 
-/** Every sentence of a run, with what is wrong with it. */
+/** Runs a scenario and returns the keys of all its sentences and any errors in them. */
 function listen(
   algorithm: Algorithm,
   more: Partial<Scenario>,
@@ -58,7 +61,7 @@ function listen(
   return { keys, wrong, run };
 }
 
-describe('every event of a whole run has a true sentence', () => {
+describe("every event of a complete run has an accurate sentence", () => {
   for (const [name, algorithm] of [
     ['raft', raft],
     ['raft without sentences of its own', mute(raft)],
@@ -75,7 +78,7 @@ describe('every event of a whole run has a true sentence', () => {
     });
   }
 
-  it('with every fate and every way to wait among them', () => {
+  it("covers every message outcome and every reason for queuing", () => {
     const heard = new Set<string>();
     for (let seed = 1; seed <= 4; seed++) {
       const { keys } = listen(mute(raft), { ...TROUBLE, seed: String(seed) });
@@ -104,8 +107,8 @@ describe('every event of a whole run has a true sentence', () => {
   });
 });
 
-describe('the check of claims', () => {
-  it('finds a wrong node, a wrong try, a wrong fate, a missing word', () => {
+describe("findSentenceErrors", () => {
+  it("detects a wrong node, attempt or outcome, a missing template and an omitted send", () => {
     const spoil = (change: (said: Phrase, step: Step) => Phrase): readonly string[] =>
       listen(mute(raft), { ...TROUBLE }, (step, run) => change(sentenceOf(step, run), step)).wrong;
     const set = (name: string, value: string | number) => (said: Phrase) =>
@@ -123,10 +126,10 @@ describe('the check of claims', () => {
   });
 });
 
-describe('sentences', () => {
+describe("event sentences", () => {
   const inWords = plainly(raft.face.texts.en);
 
-  it('of the face come first, and say why', () => {
+  it("prefers the presentation's sentence, which gives the reason", () => {
     const { run } = listen(raft, { untilMs: 400 });
     const timer = run.steps.find(({ event }) => event.kind === 'timer') as Step;
     expect(say(sentenceOf(timer, run), inWords)).toMatch(
@@ -134,7 +137,7 @@ describe('sentences', () => {
     );
   });
 
-  it('of this room speak of an algorithm they do not know', () => {
+  it("falls back to a generic sentence with the algorithm's own terms", () => {
     const { run } = listen(mute(raft), { untilMs: 400 });
     const timer = run.steps.find(({ event }) => event.kind === 'timer') as Step;
     expect(say(sentenceOf(timer, run), inWords)).toBe(
@@ -142,7 +145,7 @@ describe('sentences', () => {
     );
   });
 
-  it('read well for an algorithm that brings none: it needs no line anywhere else', () => {
+  it("produces readable sentences for an algorithm that defines none", () => {
     const said = new Set<string>();
     const bare = mute(toy);
     const run = new Recording(scenarioOf(bare, { seed: '3' }), bare, (step, view) =>
@@ -159,7 +162,7 @@ describe('sentences', () => {
     );
   });
 
-  it('are kept by event, and forgotten after a fork', () => {
+  it("caches the sentence by event and discards it after a fork", () => {
     const { run } = listen(raft, { untilMs: 400 });
     const first = stepSentence(run, 7);
     expect(stepSentence(run, 7)).toBe(first);

@@ -1,7 +1,6 @@
 /**
- * One sentence for one event, for when the run is paused or stepped: first what the algorithm's face
- * says of the rule that was applied, else who did what, read from the step. It claims nothing that the
- * step does not show.
+ * Describes a single event for a paused or stepping run. Uses the presentation's sentence for the
+ * rule that was applied, or else a generic sentence that states only what the step shows.
  */
 import type { Fact, NodeId, Phrase, Sent, Step } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -13,12 +12,11 @@ import { messageWord } from './messageWord';
 import { phrase, word } from './words';
 import type { Values } from './words';
 
-/** The sentence of a step of this run. */
 export function sentenceOf(step: Step, run: RunView): Phrase {
   return faceSentence(step, run) ?? quiet(step, run) ?? general(step, run);
 }
 
-/** What the face says of the last rule that has something to say. */
+/** Returns the presentation's sentence for the last applied rule that has one. */
 function faceSentence(step: Step, run: RunView): Phrase | null {
   const { sentences } = run.algorithm.face;
   for (let i = step.effects.length - 1; i >= 0; i--) {
@@ -31,8 +29,9 @@ function faceSentence(step: Step, run: RunView): Phrase | null {
 }
 
 /**
- * What the face says of a message or timer that no rule speaks of, by its word: `quiet.word.Renewed`, with `.alone`
- * where the only node of its kind has sent it. Only where nothing came of it, so that nothing is kept back.
+ * Returns the presentation's sentence for a message or timer that no rule describes. Keys look like
+ * `quiet.word.Renewed`, with `.alone` appended if the sender is the only node of its kind. Applies
+ * only to events with no effect, so that no effect goes unreported.
  */
 function quiet(step: Step, run: RunView): Phrase | null {
   const { event, effects, node, from, message } = step;
@@ -74,26 +73,29 @@ function general(step: Step, run: RunView): Phrase {
   }
 }
 
-// ------------------------------------------------------------------------------- commands
+// Commands
 
 function command(step: Step, run: RunView): Phrase {
   const { number } = step.event;
   const facts = chronicleOf(run).factsIn(number, number + 1);
   const happening = happeningOf(run, number, number + 1, facts, null);
   if (happening.command !== null) return tellCommand(run, happening.command, happening).phrase;
-  // The end of a pause is an event of its own without a command.
+  // The end of a timed pause is a separate event with no command.
   const [node] = happening.resumed;
   return node === undefined ? phrase('nothing') : phrase('resume', { node });
 }
 
-// ------------------------------------------------------------------------------- messages
+// Messages
 
 function sentOf(step: Step, run: RunView): Sent | null {
   const { message } = step.event;
   return message === null ? null : run.trace.sent(message);
 }
 
-/** Who sent what to whom. A message of a node to itself stands in no trace. */
+/**
+ * Returns the message name, sender and receiver. Messages that a node sends to itself are not
+ * recorded in the trace.
+ */
 function post(step: Step, run: RunView): Values {
   const to = sentOf(step, run)?.to ?? step.event.actor ?? step.node ?? '';
   return { message: messageWord(run, step.message), from: step.from ?? '', to };
@@ -109,7 +111,7 @@ const DROPS: { readonly [fate: string]: string } = {
 
 function dropped(step: Step, run: RunView): Phrase {
   const sent = sentOf(step, run);
-  // A message of a node to itself: the node has gone down before it, or such messages are blocked.
+  // A node's message to itself is dropped if the node crashed first or the message type is blocked.
   if (sent === null) {
     const isUp = step.node !== null && step.world.node(step.node).up;
     return phrase(isUp ? 'dropOwnBlocked' : 'dropOwn', post(step, run));
@@ -125,9 +127,9 @@ function arrived(step: Step, run: RunView): Phrase {
   return phrase(node.writingUntilUs === null ? 'arriveBusy' : 'arriveWriting', values);
 }
 
-// ---------------------------------------------------------------------- a node did something
+// Events handled by a node
 
-/** A clause of a sentence: the last part of its key, and its values. */
+/** One clause of a generic sentence: its part of the template key, and its values. */
 interface Clause {
   readonly key: string;
   readonly values: Values;
@@ -135,14 +137,18 @@ interface Clause {
 
 const NOTHING: Clause = { key: '', values: {} };
 
-/** What happened, then what changed, then what was sent: the catalogue has every combination. */
+/**
+ * Builds a sentence from three clauses: the cause, the state change and the messages sent. The text
+ * catalog has every combination.
+ */
 function handled(step: Step, run: RunView): Phrase {
   const { event } = step;
   const node = step.node ?? event.actor ?? '';
   const facts = chronicleOf(run).factsIn(event.number, event.number + 1);
   const cause = causeOf(step, run, node);
   const told = [changeOf(run, node, facts), sendsOf(step, run)];
-  // Whoever starts has a role and sets timers, and a timer may be set again when it ends: that is no news.
+  // Omit the obvious: a starting node always takes a role and sets timers, and a timer is often set
+  // again when it fires.
   const isStart = event.kind === 'start' || event.kind === 'restart';
   const [change = NOTHING, sends = NOTHING] = told.map((one) =>
     (isStart && ['becomes', 'waits'].includes(one.key)) ||
@@ -178,7 +184,9 @@ function causeOf(step: Step, run: RunView, node: NodeId): Clause {
   return { key: kind, values: {} };
 }
 
-/** The one change that matters most; facts are written only where something really changed. */
+/**
+ * Returns a clause for the node's most important change. Facts are recorded only for real changes.
+ */
 function changeOf(run: RunView, node: NodeId, facts: readonly Fact[]): Clause {
   const of = <K extends Fact['fact']>(kind: K): Extract<Fact, { fact: K }> | undefined =>
     facts.findLast(
@@ -233,7 +241,10 @@ interface Spoken {
 
 const spoken = new WeakMap<RunView, Spoken>();
 
-/** The sentence of one event of the run. The last one is kept, because it is asked for often. */
+/**
+ * Returns the sentence for an event of the run. The last result is cached because it is requested
+ * repeatedly.
+ */
 export function stepSentence(run: RunView, event: number): Phrase {
   const last = spoken.get(run);
   if (last !== undefined && last.event === event && last.revision === run.revision) {

@@ -1,12 +1,11 @@
 /**
- * Single events in English, where the face has no sentence of its own: what became of a message, and the
- * general sentences of steps. These are put together from clauses: what happened, what changed, what was
- * sent. A step has one of each or none, so the catalogue holds every combination under
- * `step_<cause>_<change>_<send>`.
+ * English templates for single events that the presentation has no sentence for: message outcomes
+ * and generic steps. A generic sentence combines a cause, an optional change and an optional send,
+ * under the key `step_<cause>_<change>_<send>`.
  */
 import { list } from './words';
 
-/** A message that arrives and waits, or does not arrive. */
+/** Templates for messages that are dropped, or queued on arrival. */
 const messages = {
   nothing: 'Nothing changes.',
   dropLost: 'The {{message}} message from {{from}} to {{to}} is lost.',
@@ -27,7 +26,10 @@ const messages = {
     'The {{message}} message from {{from}} is queued because {{to}} is handling earlier events first.',
 };
 
-/** Why a node acted. Two forms: before what it did, and as a sentence alone. */
+/**
+ * Clauses for why a node acted. A pair holds one form to precede the node's actions and one to use
+ * as a whole sentence.
+ */
 const CAUSES: { readonly [cause: string]: string | readonly [string, string] } = {
   start: '{{node}} starts',
   restart: '{{node}} restarts with its saved state',
@@ -40,7 +42,7 @@ const CAUSES: { readonly [cause: string]: string | readonly [string, string] } =
   act: '{{node}} receives a manual command',
 };
 
-/** What changed in the node. `In`: with the algorithm's own word and number of the try. */
+/** Clauses for the node's state change. Keys ending in `In` add the attempt's label and number. */
 const CHANGES = {
   '': '',
   leads: 'becomes the leader',
@@ -53,7 +55,7 @@ const CHANGES = {
   becomes: 'enters the “{{role}}” state',
 } as const;
 
-/** What it sent, or else what it now waits for. */
+/** Clauses for what the node sent or, if it sent nothing, what it now waits for. */
 const SENDS = {
   '': '',
   one: 'sends {{sent}} to {{to}}',
@@ -64,7 +66,7 @@ const SENDS = {
   waits: 'sets its {{wait}}',
 } as const;
 
-/** "a, b and c". */
+/** Joins the nonempty clauses as "a, b and c". */
 function joined(clauses: readonly string[]): string {
   return list(clauses.filter((text) => text !== ''));
 }

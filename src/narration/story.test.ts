@@ -1,4 +1,4 @@
-/** Shows which messages and events are story, as known at the playhead and not before. */
+/** Tests which messages and events count as notable, using only what is known at the playhead. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { chronicleOf } from './chronicle';
@@ -14,8 +14,8 @@ function sends(run: Recording): readonly number[] {
   return Array.from({ length: run.trace.sends }, (_, index) => index);
 }
 
-describe('story', () => {
-  it('counts every vote, and of the heartbeats only the first of a reign', () => {
+describe("isNotableMessage", () => {
+  it("counts every vote message, but only a new leader's first heartbeats", () => {
     const run = runOf();
     const heard = new Map<string, number>();
     for (let us = 0; us <= 9e5; us += 1500) {
@@ -35,7 +35,7 @@ describe('story', () => {
     expect(run.replays).toBe(0);
   });
 
-  it('counts routine that was lost once that is known, and not before', () => {
+  it("counts a lost routine message only after the loss has happened", () => {
     const network = { delayMs: [5, 15] as const, loss: 0.05 };
     const run = new Recording(scenarioOf(raft, { network }), raft).goOn(1e6);
     const { agreed } = chronicleOf(run);
@@ -65,10 +65,10 @@ describe('story', () => {
   });
 });
 
-describe('storyInFlight', () => {
+describe("hasNotableMessageInFlight", () => {
   const run = runOf([{ atMs: 1000, do: 'crash', node: 'leader' }]).goOn(2e6);
 
-  it('agrees with a look at every message', () => {
+  it("agrees with a scan of all messages", () => {
     let slow = 0;
     for (let us = 0; us <= 2e6; us += 2503) {
       const votes = sends(run)
@@ -86,7 +86,7 @@ describe('storyInFlight', () => {
     expect(slow).toBeGreaterThan(10);
   });
 
-  it('forgets a message that has been under way for too long', () => {
+  it("ignores a message that has been in flight for too long", () => {
     const vote = sends(run).find((index) => run.trace.sent(index).type === 'RequestVote') ?? -1;
     const { sentUs, endedUs } = run.trace.sent(vote);
     expect(endedUs - sentUs).toBeGreaterThan(4000);
@@ -95,13 +95,13 @@ describe('storyInFlight', () => {
   });
 });
 
-describe('stepping from story to story', () => {
+describe("stepping between notable events", () => {
   const run = runOf([
     { atMs: 1000, do: 'crash', node: 'leader' },
     { atMs: 2000, do: 'restart', node: 'crashed' },
   ]).goOn(3e6);
 
-  it('stops at commands, votes and changes, and passes over heartbeats', () => {
+  it("stops at commands, votes and state changes, and skips heartbeats", () => {
     const kinds = new Map<string, number>();
     for (let at: number | null = 0; at !== null; at = nextStory(run, at)) {
       if (at === 0) continue;
@@ -115,7 +115,7 @@ describe('stepping from story to story', () => {
     expect(run.facts.every(({ event }) => isStoryEvent(run, event))).toBe(true);
   });
 
-  it('goes back over the same stops', () => {
+  it("stops at the same events going backward", () => {
     const forward: number[] = [];
     for (let at = nextStory(run, 0); at !== null; at = nextStory(run, at)) forward.push(at);
     const back: number[] = [];

@@ -1,20 +1,23 @@
 /**
- * Story and routine: which messages and events deserve a look, and which only recur. Judged from what
- * is known at an instant; nothing here knows how a message in flight will end.
+ * Separates notable messages and events from routine traffic such as heartbeats. Uses only what is
+ * known at a given time, never the eventual fate of a message in flight.
  */
 import type { AnyMessage, NodeId, Sent, Micros } from '../engine/protocol';
 import type { Flight, RunView } from '../session/types';
 import { chronicleOf } from './chronicle';
 import type { Belief } from './chronicle';
 
-/** What a message is by its content alone: 0 not looked at, 1 routine, 2 never routine. */
+/**
+ * Classification of a message by its content alone: 0 is not yet classified, 1 is routine, 2 is
+ * never routine.
+ */
 const ROUTINE = 1;
 const SPECIAL = 2;
 
 interface Looked {
   readonly revision: number;
   kinds: Uint8Array;
-  /** Sends up to which the messages in flight were last looked at. */
+  /** The number of sent messages when the messages in flight were last classified. */
   end: number;
 }
 
@@ -34,7 +37,10 @@ function looksOf(run: RunView, size: number): Looked {
   return looks;
 }
 
-/** True if the content of a message is traffic that recurs when nothing is wrong. */
+/**
+ * Returns true if the message, judged by content alone, is traffic that recurs in a healthy
+ * cluster.
+ */
 export function isRoutine(run: RunView, message: AnyMessage): boolean {
   const { face } = run.algorithm;
   const describe = face.messages[message.type];
@@ -42,7 +48,7 @@ export function isRoutine(run: RunView, message: AnyMessage): boolean {
   return describe(message).shape !== 'refusal';
 }
 
-/** Like `isRoutine`, by index; a message is looked up at most once. */
+/** Classifies a message by its send index using `isRoutineMessage`, and caches the result. */
 function kindOf(run: RunView, sent: number, message?: AnyMessage): number {
   const { kinds } = looksOf(run, Math.max(run.trace.sends, sent + 1));
   const known = kinds[sent] ?? 0;
@@ -52,16 +58,19 @@ function kindOf(run: RunView, sent: number, message?: AnyMessage): number {
   return kind;
 }
 
-/** True if both take the same node for leader, in the same attempt: then routine only confirms it. */
+/**
+ * Returns true if both beliefs name the same leader and attempt, in which case a routine message
+ * only confirms them.
+ */
 function agree(a: Belief, b: Belief): boolean {
   return a.leader !== null && a.leader === b.leader && a.attempt === b.attempt;
 }
 
 /**
- * True if a message is story as known after `event` events: not routine; or routine, but on its way to a
- * node that does not yet believe what its sender does (the first of a reign), or lost, or, once
- * handled, the cause of a change of role, belief or attempt. Routine that ends at a node which was
- * down already when it was sent is no news.
+ * Returns true if a message is notable as of `event` events. Nonroutine messages always are. A
+ * routine message is notable if its receiver does not yet share the sender's belief (a new leader's
+ * first heartbeat), if it was lost, or if it changed a role, belief or attempt. It is not notable
+ * if its receiver was already down when it was sent.
  */
 export function story(run: RunView, message: Sent | Flight, event = run.playhead.event): boolean {
   if ('message' in message) {
@@ -76,15 +85,16 @@ export function story(run: RunView, message: Sent | Flight, event = run.playhead
   return fate !== 'delivered' || chronicle.hasFacts(endedBy);
 }
 
-/** True if a message was story when it had just been sent, whatever became of it. */
+/** Returns true if a message was notable just after it was sent, regardless of its fate. */
 export function storyWhenSent(run: RunView, sent: Sent): boolean {
   if (kindOf(run, sent.index) === SPECIAL) return true;
   return isNews(run, sent.from, sent.to, sent.sentBy + 1);
 }
 
 /**
- * True if routine on its way tells its receiver something, once `events` events have been handled: they
- * are linked and do not yet agree; or it goes to a leader who is down, whom its sender still believes in.
+ * Returns true if a routine message in flight matters after `events` events: either sender and
+ * receiver are connected and do not yet agree, or the receiver is a crashed leader that the sender
+ * still follows.
  */
 function isNews(run: RunView, from: NodeId, to: NodeId, events: number): boolean {
   const chronicle = chronicleOf(run);
@@ -98,16 +108,17 @@ function isNews(run: RunView, from: NodeId, to: NodeId, events: number): boolean
   return !receiver.paused.after(events) && !agree(belief, receiver.belief.after(events));
 }
 
-/**
- * Send index from which on messages were sent after `us`: the sends at or before it are [0, index).
- */
+/** Counts the messages sent at or before `us`. Their send indexes are [0, count). */
 function sentUntil(run: RunView, us: Micros): number {
   const { trace } = run;
   const count = trace.countAt(us);
   return count < trace.length ? trace.event(count).sends[0] : trace.sends;
 }
 
-/** True if a story message that was sent less than `spanUs` ago is still on its way at `us`. */
+/**
+ * Returns true if a notable message that was sent less than `spanUs` ago is still in flight at
+ * `us`.
+ */
 export function storyInFlight(run: RunView, us: Micros, spanUs: Micros): boolean {
   const end = sentUntil(run, us);
   const first = sentUntil(run, us - spanUs);
@@ -127,7 +138,10 @@ export function storyInFlight(run: RunView, us: Micros, spanUs: Micros): boolean
   return false;
 }
 
-/** At the playhead the messages in flight are at hand: no replay is needed to read them. */
+/**
+ * Classifies the messages in flight at the playhead, where their content is available without a
+ * replay.
+ */
 function lookAtFlights(run: RunView, end: number): void {
   const looks = looksOf(run, run.trace.sends);
   if (looks.end === end) return;
@@ -136,8 +150,9 @@ function lookAtFlights(run: RunView, end: number): void {
 }
 
 /**
- * True if an event is worth stopping at in Focus: whatever changed a role, a belief, a seat or a link,
- * whatever a person or a script did, and the sending and the end of story messages.
+ * Returns true if stepping in Focus mode should stop at this event: a change of role, belief,
+ * leadership or links, any user or scripted command, or the sending, delivery or loss of a notable
+ * message.
  */
 export function isStoryEvent(run: RunView, event: number): boolean {
   const { trace } = run;
@@ -164,7 +179,7 @@ function endIsStory(run: RunView, index: number, event: number): boolean {
   );
 }
 
-/** Events handled when the next story event has just happened; null if none is known. */
+/** Returns the event count just after the next notable event, or null if none is known. */
 export function nextStory(run: RunView, events: number): number | null {
   for (let event = events; event < run.trace.length; event++) {
     if (isStoryEvent(run, event)) return event + 1;
@@ -172,7 +187,10 @@ export function nextStory(run: RunView, events: number): number | null {
   return null;
 }
 
-/** Events handled when the story event before the last one shown has just happened; 0 at the start. */
+/**
+ * Returns the event count just after the notable event that precedes the last event shown, or 0 if
+ * there is none.
+ */
 export function previousStory(run: RunView, events: number): number {
   for (let event = events - 2; event >= 0; event--) {
     if (isStoryEvent(run, event)) return event + 1;

@@ -1,7 +1,7 @@
 /**
- * What this room says, in English: i18next templates by key, for the namespace `narration`. Keys that
- * end in `In` are the same sentence with the algorithm's word and number of the try ("term 2"); keys
- * that end in `Robs` add the leader that lost its majority by a fault.
+ * English i18next templates for the `narration` namespace. Keys ending in `In` add the attempt's
+ * label and number ("term 2"). Keys ending in `Robs` name the leader that lost its majority through
+ * a fault.
  */
 import { MISSED } from '../engine/missed';
 import { commandTexts } from './commandTexts';
@@ -10,13 +10,16 @@ import { rivalTexts } from './rivalTexts';
 import { stepTexts } from './stepTexts';
 import { turnTexts } from './turnPhrase';
 
-/** What broke: a lesson is told by what happened, a fault of the program by the check as well. */
+/**
+ * An expected violation states only what happened. An unexpected one, which indicates a bug, also
+ * names the property.
+ */
 const broken = {
   broken: 'Property {{id}} is violated: {{why}}.',
   brokenLesson: '{{why}}.',
 };
 
-/** How things stand. */
+/** Templates for the state of the cluster and of single nodes. */
 const states = {
   stateAllDown: 'All nodes are down.',
   stateAgreed: '{{node}} is the leader, and all nodes agree.',
@@ -150,10 +153,10 @@ const states = {
   nodeClockSlow: 'clock {{rate}}% slow',
 };
 
-/** What a scenario says of its point, in its own words. */
+/** Passes through the scenario author's text for a highlight. */
 const points = { point: '{{say}}' };
 
-/** Why Auto runs at its pace. */
+/** Reasons for the current Auto playback speed. */
 const paces = {
   paceQuiet: 'quiet',
   paceElection: 'slowed for an election',
@@ -161,7 +164,7 @@ const paces = {
   paceHeld: 'events on hold',
 };
 
-/** Why a command did nothing. */
+/** Reasons why a command had no effect. */
 const missed = Object.fromEntries(
   Object.entries(MISSED).map(([why, { sentence }]) => [`missed.${why}`, sentence]),
 );

@@ -1,7 +1,7 @@
 /**
- * Tells hundreds of random runs, faults and all, and holds every sentence against what was written down
- * beside the run: names, terms, counts, waits, who leads, who has not heard of whom. Every second algorithm
- * is told in `truthOfOthers.test.ts`.
+ * Verifies every caption of many random runs with faults against an independent record: names,
+ * terms, counts, timeouts, leaders and who has heard from whom. Covers half of the algorithms, and
+ * a second test file covers the rest.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
@@ -13,12 +13,12 @@ import { eachTellsTheTruth, itTellsTheTruth, seeds, tellAll } from './testing/te
 import type { Spoil } from './testing/trial';
 import { tellTrial } from './testing/trial';
 
-/** Without sentences of its own, so that the general ones are spoken. */
+/** Removes the presentation's own sentences, so that the generic ones are used. */
 function mute(algorithm: Algorithm): Algorithm {
   return { ...algorithm, face: { ...algorithm.face, sentences: {} } };
 }
 
-/** In the words that a store has for the election among its servers. */
+/** Applies the wording that a coordination service uses for the election among its servers. */
 function amongServers(algorithm: Algorithm): Algorithm {
   const { face } = algorithm;
   const said = Object.entries(face.texts.en).map(([key, text]) => [key, ofServers(key, text)]);
@@ -32,18 +32,18 @@ const asOfLeaders: Spoil = ({ key }, text) => {
   return text.replaceAll('Raft leader', 'leader');
 };
 
-describe('no sentence claims what did not happen', async () => {
+describe("captions match what happened in the run", async () => {
   await eachTellsTheTruth(registry.filter((_, place) => place % 2 === 0));
   itTellsTheTruth('raft without sentences of its own', 12, mute(raft));
   itTellsTheTruth('raft among the servers of a store', 12, amongServers(raft), asOfLeaders);
   itTellsTheTruth('bully without sentences of its own', 12, mute(bully));
 });
 
-describe('the check', () => {
-  /** What comes of raft's runs if every sentence that fits is told otherwise. */
+describe("the caption verifier", () => {
+  /** Returns the errors found in Raft runs when `transform` falsifies their captions. */
   const spoiled = (spoil: Spoil, runs = 8): readonly string[] => tellAll(raft, runs, spoil).wrong;
 
-  it('finds a majority that was none', () => {
+  it("detects a wrong vote count", () => {
     const counted = spoiled(({ key, values }, text) =>
       key === 'say.RVR3.other'
         ? text.replace(/with \d+ of/, `with ${String(values?.['no'] ?? 0)} of`)
@@ -52,7 +52,7 @@ describe('the check', () => {
     expect(counted.length).toBeGreaterThan(5);
   });
 
-  it('finds a wait that was longer, and a wrong term', () => {
+  it("detects a wrong timeout duration and a wrong term", () => {
     const longer = spoiled((_said, text) =>
       text.replace(/a leader for (\d+) ms/, (_, ms: string) => `a leader for ${Number(ms) + 2} ms`),
     );
@@ -66,12 +66,13 @@ describe('the check', () => {
     expect(later.length).toBeGreaterThan(5);
   });
 
-  it('finds a leader that nobody is, a wrong reason, and a name that is not there', () => {
+  it("detects a false leader, a wrong reason and an unknown node", () => {
     const other = spoiled((_said, text) =>
       text.replace(/^There is no leader.*? (n\d+)/, '$1 is the leader. $1'),
     );
     expect(other.length).toBeGreaterThan(5);
-    // Two that believe and one that has only not heard: few runs have that, the 34th is the first.
+    // Few runs have a stale leader that simply has not been notified yet. The 34th seed is the
+    // first, so start there.
     const runs = [...seeds(60).slice(33), ...seeds(33)];
     const tear: Spoil = (_said, text) => text.replace('yet.', 'because of the partition.');
     const isFound = runs.some((seed) => tellTrial(raft, seed, tear).wrong.length > 0);
@@ -80,7 +81,7 @@ describe('the check', () => {
     expect(stranger.length).toBeGreaterThan(50);
   });
 
-  it('finds a sentence in which there is nothing to check', () => {
+  it("reports a sentence that matches no claim", () => {
     const { unchecked } = tellAll(raft, 1, () => 'Things go on.');
     expect(unchecked.size).toBeGreaterThan(20);
   });

@@ -1,6 +1,7 @@
 /**
- * What the algorithm did by itself, in one sentence: an election opened, a try begun, a leader made,
- * accepted or lost. Who believes what is read from the facts, never guessed.
+ * Describes in one sentence what the algorithm did without a command: an election or attempt
+ * started, or a leader was elected, established or lost. Node beliefs come from recorded facts and
+ * are never inferred.
  */
 import type { NodeId, Phrase, UnseatReason } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -14,7 +15,7 @@ import { allVote } from './members';
 import { rivalsAfter } from './rivals';
 import { list, phrase, word } from './words';
 
-/** Its templates, by key. */
+/** English caption templates for election events. */
 export const turnTexts = {
   openedAtStart: 'The run begins with no leader.',
   opened: 'An election begins.',
@@ -70,7 +71,10 @@ const LOST: Readonly<Record<UnseatReason, string>> = {
   leaseLost: 'lostLease',
 };
 
-/** The sentence of a happening without a command; null if it is not worth one. */
+/**
+ * Describes a group of facts that has no command. Returns null if the facts do not deserve a
+ * caption.
+ */
 export function tellTurn(run: RunView, happening: Happening): Told | null {
   return (
     doubleBelief(run, happening) ??
@@ -84,7 +88,7 @@ export function tellTurn(run: RunView, happening: Happening): Told | null {
   );
 }
 
-/** One more node believes it leads while another does. */
+/** Describes a node that starts to believe it is the leader while another node still does. */
 function doubleBelief(run: RunView, happening: Happening): Told | null {
   const { before, after, until } = happening;
   const fresh = newBelievers(happening).filter(
@@ -128,7 +132,7 @@ function accepted(run: RunView, happening: Happening): Told | null {
   return told('accepted', [node, other], said, BEATS.twoLeaders.gravity);
 }
 
-/** How many live candidates believe in this leader, itself included. */
+/** Counts the live candidates that believe in this leader, including the leader itself. */
 export function followersOf(run: RunView, leader: NodeId, events: number): number {
   const chronicle = chronicleOf(run);
   return run.world.candidates.filter(
@@ -140,7 +144,7 @@ function unseated(run: RunView, happening: Happening): Told | null {
   const seat = happening.unseated.at(-1);
   if (seat === undefined) return null;
   const { node, attempt } = seat;
-  // A lease may end at the very instant at which its holder gives it up.
+  // A lease may expire at the same time as its holder gives it up.
   const knows = happening.after.every((one) => one.node !== node);
   const why = seat.why === 'leaseLost' && knows ? 'steppedDown' : seat.why;
   const kind = why === 'leaseLost' ? 'leaseLost' : 'unseated';
@@ -152,7 +156,7 @@ function unseated(run: RunView, happening: Happening): Told | null {
   return told(kind, [node], attemptPhrase(run, LOST[why], attempt, { node }));
 }
 
-/** Somebody that others had long given up stops believing that it leads. */
+/** Describes a node that stops believing it is the leader after it has already lost leadership. */
 function gaveWay({ before, after, crashed }: Happening): Told | null {
   const gone = before.find(
     ({ node }) => !crashed.includes(node) && after.every((one) => one.node !== node),
@@ -161,7 +165,7 @@ function gaveWay({ before, after, crashed }: Happening): Told | null {
   return told('unseated', [gone.node], phrase('givesWay', { node: gone.node }));
 }
 
-/** A leader without a majority does not know it: it goes on believing that it leads. */
+/** A leader that loses its majority is unaware of it, and still believes it is the leader. */
 function lostMajority(run: RunView, events: number, { node, attempt }: Seating): Phrase {
   if (!allVote(run)) return attemptPhrase(run, 'lostVoters', attempt, { node });
   const total = run.world.candidates.length;
@@ -170,7 +174,9 @@ function lostMajority(run: RunView, events: number, { node, attempt }: Seating):
   return attemptPhrase(run, 'lostLinks', attempt, { node, reached, total, needed });
 }
 
-/** Why the node gave up its role at this instant, where the face has words for it. */
+/**
+ * Returns the presentation's reason for the node's role change, or null if it has no text for it.
+ */
 function reasonOf(run: RunView, { roles }: Happening, node: NodeId): string | null {
   const change = roles.findLast((role) => role.node === node);
   const key = `why.${change?.why ?? ''}`;
@@ -203,7 +209,10 @@ function attempted(run: RunView, happening: Happening): Told | null {
   return told('attempt', nodes, said, gravity);
 }
 
-/** The first try says why there is an election at all: others that follow at once must not hide it. */
+/**
+ * The first attempt explains why the election started, so it outranks the attempts that immediately
+ * follow.
+ */
 const FIRST_TRY = 45;
 
 function isFirst(run: RunView, { event }: Happening): boolean {

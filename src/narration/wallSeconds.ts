@@ -1,14 +1,14 @@
-/** How long a stretch of a run takes to be played in Auto. */
+/** Computes how long a time range of a run takes to play at Auto speed. */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { autoPace, eased } from './pace';
 
-/** Wall seconds of one frame, in which `wallSeconds` counts. */
+/** Wall-clock duration of one simulated animation frame. */
 const FRAME_SECONDS = 1 / 60;
 
 /**
- * How long Auto takes from one instant of the computed run to another, easing included, starting at the
- * steady pace of `fromUs`. It walks frame by frame.
+ * Returns the wall-clock seconds that Auto playback takes from `fromUs` to `toUs`, including
+ * easing. Simulates frame by frame, starting at the steady speed for `fromUs`.
  */
 export function wallSeconds(run: RunView, fromUs: Micros, toUs: Micros): number {
   let us = fromUs;
@@ -21,7 +21,7 @@ export function wallSeconds(run: RunView, fromUs: Micros, toUs: Micros): number 
     pace = eased(pace, wanted, span);
     const next = Math.min(end, us + pace * 1000 * span);
     seconds += span;
-    // Less than a microsecond is left: it is the event itself.
+    // Snap to the event when less than a microsecond remains.
     us = end - next < 1 ? end : next;
   }
   return seconds;

@@ -1,4 +1,7 @@
-/** Shows that phrases become words, and that every key this room speaks stands in its catalogue. */
+/**
+ * Tests phrase formatting, and that every key used by the narration code exists in its text
+ * catalog.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -12,19 +15,19 @@ const sources = readdirSync(here)
   .map((name) => readFileSync(join(here, name), 'utf8'))
   .join('\n');
 
-/** Keys that a call names outright. */
+/** Returns the template keys that the source code passes as literals to matching calls. */
 function named(call: RegExp): string[] {
   return [...sources.matchAll(call)].map(([, key = '']) => key);
 }
 
-describe('say', () => {
-  it('fills in values, and words of the face before them', () => {
+describe("formatPhrase", () => {
+  it("translates marked values and fills in the placeholders", () => {
     const t = plainly({ 'badge.term': 'term' });
     const said = phrase('attemptIn', { node: 'n3', word: word('badge.term'), attempt: 2 });
     expect(say(said, t)).toBe('n3 starts an election for term 2.');
   });
 
-  it('leaves a name without a value, and a key without a template, to be seen', () => {
+  it("leaves a missing value or an unknown key visible in the output", () => {
     expect(fill('{{a}} and {{ b }}', { b: 0 })).toBe('{{a}} and 0');
     expect(say({ key: 'no.such' }, plainly({}))).toBe('no.such');
     expect(say(phrase('no.such'), plainly({ 'no.such': 'wrong catalogue' }))).toBe(
@@ -33,8 +36,8 @@ describe('say', () => {
   });
 });
 
-describe('time and list', () => {
-  it('writes instants and spans as a person reads them', () => {
+describe("formatSimulationTime and formatNameList", () => {
+  it("formats times and name lists for reading", () => {
     expect([0, 7_460, 9_999, 212_345, 999_499, 1_250_000].map(time)).toEqual([
       '0 ms',
       '7.5 ms',
@@ -48,8 +51,8 @@ describe('time and list', () => {
   });
 });
 
-describe('the catalogue', () => {
-  it('has every key that is named, with its forms for tries and for a robbed leader', () => {
+describe("the narration text catalog", () => {
+  it("has every key used in the source, with its attempt and lost-majority variants", () => {
     const plain = named(/(?<![\w])phrase\(\s*'(\w+)'/g).concat(named(/tell\(\s*'(\w+)'/g));
     const tried = named(/attemptPhrase\(\s*run,\s*'(\w+)'/g).concat(named(/tell\('(\w+)'/g));
     const robbed = ['crash', 'crashMany', 'wipe', 'wipeMany'];
@@ -71,7 +74,7 @@ describe('the catalogue', () => {
     expect(wanted.filter((key) => !isThere(key))).toEqual([]);
   });
 
-  it('has a sentence for every fate and end that the engine can give', () => {
+  it("has a sentence for every reason that a run or a leadership can end", () => {
     const upper = (text: string): string => text[0]?.toUpperCase() + text.slice(1);
     const ends = [
       'until',
@@ -97,7 +100,7 @@ describe('the catalogue', () => {
     expect(wanted.filter((key) => texts[key] === undefined)).toEqual([]);
   });
 
-  it('speaks plainly: no exclamation mark, whole sentences, sound templates', () => {
+  it("has only complete sentences with valid placeholders and no exclamation marks", () => {
     const all = Object.entries(texts);
     expect(all.filter(([, text]) => text.includes('!'))).toEqual([]);
     expect(all.filter(([, text]) => text.replaceAll(/\{\{\w+\}\}/g, '').match(/[{}]/))).toEqual([]);

@@ -1,35 +1,40 @@
 /**
- * From a phrase to words: how keys and values of a `Phrase` are written, and how times are. Shared by
- * page, command and tests. It translates nothing itself: `testing/plainly.ts` does, without a library.
+ * Creates phrases and formats them, along with times and name lists, as text. Shared by the page,
+ * the CLI and tests. The caller supplies the translation function.
  */
 import type { Phrase, Micros } from '../engine/protocol';
 
-/** The i18next namespace under which the catalogue of this room is registered. */
+/** The i18next namespace under which the narration templates are registered. */
 export const NAMESPACE = 'narration';
 
-/** The values of a phrase or a template. */
+/** Values for the placeholders of a text template. */
 export type Values = { readonly [name: string]: string | number };
 
-/** Turns a key and its values into words: i18next's `t`, or `plainly`. */
+/**
+ * Turns a template key and its values into text: i18next's `t`, or a minimal substitute in tests.
+ */
 export type Translate = (key: string, values: Values) => string;
 
-/** A phrase of this room's own catalogue. */
+/** Creates a phrase whose key is in the narration namespace. */
 export function phrase(key: string, values: Values = {}): Phrase {
   return { key: `${NAMESPACE}:${key}`, values };
 }
 
-/** A control character, which no text in a scenario may contain: a user's text is never taken for a key. */
+/**
+ * A control character that scenario text may not contain, so user text is never mistaken for a
+ * translation key.
+ */
 const WORD_MARK = '\u0001';
 
 /**
- * A value that is itself a key of the face's texts (the word for a term, a role, a message). `say`
- * puts it into words before it enters the sentence.
+ * Marks a phrase value as a key into the presentation's texts, such as the label of a term, role or
+ * message. `formatPhrase` translates it before inserting it into the sentence.
  */
 export function word(key: string): string {
   return WORD_MARK + key;
 }
 
-/** A phrase in words. Values made by `word` are translated first. */
+/** Formats a phrase as text, first translating any values created by `markAsTranslationKey`. */
 export function say(spoken: Phrase, translate: Translate): string {
   const values: { [name: string]: string | number } = {};
   for (const [name, value] of Object.entries(spoken.values ?? {})) {
@@ -39,23 +44,23 @@ export function say(spoken: Phrase, translate: Translate): string {
   return translate(spoken.key, values);
 }
 
-/** An instant or a span, given in us: "7.5 ms", "212 ms", "1.250 s". */
+/** Formats a time or duration given in microseconds: "7.5 ms", "212 ms", "1.250 s". */
 export function time(us: Micros): string {
   if (us >= 1_000_000) return `${(us / 1_000_000).toFixed(3)} s`;
   if (us >= 10_000) return `${String(Math.round(us / 1000))} ms`;
   return `${String(Math.round(us / 100) / 10)} ms`;
 }
 
-/** More names than these are shortened to the first, the last and how many they are. */
+/** Longer lists are shortened to the first three names, the last name and the count. */
 const NAMES_MAX = 7;
 
-/** "n1, n2 and n3"; of many names, the first three and the last: "n1, n2, n3 … n9 (9)". */
+/** Formats names as "n1, n2 and n3". Long lists are shortened to "n1, n2, n3 … n9 (9)". */
 export function list(names: readonly string[]): string {
   if (names.length < 2 || names.length > NAMES_MAX) return listWithCommas(names);
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
 }
 
-/** Like `list`, without the "and". */
+/** Like `formatNameList`, but without the "and". */
 export function listWithCommas(names: readonly string[]): string {
   if (names.length <= NAMES_MAX) return names.join(', ');
   return `${names.slice(0, 3).join(', ')} … ${names.at(-1) ?? ''} (${names.length})`;

@@ -6,7 +6,7 @@ export const CATEGORIES = ['simulator', 'safety', 'liveness', 'complexity'] as c
 
 export type Category = (typeof CATEGORIES)[number];
 
-/** The IDs of the properties in `engine.ts`. */
+/** Matches the IDs of the engine's self-checks. */
 const SELF_CHECK_ID = /^E\d/;
 
 /** A property is a safety property unless it is marked otherwise, even if it has assumptions. */

@@ -1,6 +1,6 @@
 /**
- * The properties of an algorithm where it is a part of another: the same checkers, shown the run as the part
- * saw it. Nothing is judged here.
+ * Adapts an algorithm's properties for use when it runs as a protocol layer inside another
+ * algorithm. The same checkers run on the layer's view of each step.
  */
 import { hostsOf, inside, worldInside } from '../engine/inside';
 import type { Embedding } from '../engine/inside';
@@ -8,7 +8,10 @@ import type { RaftState } from '../algorithms/raft/protocol/types';
 import type { Fact, WorldView } from '../engine/protocol';
 import type { Checker, Property, RunFacts, StepFilter } from './types';
 
-/** Facts of nodes that lead or follow are those of the host; the part has its states. */
+/**
+ * Role and leadership facts describe the host node, so they are hidden from the embedded layer's
+ * checkers.
+ */
 const HOSTS_OWN: readonly Fact['fact'][] = ['role', 'belief', 'attempt', 'seated', 'unseated'];
 
 const isOfHost = ({ fact }: Fact): boolean => HOSTS_OWN.includes(fact);
@@ -16,7 +19,8 @@ const isOfHost = ({ fact }: Fact): boolean => HOSTS_OWN.includes(fact);
 function checker(property: Property, run: RunFacts, embedding: Embedding): Checker {
   let started: Checker | null = null;
   const first: unknown[] = [];
-  // The hosts are known once the world is: marks taken before belong to a checker that saw nothing.
+  // The checker starts lazily, because the hosts are known only from the world. A mark taken
+  // earlier rewinds to the checker's initial state.
   const of = (world: WorldView): Checker => {
     if (started === null) {
       started = property.start({ ...run, candidates: hostsOf(world, embedding) });
@@ -29,7 +33,7 @@ function checker(property: Property, run: RunFacts, embedding: Embedding): Check
     see: (step, facts) => {
       const known = facts.length === 0 ? facts : facts.filter((fact) => !isOfHost(fact));
       const seen = inside(step, embedding);
-      // Most steps of a service are none of the part: a checker could only find that nothing happened.
+      // Most steps of a service do not involve the embedded layer, so the checker can skip them.
       const isNothing = seen.event.kind === 'arrive' && known.length === 0 && !step.byHand;
       const checker = of(step.world);
       return isNothing && step.params === run.params ? null : checker.see(seen, known);
@@ -52,7 +56,9 @@ function checker(property: Property, run: RunFacts, embedding: Embedding): Check
   };
 }
 
-/** These properties for the part of an embedding, under `raft:R1`. */
+/**
+ * Wraps properties for an embedded layer, and prefixes their IDs with its name, as in `raft:R1`.
+ */
 export function embedded(
   properties: readonly Property[],
   embedding: Embedding,
@@ -72,7 +78,10 @@ export function embedded(
   }));
 }
 
-/** Where Raft is the second part of the nodes of a kind; the same as `raft/embedded.ts` says. */
+/**
+ * Describes Raft as the second protocol layer of nodes of this kind. Must match Raft's own
+ * embedding definition.
+ */
 export function raftIn(kind: string): Embedding {
   return {
     kind,

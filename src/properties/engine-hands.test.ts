@@ -1,7 +1,7 @@
 /**
- * The claims about the engine when people meddle: messages dropped, copied, hurried and delayed, clocks
- * set, disks emptied, rules changed, things held back and chosen. True of random runs with all of it, and
- * each claim proven by a step that was tampered with.
+ * Tests the engine's self-checks under user commands: dropped, duplicated, sped-up and delayed
+ * messages, clock changes, disk wipes, network changes and holds. The checks must pass on random
+ * runs, and each must fail on a tampered step.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -26,7 +26,7 @@ const link = fc
   .tuple(fc.constantFrom(...NODES), fc.constantFrom(...NODES))
   .filter(([a, b]) => a !== b);
 
-/** Something done to what is about to happen: the one at this place of the list of all that is. */
+/** A user action on a pending event, chosen by its index in the list of pending events. */
 interface Hand {
   readonly atMs: number;
   readonly place: number;
@@ -39,7 +39,7 @@ const hand: fc.Arbitrary<Hand> = fc.record({
   does: fc.constantFrom('drop', 'duplicate', 'deliver', 'delay', 'choose', 'choose'),
 });
 
-/** The command that a hand gives now; null if there is nothing to give it for. */
+/** Returns the command for a manual action, or null if no event is pending. */
 function given(kernel: Kernel, { place, does }: Hand): Deed | null {
   const all = does === 'choose' ? kernel.pending() : kernel.flights();
   const one = all[place % Math.max(1, all.length)];
@@ -120,13 +120,13 @@ function specOf(algorithm: Algorithm, commands: readonly Command[], seed = 's'):
 
 interface Played {
   readonly found: readonly (Breach | null)[];
-  /** What was done, in order. */
+  /** The commands that took effect, in order. */
   readonly done: readonly string[];
 }
 
 type Start = (facts: RunFacts) => readonly Checker[];
 
-/** Plays a run to 2 s, handing each step to the checkers as `tamper` leaves it. */
+/** Runs for 2 s, passing each step through `tamper` before the checkers see it. */
 function run(
   spec: RunSpec,
   start: Start,
@@ -175,14 +175,16 @@ function run(
 
 const all: Start = (facts) => properties.map((one) => one.start(facts));
 
-/** The checker of one claim. */
+/** Starts only the checker of one property. */
 function only(id: string): Start {
   const property = properties.find((one) => one.id === id);
   if (property === undefined) throw new Error(`no property ${id}`);
   return (facts) => [property.start(facts)];
 }
 
-/** The checker of one claim, told of each fact what `told` makes of it; null: nothing. */
+/**
+ * Starts one checker and maps each fact before the checker sees it. Returning null hides the fact.
+ */
 function misled(id: string, told: (fact: Fact) => Fact | null): Start {
   return (run) =>
     only(id)(run).map((checker) => ({
@@ -195,12 +197,12 @@ function misled(id: string, told: (fact: Fact) => Fact | null): Start {
     }));
 }
 
-/** The breach one checker finds; null if it finds none. */
+/** Returns the reason for one checker's violation, or null if it finds none. */
 function foundBy(id: string, spec: RunSpec, tamper?: Tamper): string | null {
   return run(spec, only(id), tamper).found[0]?.why ?? null;
 }
 
-describe('the engine keeps every claim while people meddle', () => {
+describe("engine self-checks pass under random user commands", () => {
   it.each([
     ['raft', raft],
     ['bully', bully],
@@ -218,7 +220,7 @@ describe('the engine keeps every claim while people meddle', () => {
       }),
       { seed: 4, numRuns: 60, endOnFailure: true },
     );
-    // The runs were worth checking.
+    // Make sure that the runs exercised every kind of command.
     const wanted = ['wipe', 'clock', 'drop', 'duplicate', 'deliver', 'delay', 'set'];
     expect([...done]).toEqual(expect.arrayContaining([...wanted, 'hold', 'choose', 'unhold']));
   });
@@ -229,11 +231,12 @@ const HELD: readonly Command[] = [
   { atMs: 900, do: 'unhold' },
 ];
 
-describe('every new claim can fail', () => {
-  it('E12 what is held back happens all the same', () => {
+describe("engine self-checks detect faults involving user commands", () => {
+  it("E12 detects an event that occurs while on hold", () => {
     const spec = specOf(raft, HELD);
     expect(foundBy('E12', spec)).toBeNull();
-    // The command that lets go is kept from the checker: what follows happens under the hold.
+    // Hide the release from the checker, so that the following events appear to occur during the
+    // hold.
     const deaf: Start = (facts) =>
       only('E12')(facts).map((checker) => ({
         ...checker,
@@ -249,7 +252,7 @@ describe('every new claim can fail', () => {
     );
   });
 
-  it('E12 what is chosen does not wait for its due, or waits for longer', () => {
+  it("E12 detects a released timer that fires early or late", () => {
     const chosen: readonly Command[] = [
       { atMs: 1, do: 'hold', kinds: ['timers'] },
       { atMs: 2, do: 'choose', node: 'n3', timer: 'election' },
@@ -261,7 +264,7 @@ describe('every new claim can fail', () => {
       rings(step) ? { ...step, event: { ...step.event, us: 2001 } } : step;
     expect(foundBy('E12', spec, hasty)).toMatch(/was released and processed \d+(\.\d+)? ms before/);
 
-    // The chosen timer never rings: nothing of it is shown, and its node still has it armed.
+    // The released timer never fires: its event is hidden, and the node still has it set.
     const armed = { part: 'raft', name: 'election', key: '', setUs: 0, dueUs: 150_000 };
     const forgetful: Tamper = (step) => {
       const world = Object.create(step.world, {
@@ -278,7 +281,7 @@ describe('every new claim can fail', () => {
     expect(foundBy('E12', spec, forgetful)).toMatch(/did not fire when it was due/);
   });
 
-  it('E11 a pause takes up what waited in the other order', () => {
+  it("E11 detects a resumed node that handles its inbox in the wrong order", () => {
     const pause = (resumeFirst: 'timers' | 'messages'): RunSpec =>
       specOf(raft, [
         { atMs: 600, do: 'pause', node: 'n1', forMs: 400, resumeFirst },
@@ -304,7 +307,7 @@ describe('every new claim can fail', () => {
     }
   });
 
-  it('E5 an emptied disk still knows something', () => {
+  it("E5 detects state that survives a disk wipe", () => {
     const spec = specOf(raft, [
       { atMs: 900, do: 'wipe', node: 'n1' },
       { atMs: 1000, do: 'restart', node: 'n1' },
@@ -318,7 +321,7 @@ describe('every new claim can fail', () => {
     expect(foundBy('E5', spec, kept)).toMatch(/from before its disk was wiped/);
   });
 
-  it('E5 a command that forces no timer excuses none', () => {
+  it("E5 does not excuse an unset timer after a command other than timeout", () => {
     const spec = specOf(raft, [{ atMs: 700, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: 1000 }]);
     let armed = true;
     const unarmed: Tamper = (step) => {
@@ -329,7 +332,7 @@ describe('every new claim can fail', () => {
     expect(foundBy('E5', spec, unarmed)).toMatch(/had not been set/);
   });
 
-  it('E2 delays follow the rules as they are set, and no others', () => {
+  it("E2 checks delays against the current network settings", () => {
     const slow = { atMs: 500, do: 'set', network: { delayMs: 60 } } as const;
     const spec = specOf(raft, [slow]);
     expect(foundBy('E2', spec)).toBeNull();
@@ -339,7 +342,7 @@ describe('every new claim can fail', () => {
     );
   });
 
-  it('E2 and E3 a message that is late by hand is no other’s excuse', () => {
+  it("E2 and E3 excuse only the messages that were delayed manually", () => {
     const spec = specOf(raft, [
       { atMs: 500, do: 'hold', kinds: ['messages'], nodes: 'n2' },
       { atMs: 900, do: 'unhold' },
@@ -350,13 +353,13 @@ describe('every new claim can fail', () => {
     expect(foundBy('E3', spec)).toBeNull();
   });
 
-  it('E6 a link that keeps order from some time on is held to it from then on', () => {
+  it("E6 enforces order from the time a link becomes FIFO", () => {
     const ordered = specOf(raft, [
       { atMs: 300, do: 'set', network: { delayMs: [1, 80] } },
       { atMs: 900, do: 'set', network: { fifo: true } },
     ]);
     expect(foundBy('E6', ordered)).toBeNull();
-    // The checker is told that order was kept from the first of the two on.
+    // Make the checker believe that links have been FIFO since the first of the two commands.
     const told = misled('E6', (fact) =>
       fact.fact === 'rules' ? { ...fact, rules: { fifo: true } } : fact,
     );

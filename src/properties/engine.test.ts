@@ -1,6 +1,6 @@
 /**
- * The claims about the engine: true of runs with every fault there is, and each checker proven by a
- * step that was tampered with on its way to it.
+ * Tests the engine's self-checks. They must pass on runs with every kind of fault, and each must
+ * fail on a tampered step.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
@@ -59,10 +59,10 @@ function factsOf(spec: RunSpec): RunFacts {
   return { ...runFacts(spec), keepsOrder };
 }
 
-/** What each step is turned into before the checkers see it. */
+/** Transforms each step before the checkers see it. */
 type Tamper = (step: Step) => Step;
 
-/** Plays a run, handing each step to the checkers as `tamper` leaves it. */
+/** Runs a scenario, passing each step through `tamper` before the checkers see it. */
 function run(spec: RunSpec, checkers: readonly Checker[], tamper: Tamper) {
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
@@ -88,7 +88,7 @@ function run(spec: RunSpec, checkers: readonly Checker[], tamper: Tamper) {
   return { found, kernel };
 }
 
-/** The breach that one checker finds if steps are tampered with; null if it finds none. */
+/** Returns the reason for one checker's violation on tampered steps, or null if it finds none. */
 function foundBy(id: string, tamper: Tamper): string | null {
   const spec = chaos(raft);
   const property = properties.find((one) => one.id === id);
@@ -96,7 +96,10 @@ function foundBy(id: string, tamper: Tamper): string | null {
   return run(spec, [property.start(factsOf(spec))], tamper).found[0]?.why ?? null;
 }
 
-/** A tamper that changes the first step that fits; all others pass as they are. Made anew for a run. */
+/**
+ * Returns a factory for a tamper function that changes only the first matching step. Each run needs
+ * a fresh one.
+ */
 function once(fits: (step: Step) => boolean, change: (step: Step) => Step): () => Tamper {
   return () => {
     let done = false;
@@ -119,12 +122,12 @@ function shownAs<T extends object>(real: T, change: object): T {
   return Object.create(real, shown) as T;
 }
 
-/** The step in a world with links that are cut. */
+/** Returns the step with parts of its world view overridden. */
 function withWorld(step: Step, change: Partial<Pick<WorldView, 'node' | 'linked'>>): Step {
   return { ...step, world: shownAs(step.world, change) };
 }
 
-/** The step with its own node shown otherwise. */
+/** Returns the step with the view of its own node overridden. */
 function withNode(step: Step, change: Partial<NodeView>): Step {
   return withWorld(step, {
     node: (id) => {
@@ -138,7 +141,7 @@ const is = (kind: Step['event']['kind']) => (step: Step) => step.event.kind === 
 const after = (us: number, fits: (step: Step) => boolean) => (step: Step) =>
   step.event.us > us && fits(step);
 
-describe('the engine keeps every claim', () => {
+describe("engine self-checks pass on correct runs", () => {
   it.each<[string, Algorithm, Partial<Scenario>]>([
     ['raft under everything', raft, {}],
     ['bully under everything', bully, {}],
@@ -162,7 +165,7 @@ describe('the engine keeps every claim', () => {
   });
 });
 
-describe('every checker can fail', () => {
+describe("engine self-checks detect tampered steps", () => {
   it.each<[string, string, () => Tamper, RegExp]>([
     [
       'E1 time goes back',
@@ -236,7 +239,7 @@ describe('every checker can fail', () => {
     [
       'E5 a timer of an earlier life',
       'E5',
-      // From the second life on the arming of timers is kept from the checker.
+      // After a node's first restart, hide from the checker that its timers were set.
       () => (step) =>
         step.node !== null && step.world.node(step.node).incarnation > 1
           ? { ...step, effects: step.effects.filter((effect) => effect.do !== 'setTimer') }
@@ -278,7 +281,7 @@ describe('every checker can fail', () => {
     expect(foundBy(id, tamper())).toMatch(why);
   });
 
-  it('E1 at one instant, what was sent later is not handled first', () => {
+  it("E1 detects simultaneous messages handled out of scheduling order", () => {
     const spec = chaos(raft, { network: { delayMs: 10 }, disk: { writeMs: 0 }, commands: [] });
     const steps: Step[] = [];
     run(spec, [], (step) => {
@@ -302,7 +305,7 @@ describe('every checker can fail', () => {
     expect(check(swapped)[0]).toMatch(/was due at the same instant but scheduled later/);
   });
 
-  it('E6 an ordered link delivers out of order', () => {
+  it("E6 detects out-of-order delivery on a FIFO link", () => {
     const spec = chaos(raft, { network: { delayMs: [1, 80] } });
     const property = properties.find((one) => one.id === 'E6');
     const claimsOrder = { ...factsOf(spec), keepsOrder: () => true };
@@ -313,7 +316,7 @@ describe('every checker can fail', () => {
     );
   });
 
-  it('E11 a paused node works, or loses what it holds', () => {
+  it("E11 detects a paused node that handles an event or loses messages", () => {
     const isPaused = (step: Step): boolean =>
       step.node !== null && step.world.node(step.node).paused;
     const works = once(isPaused, (step) => ({ ...step, before: { stable: {} } }));
@@ -333,7 +336,7 @@ describe('every checker can fail', () => {
 });
 
 describe('mark and rewind', () => {
-  it('brings every checker back to where it was', () => {
+  it("restores every checker to its marked state", () => {
     const spec = chaos(bully);
     const steps: Step[] = [];
     const facts: Fact[] = [];
@@ -344,7 +347,8 @@ describe('mark and rewind', () => {
       onStep: (step) => steps.push(step),
     });
     while ((kernel.nextUs() ?? Infinity) <= 3_400_000) kernel.step();
-    // Played again later, the world is that of the end: what differs must differ in the same way.
+    // Replayed steps see the final world state and may report violations, but both passes must
+    // report the same ones.
     const feed = (checkers: readonly Checker[], from: number, to: number): string[] =>
       steps.slice(from, to).flatMap((step) => {
         const fresh = facts.filter((fact) => fact.event === step.event.number);

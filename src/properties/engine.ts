@@ -1,7 +1,7 @@
 /**
- * What must hold of the engine in every run of every algorithm: E1 to E6, E11 and E12, as far as
- * steps, facts and ground truth show it. The rest is no matter of one run and is shown by tests
- * elsewhere: purity of handlers (E7), separate random streams (E8), equal hashes (E9), guards (E10).
+ * Engine self-checks that run with every algorithm: E1 to E6, E11 and E12. The others cannot be
+ * checked in a single run and have their own tests: handler purity (E7), independent random streams
+ * (E8), equal hashes (E9) and rule conditions (E10).
  */
 import { cleanRestart } from './engine/crashes';
 import { closedDoors, conservation, oneSend } from './engine/mail';

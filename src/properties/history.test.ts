@@ -1,13 +1,10 @@
-/**
- * What checkers remember against a naive oracle: whole copies of a map, of a value and of a list, taken
- * at each mark and compared after each rewind.
- */
+/** Compares the rewindable map, value and list with naive full copies taken at each mark. */
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../lib/random';
 import { cell, history, journal } from './history';
 
-describe('history, cell and journal', () => {
-  it('are after a rewind what they were at the mark, in 3,000 random steps', () => {
+describe("rewindable containers", () => {
+  it("return to their marked state across 3,000 random operations", () => {
     const draws = new Stream('history');
     const map = history<number, number>();
     const list = journal<number>();
@@ -45,7 +42,7 @@ describe('history, cell and journal', () => {
       } else if (marks.length > 0) {
         const chosen = draws.between(0, marks.length - 1);
         const back = marks[chosen];
-        marks.length = chosen; // Later marks are void now.
+        marks.length = chosen; // Rewinding invalidates the later marks.
         if (back === undefined) continue;
         map.rewind(back.at[0] ?? NaN);
         list.rewind(back.at[1] ?? NaN);
@@ -60,19 +57,20 @@ describe('history, cell and journal', () => {
     }
   });
 
-  it('begin again when nothing was marked yet', () => {
+  it("return to the initial value when rewound before any mark", () => {
     const value = cell('first');
     value.now = 'second';
     value.rewind(0);
     expect(value.now).toBe('first');
   });
 
-  it('keep one entry for each mark and key, however often it changed', () => {
+  it("keep one undo entry per mark and key, however often the key changes", () => {
     const map = history<string, number>();
     for (let event = 1; event <= 1000; event++) map.set('us', event);
     expect(map.mark()).toBe(1);
     for (let event = 1; event <= 1000; event++) map.set('us', event);
-    // It is again what it was at the mark, and the other came and went: nothing is left to undo.
+    // One key is back at its marked value and the others are temporary, so there is nothing new to
+    // undo.
     for (let event = 1; event <= 1000; event++) {
       map.set(`message ${event}`, event);
       map.delete(`message ${event}`);

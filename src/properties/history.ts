@@ -1,26 +1,29 @@
 /**
- * What a checker remembers, so that it can be rewound: a map, a value and a list that know their own past.
- * Every change costs O(1), and so does undoing it. Nothing here knows an algorithm.
+ * Rewindable containers for checker state: a map, a single value and a list. Each change, and
+ * undoing it, costs O(1).
  */
 import type { Fact, Step } from '../engine/protocol';
 import type { Breach, Checker } from './types';
 
-/** Something that can be taken back to how it was. A mark is for who made it; later ones become void. */
+/**
+ * State that can be restored to an earlier mark. A mark is valid only for the object that made it,
+ * and rewinding invalidates later marks.
+ */
 export interface Rewindable {
   mark(): unknown;
   rewind(mark: unknown): void;
 }
 
-/** It keeps its past itself: a mark is only a place in it. */
+/** A rewindable that stores its own history, so a mark is just an index into it. */
 export interface Undoing extends Rewindable {
   mark(): number;
   rewind(mark: number): void;
 }
 
 /**
- * A map that can be taken back to its marks. Between two marks only the first value of a key is kept, and
- * only if it differs at the second: a value that changes with every event of a long run costs one entry
- * for each mark, and what came and went in between costs nothing.
+ * A map that can be restored to its marks. Between two marks, only a key's first value is kept, and
+ * only if it differs at the second mark. A value that changes at every event therefore costs one
+ * entry per mark, and a temporary key costs nothing.
  */
 export interface History<K, V> extends Undoing {
   get(key: K): V | undefined;
@@ -30,10 +33,10 @@ export interface History<K, V> extends Undoing {
 
 class UndoMap<K, V> implements History<K, V> {
   private readonly now = new Map<K, V>();
-  /** What changed between two marks, to be undone: keys and the values they had at the earlier one. */
+  /** The undo log: each key that changed between two marks, with its value at the earlier mark. */
   private readonly keys: K[] = [];
   private readonly values: (V | undefined)[] = [];
-  /** Those of the entries above that were made since the last mark. */
+  /** Keys added to the undo log since the last mark. */
   private readonly fresh = new Set<K>();
   private marked = 0;
 
@@ -80,7 +83,7 @@ class UndoMap<K, V> implements History<K, V> {
     this.marked = this.keys.length;
   }
 
-  /** Drops what is again as it was at the last mark. */
+  /** Drops undo entries for keys whose value is the same as at the last mark. */
   private compact(): void {
     const { now, keys, values } = this;
     let kept = this.marked;
@@ -100,13 +103,13 @@ export function history<K, V>(): History<K, V> {
   return new UndoMap();
 }
 
-/** One value that can be taken back to its marks; cheaper than a map of one key. */
+/** A single value that can be restored to its marks. Cheaper than a map with one key. */
 export interface Cell<T> extends Undoing {
   now: T;
 }
 
 class KeptCell<T> implements Cell<T> {
-  /** The values at the marks, as far as they differ from one mark to the next. */
+  /** The values at the marks, without consecutive duplicates. */
   private readonly kept: T[];
 
   constructor(public now: T) {
@@ -118,7 +121,7 @@ class KeptCell<T> implements Cell<T> {
     return this.kept.length;
   }
 
-  /** To the first value for 0, which is no mark. */
+  /** Rewinding to 0, which `mark` never returns, restores the initial value. */
   rewind(mark: number): void {
     this.kept.length = Math.max(1, Math.min(mark, this.kept.length));
     this.now = this.kept[this.kept.length - 1] as T;
@@ -129,7 +132,7 @@ export function cell<T>(first: T): Cell<T> {
   return new KeptCell(first);
 }
 
-/** A list that only grows, and can be cut back. */
+/** An append-only list that can be truncated to a mark. */
 export interface Journal<T> extends Undoing {
   readonly items: readonly T[];
   push(item: T): void;
@@ -147,10 +150,9 @@ export function journal<T>(): Journal<T> {
   };
 }
 
-/** The parts of a checker beside its memory. */
 type Checking = Omit<Checker, 'mark' | 'rewind'>;
 
-/** A checker whose whole memory is `memory`. */
+/** Creates a checker whose `mark` and `rewind` cover `memory`, which must hold all of its state. */
 export function remembering(memory: readonly Rewindable[], checking: Checking): Checker {
   return {
     ...checking,
@@ -162,12 +164,12 @@ export function remembering(memory: readonly Rewindable[], checking: Checking): 
   };
 }
 
-/** A checker that looks at each step by itself. */
+/** Creates a checker that examines each step in isolation. */
 export function stateless(see: (step: Step, facts: readonly Fact[]) => Breach | null): Checker {
   return { see, mark: () => null, rewind: () => undefined };
 }
 
-/** What a step contradicts. */
+/** Creates a violation at the step's event. */
 export function breach(step: Step, why: string, nodes: readonly string[]): Breach {
   return { event: step.event.number, us: step.event.us, why, nodes };
 }

@@ -1,4 +1,7 @@
-/** The ledger against a naive count over the whole run, and where only time shows the truth. */
+/**
+ * Compares fault statistics with a naive count over the whole run, and checks the values that grow
+ * with time.
+ */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step } from '../engine/protocol';
@@ -14,7 +17,10 @@ interface Kept {
   readonly keeper: LedgerKeeper;
 }
 
-/** Keeps the ledger of a run up to `us`; `look` sees each step. Every 50 events it is taken back by a mark and kept again. */
+/**
+ * Tracks a run up to `us`, calling `onStep` for each step. Every 50 events the tracker is rewound
+ * and replayed, to check that it gives the same result.
+ */
 function keep(runSpec: RunSpec, us = Infinity, look: (step: Step) => void = () => undefined): Kept {
   const kernel = new Kernel(runSpec);
   const trace = new Trace(runSpec.actors.map(({ id }) => id));
@@ -42,7 +48,7 @@ function keep(runSpec: RunSpec, us = Infinity, look: (step: Step) => void = () =
     const present = keeper.mark();
     keeper.rewind(mark);
     for (const { step, facts: fresh } of since) take(step, fresh);
-    // Steps of the past show the links of the present, so cuts are not compared here.
+    // Past steps show the current link state, so partitions are not compared here.
     const links = { cutNow: here.cutNow, partitions: here.partitions };
     expect({ ...keeper.at(kernel.us), ...links }).toEqual(here);
     keeper.rewind(present);
@@ -52,8 +58,8 @@ function keep(runSpec: RunSpec, us = Infinity, look: (step: Step) => void = () =
   return { kernel, trace, facts, keeper };
 }
 
-describe('the ledger', () => {
-  it('counts what a look at the whole run counts', () => {
+describe("fault statistics", () => {
+  it("match a naive count over the whole run", () => {
     const { kernel, trace, facts, keeper } = keep(spec());
     const ledger = keeper.at(kernel.us);
     const sends = Array.from({ length: trace.sends }, (_, index) => trace.sent(index));
@@ -79,11 +85,11 @@ describe('the ledger', () => {
     expect(ledger.duplicated).toBeGreaterThan(5);
     expect(ledger.reordered).toBeGreaterThan(0);
     expect(done).toHaveLength(5);
-    // A pause that ends by itself is the last that was done to the run.
+    // The automatic end of the pause is the last fault in this run.
     expect(ledger.lastFaultUs).toBe(1_350_000);
   });
 
-  it('counts a pause that lasts, and a message that is still under way', () => {
+  it("include an ongoing pause and a message still in flight", () => {
     const paused = spec({ commands: commands([{ atMs: 500, do: 'pause', node: 'n3' }]) });
     const { kernel, keeper } = keep(paused, 900_000);
     expect(keeper.at(900_000).pauseUsMax).toBe(400_000);
@@ -94,7 +100,7 @@ describe('the ledger', () => {
     expect(keeper.at(900_000, oldest).delayUsMax).toBeGreaterThan(380_000);
   });
 
-  it('takes requests for no fault, forced timers for one', () => {
+  it("count a forced timeout as a fault, but not a client request", () => {
     const asked = spec({
       commands: commands([
         { atMs: 300, do: 'timeout', node: 'n1' },
@@ -104,11 +110,11 @@ describe('the ledger', () => {
     });
     const ledger = keep(asked).keeper.at(2_000_000);
     expect(ledger.timersForced).toBe(1);
-    // The restart found nothing to do, so it was none either.
+    // The restart had no effect, so it is not a fault either.
     expect(ledger.lastFaultUs).toBe(300_000);
   });
 
-  it('follows clocks that are set, and disks that are emptied', () => {
+  it("track clock changes and disk wipes", () => {
     const set = spec({
       commands: commands([
         { atMs: 200, do: 'clock', node: 'n1', ppm: 300_000 },
@@ -129,7 +135,7 @@ describe('the ledger', () => {
     });
   });
 
-  it('counts what happened because a person wanted it then, each once', () => {
+  it("count each manually scheduled event once", () => {
     const held = spec({
       commands: commands([
         { atMs: 300, do: 'hold', kinds: ['messages'], nodes: 'n2' },
@@ -144,12 +150,12 @@ describe('the ledger', () => {
     );
     expect(ended.length).toBeGreaterThan(3);
     const ledger = keeper.at(kernel.us);
-    // The timer that a command made ring is counted as forced.
+    // The timer fired by the command counts as forced, not as manually scheduled.
     expect(ledger).toMatchObject({ byHand: ended.length, timersForced: 1, lastFaultUs: 900_000 });
     expect(ledger.delayUsMax).toBeGreaterThan(180_000);
   });
 
-  it('counts single messages that were dropped, delayed or hurried, and copies of them', () => {
+  it("count messages that were manually dropped, delayed, delivered or duplicated", () => {
     const { trace } = keep(spec({ commands: [] }), 1_000_000);
     const sends = Array.from({ length: trace.sends }, (_, index) => trace.sent(index));
     const onTheWay = (atMs: number): readonly string[] =>
@@ -179,7 +185,7 @@ describe('the ledger', () => {
     expect(keeper.at(kernel.us).byHand).toBe(4);
   });
 
-  it('knows the clocks and the disks', () => {
+  it("include initial clock rates and disk write times", () => {
     const slow = spec({
       clocks: new Map([['n1', { ppm: -500, offsetUs: 0 }]]),
       disk: { loUs: 2000, hiUs: 2000 },

@@ -1,12 +1,12 @@
 /**
- * The assumption ledger: what really happened to delays, links, nodes, clocks and disks in this run,
- * from ground truth and never from settings. Verdicts are judged by it.
+ * Tracks what actually happened to delays, links, nodes, clocks and disks in a run, from observed
+ * events rather than settings. Verdicts use these statistics to decide whether assumptions held.
  */
 import type { Fact, NodeId, Step, Micros } from '../engine/protocol';
 import type { Deed } from '../scenario/types';
 import type { Ledger } from './types';
 
-/** What the ledger reads of the packed trace. */
+/** The part of the packed trace that the tracker reads. */
 export interface SendBook {
   sentUsOf(sent: number): Micros;
   fateOf(sent: number): string;
@@ -14,35 +14,39 @@ export interface SendBook {
   linkOf(sent: number): number;
 }
 
-/** Deeds that are no fault: asking for something. */
+/** Commands that do not count as faults. */
 const HARMLESS: readonly Deed['do'][] = ['request'];
 
-/** An action by whose arguments a person leaves out a safeguard. */
+/** True for an action whose arguments tell the node to skip a safeguard. */
 function isCareless(deed: Deed): boolean {
   if (deed.do !== 'act' || typeof deed.args !== 'object' || deed.args === null) return false;
   return 'careless' in deed.args && deed.args.careless === true;
 }
 
-/** The ledger as it is being kept. */
 type Open = { -readonly [K in keyof Ledger]: Ledger[K] };
 
 interface Mark {
   readonly book: Open;
-  /** Link and send, link and send... packed, because every keyframe keeps one of these. */
+  /** Alternating link and send indexes, packed because every keyframe stores a copy. */
   readonly lastOnLink: Int32Array;
   readonly pausedSince: readonly (readonly [NodeId, Micros])[];
   readonly forced: readonly NodeId[];
 }
 
-/** Under what a stuck disk is kept among the pauses. */
+/** A stuck disk is tracked as a pause, under this key. */
 const stuckDisk = (node: NodeId): string => `disk of ${node}`;
 
 export class LedgerKeeper {
   private book: Open;
-  /** Latest send delivered on each link: an earlier one after it was reordered. */
+  /**
+   * The latest send delivered on each link. An earlier send delivered after it counts as reordered.
+   */
   private lastOnLink = new Map<number, number>();
   private pausedSince = new Map<NodeId, Micros>();
-  /** Nodes whose timer a `timeout` command makes ring: that is counted as forced, not as by hand. */
+  /**
+   * Nodes whose timer a `timeout` command is about to fire. That counts as forced, not as manually
+   * scheduled.
+   */
   private forced = new Set<NodeId>();
 
   constructor(clockPpm: readonly number[]) {
@@ -71,8 +75,9 @@ export class LedgerKeeper {
   }
 
   /**
-   * The ledger at `us`: a pause that still lasts counts up to then, and so does the oldest message
-   * that is still under way (sent at `oldestUs`; null: none), because it is late before it arrives.
+   * Returns the statistics at `us`. An ongoing pause counts up to that time. So does the oldest
+   * message in flight (sent at `oldestUs`; null if none), because a message can be late before it
+   * arrives.
    */
   at(us: Micros, oldestUs: Micros | null = null): Ledger {
     let { pauseUsMax, delayUsMax } = this.book;
@@ -81,7 +86,7 @@ export class LedgerKeeper {
     return { ...this.book, pauseUsMax, delayUsMax };
   }
 
-  /** Takes in one step and the facts that it made. */
+  /** Records one step and the facts that it emitted. */
   see(step: Step, facts: readonly Fact[], sends: SendBook): void {
     const { event } = step;
     if (event.kind === 'deliver') this.delivered(event.message, event.us, sends);
@@ -98,7 +103,7 @@ export class LedgerKeeper {
     for (const fact of facts) this.fact(fact, step);
   }
 
-  /** A person, or a hold that was let go, decided when this happened. */
+  /** Records an event whose timing was decided by the user or by the release of a hold. */
   private decided({ event, node }: Step): void {
     this.book.lastFaultUs = event.us;
     if (event.kind === 'timer' && node !== null && this.forced.delete(node)) return;
@@ -145,7 +150,7 @@ export class LedgerKeeper {
         if (fact.readsWall) book.jumpUsMax = Math.max(book.jumpUsMax, Math.abs(fact.jumpUs));
         break;
       case 'disk':
-        // Whoever has to write to it does nothing else, as in a pause.
+        // A node that must write to a stuck disk blocks, as if it were paused.
         if (!fact.stuck) this.endPause(stuckDisk(fact.node), fact.us);
         else if (!this.pausedSince.has(stuckDisk(fact.node))) {
           this.pausedSince.set(stuckDisk(fact.node), fact.us);

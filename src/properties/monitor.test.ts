@@ -1,4 +1,7 @@
-/** Verdicts: what a breach comes to, by kind and assumption. Checkers made for the purpose. */
+/**
+ * Tests how a violation's verdict depends on the property's kind and assumptions, using stub
+ * checkers.
+ */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Fact } from '../engine/protocol';
@@ -21,7 +24,10 @@ function broken(event: number, us: number): Breach {
   return { event, us, why: 'it broke', nodes: ['n1'] };
 }
 
-/** A property that breaks at event 30 (or never), under an assumption that holds or not. */
+/**
+ * Creates a property that is violated at event 30 if `breaks` is set, and whose assumption is given
+ * by `held`.
+ */
 function property(
   kind: PropertyKind,
   more: { breaks?: boolean; held?: boolean; liveness?: boolean; checker?: Partial<Checker> } = {},
@@ -44,7 +50,7 @@ function property(
   };
 }
 
-/** Runs 60 events of the toy, or more, under these properties. */
+/** Runs the toy algorithm with these properties, for 60 events by default. */
 function watch(
   properties: readonly Property[],
   events = 60,
@@ -68,14 +74,14 @@ function findings(...properties: readonly Property[]): readonly Finding[] {
 }
 
 describe('the verdict', () => {
-  it('on a MUST that broke is a bug, whatever was assumed', () => {
+  it("is bug for a violated MUST property, regardless of assumptions", () => {
     for (const held of [true, false]) {
       const [finding] = findings(property('MUST', { breaks: true, held }));
       expect(finding).toMatchObject({ verdict: 'bug', breach: { event: AT, why: 'It broke' } });
     }
   });
 
-  it('on a MUST that broke is a lesson only where its source rules out what had happened by then', () => {
+  it("is an expected violation for a MUST property only if an excluded fault came first", () => {
     const unless = (crashes: number): Property => ({
       ...property('MUST', { breaks: true }),
       unless: (ledger) => (ledger.crashes >= crashes ? 'a disk was emptied' : ''),
@@ -85,7 +91,7 @@ describe('the verdict', () => {
       assumed: false,
       why: 'It broke; a disk was emptied',
     });
-    // The node crashes, but only after it broke.
+    // The node crashes only after the violation.
     const { monitor, kernel } = watch([unless(1)], 2000);
     const later = monitor.findings(kernel.view, kernel.us, null)[0];
     expect(kernel.view.ids.some((id) => kernel.view.node(id).incarnation > 1)).toBe(true);
@@ -94,7 +100,7 @@ describe('the verdict', () => {
     expect(findings(unbroken)[0]).toMatchObject({ verdict: 'holds', why: 'a disk was emptied' });
   });
 
-  it('on an IF that broke is a bug if its assumption held, else a lesson that says what failed', () => {
+  it("is bug for a violated IF property if its assumption held, and otherwise an expected violation", () => {
     expect(findings(property('IF', { breaks: true }))[0]).toMatchObject({
       verdict: 'bug',
       assumed: true,
@@ -107,14 +113,14 @@ describe('the verdict', () => {
     });
   });
 
-  it('on progress that is not made is a stall, or a lesson where it could not be expected', () => {
+  it("is stalled for a liveness violation, or an expected violation if its assumption failed", () => {
     const late = (held: boolean): Property =>
       property('IF', { held, liveness: true, checker: { judge: () => broken(59, 1) } });
     expect(findings(late(true))[0]?.verdict).toBe('stalled');
     expect(findings(late(false))[0]?.verdict).toBe('lesson');
   });
 
-  it('on what did not break is that it holds, and whether it was put to the test', () => {
+  it("is holds without a violation, and reports unmet assumptions or remarks", () => {
     expect(findings(property('IF', { held: false }))[0]).toMatchObject({
       verdict: 'holds',
       assumed: false,
@@ -125,8 +131,8 @@ describe('the verdict', () => {
   });
 });
 
-describe('what is listed', () => {
-  it('a number only where its set-up occurred, and nothing that needs many seeds', () => {
+describe("the result list", () => {
+  it("omits COUNT properties that never applied, and properties that need many seeds", () => {
     const unseen = property('COUNT', { checker: { occurred: () => false } });
     const seen = property('COUNT', { checker: { occurred: () => true } });
     expect(findings(unseen, seen, property('TEACH'), property('REACH'))).toHaveLength(1);
@@ -134,7 +140,7 @@ describe('what is listed', () => {
 });
 
 describe('rewinding', () => {
-  it('forgets a breach that lies ahead and keeps one that lies behind', () => {
+  it("discards violations after the mark and keeps those before it", () => {
     const { monitor, kernel } = watch([]);
     expect(monitor.findings(kernel.view, kernel.us, null)).toEqual([]);
     const again = new Kernel(spec());

@@ -1,6 +1,6 @@
 /**
- * Runs all checkers of a run at its frontier, step by step, and says what they found. Only the first
- * breach of each property is kept: it is the one that explains.
+ * Runs all property checkers on each new step of a run and reports their results. Only the first
+ * violation of each property is kept, because it shows the cause.
  */
 import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
 import { INACTIVE } from './inactive';
@@ -24,7 +24,7 @@ interface Running {
   /** The checker's `see`. Checkers differ in shape, which makes looking it up at every event slow. */
   readonly see: Checker['see'];
   breach: Breach | null;
-  /** What its source rules out and had happened when it broke; empty: nothing. */
+  /** The excluded fault that had occurred by the time of the violation; empty if none. */
   excuse: string;
 }
 
@@ -34,7 +34,7 @@ interface Subscription {
   readonly subscribers: readonly Running[];
 }
 
-/** A state of all checkers to which `rewind` goes back. */
+/** A snapshot of all checkers that `rewind` can restore. */
 export interface MonitorMark {
   readonly checkers: readonly unknown[];
   readonly breaches: readonly (Breach | null)[];
@@ -43,14 +43,14 @@ export interface MonitorMark {
   readonly facts: number;
 }
 
-/** The kinds that one run can be judged by; the others need many seeds. */
+/** Property kinds that a single run can decide. The others need many seeds. */
 const PER_RUN: readonly PropertyKind[] = ['MUST', 'IF', 'COUNT'];
 
 export function isJudgedPerRun({ kind }: Property): boolean {
   return PER_RUN.includes(kind);
 }
 
-/** The facts of most events. */
+/** Shared by the many events that emit no facts. */
 const NOTHING: readonly Fact[] = [];
 
 export class Monitor {
@@ -78,7 +78,7 @@ export class Monitor {
     }));
   }
 
-  /** Takes in one step; `facts` are all facts of the run so far. */
+  /** Checks one step. `facts` holds all facts of the run so far. */
   see(step: Step, facts: readonly Fact[]): void {
     const fresh = facts.length === this.facts ? NOTHING : facts.slice(this.facts);
     this.facts = facts.length;
@@ -90,17 +90,17 @@ export class Monitor {
 
   private check(subscribers: readonly Running[], step: Step, fresh: readonly Fact[]): void {
     for (const one of subscribers) {
-      // A checker that has found its breach has nothing more to say of this run.
+      // Only the first violation is kept, so skip a checker that has found one.
       if (one.breach !== null) continue;
       const found = one.see(step, fresh);
       if (found === null) continue;
       one.breach = begun(found, step.world);
-      // Only what had happened by then can excuse it.
+      // Only faults that occurred before the violation can excuse it.
       one.excuse = this.ruledOut(one.property, step.event.us);
     }
   }
 
-  /** Breaches so far, in order of their events. */
+  /** Returns the violations so far, in event order. */
   breaches(): readonly { readonly property: Property; readonly breach: Breach }[] {
     const found: { property: Property; breach: Breach }[] = [];
     for (const { property, breach } of this.running)
@@ -109,8 +109,8 @@ export class Monitor {
   }
 
   /**
-   * What every property that occurred says of the run as it stands at `us`. `oldestUs`: when the oldest
-   * message that is still under way was sent; null if none is.
+   * Evaluates every applicable property at time `us`. `oldestUs` is the send time of the oldest
+   * message in flight, or null if there is none.
    */
   findings(world: WorldView, us: Micros, oldestUs: Micros | null): readonly Finding[] {
     const ledger = this.keeper.at(us, oldestUs);
@@ -139,7 +139,9 @@ export class Monitor {
     return findings;
   }
 
-  /** What happened by `us` that the source of the property rules out; empty if nothing did. */
+  /**
+   * Describes a fault up to `us` that the property's source excludes; returns '' if there was none.
+   */
   private ruledOut({ unless }: Property, us: Micros): string {
     return unless === undefined ? '' : unless(this.keeper.at(us));
   }
@@ -165,7 +167,7 @@ export class Monitor {
   }
 }
 
-/** With the capital that begins a sentence; the name of a node stays as it is. */
+/** Capitalizes the violation's reason, unless it begins with a node name. */
 function begun(breach: Breach | null, { ids }: WorldView): Breach | null {
   if (breach === null) return null;
   const [first = ''] = /^[^ ,:’]+/.exec(breach.why) ?? [];
@@ -173,12 +175,15 @@ function begun(breach: Breach | null, { ids }: WorldView): Breach | null {
   return { ...breach, why: breach.why.charAt(0).toUpperCase() + breach.why.slice(1) };
 }
 
-/** That nothing happened which the source rules out, or what did. */
+/** An empty reason means that the assumptions held. */
 function excused(why: string): Assumed {
   return { held: why === '', why };
 }
 
-/** The plain reason under a verdict: what broke, which assumption failed, or why little was asked. */
+/**
+ * Formats the reason for a verdict: the violation, the unmet assumption, or why the property holds
+ * trivially.
+ */
 function whyOf(breach: Breach | null, assumed: Assumed, remark: string): string {
   if (breach === null) return assumed.held ? remark : assumed.why;
   return assumed.held || assumed.why === '' ? breach.why : `${breach.why}; ${assumed.why}`;

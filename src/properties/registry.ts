@@ -1,22 +1,19 @@
-/**
- * The properties of each algorithm, found by its id and loaded with it. The engine's own are checked on
- * every run.
- */
+/** Loads each algorithm's properties by ID. The engine's self-checks are added to every run. */
 import { loadAlgorithm } from '../algorithms/registry';
 import { findInFolder } from '../lib/findInFolder';
 import type { Property } from './types';
 
-/** What the folder of an algorithm or a workload gives. */
+/** The exports of an algorithm's or a workload's properties folder. */
 interface Stated {
   readonly properties: readonly Property[];
-  /** The wire names of a workload: what the algorithm's claims must not see. */
+  /** A workload's message types, which are hidden from the algorithm's checkers. */
   readonly messages?: readonly string[];
 }
 
 /**
- * Loads what is claimed of an algorithm or a workload, from the folder that has its id; nothing is claimed
- * where there is none. The list is made when it is asked for, because only Vite can make it, and the browser
- * tests read this file without.
+ * Loads the properties from the algorithm or workload folder with this ID, or none if there is no
+ * such folder. The glob is inside the function because only Vite supports it, and the browser tests
+ * import this file without Vite.
  */
 async function stated(id: string): Promise<Stated> {
   const folders = import.meta.glob<Stated>('../{algorithms,workloads}/*/properties/index.ts');
@@ -32,7 +29,10 @@ async function loadGeneric(id: string): Promise<readonly Property[]> {
 
 const loaded = new Map<string, readonly Property[]>();
 
-/** What a workload claims, and how it makes the algorithm's claims blind to its own nodes. */
+/**
+ * Loads a workload's properties, and a function that hides the workload from the algorithm's
+ * checkers.
+ */
 async function onTop(kind: string) {
   const [{ withoutWorkload }, { properties, messages = [] }] = await Promise.all([
     import('./withoutWorkload'),
@@ -46,7 +46,7 @@ async function onTop(kind: string) {
 
 const keyOf = (id: string, workload = ''): string => `${id} ${workload}`;
 
-/** Loads the properties of an algorithm, the engine's own and its workload's with them; kept from then on. */
+/** Loads and caches the properties of an algorithm, its workload and the engine. */
 export async function loadProperties(id: string, workload?: string): Promise<readonly Property[]> {
   const key = keyOf(id, workload);
   const known = loaded.get(key);
@@ -64,7 +64,7 @@ export async function loadProperties(id: string, workload?: string): Promise<rea
   return all;
 }
 
-/** The properties that were loaded for an algorithm. Throws if `loadProperties` was not awaited. */
+/** Returns an algorithm's cached properties. Throws if `loadProperties` was not awaited. */
 export function propertiesOf(id: string, workload?: string): readonly Property[] {
   const known = loaded.get(keyOf(id, workload));
   if (known === undefined) throw new Error(`The properties of ${id} have not been loaded`);

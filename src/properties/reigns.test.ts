@@ -1,4 +1,7 @@
-/** Reigns and elections from facts: hand-made ones, and those of real runs of the toy algorithm. */
+/**
+ * Tests leadership periods and election records, derived from scripted facts and from runs of the
+ * toy algorithm.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Fact } from '../engine/protocol';
 import type { BareFact } from '../engine/world';
@@ -13,7 +16,7 @@ function historyOf(facts: readonly Fact[], nodes = NODES, seated = false): Histo
 }
 
 describe('election records', () => {
-  it('one opens at the start and closes when a leader is seated', () => {
+  it("start with the run and end when a leader is established", () => {
     const driver = new Driver(toy, { nodes: 5 });
     driver.hup('n2').settle();
     const { elections, reigns } = historyOf(driver.facts);
@@ -23,14 +26,14 @@ describe('election records', () => {
     expect(reigns).toMatchObject([{ leader: 'n2', attempt: 1, fromUs: 1000, toUs: null }]);
   });
 
-  it('none opens at the start of a run that starts seated', () => {
+  it("are not created at the start of a run with an initial leader", () => {
     const driver = new Driver(toy, { nodes: 5, leader: 'n1' });
     const { elections, reigns } = historyOf(driver.facts, NODES, true);
     expect(elections).toEqual([]);
     expect(reigns).toMatchObject([{ leader: 'n1', fromUs: 0 }]);
   });
 
-  it('one opens when the leader crashes, and its span is the downtime', () => {
+  it("start when the leader crashes and end with its successor", () => {
     const driver = new Driver(toy, { nodes: 5, leader: 'n1' });
     driver.advance(0).do({ do: 'crash', node: 'leader' }).hup('n3').settle();
     const { elections, reigns } = historyOf(driver.facts, NODES, true);
@@ -39,7 +42,7 @@ describe('election records', () => {
     expect(reigns[1]).toMatchObject({ leader: 'n3', toUs: null });
   });
 
-  it('a cut opens one for the side that lost its leader, and only that side can close it', () => {
+  it("start for the side of a partition that lost its leader, and end only on that side", () => {
     const at = (event: number): { event: number; us: number } => ({ event, us: event * 10 });
     const all = NODES.map((node, i): Fact => ({
       ...at(i),
@@ -87,7 +90,7 @@ describe('election records', () => {
     ]);
   });
 
-  it('counts the attempt by which a node leaves its leader', () => {
+  it("count the attempt with which a node abandons its leader", () => {
     const driver = new Driver(toy, { nodes: 3, leader: 'n1' });
     driver.hup('n2').settle();
     const { elections } = historyOf(driver.facts, ['n1', 'n2', 'n3'], true);
@@ -95,7 +98,7 @@ describe('election records', () => {
   });
 });
 
-/** Facts in a short form: `believe('n1 n2', 'n5', 1)` at a virtual time that only grows. */
+/** A builder for facts, such as `believe('n1 n2', 'n5', 1)`, at increasing simulation times. */
 class Script {
   readonly facts: Fact[] = [];
   private event = -1;
@@ -123,7 +126,7 @@ class Script {
   cut(...cuts: readonly string[]): this {
     return this.add({ fact: 'links', groups: [NODES], cuts: new Set(cuts) });
   }
-  /** Everybody follows n5, who is seated in attempt 1. */
+  /** All nodes follow n5, the established leader in attempt 1. */
   static seated(): Script {
     return new Script().at(0).believe(NODES.join(' '), 'n5', 1).seat('n5', 1);
   }
@@ -132,26 +135,26 @@ class Script {
   }
 }
 
-describe('who loses a leader', () => {
-  it('a node whose direct link to it is cut, though others link the two', () => {
+describe("leader loss", () => {
+  it("occurs when a node’s direct link to the leader is down, even if an indirect path exists", () => {
     const script = Script.seated().at(10).cut('n5>n2');
     expect(script.records().elections).toMatchObject([{ startUs: 10, opener: 'n2', endUs: null }]);
     script.at(20).believe('n2', 'n2', 2).seat('n2', 2);
     expect(script.records().elections).toMatchObject([{ winner: 'n2', electedUs: 20, endUs: 20 }]);
   });
 
-  it('nobody by a cut between others', () => {
+  it("does not occur when a link between followers is down", () => {
     expect(Script.seated().at(10).cut('n1>n2').records().elections).toEqual([]);
   });
 
-  it('a node that stops believing in it, unless it takes another seated one', () => {
+  it("occurs when a node stops following, unless it switches to another established leader", () => {
     const left = Script.seated().at(10).believe('n1', null, null);
     expect(left.records().elections).toMatchObject([{ opener: 'n1' }]);
     const moved = Script.seated().at(10).believe('n4', 'n4', 2).seat('n4', 2);
     expect(moved.records().elections).toEqual([]);
   });
 
-  it('nobody when one of two seated leaders gives way to the other', () => {
+  it("does not occur when one of two established leaders steps down", () => {
     const script = Script.seated().at(10).cut('n1>n5');
     script.at(20).believe('n1', 'n1', 2).seat('n1', 2);
     script.at(30).cut();
@@ -164,7 +167,7 @@ describe('who loses a leader', () => {
     ]);
   });
 
-  it('everybody when the only one crashes, and the dead opener needs no cover', () => {
+  it("is resolved by any new leader if the node that started the election has crashed", () => {
     const script = Script.seated().at(10).believe('n1', null, null);
     script.at(20).add({ fact: 'crashed', node: 'n1' });
     script.at(30).add({ fact: 'crashed', node: 'n5' }).unseat('n5', 1, 'crashed');
@@ -174,7 +177,7 @@ describe('who loses a leader', () => {
     ]);
   });
 
-  it('nobody by a new attempt of the same leader in one step', () => {
+  it("does not occur when the same leader moves to a new attempt in one step", () => {
     const script = Script.seated().at(10).believe('n5', 'n5', 2);
     script.unseat('n5', 1, 'steppedDown').seat('n5', 2);
     const { elections, reigns } = script.records();
@@ -187,7 +190,7 @@ describe('who loses a leader', () => {
 });
 
 describe('rounds', () => {
-  it('are distinct attempts from the start to the end, both instants included', () => {
+  it("count the distinct attempts between the start and end times, inclusive", () => {
     const script = Script.seated().at(5).add({ fact: 'attempt', node: 'n1', key: 7 });
     script.at(10).add({ fact: 'attempt', node: 'n1', key: 8 });
     script.at(10).believe('n1', null, null);
@@ -201,13 +204,13 @@ describe('rounds', () => {
 });
 
 describe('forks', () => {
-  it('gives the same records whether facts come one by one, or anew after a cut', () => {
+  it("gives the same records for incremental facts and after a rebuild", () => {
     const driver = new Driver(toy, { nodes: 5, timers: true });
     driver.advance(300_000).do({ do: 'crash', node: 'leader' }).advance(400_000);
     const whole = historyOf(driver.facts);
     const grown = new History(NODES);
     for (let n = 1; n <= driver.facts.length; n++) {
-      // Facts of one event always arrive together.
+      // The facts of one event always arrive together.
       const next = driver.facts[n];
       if (next !== undefined && next.event === driver.facts[n - 1]?.event) continue;
       grown.upTo(driver.facts.slice(0, n), 1);
@@ -218,7 +221,7 @@ describe('forks', () => {
     expect(grown.reigns).toEqual(historyOf(driver.facts.slice(0, 12)).reigns);
   });
 
-  it('says who believed in itself, and until when', () => {
+  it("records which nodes believed they were the leader, and until when", () => {
     const driver = new Driver(toy, { nodes: 3 });
     driver.hup('n1').settle().hup('n2').settle();
     const { selfBeliefs } = historyOf(driver.facts, ['n1', 'n2', 'n3']);

@@ -1,7 +1,7 @@
 /**
- * Reigns, self-beliefs and election records, derived from the facts of a run (see ARCHITECTURE.md:
- * who leads). They grow with the facts and are rebuilt when a fork has cut facts off. Strip, captions
- * and summary use these records and nothing else.
+ * Derives leadership periods, self-beliefs and election records from a run's facts (see
+ * ARCHITECTURE.md). The records grow incrementally and are rebuilt when a fork truncates the facts.
+ * The leader bar, captions and summary all rely on them.
  */
 import type { Attempt, Fact, LinkName, NodeId, UnseatReason, Micros } from '../engine/protocol';
 
@@ -15,22 +15,28 @@ export interface ReignRecord {
   why: UnseatReason | null;
 }
 
-/** Opens when a leader is lost, closes at the next seating that covers the node that lost it. */
+/**
+ * An election starts when a leader is lost, and ends when a leader is established that can reach
+ * the node that lost it.
+ */
 export interface ElectionRecord {
   readonly startEvent: number;
   readonly startUs: Micros;
-  /** The node whose loss opened it; null at the run's start and at a reign's end. */
+  /**
+   * The node that lost its leader. Null if the election began with the run or at the end of a
+   * leadership period.
+   */
   readonly opener: NodeId | null;
-  /** When the winner itself began to believe that it leads, not before the start. */
+  /** The time at which the winner began to believe that it leads; never before `startUs`. */
   electedUs: Micros | null;
   endEvent: number | null;
   endUs: Micros | null;
   winner: NodeId | null;
-  /** Distinct attempts opened from start to end, both instants included. */
+  /** The number of distinct attempts started between the start and end times, inclusive. */
   rounds: number;
 }
 
-/** A span in which a live node believed that it leads. */
+/** A time range in which a live node believed that it was the leader. */
 export interface SelfBeliefRecord {
   readonly node: NodeId;
   readonly attempt: Attempt;
@@ -38,13 +44,13 @@ export interface SelfBeliefRecord {
   toUs: Micros | null;
 }
 
-/** What is known of each candidate while walking the facts. */
+/** A candidate's status as of the facts processed so far. */
 interface Known {
   up: boolean;
   leader: NodeId | null;
 }
 
-/** Somebody lost `leader`: one node, or (null) everybody, because the reign ended. */
+/** The loss of `leader` by one node, or by all nodes (`node` is null) when its leadership ends. */
 interface Loss {
   readonly node: NodeId | null;
   readonly leader: NodeId;
@@ -65,7 +71,10 @@ export class History {
   /** Tracks the start of a run until its initial leader is established or lost; null afterwards. */
   private startup: { readonly starting: Set<NodeId>; isDisturbed: boolean } | null = null;
 
-  /** `startsSeated`: the scenario seats a leader, so the start of the run is no election. */
+  /**
+   * `startsSeated` is true if the scenario names an initial leader, so the run does not begin with
+   * an election.
+   */
   constructor(
     private readonly candidates: readonly NodeId[],
     private readonly startsSeated = false,
@@ -90,7 +99,9 @@ export class History {
     if (!this.startsSeated) this.open(0, 0, null);
   }
 
-  /** Takes in the facts added since the last call; after a fork (another revision) all of them. */
+  /**
+   * Processes the facts added since the last call, or all facts if a fork has changed the revision.
+   */
   upTo(facts: readonly Fact[], revision: number): this {
     if (revision !== this.revision || facts.length < this.walked) this.reset();
     this.revision = revision;
@@ -98,7 +109,10 @@ export class History {
     return this;
   }
 
-  /** All facts of one event together: a seat lost and won in one step is no interregnum. */
+  /**
+   * Processes all facts of one event together, so that leadership lost and won in one step leaves
+   * no gap.
+   */
   private takeEvent(facts: readonly Fact[]): void {
     const { event, us } = facts[this.walked] as Fact;
     this.losses = [];
@@ -132,11 +146,11 @@ export class History {
     if (fact.fact === 'crashed' || fact.fact === 'links' || isCampaign) startup.isDisturbed = true;
   }
 
-  /** Opens an election at the event whose facts were just taken in. */
+  /** Starts an election at the event whose facts were just processed. */
   private openAfter(facts: readonly Fact[], opener: NodeId | null): void {
     const { event, us } = facts[this.walked - 1] as Fact;
     this.open(event, us, opener);
-    // The attempt by which a node leaves its leader belongs to the election that it opens.
+    // The attempt with which a node abandons its leader counts toward the election that it starts.
     for (let i = this.walked - 1; facts[i]?.us === us; i--) {
       const fact = facts[i];
       if (fact?.fact === 'attempt') this.countRound(fact.key);
@@ -168,7 +182,7 @@ export class History {
     }
   }
 
-  // ----------------------------------------------------------------------------- beliefs
+  // Beliefs
 
   private believes(node: NodeId, leader: NodeId | null, attempt: Attempt | null, us: Micros): void {
     const known = this.known.get(node);
@@ -193,7 +207,7 @@ export class History {
     this.selves.delete(node);
   }
 
-  // ------------------------------------------------------------------------------- seats
+  // Leadership
 
   private seated(leader: NodeId, attempt: Attempt, event: number, us: Micros): void {
     const reign: ReignRecord = {
@@ -210,7 +224,7 @@ export class History {
     const election = this.openElection();
     if (election === null) return;
     const { opener } = election;
-    // Nobody can be covered who is down: then any leader will do.
+    // If the node that started the election is down, any leader ends the election.
     const isDown = opener !== null && this.known.get(opener)?.up !== true;
     if (opener !== null && !isDown && !this.bothWays(leader, opener)) return;
     this.close(election, leader, event, us);
@@ -224,8 +238,8 @@ export class History {
   }
 
   /**
-   * A node may doubt its leader and come back to it without any change of seats: then its election
-   * is over too, and the old leader has won it.
+   * A node may suspect its leader and then follow it again with no change of leadership. That also
+   * ends the election, with the old leader as the winner.
    */
   private closeIfReturned(event: number, us: Micros): void {
     const election = this.openElection();
@@ -246,12 +260,12 @@ export class History {
     this.losses.push({ node: null, leader });
   }
 
-  /** True if nothing is cut between the two, in either direction. */
+  /** True if the link between the two nodes is up in both directions. */
   private bothWays(a: NodeId, b: NodeId): boolean {
     return !this.cuts.has(`${a}>${b}`) && !this.cuts.has(`${b}>${a}`);
   }
 
-  /** The live nodes that a cut took away from the seated leader they believed in. */
+  /** Records a loss for each live node that a link change cut off from its established leader. */
   private linksChanged(fact: Fact & { readonly fact: 'links' }): void {
     const near = (id: NodeId): boolean => {
       const { up, leader } = this.known.get(id) as Known;
@@ -267,14 +281,14 @@ export class History {
     }
   }
 
-  // ---------------------------------------------------------------------------- elections
+  // Elections
 
   private openElection(): ElectionRecord | null {
     const last = this.elections.at(-1);
     return last === undefined || last.endEvent !== null ? null : last;
   }
 
-  /** True if everybody who lost the leader is still, or already, under a seated one. */
+  /** True if every node that lost the leader still has, or already has, an established leader. */
   private isMadeGood({ node, leader }: Loss): boolean {
     if (node !== null) return this.isServed(node, leader);
     if (this.seats.size === 0) return false;
@@ -285,7 +299,10 @@ export class History {
     return concerned.every((id) => this.isServed(id, leader));
   }
 
-  /** True if a live node has a seated leader within reach: one it believes in, or one but the lost. */
+  /**
+   * True if the node is down or can reach an established leader: the one it follows, or any other
+   * than `lost`.
+   */
   private isServed(node: NodeId, lost: NodeId): boolean {
     if (this.known.get(node)?.up !== true) return true;
     const believed = this.known.get(node)?.leader ?? null;

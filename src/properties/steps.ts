@@ -1,14 +1,14 @@
 /** Typed access to a step, for the checkers of any algorithm. The caller names the types; nothing is validated. */
 import type { NodeId, Step } from '../engine/protocol';
 
-/** A node that has just made a step. */
+/** A node's state before and after a step. */
 export interface Stepped<S> {
   readonly node: NodeId;
   readonly before: S;
   readonly after: S;
 }
 
-/** The node that stepped, or null if none did. */
+/** Returns null if no node took part in the step. */
 export function readStep<S>({ node, before, after }: Step): Stepped<S> | null {
   if (node === null || before === null || after === null) return null;
   return { node, before: before as S, after: after as S };

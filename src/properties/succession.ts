@@ -1,6 +1,7 @@
 /**
- * Which leaders must hold a committed entry. Terms and epochs put leaderships in order only while no server forgets
- * them. After a disk is wiped they can start over, so the order of events is considered too.
+ * Decides which leaders must hold a committed entry. Terms and epochs order leaderships only while
+ * no server forgets them. They can start over after a disk is wiped, so event order is considered
+ * too.
  */
 import type { NodeId } from '../engine/protocol';
 
@@ -10,7 +11,7 @@ export interface Leadership {
   readonly term: number;
   /** The event at which the node began to collect its quorum. */
   readonly campaignEvent: number;
-  /** The event at which it had its quorum. */
+  /** The event at which the node reached a quorum. */
   readonly electedEvent: number;
 }
 

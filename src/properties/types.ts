@@ -1,118 +1,143 @@
 /**
- * What a property is and what it finds. Types only.
- *
- * A checker advances with the frontier of a run, one step at a time, and must be O(change). It can be
- * marked and rewound, because a person may act in the past and so cut the run's future off.
+ * Types for properties, checkers and their results. A checker processes each new step of a run and
+ * must take time proportional to the change. It can be marked and rewound, because a user action in
+ * the past discards the rest of the run.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../engine/protocol';
 
-/** MUST, IF, COUNT are checked on every run; TEACH and REACH over many seeds. */
+/**
+ * MUST, IF and COUNT properties are checked on every run; TEACH and REACH properties over many
+ * seeds.
+ */
 export type PropertyKind = 'MUST' | 'IF' | 'COUNT' | 'TEACH' | 'REACH';
 
-/** A property broken at an event. */
+/** A property violation at a specific event. */
 export interface Breach {
   readonly event: number;
   readonly us: Micros;
-  /** What happened, as a student would say it: who, what, how often. A sentence without its full stop. */
+  /**
+   * A plain description of what happened and to which nodes, as a sentence without a final period.
+   */
   readonly why: string;
   readonly nodes: readonly NodeId[];
 }
 
-/** Whether what a property assumes held in this run, read from ground truth. */
+/** Whether a property's assumptions held in this run, based on what actually happened. */
 export interface Assumed {
   readonly held: boolean;
-  /** Which assumption failed first, in plain words; empty if all held. */
+  /** The first assumption that failed; empty if all held. */
   readonly why: string;
 }
 
-/** What a checker knows of the run it checks. */
+/** The run configuration that a checker receives when it starts. */
 export interface RunFacts {
   readonly algorithm: string;
   readonly candidates: readonly NodeId[];
   readonly params: object;
-  /** Shortest and longest one-way delay the scenario can draw. */
+  /** The shortest and longest one-way delay that the scenario allows. */
   readonly delayUs: { readonly min: Micros; readonly max: Micros };
   readonly writeUsMax: Micros;
   readonly rank: (id: NodeId) => number;
-  /** True if the directed link delivers in sending order; absent: nothing is known of it. */
+  /** Returns true if the directed link is FIFO. Absent if link order is unknown. */
   readonly keepsOrder?: (from: NodeId, to: NodeId) => boolean;
 }
 
-/** What really happened to the assumptions so far in this run. */
+/** Faults and timing extremes observed so far in a run, used to decide whether assumptions held. */
 export interface Ledger {
   /**
-   * Largest time from sending to handling, waiting in an inbox included; a message still under way
+   * The longest time from sending to handling, including time in an inbox. A message in flight
    * counts with its age.
    */
   readonly delayUsMax: Micros;
   readonly lost: number;
   readonly duplicated: number;
-  /** Messages that ended at a cut link. */
+  /** Messages dropped because their link was down. */
   readonly cut: number;
-  /** Messages that ended at a block. */
+  /** Messages dropped by a block. */
   readonly blocked: number;
   readonly crashes: number;
   readonly restarts: number;
-  /** Longest pause that has begun, in us, up to now. */
+  /** The longest pause so far, including one still in progress. */
   readonly pauseUsMax: Micros;
   readonly partitions: number;
-  /** True while any link is cut. */
+  /** True while any link is down. */
   readonly cutNow: boolean;
-  /** Messages that were handled after a later one of their link. */
+  /** Messages handled after a later message on the same link. */
   readonly reordered: number;
-  /** Fastest to slowest clock rate, as a ratio of integers in ppm of nominal. */
+  /** The slowest and fastest clock rates, in parts per million of the nominal rate. */
   readonly slowestPpm: number;
   readonly fastestPpm: number;
-  /** Largest number of microseconds by which a clock jumped that somebody's waits are read from, either way. */
+  /** The largest jump, in either direction, of a clock that a node uses for its timeouts. */
   readonly jumpUsMax: Micros;
-  /** Disks emptied. */
+  /** The number of disk wipes. */
   readonly wiped: number;
-  /** Actions that were asked for without the care that their source demands (`"careless": true`). */
+  /**
+   * Actions requested with `"careless": true`, which skips a safeguard that the source requires.
+   */
   readonly careless: number;
   readonly timersForced: number;
-  /** Messages and timers whose time a person or a hold decided, and messages a person dropped or copied. */
+  /**
+   * Messages and timers whose timing the user or a hold decided, and messages that the user dropped
+   * or duplicated.
+   */
   readonly byHand: number;
-  /** Commands that are faults: the instant of the last one; null if none. */
+  /** The time of the last fault, or null if there was none. */
   readonly lastFaultUs: Micros | null;
-  /** The longest disk write that was begun. */
+  /** The duration of the longest disk write started so far. */
   readonly writeUsMax: Micros;
 }
 
 /** Selects steps, given the facts that each one added. Pure. */
 export type StepFilter = (step: Step, facts: readonly Fact[]) => boolean;
 
-/** One running check. `see` is called in order for every event at the frontier that its property subscribes to. */
+/**
+ * A running check of one property. `see` is called in order for every new event that the property
+ * subscribes to.
+ */
 export interface Checker {
   readonly see: (this: void, step: Step, facts: readonly Fact[]) => Breach | null;
-  /** Called when the run's end is judged (COUNT, liveness); may be called more than once. `us` may be later than the last event. */
+  /**
+   * Evaluates the property at the end of the run (COUNT and liveness). May be called more than
+   * once, and `us` may be later than the last event.
+   */
   judge?(world: WorldView, ledger: Ledger, us?: Micros): Breach | null;
-  /** Whether the assumption held so far. Absent: none is made. */
+  /** Reports whether the assumptions have held so far. Absent if the property makes none. */
   assumed?(ledger: Ledger, world: WorldView, us?: Micros): Assumed;
-  /** False while the property's set-up has not occurred (COUNT): then it is not listed. */
+  /**
+   * Returns false until the situation that a COUNT property measures has occurred. Until then the
+   * property is not listed.
+   */
   occurred?(): boolean;
-  /** Why it holds though little happened ("no majority was alive"); empty if nothing to say. */
+  /** Explains why the property holds trivially ("no majority was alive"); returns '' otherwise. */
   remark?(world: WorldView, ledger: Ledger, us?: Micros): string;
-  /** A small value from which `rewind` restores the checker to now. */
+  /** Returns a small snapshot from which `rewind` restores the checker's current state. */
   mark(): unknown;
   rewind(mark: unknown): void;
 }
 
-/** A claim about runs of one algorithm, or of the engine. */
+/** A checkable statement about the runs of one algorithm, or about the engine. */
 export interface Property {
   readonly id: string;
   readonly kind: PropertyKind;
-  /** True for progress claims: broken with assumptions restored means `stalled`, not `bug`. */
+  /**
+   * True for liveness properties. A violation while the assumptions hold is then `stalled` rather
+   * than `bug`.
+   */
   readonly liveness?: boolean;
-  /** The claim in one plain sentence (key in the catalogue of properties). */
+  /** The property as one plain sentence. Also its key in the property catalog. */
   readonly claim: string;
-  /** What it assumes, in words; empty where nothing is assumed. */
+  /** The assumptions, as text; empty if there are none. */
   readonly assumes: string;
   /**
-   * For a MUST: what its source allows no fault to do, and happened all the same ("a disk was
-   * emptied"); empty if it did not. Broken with such a reason it is a lesson, else a bug.
+   * For a MUST property, describes a fault that occurred although the source excludes it ("a disk
+   * was wiped"); returns '' if none did. With such a fault a violation is expected; without one it
+   * is a bug.
    */
   readonly unless?: (ledger: Ledger) => string;
-  /** How long after the last fault the property begins to apply. The fuzzer runs at least that long. */
+  /**
+   * The time after the last fault at which the property begins to apply. The fuzzer runs at least
+   * that long.
+   */
   readonly timeLimitUs?: (params: object) => Micros;
   /** Paper and section. */
   readonly source: string;
@@ -124,23 +149,29 @@ export interface Property {
   start(run: RunFacts): Checker;
 }
 
-/** holds, lesson (an assumption failed), bug, stalled. */
+/**
+ * `lesson` is an expected violation (an assumption failed). `bug` and `stalled` are safety and
+ * liveness violations with all assumptions met.
+ */
 export type Verdict = 'holds' | 'lesson' | 'bug' | 'stalled';
 
-/** What a run says of a property. */
+/** The result of evaluating one property on a run. */
 export interface Finding {
   readonly id: string;
   readonly kind: PropertyKind;
   readonly verdict: Verdict;
-  /** False: the assumption failed in this run. */
+  /** False if an assumption failed in this run. */
   readonly assumed: boolean;
   readonly claim: string;
   readonly assumes: string;
   readonly breach: Breach | null;
-  /** The breach is how things stand when one asks ("still knows no leader"), not what an event did. */
+  /**
+   * True if the violation describes the state at evaluation time ("still knows no leader") rather
+   * than an event.
+   */
   readonly isOfNow?: true;
-  /** Which assumption failed first, in plain words; empty if all held. */
+  /** The first assumption that failed; empty if all held. */
   readonly unmet: string;
-  /** All reasons in one line. */
+  /** The violation and the unmet assumption, combined in one line. */
   readonly why: string;
 }

@@ -1,19 +1,24 @@
 /**
- * An algorithm's claims in a run with a workload on top: its checkers know its own nodes and messages only,
- * so a step that is the workload's, or the end of a write that it began, looks to them like one in which no
- * node stepped.
+ * Hides a workload from an algorithm's checkers, which know only the algorithm's own nodes and
+ * messages. A workload step, or the completion of a workload's disk write, appears to them as a
+ * step with no node.
  */
 import type { Effect, NodeId, Step } from '../engine/protocol';
 import { history, remembering } from './history';
 import { INACTIVE } from './inactive';
 import type { Property } from './types';
 
-/** The part of workloads: outermost only in nodes that are nothing but the workload's. */
+/**
+ * The name of the workload's protocol layer. It is the outermost layer only in workload-only nodes.
+ */
 const APP = 'app';
 
 const NOBODY = { node: null, before: null, after: null, message: null, from: null } as const;
 
-/** Makes claims blind to the workload; `messages`: its wire names. */
+/**
+ * Wraps properties so that their checkers do not see the workload. `messages` lists the workload's
+ * message types.
+ */
 export function withoutWorkload(
   properties: readonly Property[],
   messages: readonly string[],
@@ -36,7 +41,7 @@ export function withoutWorkload(
     start: (run) => {
       const checker = property.start(run);
       if (checker === INACTIVE) return checker;
-      /** Nodes whose disk writes for the workload. */
+      /** Nodes with a workload disk write in progress. */
       const writing = history<NodeId, true>();
       const seen = (step: Step): Step => {
         const { node, event } = step;

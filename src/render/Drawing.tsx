@@ -1,4 +1,4 @@
-/** The small drawings of the legend: each mark of the stage as it is there. Plain elements without a hook. */
+/** Legend icons: miniature versions of the marks on the stage. The components use no hooks. */
 import type { ReactNode } from 'react';
 import type { KindGlyph, MessageShape } from '../engine/protocol';
 import type { LegendKey } from '../scene/legendKey';
@@ -10,7 +10,7 @@ import { eyeAt } from './tiesPainter';
 
 const TOP = -Math.PI / 2;
 
-/** Width of a drawing, and of one with an initial on it, px. */
+/** Icon width in px, without and with a label. */
 const WIDE = 28;
 const WIDER = 36;
 export const drawingWidth = (initial = ''): number =>
@@ -83,7 +83,7 @@ function lease(danger: boolean): ReactNode {
   );
 }
 
-/** So many characters have room in the disc of a drawing; more stand without it. */
+/** Longer text does not fit in an icon's disc and is drawn without the disc. */
 const PLATE_SHORT = 2;
 
 function plate(text: string, look = ''): ReactNode {

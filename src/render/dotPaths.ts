@@ -1,6 +1,6 @@
 /**
- * Small marks of messages as SVG path data: dots shaped by kind, routine ticks, and the lines of their
- * paths. Pure text, made to be strung together: many marks of one look are one path.
+ * SVG path data for small message marks: shaped dots, ticks for routine messages, and trails. The
+ * strings can be concatenated, so all marks of one style share one path element.
  */
 import type { MessageShape } from '../engine/protocol';
 import type { MessageMark, Point } from '../scene/types';
@@ -8,9 +8,12 @@ import { tenth } from './elements';
 
 const n = tenth;
 
-/** Outlines that point along a flight, relative to their middle, by look, size and angle: paths are few, frames many. */
+/**
+ * Outlines relative to their center, cached by style, size and angle. The same few angles recur in
+ * every frame.
+ */
 const known = new Map<string, Map<number, Map<number, string>>>();
-/** So many angles of one look and size are remembered. */
+/** Cache limit per style and size. */
 const ANGLES_MOST = 4000;
 
 function remembered<L extends string>(
@@ -31,7 +34,10 @@ function remembered<L extends string>(
   return d;
 }
 
-/** Corners of each dot, along and across the flight, as shares of its size; null: a stroke ends there. */
+/**
+ * Vertices of each dot as [along, across] the direction of travel, in fractions of the dot's size.
+ * Null ends a subpath.
+ */
 const DOTS: { readonly [S in MessageShape]: readonly (readonly [number, number] | null)[] } = {
   request: [
     [0.62, 0],
@@ -93,10 +99,13 @@ function drawn(shape: MessageShape, angle: number, size: number): string {
   return lift ? d : `${d}z`;
 }
 
-/** Size of a dot in keys and lists, px. */
+/** Dot size in legends and lists, in px. */
 const KEY_SIZE = 11;
 
-/** A small shaped mark where words do not fit, pointing along its flight. */
+/**
+ * Builds the small shape that replaces a message pill when no label fits. The shape points in the
+ * direction of travel.
+ */
 export function dotOutline(
   shape: MessageShape,
   x: number,
@@ -107,7 +116,9 @@ export function dotOutline(
   return `M${n(x)} ${n(y)}${remembered(shape, size, angle, drawn)}`;
 }
 
-/** A routine request: a short stroke along its flight. */
+/**
+ * Builds the short stroke that represents a routine request, aligned with its direction of travel.
+ */
 export function tickStroke(x: number, y: number, angle: number, length: number): string {
   return `M${n(x)} ${n(y)}${remembered('tick', length, angle, stroke)}`;
 }
@@ -122,7 +133,7 @@ function line(from: Point, x: number, y: number): string {
   return `M${n(from.x)} ${n(from.y)}L${n(x)} ${n(y)}`;
 }
 
-/** The way a message has come: all of it, or the last so many px. */
+/** Builds the line behind a message, `px` long. Pass Infinity to reach back to the sender. */
 export function tailStroke({ leaves, lineX, lineY, angle }: MessageMark, px: number): string {
   if (px === Infinity) return line(leaves, lineX, lineY);
   const x = lineX - Math.cos(angle) * px;
@@ -130,7 +141,7 @@ export function tailStroke({ leaves, lineX, lineY, angle }: MessageMark, px: num
   return line({ x, y }, lineX, lineY);
 }
 
-/** The way a message has before it, as far as it is open. */
+/** Builds the line ahead of a message, up to the receiver or to the partition that blocks it. */
 export function aheadStroke({ aim, lineX, lineY }: MessageMark): string {
   return line(aim, lineX, lineY);
 }

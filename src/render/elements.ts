@@ -1,18 +1,17 @@
 /**
- * SVG elements that remember what was last written to them, so that a frame touches only what changed.
- * The one place that makes elements; it takes the maker, so that tests and text export need no page.
+ * SVG element wrappers that cache their attributes, so that a frame writes only what changed.
+ * Elements come from an injected factory, so tests and text export need no DOM.
  */
 
-/** Makes an SVG element by its tag. */
 export type Maker = (tag: string) => SVGElement;
 
-/** An element and the values last written. */
+/** An SVG element that skips writes of unchanged attributes and text. */
 export class Painted {
   private readonly values = new Map<string, string | number>();
 
   constructor(readonly element: SVGElement) {}
 
-  /** Writes an attribute unless it has that value. Numbers are rounded to a tenth. */
+  /** Sets an attribute if its value changed. Numbers are rounded to one decimal place. */
   set(name: string, value: string | number): this {
     const next = typeof value === 'number' ? tenth(value) : value;
     if (this.values.get(name) === next) return this;
@@ -29,18 +28,17 @@ export class Painted {
     return this;
   }
 
-  /** Shows or hides without leaving the tree. */
+  /** Shows or hides the element without removing it from the DOM. */
   show(visible: boolean): this {
     return this.set('display', visible ? 'inline' : 'none');
   }
 }
 
-/** Rounded to a tenth of a px: finer is not seen and costs text. */
+/** Rounds a coordinate to 0.1 px. More precision is invisible and makes the markup longer. */
 export function tenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Makes an element inside a parent. */
 export function child(make: Maker, parent: Painted, tag: string, className = ''): Painted {
   const painted = new Painted(make(tag));
   if (className !== '') painted.set('class', className);
@@ -48,14 +46,17 @@ export function child(make: Maker, parent: Painted, tag: string, className = '')
   return painted;
 }
 
-/** Elements of one kind, made when needed and hidden, not removed, when not. */
+/**
+ * A pool of reusable elements. Elements are created on demand, and hidden rather than removed when
+ * unused.
+ */
 export class Pool<T extends { readonly root: Painted }> {
   private readonly items: T[] = [];
   private used = 0;
 
   constructor(private readonly create: () => T) {}
 
-  /** Starts a frame. */
+  /** Starts a frame, making every pooled element available again. */
   begin(): void {
     this.used = 0;
   }
@@ -71,7 +72,7 @@ export class Pool<T extends { readonly root: Painted }> {
     return item;
   }
 
-  /** Hides what this frame did not use. */
+  /** Hides the elements that this frame did not use. */
   end(): void {
     for (let i = this.used; i < this.items.length; i++) this.items[i]?.root.show(false);
   }

@@ -1,6 +1,7 @@
 /**
- * What lies under everything: the table, tinted ground, the tear, links and the knife's stroke. All
- * links of one state are one path, written only when a node or a cut has changed.
+ * Paints the network: the cluster circle, group tints, the partition gap, links and the partition
+ * tool's stroke. All links in one state share a path, which is rewritten only when the links
+ * change.
  */
 import { pathSide } from '../scene/flightPaths';
 import type { LinkMark, NodeMark, Point, Scene } from '../scene/types';
@@ -14,10 +15,10 @@ interface Ground {
   readonly root: Painted;
 }
 
-/** Half the gap of a broken link, px. */
+/** Half the width of the gap in a cut link, in px. */
 const GAP = 9;
 const STUB = 34;
-/** More idle links than this recede. */
+/** Idle links are drawn fainter when there are more links than this. */
 const MANY = 15;
 
 function along(from: Point, to: Point, share: number): Point {
@@ -28,7 +29,7 @@ function segment(a: Point, b: Point): string {
   return `M${n(a.x)} ${n(a.y)}L${n(b.x)} ${n(b.y)}`;
 }
 
-/** Two stubs with a gap, and the short bars that close them. */
+/** Draws a cut link as two segments with a gap, each ending in a short crossbar. */
 function broken(link: LinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
   const half = GAP / length;
@@ -41,7 +42,10 @@ function broken(link: LinkMark): string {
   return segment(link.from, p) + bar(p) + segment(q, link.to) + bar(q);
 }
 
-/** Stubs at both nodes of a link that the tear has cut: short, the tear says the rest. */
+/**
+ * Draws a link that crosses a partition as a short stub at each node. The partition gap already
+ * shows the break.
+ */
 function stubs(link: LinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
   const stub = STUB / length;
@@ -51,10 +55,10 @@ function stubs(link: LinkMark): string {
   );
 }
 
-/** Both directions of a one-way link stand on their paths, so far from its middle, px. */
+/** Distance of each direction of a one-way link from the link's center line, in px. */
 const ASIDE = 5;
 
-/** A direction of a link on its own path. */
+/** Shifts one direction of a link sideways onto its own lane. */
 function onLane(link: LinkMark, from: Point, to: Point): LinkMark {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const out = pathSide((to.x - from.x) / length, (to.y - from.y) / length);
@@ -62,7 +66,7 @@ function onLane(link: LinkMark, from: Point, to: Point): LinkMark {
   return { ...link, from: move(from), to: move(to) };
 }
 
-/** The open direction of a one-way link: its path, with arrow heads that all point the open way. */
+/** Draws the working direction of a one-way link as a line with arrowheads. */
 function oneWay(link: LinkMark): string {
   const { from, to } = onLane(link, link.from, link.to);
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
@@ -80,7 +84,7 @@ function oneWay(link: LinkMark): string {
   return d;
 }
 
-/** The closed direction: broken, on the other path. */
+/** Draws the cut direction of a one-way link as a broken line on the opposite lane. */
 function closed(link: LinkMark): string {
   const back = onLane(link, link.to, link.from);
   return broken({ ...link, from: back.to, to: back.from });

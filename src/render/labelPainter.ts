@@ -1,6 +1,7 @@
 /**
- * The words beside the nodes: name, badge, belief flag, votes, log cells. Written again only when what
- * they say or where they stand has changed. Hidden from screen readers: the node's button says it all.
+ * Paints the label beside each node: name, badge, believed leader, votes and log cells. A label is
+ * rewritten only when its content or position changes. Labels are hidden from screen readers,
+ * because the node's button has the same information.
  */
 import {
   BADGE_FONT_PX,
@@ -23,7 +24,7 @@ interface Cell {
   readonly term: Painted;
 }
 
-/** A figure, a name, or a number that was stopped: struck out. */
+/** A small box with a counter, a node name, or a rejected number (struck through). */
 interface Chip {
   readonly root: Painted;
   readonly box: Painted;
@@ -44,7 +45,7 @@ interface LabelParts {
   key: string;
 }
 
-/** A pennant: a pole, a flag with a swallow tail. */
+/** Builds the outline of a swallow-tailed flag. */
 function pennant(box: Placed): string {
   const y = box.y + 1;
   const h = box.h - 3;
@@ -238,7 +239,7 @@ export class LabelPainter {
         const kind = index < cells.committed ? 'cell is-committed' : 'cell';
         cell.root.set('class', kind);
         cell.box.set('class', 'cell-box');
-        // The log is longer than what is shown of it.
+        // An ellipsis in the first cell shows that earlier log entries are omitted.
         const text = index === 0 && cells.before > 0 ? '…' : String(term ?? '');
         cell.term.set('x', (CELL - 1) / 2).text(text);
       });

@@ -1,6 +1,6 @@
 /**
- * Messages and how they broke. Pills are pooled groups; lines, ticks and shaped dots of one kind are one
- * path each, so that five hundred of them cost a handful of writes.
+ * Paints messages in flight and the marks of dropped messages. Pills are pooled groups. Lines,
+ * ticks and dots of one style share a path, so 500 messages cost only a few DOM writes.
  */
 import type { BreakMark, MessageMark, Scene } from '../scene/types';
 import { aheadStroke, dotOutline, tailStroke, tickStroke } from './dotPaths';
@@ -13,22 +13,25 @@ const n = tenth;
 
 interface Pill {
   readonly root: Painted;
-  /** A second outline behind the first: the network made a copy. */
+  /** A second outline behind the pill, shown when the network duplicated the message. */
   readonly copy: Painted;
   readonly outline: Painted;
   readonly sign: Painted;
   readonly word: Painted;
-  /** The mark of one that is held back. */
+  /** The badge shown on a held message. */
   readonly held: Painted;
 }
 
-/** Radius of the mark of what is held back, px. */
+/** Radius of the badge on a held message, in px. */
 const HELD_RADIUS = 9;
-/** A pill with an initial only: its mark is smaller, px. */
+/** Pills narrower than this (px) show only an initial and get a smaller badge. */
 const SHORT_PILL = 46;
-/** How far behind its pill the outline of a copy stands, px. */
+/** Offset of a duplicate's second outline behind its pill, in px. */
 const COPY_BEHIND = 4;
-/** More messages than these have no line before them, a short one behind them, none at all. */
+/**
+ * As the message count passes these limits, the line ahead is omitted, then the trail is shortened,
+ * then the trail is omitted.
+ */
 const AHEAD_MAX = 16;
 const WHOLE_TAILS_MAX = 60;
 const TAILS_MAX = 240;
@@ -38,7 +41,7 @@ interface Broken {
   readonly root: Painted;
 }
 
-/** One path for all small marks of one look; the text grows during a frame. */
+/** One path element for all small marks of one style. `d` accumulates during a frame. */
 interface Batch {
   readonly path: Painted;
   d: string;
@@ -145,7 +148,7 @@ export class MessagePainter {
   }
 }
 
-/** All the way that one has come which waits now. */
+/** Builds the trail of a held message, all the way back to its sender. */
 function whole(mark: MessageMark): string {
   return tailStroke(mark, Infinity);
 }
@@ -154,14 +157,14 @@ function tick({ x, y, angle, w }: MessageMark): string {
   return tickStroke(x, y, angle, w);
 }
 
-/** A dot; that of a copy has a second one behind it. */
+/** Builds a message dot. A duplicated message gets a second, smaller dot behind it. */
 function dot({ shape, x, y, angle, w, copy }: MessageMark): string {
   const one = dotOutline(shape, x, y, angle, w);
   if (!copy) return one;
   return one + dotOutline(shape, x - Math.cos(angle) * w, y - Math.sin(angle) * w, angle, w * 0.6);
 }
 
-/** A small disc with an hourglass. */
+/** Creates a small disc with an hourglass symbol. */
 function heldMark(make: Maker, root: Painted): Painted {
   const held = child(make, root, 'g', 'held-mark').show(false);
   child(make, held, 'circle', 'sign-disc').set('r', HELD_RADIUS);

@@ -1,6 +1,6 @@
 /**
- * Nodes: disc, glyph, number, signs at the rim; their rings by ringPainter and votesPainter. Every node
- * is a button of its own; the words that name it for a screen reader come from outside.
+ * Paints nodes: disc, glyph, number and status badges. Timer rings and vote rings have their own
+ * painters. Each node is a button whose accessible name is supplied by the caller.
  */
 import { PLATE_BELOW, showsPlate } from '../scene/ornaments';
 import type { NodeMark, Scene } from '../scene/types';
@@ -12,24 +12,27 @@ import { RingPainter } from './ringPainter';
 import { VotesPainter, bandOf } from './votesPainter';
 
 const n = tenth;
-/** Smallest disc in which the mark of a plain server is worth drawing, px. */
+/** Discs with a smaller radius (px) omit the generic server glyph. */
 const SERVER_FROM = 17;
 const PLATE_FONT_PX = 14;
-/** From this disc on its number is written large, px. */
+/** Discs with at least this radius (px) show their number in the large font. */
 const LARGE_PLATE_FROM = 27;
 const LARGE_PLATE_PX = 18;
-/** Size of a glyph as a share of its disc; a crown is larger. */
+/** Glyph size relative to the node's disc. The crown is slightly larger. */
 const GLYPH_SHARE = 0.68;
 const CROWN_SHARE = 0.7;
 const KIND_SHARE = 0.58;
 
-/** The ring of a heartbeat fades to this, and then is gone: what the legend explains can be seen. */
+/**
+ * The heartbeat pulse fades only to this opacity before it disappears, so it is visible whenever
+ * the legend lists it.
+ */
 const PALEST_PULSE = 0.3;
 
-/** Says what a node is and does, for a screen reader. */
+/** Returns the screen reader description of a node. */
 export type Describe = (node: NodeMark) => string;
 
-/** A small disc with a sign, at the rim of a node. */
+/** A small disc with a symbol, drawn on a node's rim. */
 interface Sign {
   readonly root: Painted;
   readonly path: Painted;
@@ -48,13 +51,15 @@ interface NodeParts {
   readonly votes: VotesPainter;
   readonly badge: Painted;
   readonly bars: Painted;
-  /** Its clock or its disk. */
+  /** Badge for clock drift or a disk fault. */
   readonly corner: Sign;
-  /** A timer that is held back, where its arc ends. */
+  /** Badge for a held timer, placed where the timer's arc ends. */
   readonly held: Sign;
   readonly place: Painted;
   readonly placeWord: Painted;
-  /** What was painted last, all but its ring. */
+  /**
+   * The previously painted mark, used to skip everything but the ring when nothing else changed.
+   */
   last: NodeMark | null;
   spoken: string;
 }
@@ -75,7 +80,10 @@ export class NodePainter {
     this.arrange(scene.nodes);
   }
 
-  /** Another run may have other nodes between those that stay: keys and screen readers go by the order. */
+  /**
+   * Keeps the DOM order equal to the node order, which keyboard navigation and screen readers
+   * follow. A new run may insert nodes between existing ones.
+   */
   private arrange(nodes: readonly NodeMark[]): void {
     let at = 0;
     for (const known of this.parts.keys()) {
@@ -90,7 +98,7 @@ export class NodePainter {
     }
   }
 
-  /** The button of a node, to give it the focus. */
+  /** Returns a node's button element, so that the caller can focus it. */
   element(id: string): SVGElement | null {
     return this.parts.get(id)?.root.element ?? null;
   }
@@ -142,7 +150,7 @@ export class NodePainter {
   private paintNode(parts: NodeParts, node: NodeMark): void {
     const { last } = parts;
     parts.last = node;
-    // Of many nodes little changes from frame to frame but the ring that runs down.
+    // Fast path for large clusters: between frames, usually only the countdown ring changes.
     if (last !== null && sameButRing(last, node)) {
       parts.ring.paint(node.ring, node.radius);
       return;
@@ -181,7 +189,7 @@ export class NodePainter {
   }
 }
 
-/** The mark of the role, or of the kind where the role is plain; and the number below it. */
+/** Paints the role glyph (or the node kind glyph if the role has none) and the number below it. */
 function paintGlyph({ glyph, plate }: NodeParts, node: NodeMark, radius: number): void {
   const plain = node.glyph === 'plain' || node.glyph === 'keeps';
   const small = radius < PLATE_BELOW;
@@ -225,7 +233,10 @@ function paintPause({ badge, bars }: NodeParts, node: NodeMark): void {
 const ORDINAL = new Intl.PluralRules('en', { type: 'ordinal' });
 const ENDINGS: { readonly [rule: string]: string } = { one: 'st', two: 'nd', few: 'rd' };
 
-/** The place in a queue, at the upper left: "2nd", so that nobody takes it for the number in a disc. */
+/**
+ * Paints the node's queue position at the upper left. An ordinal ("2nd") avoids confusion with the
+ * number in the disc.
+ */
 function paintPlace({ place, placeWord }: NodeParts, node: NodeMark): void {
   const shown = node.place > 0;
   place.show(shown);
@@ -250,7 +261,7 @@ function paintPlace({ place, placeWord }: NodeParts, node: NodeMark): void {
     .text(word);
 }
 
-/** The clock or the disk at the lower left, what is held back at the top. */
+/** Paints the clock or disk badge at the lower left and the held-timer badge at the top. */
 function paintSigns({ corner, held }: NodeParts, node: NodeMark, outer: number): void {
   const sign = node.wiped ? 'wiped' : node.diskStuck ? 'diskStuck' : node.clock;
   const scale = Math.max(0.6, Math.min(1.15, node.radius / 30));
@@ -266,12 +277,18 @@ function paintSigns({ corner, held }: NodeParts, node: NodeMark, outer: number):
   held.root.set('transform', `translate(0 ${n(-outer)}) scale(${n(scale)})`);
 }
 
-/** Votes leave less room for the disc: with them on either mark all of it is painted. */
+/**
+ * Returns the node's vote ring, or null. A vote ring shrinks the disc, so a node that has or just
+ * had one is fully repainted.
+ */
 function votesOf({ ring }: NodeMark) {
   return ring?.kind === 'voters' ? ring : null;
 }
 
-/** Equal in everything but the ring; objects within a mark count as changed unless they are the same. */
+/**
+ * Compares two node marks shallowly, ignoring the ring and the label. Nested objects are compared
+ * by identity.
+ */
 function sameButRing(last: NodeMark, node: NodeMark): boolean {
   if (votesOf(last) !== null || votesOf(node) !== null) return false;
   for (const name in node) {

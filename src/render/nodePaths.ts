@@ -1,13 +1,13 @@
 /**
- * Outlines that belong to nodes alone: the marks of their kinds, the rays of a countdown about to end,
- * the gauge of a ballot. Pure text; what is filled and in which colour is the style sheet's.
+ * SVG path data for nodes: node kind icons, the rays of the next countdown to expire, and the vote
+ * gauge's notch. Fills and colors come from the style sheet.
  */
 import type { KindGlyph } from '../engine/protocol';
 import { tenth } from './elements';
 
 const n = tenth;
 
-/** Marks of the kinds in a box from -12 to 12; strokes. */
+/** Stroked icons for each node kind, in a box from -12 to 12. */
 export const KIND_GLYPHS: { readonly [K in KindGlyph]: string } = {
   server: 'M-8 -8H8V-1H-8ZM-8 1H8V8H-8ZM-5 -4.5H-4M-1 -4.5H4.5M-5 4.5H-4M-1 4.5H4.5',
   store:
@@ -21,7 +21,10 @@ export const KIND_GLYPHS: { readonly [K in KindGlyph]: string } = {
 const RAYS = 16;
 const rays = new Map<string, string>();
 
-/** Rays around a node whose countdown ends first: the nearer the end, the longer. `share` 1..0. */
+/**
+ * Builds the rays around the node that times out next. The rays lengthen as `share`, the fraction
+ * of time left, falls from 1 to 0.
+ */
 export function flare(radius: number, share: number): string {
   const step = Math.round((1 - share) * 8);
   const key = `${n(radius)} ${step}`;
@@ -40,7 +43,7 @@ export function flare(radius: number, share: number): string {
   return d;
 }
 
-/** The notch of a gauge: a wedge that points inward across it. */
+/** Builds the inward-pointing wedge that marks the quorum on a vote gauge. */
 export function gaugeNotch(radius: number, angle: number, size: number): string {
   const tip = radius - size * 0.8;
   const out = radius + size;

@@ -1,6 +1,6 @@
 /**
- * The outlines of everything on the stage but messages as SVG path data: arcs, glyphs, breaks, the tear.
- * Pure text; what is filled and in which colour is the style sheet's.
+ * SVG path data for arcs, icons, message drops and the partition gap. Fills and colors come from
+ * the style sheet.
  */
 import { jagged } from '../scene/tear';
 import type { BreakKind, NodeGlyph, Point, TearMark } from '../scene/types';
@@ -9,7 +9,7 @@ import { tenth } from './elements';
 const n = tenth;
 const at = (p: Point): string => `${n(p.x)} ${n(p.y)}`;
 
-/** An open arc around the origin from one angle to another, clockwise. */
+/** Builds a clockwise arc around the origin. Angles are in radians. */
 export function arc(radius: number, from: number, to: number): string {
   const span = Math.max(0, to - from);
   if (span < 0.002) return '';
@@ -22,7 +22,7 @@ export function arc(radius: number, from: number, to: number): string {
   return `M${x(from)} ${y(from)}A${n(radius)} ${n(radius)} 0 ${large} 1 ${x(to)} ${y(to)}`;
 }
 
-/** A band of a ring around the origin. */
+/** Builds a closed segment of a ring centered on the origin. */
 export function band(inner: number, outer: number, from: number, to: number): string {
   const p = (radius: number, angle: number): string =>
     `${n(radius * Math.cos(angle))} ${n(radius * Math.sin(angle))}`;
@@ -33,7 +33,10 @@ export function band(inner: number, outer: number, from: number, to: number): st
   );
 }
 
-/** Strokes across a band, so that a refusal can be told from a grant without colour. */
+/**
+ * Builds hatching across a ring segment, so that a rejected vote differs from a granted one without
+ * relying on color.
+ */
 export function hatch(inner: number, outer: number, from: number, to: number): string {
   const steps = Math.max(2, Math.round(((to - from) * outer) / 6));
   let d = '';
@@ -45,7 +48,7 @@ export function hatch(inner: number, outer: number, from: number, to: number): s
   return d;
 }
 
-/** Glyphs in a box from -12 to 12. */
+/** Node role icons, in a box from -12 to 12. */
 export const GLYPHS: { readonly [G in NodeGlyph]: string } = {
   crown: 'M-11 -5.5L-5.6 -1L0 -9.5L5.6 -1L11 -5.5L9 5.5H-9ZM-9 8H9V10H-9Z',
   hand: 'M-5.4 1.5V-6.2M-1.7 0V-9.4M2 0V-9M5.6 1V-6M-5.4 1L-8.6 -1.6M-5.4 1C-5.4 6 -4 9.4 0.6 9.4C5 9.4 5.6 5.6 5.6 1L-1.7 -1Z',
@@ -56,30 +59,32 @@ export const GLYPHS: { readonly [G in NodeGlyph]: string } = {
   crashed: 'M-7 -7L7 7M7 -7L-7 7',
 };
 
-/** Small signs in a box from -6 to 6. */
+/** Status badge icons, in a box from -6 to 6. */
 export const SIGNS = {
-  /** It waits until someone chooses it. */
+  /** An hourglass: the message or timer is held until the user releases it. */
   held: 'M-3.6 -4.6H3.6L-3.6 4.6H3.6Z',
   fast: 'M-4.6 -3.6L-1 0L-4.6 3.6M1 -3.6L4.6 0L1 3.6',
   slow: 'M4.6 -3.6L1 0L4.6 3.6M-1 -3.6L-4.6 0L-1 3.6',
-  /** A disk with an exclamation mark beside it. */
+  /** A disk with an exclamation mark. */
   diskStuck:
     'M-6 -2.6A3.7 1.7 0 1 1 1.4 -2.6A3.7 1.7 0 1 1 -6 -2.6V3A3.7 1.7 0 0 0 1.4 3V-2.6M5 -4.6V1.4M5 4.4V4.5',
-  /** A disk, struck out. */
+  /** A disk with a line through it. */
   wiped:
     'M-4.4 -2.6A4.4 1.9 0 1 1 4.4 -2.6A4.4 1.9 0 1 1 -4.4 -2.6V3A4.4 1.9 0 0 0 4.4 3V-2.6M-6 5.6L6 -5.6',
 } as const;
 
-/** Two bars. */
 export const PAUSE_BARS = 'M-3 -4V4M3 -4V4';
 
-/** How a message ended, drawn at the origin with the flight to the right; grows with age 0..1. */
+/**
+ * Builds the mark of a dropped message at the origin, for travel to the right. The mark for a
+ * random loss expands as `age` goes from 0 to 1.
+ */
 export function breakPath(kind: BreakKind, age: number): string {
   const out = 5 + 7 * age;
   switch (kind) {
     case 'tear':
     case 'rim':
-      // A bare cross: strokes at its ends would read as hooks.
+      // A plain cross, because extra strokes at its ends would look like hooks.
       return 'M-5 -5L5 5M5 -5L-5 5';
     case 'loss': {
       let d = '';
@@ -95,7 +100,7 @@ export function breakPath(kind: BreakKind, age: number): string {
   }
 }
 
-/** The gap of a tear along one line: two jagged edges, closed to an area. */
+/** Builds the filled area and the two jagged edges of a partition gap. */
 export function tearOutline(tear: TearMark): { readonly area: string; readonly edges: string } {
   let area = '';
   let edges = '';

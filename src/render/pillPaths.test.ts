@@ -1,4 +1,6 @@
-/** The outline of a message: its point is where its line leaves it, turned to where it flies. */
+/**
+ * Tests that a message pill's arrow tip lies on its line of travel and points toward the receiver.
+ */
 import { describe, expect, it } from 'vitest';
 import type { MessageShape } from '../engine/protocol';
 import { edgeAhead } from '../scene/routes';
@@ -29,14 +31,14 @@ function pointsOf(d: string): readonly (readonly [number, number])[] {
     .map((pair) => pair.split(' ').map(Number) as [number, number]);
 }
 
-describe('pillPath', () => {
-  it('points along the flight at any angle, whatever its kind', () => {
+describe("buildMessagePillPath", () => {
+  it("points in the direction of travel for every angle and shape", () => {
     for (const shape of SHAPES) {
       for (let degrees = 0; degrees < 360; degrees += 7) {
         const angle = (degrees * Math.PI) / 180;
         const mark = markOf(shape, angle, 0);
         const [tip = [0, 0]] = pointsOf(pillPath(mark));
-        // The tip lies on the line of flight, beyond the edge of the body.
+        // The tip must lie on the line of travel, beyond the edge of the pill's body.
         const along = tip[0] * Math.cos(angle) + tip[1] * Math.sin(angle);
         const across = tip[0] * Math.sin(angle) - tip[1] * Math.cos(angle);
         expect(Math.abs(across), `${shape} at ${degrees}`).toBeLessThan(0.2);
@@ -49,7 +51,7 @@ describe('pillPath', () => {
     }
   });
 
-  it('has its point on the line where it leans from it', () => {
+  it("keeps the tip on the line when the pill is shifted sideways", () => {
     for (let degrees = 5; degrees < 360; degrees += 10) {
       const angle = (degrees * Math.PI) / 180;
       for (const shift of [-20, -8, 8, 20]) {
@@ -65,9 +67,9 @@ describe('pillPath', () => {
     }
   });
 
-  it('tells the kinds apart by outline alone', () => {
+  it("gives every message shape a distinct outline", () => {
     const outlines = SHAPES.map((shape) => pillPath(markOf(shape, 0.3, 0)));
-    // A routine message differs from a request by its dashes and by the size of its point.
+    // A routine message differs from a request by its dashes and the size of its arrow tip.
     expect(new Set(outlines).size).toBe(SHAPES.length);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * The outlines of messages as SVG path data: a body whose form says what kind it is, and a point on its
- * edge turned to where it flies. The words on it stay upright. Sizes come from the scene.
+ * SVG path data for message pills. The body's shape shows the kind of message, and an arrow tip on
+ * its edge shows the direction of travel, so the text can stay upright. Sizes come from the scene.
  */
 import type { MessageShape } from '../engine/protocol';
 import type { MessageMark, Point } from '../scene/types';
@@ -8,7 +8,7 @@ import { tenth } from './elements';
 
 const n = tenth;
 
-/** Length and half the width of the point, px: a request is all point, the others have a small one. */
+/** Length and half-width of the arrow tip, in px. Requests have the largest tip. */
 const POINTS: { readonly [S in MessageShape]: { readonly long: number; readonly half: number } } = {
   request: { long: 10, half: 9 },
   grant: { long: 8, half: 6 },
@@ -17,13 +17,13 @@ const POINTS: { readonly [S in MessageShape]: { readonly long: number; readonly 
   announce: { long: 9, half: 7 },
   routine: { long: 8, half: 5 },
 };
-/** How much of the height notches and slants take. */
+/** Depth of notches and slanted ends, as a fraction of the pill's height. */
 const BITE = 0.3;
 const SLANT = 0.34;
 const CUT = 5;
 const ROUND_STEPS = 6;
 
-/** The corners of a body around the origin, clockwise. */
+/** Returns the vertices of a pill's body, clockwise around the origin. */
 function bodyOf(shape: MessageShape, w: number, h: number): readonly Point[] {
   const x = w / 2;
   const y = h / 2;
@@ -84,7 +84,10 @@ function bodyOf(shape: MessageShape, w: number, h: number): readonly Point[] {
   }
 }
 
-/** Where a line through `from` along `u` leaves the body: which side, how far on it; null if it misses. */
+/**
+ * Finds where the line through `from` in direction `u` exits the body, as a side index and a
+ * fraction along that side. Returns null if the line misses.
+ */
 function exitOf(
   body: readonly Point[],
   from: Point,
@@ -107,7 +110,10 @@ function exitOf(
   return best;
 }
 
-/** Walks along the edge of the body from a point on it; returns the corners passed and the end. */
+/**
+ * Moves `px` along the body's outline from a point on it, and returns the end point and the side it
+ * lies on.
+ */
 function walk(
   body: readonly Point[],
   side: number,
@@ -134,7 +140,10 @@ function walk(
   return { end: body[0] as Point, side: 0 };
 }
 
-/** The outline with its point: the line of flight goes through `line`, both around the origin. */
+/**
+ * Builds the pill's outline including its arrow tip. `line` is a point on the line of travel,
+ * relative to the pill's center.
+ */
 function outlineOf(
   shape: MessageShape,
   w: number,
@@ -151,7 +160,7 @@ function outlineOf(
   const a = body[exit.side] as Point;
   const b = body[(exit.side + 1) % body.length] as Point;
   const out = { x: a.x + (b.x - a.x) * exit.share, y: a.y + (b.y - a.y) * exit.share };
-  // Out of a notch the point reaches as far as from the straight edge.
+  // A tip that starts inside a notch is lengthened to stick out as far as one on a straight edge.
   const deep = shape === 'refusal' ? Math.max(0, w / 2 - Math.abs(out.x)) * Math.abs(u.x) : 0;
   const base = Math.min(half, h * 0.42);
   const after = walk(body, exit.side, exit.share, base, 1);
@@ -167,10 +176,13 @@ function outlineOf(
   return `M${points.map((p) => `${n(p.x + dx)} ${n(p.y)}`).join('L')}Z`;
 }
 
-/** Outlines stay the same during a flight: most frames find them here. */
+/** A pill's outline is constant during its flight, so most frames hit this cache. */
 const known = new Map<string, string>();
 
-/** The outline of a pill around its middle, its point on the line of its path. */
+/**
+ * Builds a pill's outline relative to its center, with the arrow tip on the message's line of
+ * travel.
+ */
 export function pillPath(mark: MessageMark): string {
   const x = mark.lineX - mark.x;
   const y = mark.lineY - mark.y;
@@ -184,13 +196,16 @@ export function pillPath(mark: MessageMark): string {
   return d;
 }
 
-/** A pill that flies to the right, its point within the width: for a key to the marks. */
+/** Builds a right-pointing pill for the legend. The width includes the arrow tip. */
 export function pillOutline(shape: MessageShape, w: number, h: number): string {
   const { long } = POINTS[shape];
   return outlineOf(shape, w - long, h, 0, { x: 0, y: 0 }, -long / 2);
 }
 
-/** The mark before the word: a tick, a cross; empty for others. */
+/**
+ * Builds the icon before a pill's text: a check mark for a grant, a cross for a rejection, and an
+ * empty path otherwise.
+ */
 export function pillSign(shape: MessageShape, w: number): string {
   const small = w < SMALL;
   const x = n(-w / 2 + (small ? 11 : shape === 'refusal' ? 17 : 15));
@@ -205,10 +220,10 @@ export function pillSign(shape: MessageShape, w: number): string {
   }
 }
 
-/** Narrower pills carry an initial and a smaller sign, px. */
+/** Pills narrower than this (px) show an initial and a smaller icon. */
 const SMALL = 52;
 
-/** How far right of the middle the word of a pill stands. */
+/** Returns how far right of center a pill's text is shifted to clear its icon, in px. */
 export function pillTextShift(shape: MessageShape, w: number): number {
   if (shape === 'grant') return w < SMALL ? 6 : 7;
   return shape === 'refusal' ? 6 : 0;

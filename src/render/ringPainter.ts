@@ -1,6 +1,7 @@
 /**
- * The arcs around one node: a countdown, a window, a lease as two arcs. One look for one meaning: an arc
- * is time that is left, from the top clockwise; bold while nobody leads; rays where it ends first.
+ * Paints the timer arcs around a node: a countdown, a time window, or a lease (two arcs). An arc
+ * always shows the remaining time, clockwise from the top. Countdowns are bold while there is no
+ * leader, and the next one to expire has rays.
  */
 import type { RingMark } from '../scene/types';
 import type { Maker, Painted } from './elements';
@@ -17,7 +18,7 @@ export class RingPainter {
   private readonly root: Painted;
   private readonly track: Painted;
   private readonly ring: Painted;
-  /** The inner arc of a lease, and what of it the service does not cover. */
+  /** The lease holder's inner arc, and the portion of it that extends past the service's expiry. */
   private readonly inner: Painted;
   private readonly danger: Painted;
   private readonly rays: Painted;
@@ -31,7 +32,7 @@ export class RingPainter {
     this.danger = child(make, this.root, 'path', 'node-ring node-ring--danger');
   }
 
-  /** `nodeRadius`: of the disc. A ring of voters is painted elsewhere. */
+  /** `nodeRadius` is the radius of the node's disc. Vote rings are left to `VoteRingPainter`. */
   paint(ring: RingMark | null, nodeRadius: number): void {
     const bare = ring === null || ring.kind === 'voters';
     this.root.show(!bare);

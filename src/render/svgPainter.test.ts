@@ -1,5 +1,5 @@
 /**
- * The painter on a stand-in for the page: what it writes, and that it writes only what changed.
+ * Tests the scene painter against fake SVG elements, including that it writes only what changed.
  */
 import { describe, expect, it } from 'vitest';
 import { buildScene, createSceneMemory } from '../scene/buildScene';
@@ -7,7 +7,7 @@ import { EVENTFUL, sessionOf, viewOf } from '../scene/testing/runs';
 import { SvgPainter } from './svgPainter';
 import { FakeElement } from './testing/fakeSvg';
 
-/** One stage drew them all. */
+/** All tests share one cache, as the scenes of a real stage do. */
 const memory = createSceneMemory();
 
 function stage() {
@@ -24,8 +24,8 @@ function stage() {
   return { svg, painter, spoken };
 }
 
-describe('SvgPainter', () => {
-  it('makes a named button of every node and hides everything else from screen readers', async () => {
+describe("SceneSvgPainter", () => {
+  it("renders each node as a labeled button and hides other layers from screen readers", async () => {
     const session = await sessionOf();
     session.seekUs(900_000);
     const { svg, painter } = stage();
@@ -38,7 +38,7 @@ describe('SvgPainter', () => {
     expect(open.map((one) => one.attributes.get('class'))).toEqual(['layer-nodes']);
   });
 
-  it('puts the nodes of another run in their order, whichever were there before', async () => {
+  it("orders node elements correctly after switching to another run", async () => {
     const { svg, painter } = stage();
     for (const [nodes, clients] of [
       [3, 2],
@@ -53,7 +53,7 @@ describe('SvgPainter', () => {
     }
   });
 
-  it('writes nothing when the picture is the same', async () => {
+  it("writes nothing when the scene is unchanged", async () => {
     const session = await sessionOf();
     session.seekUs(905_000);
     const { painter } = stage();
@@ -63,7 +63,7 @@ describe('SvgPainter', () => {
     expect(FakeElement.writes).toBe(0);
   });
 
-  it('names a node anew only when what it is has changed', async () => {
+  it("updates a node's accessible name only when its state changes", async () => {
     const session = await sessionOf({ commands: [{ atMs: 1000, do: 'crash', node: 'leader' }] });
     session.seekUs(990_000);
     const { painter, spoken } = stage();
@@ -79,7 +79,7 @@ describe('SvgPainter', () => {
     expect(spoken).toHaveLength(6);
   });
 
-  it('keeps its elements over a whole run: pools do not leak', async () => {
+  it("reuses pooled elements without leaking over a whole run", async () => {
     const session = await sessionOf(EVENTFUL);
     const { svg, painter } = stage();
     const sizes: number[] = [];
@@ -93,7 +93,7 @@ describe('SvgPainter', () => {
     expect(sizes[2]).toBe(sizes[0]);
   });
 
-  it('drops the nodes of a run that was replaced', async () => {
+  it("removes the nodes of a replaced run", async () => {
     const { svg, painter } = stage();
     for (const nodes of [5, 3]) {
       const session = await sessionOf({ nodes });
@@ -105,7 +105,7 @@ describe('SvgPainter', () => {
     expect(left).toHaveLength(3);
   });
 
-  it('writes no attribute that our policy refuses, and no broken number', async () => {
+  it("writes no inline style (forbidden by the CSP) and no invalid number", async () => {
     const session = await sessionOf(EVENTFUL);
     const { svg, painter } = stage();
     for (let us = 0; us <= 3_400_000; us += 50_000) {

@@ -1,7 +1,7 @@
 /**
- * Paints a scene into a live SVG element, frame after frame, without React: elements are pooled and
- * attributes written only where they changed. Layers from below: ground, lasting lines, messages, nodes, breaks,
- * words, the knife.
+ * Paints scenes into a live SVG element without React, pooling elements and writing only changed
+ * attributes. Layers from the bottom: network, connections, messages, nodes, message drops, labels,
+ * partition tool.
  */
 import type { Scene } from '../scene/types';
 import type { Maker } from './elements';
@@ -13,7 +13,6 @@ import type { Describe } from './nodePainter';
 import { NodePainter } from './nodePainter';
 import { TiesPainter } from './tiesPainter';
 
-/** Makes elements of the document. */
 export function svgMaker(document: Document): Maker {
   return (tag) => document.createElementNS('http://www.w3.org/2000/svg', tag);
 }
@@ -27,7 +26,7 @@ export class SvgPainter {
   private readonly nodes: NodePainter;
   private readonly labels: LabelPainter;
 
-  /** Takes an empty `<svg>` and fills it; `describe` names a node for a screen reader. */
+  /** `svg` must be empty. `describe` supplies each node's accessible name. */
   constructor(svg: SVGElement, make: Maker, describe: Describe) {
     this.root = new Painted(svg);
     const layer = (name: string, hidden: boolean): Painted => {
@@ -60,7 +59,7 @@ export class SvgPainter {
     this.labels.paint(scene);
   }
 
-  /** The button of a node; null if it is not on the stage. */
+  /** Returns a node's button element, or null if the node is not on the stage. */
   nodeElement(id: string): SVGElement | null {
     return this.nodes.element(id);
   }

@@ -1,18 +1,18 @@
 /**
- * Lines that last: the steps of a ring with their direction, whom a client is connected to, whom a
- * candidate watches. Lines of one look are one path; the eye of a watcher is drawn at its own end.
+ * Paints persistent lines between nodes: ring successor arrows, client connections and watches.
+ * Lines of one style share a path. A watch has an eye icon at the watcher's end.
  */
 import type { Point, RingStepMark, Scene, TieMark } from '../scene/types';
 import type { Maker, Painted } from './elements';
 import { child, tenth } from './elements';
 
 const n = tenth;
-/** The head of an arrow, px. */
+/** Arrowhead length, in px. */
 const HEAD = 9;
 
 const at = (p: Point): string => `${n(p.x)} ${n(p.y)}`;
 
-/** An arrow head at `tip` for a line that comes from `from`. */
+/** Builds an arrowhead at `tip` for a line that comes from `from`. */
 function head(from: Point, tip: Point, size = HEAD): string {
   const dx = tip.x - from.x;
   const dy = tip.y - from.y;
@@ -33,7 +33,7 @@ function curve({ start, bend, end }: TieMark): string {
   return `M${at(start)}Q${at(bend)} ${at(end)}`;
 }
 
-/** An eye near the start of a sight line. */
+/** Builds the eye icon near the start of a watch line. */
 function eye({ start, bend }: TieMark): string {
   const dx = bend.x - start.x;
   const dy = bend.y - start.y;

@@ -1,6 +1,6 @@
 /**
- * A toy that stands in no registry gets its whole picture, legend, captions and arcs from its face alone:
- * every ornament, tiers with kinds of their own, a ring that closes up, words.
+ * Tests that an unregistered algorithm gets a complete scene, legend and captions from its
+ * presentation alone, including every decoration, tiers and ring layouts.
  */
 import { describe, expect, it } from 'vitest';
 import { legendOf } from '../scene/legend';
@@ -23,7 +23,10 @@ import {
 } from '../scene/testing/toy';
 import type { NodeMark, Scene } from '../scene/types';
 
-/** n4 asks at 80 ms; the stores grant at 90; it leads at 100; n5 asks at 100 and is turned down at 120. */
+/**
+ * n4 requests the lease at 80 ms, the stores grant it at 90 ms, and n4 leads at 100 ms. n5 requests
+ * it at 100 ms and is rejected at 120 ms.
+ */
 const ASKED_US = 80_000;
 const GRANTED_US = 90_000;
 const LED_US = 100_000;
@@ -49,7 +52,7 @@ function painted(scene: Scene): FakeElement {
   return svg;
 }
 
-/** Elements of a class that are shown. */
+/** Returns the visible elements that have the given class. */
 function shown(svg: FakeElement, name: string): readonly FakeElement[] {
   const found: FakeElement[] = [];
   const walk = (element: FakeElement): void => {
@@ -65,8 +68,8 @@ function textsOf(svg: FakeElement, name: string): readonly string[] {
   return shown(svg, name).map((element) => element.textContent);
 }
 
-describe('a toy service', () => {
-  it('stands in two tiers, the service above its clients, the bank beside them', () => {
+describe("toy service algorithm", () => {
+  it("places the service above its clients, with the bank at the side", () => {
     const scene = sceneAt(10_000);
     const low = Math.max(...STORES.map((id) => nodeOf(scene, id).y));
     const high = Math.min(...CLIENTS.map((id) => nodeOf(scene, id).y));
@@ -76,19 +79,19 @@ describe('a toy service', () => {
     const [a, b, c] = STORES.map((id) => nodeOf(scene, id));
     expect(a!.x).toBeLessThan(b!.x);
     expect(b!.x).toBeLessThan(c!.x);
-    // The middle one stands off the line, so that the outer two see each other.
+    // The middle store is offset, so that it does not block the link between the outer two.
     expect(a!.y - b!.y).toBeGreaterThan(20);
     expect(a!.y).toBeCloseTo(c!.y, 6);
   });
 
-  it('has its places on a phone too: the bank above, the clients below', () => {
+  it("places the bank at the top on a phone and keeps nodes large enough", () => {
     const scene = sceneAt(10_000, { width: 390, height: 390, reserveRight: 0 });
     const bank = nodeOf(scene, BANK);
     for (const node of scene.nodes) if (node.id !== BANK) expect(node.y).toBeGreaterThan(bank.y);
     for (const node of scene.nodes) expect(node.radius).toBeGreaterThanOrEqual(9);
   });
 
-  it('tells kinds apart by glyph and word, and links only the replicas', () => {
+  it("distinguishes node kinds by glyph and label, and draws links only between replicas", () => {
     const scene = sceneAt(10_000);
     expect(scene.nodes.map((node) => node.kind)).toEqual([
       'store',
@@ -107,7 +110,7 @@ describe('a toy service', () => {
     expect(nodeOf(scene, 'n4').label?.flag).toEqual({ leader: null, differs: false });
   });
 
-  it('races its countdowns: each arc is what is left, the first one flares', () => {
+  it("shows remaining time as arcs and adds rays to the next timeout", () => {
     const scene = sceneAt(30_000);
     expect(nodeOf(scene, 'n4').ring).toMatchObject({
       kind: 'countdown',
@@ -122,7 +125,7 @@ describe('a toy service', () => {
     expect(shown(svg, 'node-rays')).toHaveLength(1);
   });
 
-  it('shows votes in the order of the voters, and counts them', () => {
+  it("shows votes in voter order, with a tally", () => {
     const before = nodeOf(sceneAt(ASKED_US + 5000), 'n4').ring;
     expect(before).toMatchObject({ kind: 'voters', have: 0, need: 2, word: 'word.promises' });
     if (before?.kind !== 'voters') throw new Error('no ring of voters');
@@ -136,13 +139,13 @@ describe('a toy service', () => {
     expect(textsOf(painted(scene), 'vote-name')).toEqual(STORES);
   });
 
-  it('lets a window run down and snaps it shut with its timer', () => {
+  it("shrinks a time window arc and removes it when its timer is canceled", () => {
     const open = nodeOf(sceneAt(LED_US + 15_000), 'n5').ring;
     expect(open).toEqual({ kind: 'window', share: 0.75, word: 'wait.answer' });
     expect(nodeOf(sceneAt(LED_US + 20_000), 'n5').ring).toBeNull();
   });
 
-  it('draws a lease as two arcs on two clocks, and the lead of the holder as danger', () => {
+  it("draws a lease as two arcs and marks the holder's excess time as dangerous", () => {
     const us = LED_US + 200_000;
     const ring = nodeOf(sceneAt(us), 'n4').ring;
     if (ring?.kind !== 'lease') throw new Error('no lease');
@@ -156,25 +159,27 @@ describe('a toy service', () => {
     expect(late?.kind === 'lease' && late.danger?.[0]).toBe(0);
   });
 
-  it('runs a lease down at the pace of its own clock', () => {
+  it("measures a lease on the holder's own clock", () => {
     const us = LED_US + 200_000;
     const session = toySession();
     session.seekUs(0);
     session.act({ do: 'clock', node: 'n4', ppm: 500_000 });
-    // On its fast clock n4 asks sooner, so the instant of its lease is read from the run.
+    // n4's fast clock makes it request the lease earlier, so the remaining time is read from the
+    // run.
     session.seekUs(us);
     const holder = nodeOf(buildScene(withKinds(session), viewOf()), 'n4').ring;
     if (holder?.kind !== 'lease' || holder.holder === null) throw new Error('no lease');
     session.seekUs(us + 30_000);
     const later = nodeOf(buildScene(withKinds(session), viewOf()), 'n4').ring;
     if (later?.kind !== 'lease' || later.holder === null) throw new Error('no lease');
-    // True time on both sides: 30 ms later, 30 ms less.
+    // The arc uses simulation time rather than the node's clock, so 30 ms later it shows 30 ms
+    // less.
     expect((holder.holder - later.holder) * BELIEVED_US).toBeCloseTo(30_000, 0);
-    // And in all it lasts 700 ms of a clock that is half as fast again.
+    // The whole lease lasts 700 ms on a clock that runs 1.5 times as fast.
     expect(holder.holder).toBeLessThan(BELIEVED_US / 1.5 / BELIEVED_US);
   });
 
-  it('draws arcs to an instant of a state, plain and in danger', () => {
+  it("draws normal and dangerous arcs for deadlines in node state", () => {
     const scene = sceneAt(GRANTED_US + 100_000);
     expect(nodeOf(scene, 'n1').ring).toEqual({
       kind: 'arc',
@@ -186,7 +191,7 @@ describe('a toy service', () => {
     expect(legendOf(scene).legendWords.arc).toBe('word.kept');
   });
 
-  it('shows tokens, doors, queues, figures, logs and lasting lines', () => {
+  it("shows tokens, fencing numbers, queues, counters, logs and connections", () => {
     const scene = sceneAt(300_000);
     expect(nodeOf(scene, 'n4').plate).toEqual({ what: 'token', text: '40', word: '' });
     const waits = nodeOf(scene, 'n5');
@@ -225,13 +230,13 @@ describe('a toy service', () => {
     );
   });
 
-  it('writes on messages what they carry', () => {
+  it("shows a message's key field on its pill", () => {
     const flying = sceneAt(ASKED_US + 5000).messages.filter(({ from }) => from === 'n4');
     expect(flying).toHaveLength(3);
     for (const mark of flying) expect(mark.text).toBe('ASK(40)');
   });
 
-  it('has captions, by its own sentences and by the general ones', () => {
+  it("produces captions from custom and generic sentences", () => {
     const session = toySession();
     session.seekUs(300_000);
     const run = withKinds(session);
@@ -246,7 +251,7 @@ describe('a toy service', () => {
   });
 });
 
-describe('a toy ring', () => {
+describe("toy ring algorithm", () => {
   const ring = { ...toyAlgorithm, face: { ...face, kinds: {}, layout: 'ring' as const } };
 
   function ringScene(crashed: readonly NodeId[], more: Partial<typeof face> = {}): Scene {
@@ -257,7 +262,7 @@ describe('a toy ring', () => {
     return buildScene(session, viewOf());
   }
 
-  it('sends from neighbour to neighbour, and links only these', () => {
+  it("draws arrows and links only between neighbors", () => {
     const scene = ringScene([]);
     expect(scene.ring.map(({ from, to }) => `${from}>${to}`)).toEqual([
       'n1>n2',
@@ -273,7 +278,7 @@ describe('a toy ring', () => {
     expect(legendOf(scene).legend).toContain('ringStep');
   });
 
-  it('closes up over dead nodes', () => {
+  it("skips crashed nodes", () => {
     const scene = ringScene(['n3', 'n4']);
     expect(scene.ring.map(({ from, to }) => `${from}>${to}`)).toEqual([
       'n1>n2',
@@ -287,7 +292,7 @@ describe('a toy ring', () => {
     expect(shown(painted(scene), 'ring-step--closed')[0]?.attributes.get('d')).toMatch(/^M/);
   });
 
-  it('follows what the algorithm says of order, successor and direction', () => {
+  it("uses the order, successors and direction that the algorithm reports", () => {
     const order = ['n1', 'n4', 'n2', 'n7', 'n3', 'n6', 'n5'];
     const scene = ringScene([], {
       ring: {

@@ -1,6 +1,6 @@
 /**
- * The ring of voters around one candidate: a segment for each voter in its position, or for a crowd the
- * gauge that fills with every vote towards the notch. Written again only when a vote has changed.
+ * Paints the vote ring around a candidate: one segment per voter or, in a large cluster, a gauge
+ * that fills toward the quorum notch. The ring is rewritten only when a vote changes.
  */
 import type { RingMark } from '../scene/types';
 import type { Maker, Painted } from './elements';
@@ -10,13 +10,12 @@ import { arc, band, hatch } from './paths';
 
 const TOP = -Math.PI / 2;
 const FULL = 2 * Math.PI;
-/** Width of a ring of voters that has names on it. */
+/** Width of a vote ring that shows the voters' names, in px. */
 const NAMED_BAND = 17;
 const PLAIN_BAND = 7;
 
 type Votes = Extract<RingMark, { kind: 'voters' }>;
 
-/** How wide the band of segments is. */
 export function bandOf(votes: Votes): number {
   return votes.named ? NAMED_BAND : PLAIN_BAND;
 }
@@ -48,7 +47,7 @@ export class VotesPainter {
     this.notch = part('vote-notch');
   }
 
-  /** `outer`: radius at which the ring ends. */
+  /** `outer` is the ring's outer radius. */
   paint(votes: Votes | null, outer: number): void {
     this.root.show(votes !== null);
     if (votes === null) return;

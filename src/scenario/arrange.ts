@@ -1,12 +1,12 @@
 /**
- * One order for what JSON leaves unordered, so that equal scenarios give equal links: parameters and
- * arguments by name, everything named after nodes in the order of the nodes. Only the order of keys changes.
+ * Sorts a scenario's object keys into a canonical order, so that equal scenarios produce equal
+ * links. Parameters and arguments are sorted by name, and keys that name nodes by node order.
+ * Values are unchanged.
  */
 import type { Json } from '../engine/protocol';
 import type { Command, Scenario, WorkloadChoice } from './types';
 import { nodeIds } from './nodes';
 
-/** An object's entries in an order of its own. */
 function ordered<T>(
   object: { readonly [key: string]: T },
   before: (a: string, b: string) => number,
@@ -14,12 +14,11 @@ function ordered<T>(
   return Object.fromEntries(Object.entries(object).sort(([a], [b]) => before(a, b)));
 }
 
-/** By code units: the same in every locale. */
+/** Compares by UTF-16 code units, so that the order does not depend on the locale. */
 function byName(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** A JSON value whose objects all have their keys by name. */
 function orderedJson(value: Json): Json {
   if (Array.isArray(value)) return (value as readonly Json[]).map(orderedJson);
   if (typeof value !== 'object' || value === null) return value;
@@ -30,7 +29,7 @@ function orderedJson(value: Json): Json {
   );
 }
 
-/** A command with its free parts in their one order: the parameters it sets, what an action is given. */
+/** Sorts the free-form keys of a command: the parameters of `set` and the arguments of `act`. */
 function arrangeCommand(command: Command): Command {
   if (command.do === 'set' && 'params' in command) {
     return { ...command, params: ordered(command.params, byName) };
@@ -41,12 +40,15 @@ function arrangeCommand(command: Command): Command {
   return command;
 }
 
-/** Its kind first, its parameters by name. */
+/** Puts `kind` first, followed by the parameters in name order. */
 function arrangeWorkload({ kind, ...params }: WorkloadChoice): WorkloadChoice {
   return { kind, ...ordered(params, byName) };
 }
 
-/** The scenario with its keys in their one order. Expects one whose names are all known; `otherNodes`: nodes that the algorithm brings along. */
+/**
+ * Returns the scenario with its keys in canonical order. All node names must be valid. `otherNodes`
+ * lists the nodes that the algorithm adds.
+ */
 export function arrange(scenario: Scenario, otherNodes: readonly string[] = []): Scenario {
   const ids = [...nodeIds(scenario.nodes), ...otherNodes];
   const places = new Map(ids.map((id, index) => [id, index]));
@@ -57,7 +59,7 @@ export function arrange(scenario: Scenario, otherNodes: readonly string[] = []):
     const [fromB = '', toB = ''] = b.split('>');
     return byNode(fromA, fromB) || byNode(toA, toB);
   };
-  // Spread keeps the place of keys that are there, so each replacement stands where it stood.
+  // Object spread preserves the position of existing keys, so the top-level order does not change.
   const { params, workload, network, clocks, initial, commands, view } = scenario;
   const { links } = network ?? {};
   return {

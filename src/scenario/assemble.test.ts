@@ -1,4 +1,7 @@
-/** What a scenario becomes for the kernel: whole microseconds, every default in place. */
+/**
+ * Tests the conversion of a scenario to a `RunSpec`, with integer microseconds and all defaults
+ * filled in.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RunSpec } from '../engine/spec';
@@ -9,7 +12,7 @@ import { bare, toy } from './testing/toy';
 
 const SMALL: Scenario = { v: 2, algorithm: 'toy', nodes: 3 };
 
-/** Every number in a value whose key ends in `Us`. */
+/** Collects all nested numbers whose key ends in `Us`. */
 function timesIn(value: unknown, key = ''): number[] {
   if (typeof value === 'number') return key.endsWith('Us') ? [value] : [];
   if (value instanceof Map) return [...value.values()].flatMap((item) => timesIn(item));
@@ -17,7 +20,7 @@ function timesIn(value: unknown, key = ''): number[] {
   return Object.entries(value).flatMap(([name, item]) => timesIn(item, name));
 }
 
-describe('assemble', () => {
+describe("buildRunSpec", () => {
   it('fills in every default', () => {
     const { algorithm, ...spec } = assemble(SMALL, toy);
     expect(algorithm).toBe(toy);
@@ -58,7 +61,7 @@ describe('assemble', () => {
     } satisfies Omit<RunSpec, 'algorithm'>);
   });
 
-  it('takes everything the scenario says', () => {
+  it("applies every scenario setting", () => {
     const spec = assemble(
       {
         ...SMALL,
@@ -105,13 +108,13 @@ describe('assemble', () => {
     expect(spec.untilUs).toBe(8_000_000);
   });
 
-  it('seats a leader with no logs too', () => {
+  it("accepts an initial leader without initial logs", () => {
     const { initial } = assemble({ ...SMALL, initial: { leader: 'n2' } }, toy);
     expect(initial.seating).toEqual({ leader: 'n2', logs: {} });
     expect(assemble({ ...SMALL, initial: { timers: 'fresh' } }, toy).initial.seating).toBeNull();
   });
 
-  it('leaves ranges of commands to be drawn, and names their streams', () => {
+  it("keeps command time ranges and names each command's random stream", () => {
     const heal = { do: 'heal' } as const;
     expect(assembleCommand({ ...heal, atMs: [4000, 4050.5] }, 3)).toEqual({
       command: { ...heal, atMs: [4000, 4050.5] },
@@ -124,7 +127,7 @@ describe('assemble', () => {
     expect(assembleCommand(named, 3)).toMatchObject({ after: 2, key: 'first', atHiUs: 1000 });
   });
 
-  it('turns the rules a command sets into those of a link, and says nothing of the others', () => {
+  it("converts only the link settings that a set command specifies", () => {
     const rulesOf = (deed: Deed) => assembleCommand({ atMs: 0, ...deed }, 0).rules;
     expect(rulesOf({ do: 'set', network: { delayMs: [1, 2.5], loss: 0.2 } })).toStrictEqual({
       delay: { dist: 'uniform', loUs: 1000, hiUs: 2500 },
@@ -137,24 +140,24 @@ describe('assemble', () => {
     expect(rulesOf({ do: 'heal' })).toBeUndefined();
   });
 
-  it('turns the time that a write takes from now on into a range', () => {
+  it("converts a new disk write latency to a range", () => {
     const diskOf = (deed: Deed) => assembleCommand({ atMs: 0, ...deed }, 0).disk;
     const set = { do: 'set', disk: { node: 'n1', writeMs: 3 } } as const;
     expect(diskOf(set)).toEqual({ loUs: 3000, hiUs: 3000 });
     expect(diskOf({ do: 'set', disk: { node: 'n1', stuck: true } })).toBeUndefined();
   });
 
-  it('gives an explicit null to a parameter that may be null', () => {
+  it("keeps an explicit null for a nullable parameter", () => {
     const always = { ...toy, params: toy.params.map((spec) => ({ ...spec, default: 7 })) };
     expect(filledParams({ ...SMALL, params: { tickMs: null } }, always)['tickMs']).toBeNull();
     expect(filledParams(SMALL, always)['tickMs']).toBe(7);
   });
 
-  it('gives no variant to an algorithm that has none', () => {
+  it("sets no variant for an algorithm without variants", () => {
     expect(assemble({ ...SMALL, algorithm: 'bare' }, bare).params).toEqual({});
   });
 
-  it('has whole microseconds only, whatever the scenario', () => {
+  it("produces only integer microseconds for any scenario", () => {
     expect(usOf(0.1 + 0.2)).toBe(300);
     fc.assert(
       fc.property(scenarios, (scenario) => {

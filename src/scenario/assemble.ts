@@ -1,7 +1,7 @@
 /**
- * From a checked scenario to what the kernel runs: every default filled in, every time in whole
- * microseconds. Times that are ranges stay ranges; only what one draw decides for all of the run is drawn here:
- * the order of the nodes, and by how much its commands are moved.
+ * Converts a validated scenario to the kernel's `RunSpec`, with defaults filled in and times in
+ * integer microseconds. Time ranges stay ranges. Only the two random values that apply to the
+ * entire run are drawn here: the node order and the command shift.
  */
 import type { Algorithm, Json, NodeId, Seating, Micros } from '../engine/protocol';
 import type {
@@ -41,7 +41,7 @@ function delaySpec(delay: Delay): DelaySpec {
   return loUs === hiUs ? { dist: 'fixed', us: loUs } : { dist: 'uniform', loUs, hiUs };
 }
 
-/** What these rules say of a link, and nothing else. */
+/** Converts only the link settings that are specified, without adding defaults. */
 function changeSpec({ delayMs, loss, duplicate, fifo }: LinkRules): Partial<LinkSpec> {
   return {
     ...(delayMs !== undefined && { delay: delaySpec(delayMs) }),
@@ -51,12 +51,11 @@ function changeSpec({ delayMs, loss, duplicate, fifo }: LinkRules): Partial<Link
   };
 }
 
-/** A link's rules on top of others. */
 function linkSpec(rules: LinkRules, base: LinkSpec): LinkSpec {
   return Object.assign({}, base, changeSpec(rules));
 }
 
-/** The rules of links that a command changes; undefined for one that changes none. */
+/** Returns the link settings that a command changes, or undefined if it changes none. */
 function rulesOf(command: Command): LinkRules | undefined {
   if (command.do !== 'set') return undefined;
   if ('network' in command) return command.network;
@@ -68,7 +67,7 @@ function diskSpec(writeMs: Range): DiskSpec {
   return { loUs, hiUs };
 }
 
-/** How long writes take after a command; undefined for one that does not change it. */
+/** Returns the disk write latency that a command sets, or undefined if it sets none. */
 function diskOf(command: Command): DiskSpec | undefined {
   if (command.do !== 'set' || !('disk' in command)) return undefined;
   const { writeMs } = command.disk;
@@ -98,8 +97,8 @@ function actorSpecs(
 }
 
 /**
- * Priorities as they stand: in their order, or, where the scenario asks for `placement: "random"`, in one
- * that the seed draws (a Fisher-Yates shuffle from the stream `layout`).
+ * With `placement: "random"`, shuffles the priorities (Fisher-Yates, using the seed's `layout`
+ * stream). Otherwise returns them unchanged.
  */
 function placed(priorities: readonly number[], { params, seed }: Scenario): readonly number[] {
   if (params?.['placement'] !== 'random') return priorities;
@@ -115,8 +114,8 @@ function placed(priorities: readonly number[], { params, seed }: Scenario): read
 }
 
 /**
- * Every parameter with a value: the scenario's or the default. A range is always [lo, hi], so that no
- * algorithm has to ask whether it is a bare number. The first variant is the default one.
+ * Returns a value for every parameter, from the scenario or else the default. Ranges are normalized
+ * to [lo, hi], so that algorithms never see a bare number. The first variant is the default.
  */
 export function filledParams(
   scenario: Scenario,
@@ -134,7 +133,10 @@ export function filledParams(
   return filled;
 }
 
-/** The nodes that the algorithm brings along in this scenario, in list order. */
+/**
+ * Returns the IDs of the non-candidate nodes that the algorithm adds to this scenario, in list
+ * order.
+ */
 export function otherNodesOf(scenario: Scenario, whole: Algorithm): readonly NodeId[] {
   const algorithm = variantFor(whole, scenario.params);
   return otherNodeIds(algorithm, filledParams(scenario, algorithm));
@@ -145,7 +147,10 @@ function seatingOf({ initial }: Scenario): Seating | null {
   return { leader: initial.leader ?? null, logs: initial.logs ?? {} };
 }
 
-/** One command of the list at `index`, its time in us. Draws for it come from the stream of `key`. */
+/**
+ * Converts the command at `index` to microseconds. Its random draws come from the stream named by
+ * `key`.
+ */
 export function assembleCommand(command: Command, index: number): CommandSpec {
   const [atLoUs, atHiUs] = rangeUs(command.atMs);
   const rules = rulesOf(command);
@@ -161,7 +166,7 @@ export function assembleCommand(command: Command, index: number): CommandSpec {
   };
 }
 
-/** The list of commands, those of the scenario moved by its shift. */
+/** Converts the commands and delays the scripted ones by `shiftUs`. */
 export function assembleCommands(
   commands: readonly Command[],
   shiftUs: Micros,
@@ -173,7 +178,9 @@ export function assembleCommands(
   });
 }
 
-/** What the kernel runs. Expects a scenario that `validate` has checked against this algorithm. */
+/**
+ * Builds the kernel's input. The scenario must have passed `validateScenario` for this algorithm.
+ */
 export function assemble(scenario: Scenario, whole: Algorithm): RunSpec {
   const algorithm = variantFor(whole, scenario.params);
   const { network, disk, clocks, initial, commands } = scenario;
@@ -209,12 +216,13 @@ export function assemble(scenario: Scenario, whole: Algorithm): RunSpec {
 }
 
 /**
- * The run of the same scenario with another seed. What the seed does not decide is shared, so that a batch of
- * many runs makes it once.
+ * Returns `spec` adapted to the seed of `scenario`. Seed-independent data is shared, so that a
+ * batch run builds it only once.
  */
 export function reseeded(spec: RunSpec, scenario: Scenario, whole: Algorithm): RunSpec {
   const isDrawn = scenario.params?.['placement'] === 'random' || Array.isArray(scenario.shiftMs);
   if (isDrawn) return assemble(scenario, whole);
-  // No spread: V8 gives its first copies another shape than the later ones, and compiles the kernel twice.
+  // Avoid object spread: V8 gives the first copies a different hidden class than later ones, and
+  // then compiles the kernel twice.
   return Object.assign({}, spec, { seed: scenario.seed ?? DEFAULT_SEED });
 }

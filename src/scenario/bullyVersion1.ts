@@ -1,7 +1,8 @@
 /**
- * Since version 2, a Bully timeout takes two events: one defers it behind the messages of that instant, and the next
- * handles it. Documents from version 1 count events (`after` in a command, the playhead position), so these counts are
- * translated by replaying the run. Otherwise, a crash placed right after a timeout would happen before it.
+ * Migrates runs saved by Bully version 1. Since version 2, a timeout takes two events: one defers
+ * it until after the messages with the same timestamp, and the next handles it. Saved event counts
+ * (`after` in a command, the playhead position) are therefore translated by replaying the run.
+ * Otherwise, a crash placed right after a timeout would happen before it.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Step } from '../engine/protocol';
@@ -11,10 +12,13 @@ import type { LinkContent, Versions } from './types';
 
 const DEFERRAL_RULES: ReadonlySet<string> = new Set(['DL1', 'DL2']);
 
-/** Opening a link must not block the page. Counts beyond this many events are left as they are. */
+/**
+ * Caps the replay so that opening a link cannot freeze the UI. Event counts beyond this limit are
+ * not translated.
+ */
 const REPLAY_EVENTS_MAX = 100_000;
 
-/** As `after`, holds a command back until the end of its instant. */
+/** An `after` value that delays a command until all other events with its timestamp are handled. */
 const LAST = Number.MAX_SAFE_INTEGER;
 
 export type Run = Pick<LinkContent, 'scenario' | 'at'>;
@@ -57,7 +61,7 @@ export function migrateEventCounts(
   const spec = assemble(scenario, algorithm);
   const kernel = new Kernel(spec);
   const deferrals: Deferral[] = [];
-  /** The event number of each command that has fired, by its index. */
+  /** Event number of each command that has fired, by command index. */
   const fired = new Map<number, number>();
   const onStep = (step: Step): void => {
     if (step.event.command !== null) fired.set(step.event.command, step.event.number);
@@ -73,7 +77,7 @@ export function migrateEventCounts(
   const queue = spec.commands
     .map(({ after }, index) => ({ index, after, us: times[index] ?? 0 }))
     .sort((a, b) => a.us - b.us || a.after - b.after);
-  /** The new `after` of each command that has been translated, by its index. */
+  /** Translated `after` values, by command index. */
   const counts = new Map<number, number>();
   const applyCounts = (): void =>
     kernel.setCommands(
@@ -101,7 +105,8 @@ export function migrateEventCounts(
         )
       );
     };
-    // If the instant has fewer events than it used to, the command fires by itself at the end of it.
+    // If fewer events have this timestamp than in version 1, the command fires on its own after the
+    // last of them.
     stepWhile(() => !fired.has(index) && isEarly());
     counts.set(index, Math.max(after, (fired.get(index) ?? kernel.events) - first));
     applyCounts();

@@ -1,4 +1,7 @@
-/** Shows that a file gives the same text whichever way it was saved, or says why it cannot. */
+/**
+ * Tests that every supported encoding decodes to the same text, and that other files are rejected
+ * with a reason.
+ */
 import { describe, expect, it } from 'vitest';
 import { textIn } from './bytes';
 
@@ -7,24 +10,24 @@ const units = (text: string): readonly number[] => text.split('').map((one) => o
 const low = (text: string): number[] => units(text).flatMap((unit) => [unit & 255, unit >> 8]);
 const high = (text: string): number[] => units(text).flatMap((unit) => [unit >> 8, unit & 255]);
 
-describe('a file', () => {
+describe("decodeTextFile", () => {
   it.each([
     ['UTF-8', [...new TextEncoder().encode(TEXT)]],
     ['UTF-8 with a mark', [...new TextEncoder().encode(`\ufeff${TEXT}`)]],
     ['UTF-16 of Windows', low(`\ufeff${TEXT}`)],
     ['UTF-16 the other way round', high(`\ufeff${TEXT}`)],
     ['UTF-16 without a mark', low(TEXT)],
-  ])('in %s is the same text', (_, bytes) => {
+  ])("decodes %s", (_, bytes) => {
     expect(textIn(Uint8Array.from(bytes))).toEqual({ ok: true, value: TEXT });
   });
 
-  it('of any length is read whole', () => {
+  it("decodes long and empty files", () => {
     const long = TEXT.repeat(3000);
     expect(textIn(Uint8Array.from(low(`\ufeff${long}`)))).toEqual({ ok: true, value: long });
     expect(textIn(new Uint8Array())).toEqual({ ok: true, value: '' });
   });
 
-  it('in an old code page is refused with the place of the letter', () => {
+  it("rejects a legacy code page and reports the line of the invalid byte", () => {
     const latin = Uint8Array.from(units('{\n"name": "É"}'));
     expect(textIn(latin)).toEqual({
       ok: false,
@@ -38,7 +41,7 @@ describe('a file', () => {
     });
   });
 
-  it('that is no text is called so', () => {
+  it("rejects a binary file", () => {
     const picture = Uint8Array.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0, 0, 0x0d]);
     expect(textIn(picture)).toMatchObject({
       problems: [{ problem: 'This is not a text file.' }],

@@ -1,16 +1,20 @@
 /**
- * The bytes of a file as text, the same for page and command: UTF-8, and UTF-16 as editors and shells of Windows write
- * it. Anything else is refused, because a letter that is guessed wrongly looks like a letter of the author's.
+ * Decodes file contents for the web app and the CLI. Supports UTF-8, and UTF-16 as written by
+ * Windows editors and shells. Other encodings are rejected, because a wrong guess would silently
+ * change characters.
  */
 import { fromUtf8 } from '../lib/utf8';
 import { refuseAt } from './problems';
 import type { Result } from './types';
 
 const HINT = 'Save the file as UTF-8 plain text.';
-/** Units made into text at a time: a call takes only so many arguments. */
+/** `String.fromCharCode` accepts a limited number of arguments, so decoding is done in chunks. */
 const UNITS_AT_ONCE = 4096;
 
-/** Which of the two bytes of a unit comes first; null: it is not UTF-16. Without a mark its Latin letters have zeros. */
+/**
+ * Returns which byte of each code unit comes first, or null if the data is not UTF-16. Without a
+ * byte order mark, the zero byte of an ASCII character reveals the order.
+ */
 function orderOf([first, second]: Uint8Array): 'low' | 'high' | null {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'low';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'high';
@@ -31,7 +35,10 @@ function fromUtf16(bytes: Uint8Array, order: 'low' | 'high'): string {
   return pieces.join('');
 }
 
-/** The text in these bytes, without a byte order mark; or why it cannot be read. */
+/**
+ * Decodes bytes to text and strips the byte order mark. Fails on binary data and unsupported
+ * encodings.
+ */
 export function textIn(bytes: Uint8Array): Result<string> {
   const order = bytes.length > 1 ? orderOf(bytes) : null;
   if (order !== null && bytes.length % 2 === 0) {

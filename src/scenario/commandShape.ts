@@ -1,7 +1,7 @@
 /**
- * The shape of commands: what each takes beside its time, in the order of the documentation. Where a
- * command can be written in several ways, exactly one must be chosen. Whom it names and whether its
- * algorithm knows what it speaks of is checked in `meaning.ts` and `fitting.ts`.
+ * Schemas of scenario commands, in documentation order. A command with several forms must use
+ * exactly one of them. Node names and algorithm-specific names are validated later, by the semantic
+ * and algorithm compatibility checks.
  */
 import * as z from 'zod/mini';
 import type { Op } from '../engine/protocol';
@@ -34,7 +34,7 @@ import { anyJson, linkRules, loosely, maybe, messageName } from './linkShape';
 import { askNearest } from './nearest';
 import { oneOf, quote } from './problems';
 
-/** The kinds of thing a hold can keep back, in the order of the documentation. */
+/** The kinds of event that a `hold` command can hold back, in documentation order. */
 export const HELD_KINDS = ['messages', 'timers', 'writes'] as const;
 
 const label = textOf();
@@ -50,13 +50,13 @@ function whenOf() {
   };
 }
 
-/** The keys of a foreign value, among these. */
+/** Returns the keys in `known` that the unvalidated `value` has. */
 function keysOf(value: unknown, known: readonly string[]): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   return known.filter((key) => Object.hasOwn(value, key));
 }
 
-/** A command that is written in exactly one of several ways, told apart by a key of each. */
+/** Schema for a command with several mutually exclusive forms, each identified by a key. */
 function oneWay(
   ways: { readonly [key: string]: Field<Command> },
   problem: string,
@@ -69,7 +69,7 @@ function oneWay(
   });
 }
 
-/** A command of which at least one of some keys must be there. */
+/** Schema for a command that needs at least one of `keys`. */
 function atLeast(
   schema: Field<Command>,
   keys: readonly string[],
@@ -81,7 +81,10 @@ function atLeast(
   );
 }
 
-/** Crashes, pauses, links and blocks: what befalls nodes and what lies between them. */
+/**
+ * Schemas of commands that inject or clear node and network faults: crashes, pauses, link cuts and
+ * message blocks.
+ */
 function faults(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
   const when = whenOf();
   const ends = { from: targets, to: targets, oneWay: maybe(flag) };
@@ -138,7 +141,10 @@ function faults(object: ObjectMaker): { readonly [word: string]: Field<Command> 
   };
 }
 
-/** What is done to single messages and timers, what is asked of nodes, what is set. */
+/**
+ * Schemas of commands that act on a single message or timer, send a request to a node, or change
+ * settings.
+ */
 function requests(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
   const when = whenOf();
   const one = { message: messageName, type: maybe(label) };
@@ -174,7 +180,7 @@ function requests(object: ObjectMaker): { readonly [word: string]: Field<Command
   };
 }
 
-/** `set`: the rules of every link, of some links, of disks, or parameters. */
+/** Schema of the `set` command, which changes all links, selected links, disks or parameters. */
 function setting(object: ObjectMaker): Field<Command> {
   const when = { ...whenOf(), do: z.literal('set') };
   const rules = linkRules(object);
@@ -207,7 +213,7 @@ function setting(object: ObjectMaker): Field<Command> {
   );
 }
 
-/** Choosing by hand: what waits, and what is let happen. */
+/** Schemas of the manual scheduling commands: `hold`, `choose` and `unhold`. */
 function holding(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
   const when = whenOf();
   const choose = { ...when, do: z.literal('choose') };
@@ -235,10 +241,9 @@ function deeds(object: ObjectMaker): { readonly [word: string]: Field<Command> }
   return { ...faults(object), ...requests(object), ...holding(object) };
 }
 
-/** The word of every command there is, in the order of the documentation. */
+/** All valid values of a command's `do` key, in documentation order. */
 export const COMMAND_WORDS: readonly string[] = Object.keys(deeds(loosely));
 
-/** The list of commands of a document. */
 export function commands(object: ObjectMaker): Field<Command[]> {
   const byWord = new Map(Object.entries(deeds(object)));
   const words = [...byWord.keys()];

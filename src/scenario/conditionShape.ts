@@ -1,4 +1,4 @@
-/** The shape of a condition over a run, and of a scenario's point. */
+/** Schema fields for event conditions and for a scenario's highlight (`point`). */
 import type { Condition, InstantName } from './types';
 import { either } from './field';
 import type { Field } from './field';
@@ -8,7 +8,10 @@ import { listOf } from './field';
 import { maybe } from './linkShape';
 import { quote } from './problems';
 
-/** Which message or rule is meant must be said for some, and for some it means nothing. */
+/**
+ * The extra keys of each event condition: true means required, false optional, and absent not
+ * allowed.
+ */
 const ASKS: Readonly<Record<InstantName, { readonly type?: boolean; readonly rule?: true }>> = {
   grants: {},
   stands: {},
@@ -26,13 +29,12 @@ const ASKS: Readonly<Record<InstantName, { readonly type?: boolean; readonly rul
 
 export const INSTANT_WORDS = Object.keys(ASKS) as readonly InstantName[];
 
-/** Whether a message can be named with it, and whether a rule has to be. */
+/** Returns whether a condition accepts a message `type`, and whether it requires a `rule`. */
 export function asksOf(when: InstantName): { readonly type: boolean; readonly rule: boolean } {
   const { type, rule } = ASKS[when];
   return { type: type !== undefined, rule: rule === true };
 }
 
-/** A node or a list of them. */
 export const someNodes = either<NonNullable<Condition['node']>>((value) =>
   Array.isArray(value) ? listOf(nodeId, 1, NODES_MAX, 'nodes') : (nodeId as Field<string>),
 );
@@ -48,7 +50,7 @@ export const conditionFields = {
 
 export const pointFields = { ...conditionFields, say: maybe(textOf(SENTENCE_POINTS_MAX)) };
 
-/** What a condition lacks, or has too much of: `type` or `rule`. */
+/** A `type` or `rule` key that a condition requires but lacks, or has but does not accept. */
 export interface Misfit {
   readonly key: 'type' | 'rule';
   readonly problem: string;

@@ -1,11 +1,11 @@
 /**
- * What a scenario means where it says nothing. Changing one changes old runs: raise the engine's
- * version and write the old value into older documents (`migrations.ts`).
+ * Default values for omitted scenario keys. Changing a default changes saved runs, so increase the
+ * engine version and add a migration that writes the old value into older documents.
  */
 import type { Delay, Range } from './types';
 
 export const DEFAULT_SEED = '1';
-/** One-way, uniform, in ms. */
+/** One-way message delay in ms, uniformly distributed. */
 export const DEFAULT_DELAY_MS: Delay = [5, 15];
 export const DEFAULT_LOSS = 0;
 export const DEFAULT_DUPLICATE = 0;

@@ -1,21 +1,21 @@
-/** Files: their size, their start, and what is said of text that is no JSON. */
+/** Tests JSON file parsing: the size limit, byte order marks and syntax error messages. */
 import { describe, expect, it } from 'vitest';
 import { parseFile } from './document';
 import { FILE_BYTES_MAX } from './limits';
 
-/** A JSON text of exactly so many bytes of UTF-8, most of them in two-byte letters. */
+/** Creates a JSON string of exactly `bytes` UTF-8 bytes, mostly from two-byte characters. */
 function textOfBytes(bytes: number): string {
   const letters = Math.floor((bytes - 2) / 2);
   return `"${'é'.repeat(letters)}${'x'.repeat(bytes - 2 - 2 * letters)}"`;
 }
 
-describe('parseFile', () => {
-  it('reads JSON, with a byte order mark or without', () => {
+describe("parseJsonFile", () => {
+  it("parses JSON with or without a byte order mark", () => {
     expect(parseFile('{"v": 2}')).toEqual({ ok: true, value: { v: 2 } });
     expect(parseFile('\ufeff{"v": 2}\n')).toEqual({ ok: true, value: { v: 2 } });
   });
 
-  it('takes 2 MiB and not a byte more, counted in UTF-8', () => {
+  it("accepts at most 2 MiB of UTF-8", () => {
     expect(parseFile(textOfBytes(FILE_BYTES_MAX)).ok).toBe(true);
     const over = textOfBytes(FILE_BYTES_MAX + 1);
     expect(over.length).toBeLessThan(FILE_BYTES_MAX);
@@ -27,20 +27,20 @@ describe('parseFile', () => {
     expect(parseFile(`"${'🗳'.repeat(FILE_BYTES_MAX / 4 - 1)}"`).ok).toBe(true);
   });
 
-  it('says that a file is empty', () => {
+  it("rejects an empty file", () => {
     for (const text of ['', ' \n ', '\ufeff']) {
       expect(parseFile(text)).toMatchObject({ problems: [{ problem: 'The file is empty.' }] });
     }
   });
 
-  it('says line and column of what is no JSON', () => {
+  it("reports the line and column of a syntax error", () => {
     const result = parseFile('{\n  "v": 2,\n  "nodes": 5,,\n}');
     expect(result.ok ? '' : result.problems[0]?.problem).toBe(
       'Invalid JSON at line 3, column 14: Expected a key in double quotes.',
     );
   });
 
-  it('says so when it is given a picture or a page', () => {
+  it("rejects an image or an HTML page", () => {
     expect(parseFile('\u0089PNG\r\n\u001a\n')).toMatchObject({ ok: false });
     expect(parseFile('<!doctype html><title>x</title>')).toMatchObject({
       problems: [{ problem: 'Invalid JSON at line 1, column 1: Expected a value, but found "<".' }],

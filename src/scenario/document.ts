@@ -5,36 +5,38 @@ import { findFirstToken, parseJsonText } from './jsonParser';
 import { FILE_BYTES_MAX } from './limits';
 import { refuseAt } from './problems';
 
-/** The value of a JSON text, or the first thing that is wrong with it. */
+/** Parses strict JSON. On failure, reports only the first problem. */
 export function parseJson(text: string): Result<Json> {
   return parseJsonText(text);
 }
 
-/** Bytes of a text in UTF-8, counted no further than just past `max`. */
+/** Counts the UTF-8 bytes of `text`, stopping as soon as the count exceeds `max`. */
 function utf8Bytes(text: string, max: number): number {
   let bytes = text.length;
   for (let at = 0; at < text.length && bytes <= max; at++) {
     const code = text.charCodeAt(at);
-    // Halves of a pair: two units of two bytes each are the four bytes of one character.
+    // Each half of a surrogate pair counts as two bytes, which adds up to the character's four.
     if (code >= 0x800 && (code < 0xd800 || code > 0xdfff)) bytes += 2;
     else if (code >= 0x80) bytes += 1;
   }
   return bytes;
 }
 
-/** A part of a text behind as many line breaks as stand before it, so that its lines keep their numbers. */
+/**
+ * Prepends the line breaks that precede the slice, so that errors report the original line numbers.
+ */
 function partOf(text: string, from: number, to = text.length): string {
   return '\n'.repeat(text.slice(0, from).split('\n').length - 1) + text.slice(from, to);
 }
 
-/** The first letters of a line that opens or closes a block of code in Markdown. */
+/** Matches a line that opens or closes a Markdown code block. */
 const FENCE = /^[ \t>]*(?:`{3,}|~{3,}).*$/gm;
-/** What npm prints before the output of a script. */
+/** Matches the banner that npm prints before a script's output. */
 const BANNER = /^\s*(?:> .*\n\s*)+(?=\{)/;
 
 /**
- * The document in a text as people copy it: out of a block of code, with what npm printed before it. Else the text as it
- * is.
+ * Extracts a JSON document from a Markdown code block or from after an npm banner. Returns any
+ * other text unchanged.
  */
 export function unwrapped(text: string): string {
   if (text.charAt(findFirstToken(text)) === '{') return text;
@@ -47,8 +49,9 @@ export function unwrapped(text: string): string {
 }
 
 /**
- * The JSON of a file of at most 2 MiB, as people write and copy it: with comments, commas too many, in a block of code.
- * Refuses text that is empty, too large, no JSON, nested too deep, or gives a key twice.
+ * Parses a JSON file of at most 2 MiB, tolerating comments, trailing commas and a Markdown code
+ * block. Rejects text that is empty, too large, malformed or nested too deeply, or that has
+ * duplicate keys.
  */
 export function parseFile(text: string): Result<Json> {
   if (text.length > FILE_BYTES_MAX || utf8Bytes(text, FILE_BYTES_MAX) > FILE_BYTES_MAX) {

@@ -1,4 +1,7 @@
-/** The table of commands in docs/scenarios.md: every command has an example, and the examples make one run. */
+/**
+ * Checks docs/scenarios.md: every command has an example, and the examples combine into one valid
+ * run.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -16,7 +19,7 @@ import type { Command, Scenario } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 'utf8');
 
-/** The examples of the tables, with the word that their row is about. */
+/** The JSON examples in the command tables, each with the command name of its row. */
 const EXAMPLES = [
   ...PAGE.slice(PAGE.indexOf('## Commands')).matchAll(/^\| `(\w+)` \| `(\{.*?\})` \| .+ \|$/gm),
 ].map(([, word = '', json = '']) => ({ word, json }));
@@ -35,7 +38,7 @@ it('the table of keys has a row for every key of a scenario', () => {
   expect(rows.sort(byText)).toEqual(Object.keys(shape).sort(byText));
 });
 
-it('the table of points has every condition', () => {
+it("the highlight table lists every event condition", () => {
   const part = PAGE.slice(PAGE.indexOf('## Highlight'), PAGE.indexOf('## Commands'));
   const rows = [...part.matchAll(/^\| (`.+?`) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`(\w+)`/g)].map(([, name = '']) => name),
@@ -45,7 +48,7 @@ it('the table of points has every condition', () => {
   );
 });
 
-it('each example of a change of members changes them, in one run', () => {
+it("every membership change example takes effect when all are combined in one run", () => {
   const part = PAGE.slice(PAGE.indexOf('### Membership changes'));
   const examples = [...part.matchAll(/^\| `(\{.*?\})` \| /gm)].map(([, json = '']) => parsed(json));
   expect(examples.length).toBeGreaterThan(5);
@@ -63,7 +66,7 @@ it('each example of a change of members changes them, in one run', () => {
 });
 
 describe('the table of commands', () => {
-  it('has a row for every command, and each example is of its row', () => {
+  it("has a row for every command, with an example of that command", () => {
     expect([...new Set(EXAMPLES.map(({ word }) => word))].sort(byText)).toEqual(
       [...COMMAND_WORDS].sort(byText),
     );
@@ -71,7 +74,7 @@ describe('the table of commands', () => {
   });
 
   it.each(EXAMPLES)('$word: $json is valid', ({ word, json }) => {
-    // No algorithm has actions yet.
+    // Validate `act` against the toy algorithm, which defines the example's action.
     const [scenario, algorithm] =
       word === 'act' ? [{ v: 2, algorithm: 'toy', nodes: 5 }, toy] : [FRAME, raft];
     const document = { ...scenario, commands: [parsed(json)] };
@@ -79,7 +82,7 @@ describe('the table of commands', () => {
     expect(result).toMatchObject({ ok: true, value: { commands: [parsed(json)] } });
   });
 
-  it('makes one run in which every command finds something to do', () => {
+  it("combines into one run in which no command is skipped", () => {
     const commands = EXAMPLES.filter(({ word }) => word !== 'act').map(({ json }) => parsed(json));
     const spec = assemble({ ...FRAME, commands, untilMs: 6000 }, raft);
     const kernel = new Kernel(spec);

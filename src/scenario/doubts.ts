@@ -1,13 +1,13 @@
 /**
- * What is doubtful about the parameters of a scenario: the real system would refuse them, or they undo what it
- * promises. It runs all the same, and whoever opens it is told.
+ * Warnings about parameter values that the real system would reject or that break its guarantees.
+ * The scenario still runs, and the user sees the warnings on opening it.
  */
 import { variantFor } from '../engine/variants';
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from './types';
 import { filledParams } from './assemble';
 
-/** Each in a sentence. Expects a scenario that fits the algorithm. */
+/** Returns one sentence per warning. The scenario must be valid for the algorithm. */
 export function doubtsOf(scenario: Scenario, whole: Algorithm): readonly string[] {
   const algorithm = variantFor(whole, scenario.params);
   const keys = algorithm.doubts?.(algorithm.resolveParams(filledParams(scenario, algorithm))) ?? [];

@@ -1,6 +1,6 @@
 /**
- * The examples of each algorithm, with their words. They stand in `presets.ts` of its folder, because only the library
- * needs them.
+ * Loads each algorithm's preset scenarios and their texts. Presets are in a separate module in the
+ * algorithm's folder because only the scenario library needs them.
  */
 import { findInFolder } from '../lib/findInFolder';
 import type { Algorithm, Preset } from '../engine/protocol';
@@ -10,7 +10,7 @@ type Texts = { readonly [key: string]: string };
 
 interface Found {
   readonly presets: readonly Preset[];
-  /** Titles and what to watch, where they are not among the algorithm's own words. */
+  /** Preset titles and descriptions that are not among the algorithm's own texts. */
   readonly presetTexts?: Texts;
 }
 
@@ -23,7 +23,7 @@ export function examplesOf(algorithm: Algorithm): readonly Preset[] {
   return findInFolder(files, algorithm.id)?.presets ?? createDefaultScenarios(algorithm);
 }
 
-/** The words of an algorithm with those of its examples. */
+/** Returns the algorithm's texts merged with the texts of its presets. */
 export function wordsWithExamples({ id, face }: Pick<Algorithm, 'id' | 'face'>): Texts {
   return { ...face.texts.en, ...findInFolder(files, id)?.presetTexts };
 }

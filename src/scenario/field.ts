@@ -1,21 +1,24 @@
 /**
- * How the schemas of a scenario are put together from functions that speak plain words. A thin layer
- * over zod: it keeps the paths, rebuilds every value and never hands a foreign object on.
+ * Schema combinators with readable error messages. A thin layer over zod that tracks paths and
+ * rebuilds every value, so that no input object is passed through.
  */
 import * as z from 'zod/mini';
 import type { PathStep } from './problems';
 import { PROBLEMS_MAX } from './limits';
 import { quote } from './problems';
 
-/** Reports a problem of the value at hand, or of a part of it. Returns undefined, to be returned. */
+/**
+ * Reports a problem with the current value, or with the part of it at `path`. Returns undefined so
+ * that a parser can `return report(...)`.
+ */
 export type Say = (problem: string, hint: string, path?: readonly PathStep[]) => undefined;
 
-/** A schema whose output is T. */
+/** A schema whose output type is `T`. */
 export type Field<T> = z.ZodMiniType<T>;
 
 type Issues = z.core.ParsePayload['issues'];
 
-/** A `Say` that adds to the issues of one value. */
+/** Creates a reporter that appends to the zod issues of one value. */
 function sayInto(issues: Issues, input: unknown): Say {
   return (message, hint, path = []) => {
     issues.push({ code: 'custom', message, params: { hint }, path: [...path], input });
@@ -23,7 +26,7 @@ function sayInto(issues: Issues, input: unknown): Say {
   };
 }
 
-/** Reads a part of a value by its own schema; its issues keep their paths. */
+/** Parses a nested value with its own schema, and prefixes the paths of its issues with `path`. */
 function readPart<T>(
   schema: Field<T>,
   value: unknown,
@@ -38,7 +41,10 @@ function readPart<T>(
   return undefined;
 }
 
-/** A schema from one function: the value it makes, or undefined after a word to `say`. */
+/**
+ * Creates a schema from a function that returns the parsed value, or calls `report` and returns
+ * undefined.
+ */
 function schemaOf<T>(read: (value: unknown, say: Say, issues: Issues) => T | undefined): Field<T> {
   return z.pipe(
     z.unknown(),
@@ -51,18 +57,21 @@ function schemaOf<T>(read: (value: unknown, say: Say, issues: Issues) => T | und
               'Add this key. A file saved by Conclave shows the expected format.',
             )
           : read(value, say, issues);
-      // Undefined only where a problem was said, and then zod throws the value away.
+      // The result is undefined only if a problem was reported, in which case zod discards it.
       return made as T;
     }),
   );
 }
 
-/** A schema from one function that reads the value itself. */
+/** Creates a schema from a function that parses the value directly. */
 export function field<T>(read: (value: unknown, say: Say) => T | undefined): Field<T> {
   return schemaOf<T>(read);
 }
 
-/** A schema chosen by a look at the value; undefined after a word to `say` where none fits. */
+/**
+ * Creates a schema that delegates to the schema `pick` selects for the value. If none applies,
+ * `pick` calls `report` and returns undefined.
+ */
 export function either<T>(pick: (value: unknown, say: Say) => Field<T> | undefined): Field<T> {
   return schemaOf<T>((value, say, issues) => {
     const chosen = pick(value, say);
@@ -71,9 +80,8 @@ export function either<T>(pick: (value: unknown, say: Say) => Field<T> | undefin
 }
 
 /**
- * A list of `min` to `max` items of one kind; `what` names them in the plural. Stops reading where
- * there are more problems than anyone reads, so that a long list of mistakes costs no more than a
- * short one.
+ * Schema for a list of `min` to `max` items. `what` is the plural noun used in error messages.
+ * Parsing stops at the problem limit, so a long invalid list costs no more than a short one.
  */
 export function listOf<T>(item: Field<T>, min: number, max: number, what: string): Field<T[]> {
   return schemaOf<T[]>((value, say, issues) => {
@@ -97,7 +105,7 @@ export function listOf<T>(item: Field<T>, min: number, max: number, what: string
   });
 }
 
-/** A list of exactly two values of one kind; `what` names them in the plural. */
+/** Schema for a list of exactly two items. `what` is the plural noun used in error messages. */
 export function pairOf<T>(item: Field<T>, what: string): Field<[T, T]> {
   const pair = z.tuple([item, item]);
   return either<[T, T]>((value, say) =>
@@ -107,7 +115,7 @@ export function pairOf<T>(item: Field<T>, what: string): Field<[T, T]> {
   );
 }
 
-/** An object whose keys are all of one kind, and its values too. */
+/** Schema for an object whose keys all match `key` and whose values all match `value`. */
 export function byKey<T>(key: Field<string>, value: Field<T>): Field<{ [key: string]: T }> {
   return schemaOf<{ [key: string]: T }>((given, say, issues) => {
     if (typeof given !== 'object' || given === null || Array.isArray(given)) {

@@ -1,6 +1,6 @@
 /**
- * The kinds of value a scenario holds: numbers, times, ranges, texts, ids, targets. Each says in plain
- * words what it wanted. Knows nothing of which key it stands under.
+ * Schemas for the primitive values of a scenario: numbers, times, ranges, text, IDs and command
+ * targets. Each reports what it expected, independently of the key it is used for.
  */
 import type { Range, Targets } from './types';
 import type { Field, Say } from './field';
@@ -17,21 +17,21 @@ import { field } from './field';
 import { meant } from './nearest';
 import { oneOf, quote } from './problems';
 
-/** Milliseconds to three decimals: the nearest whole microsecond. */
+/** Takes and returns milliseconds, rounded to three decimals. */
 export function wholeUs(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-/** Bounds of a number, both ends included, and the words for them. */
+/** Inclusive bounds of a number. `whole` requires an integer. */
 export interface Bounds {
   readonly min: number;
   readonly max: number;
   readonly whole?: boolean;
-  /** Rounded to whole microseconds. */
+  /** The value is in milliseconds and is rounded to the nearest microsecond. */
   readonly ms?: boolean;
 }
 
-/** The number within its bounds, or undefined after `say`. */
+/** Returns the number if it is within bounds. Otherwise reports a problem and returns undefined. */
 export function readNumber(
   value: unknown,
   { min, max, whole = false, ms = false }: Bounds,
@@ -49,7 +49,9 @@ export function readNumber(
   return exact === 0 ? 0 : exact;
 }
 
-/** A number or [lo, hi] with lo <= hi; undefined after `say`. */
+/**
+ * Accepts a number or [lo, hi] with lo <= hi. Otherwise reports a problem and returns undefined.
+ */
 export function readRange(value: unknown, bounds: Bounds, say: Say): Range | undefined {
   if (!Array.isArray(value)) {
     if (typeof value === 'number') return readNumber(value, bounds, say);
@@ -71,26 +73,23 @@ export function readRange(value: unknown, bounds: Bounds, say: Say): Range | und
   return [low, high];
 }
 
-/** A number within bounds. */
 export function numberIn(bounds: Bounds): Field<number> {
   return field((value, say) => readNumber(value, bounds, say));
 }
 
-/** A whole number within bounds. */
 export function wholeIn(min: number, max: number): Field<number> {
   return numberIn({ min, max, whole: true });
 }
 
-/** A time of at least 0, or of at least one microsecond, at most four hours. */
+/** Times of up to four hours. The minimum is 0, or one microsecond for `POSITIVE_TIME_BOUNDS`. */
 export const TIME: Bounds = { min: 0, max: TIME_MS_MAX, ms: true };
 export const TIME_NOT_ZERO: Bounds = { min: TIME_MS_MIN, max: TIME_MS_MAX, ms: true };
 
-/** A range of times. */
+/** Schema for a number or a [lo, hi] range within `bounds`. */
 export function rangeIn(bounds: Bounds): Field<Range> {
   return field((value, say) => readRange(value, bounds, say));
 }
 
-/** True or false. */
 export const flag: Field<boolean> = field((value, say) =>
   typeof value === 'boolean'
     ? value
@@ -100,7 +99,7 @@ export const flag: Field<boolean> = field((value, say) =>
       ),
 );
 
-/** One of these words. */
+/** Schema for one of `words`, ignoring case and surrounding whitespace. */
 export function wordOf<const W extends string>(words: readonly W[]): Field<W> {
   return field((value, say) => {
     const word = typeof value === 'string' ? meant(value, words) : null;
@@ -109,11 +108,13 @@ export function wordOf<const W extends string>(words: readonly W[]): Field<W> {
   });
 }
 
-/** Control characters; `lines` lets line breaks and tabs through. */
+/**
+ * Control characters are not allowed in text, except for line breaks and tabs in multiline text.
+ */
 const CONTROLS = /[\p{Cc}]/u;
 const CONTROLS_BUT_LINES = /[^\P{Cc}\n\r\t]/u;
 
-/** Text of at most `max` code points. */
+/** Accepts a string of at most `max` code points. */
 export function readText(
   value: unknown,
   max: number,
@@ -123,7 +124,7 @@ export function readText(
   if (typeof value !== 'string') {
     return say(`Expected a string, but found ${quote(value)}.`, 'Put the value in double quotes.');
   }
-  // A code point is one or two units, so most texts need no counting.
+  // A code point takes at least one code unit, so short strings need no counting.
   const points = value.length <= max ? value.length : countPoints(value, max);
   if (points > max) {
     return say(`This text is longer than ${max} characters.`, `Use at most ${max} characters.`);
@@ -134,32 +135,34 @@ export function readText(
   return value;
 }
 
-/** Code points of a text, counted no further than one past `max`. */
+/** Counts the code points of `text`, stopping as soon as the count exceeds `max`. */
 function countPoints(text: string, max: number): number {
   let points = 0;
   for (const _ of text) if (++points > max) break;
   return points;
 }
 
-/** Text on one line of at most `max` code points. */
+/** `max` is in code points. */
 export function textOf(max: number = LABEL_POINTS_MAX): Field<string> {
   return field((value, say) => readText(value, max, false, say));
 }
 
-/** Text that may have several lines. */
 export function proseOf(max: number): Field<string> {
   return field((value, say) => readText(value, max, true, say));
 }
 
-/** Words that name a role wherever a node may be named. */
+/** Roles that a command can target in place of a node ID. */
 export const ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as const;
-/** The replica that leads the service behind the candidates; nobody where there is none. */
+/**
+ * Targets the leading replica of the coordination service that the candidates use. Matches no node
+ * if there is none.
+ */
 export const STORE_LEADER = 'store-leader';
-/** Words no node may be called: the roles of today and of services. */
+/** Role names and prototype keys cannot be used as node IDs. */
 const RESERVED: readonly string[] = [...ROLES, STORE_LEADER, ...FORBIDDEN_KEYS];
 const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
-/** The id of a node: a short word that is no role. */
+/** Accepts a short identifier that is not a reserved word. */
 export function readNodeId(value: unknown, say: Say): string | undefined {
   const hint =
     'Start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
@@ -180,7 +183,9 @@ export function readNodeId(value: unknown, say: Say): string | undefined {
 
 export const nodeId: Field<string> = field(readNodeId);
 
-/** A stable name of a command; never digits alone, which would be taken for a position. */
+/**
+ * A command ID must start with a letter, because a number would be confused with a command's index.
+ */
 export const commandId: Field<string> = field((value, say) => {
   const text = readText(value, LABEL_POINTS_MAX, false, say);
   if (text === undefined || NAME.test(text)) return text;
@@ -190,7 +195,7 @@ export const commandId: Field<string> = field((value, say) => {
   );
 });
 
-/** A node or a role: only the form is checked here, the node must exist elsewhere. */
+/** Checks only the syntax of a node ID or role. The semantic checks verify that the node exists. */
 function readTarget(value: unknown, say: Say, path: readonly PathStep[]): string | undefined {
   if (typeof value === 'string' && NAME.test(value) && value.length <= NODE_ID_CHARACTERS_MAX) {
     return value;
@@ -202,7 +207,7 @@ function readTarget(value: unknown, say: Say, path: readonly PathStep[]): string
   );
 }
 
-/** A list of targets that is not empty. */
+/** Accepts a non-empty list of node IDs and roles. */
 function readTargetList(value: readonly unknown[], say: Say): string[] | undefined {
   if (value.length === 0) return say('The list is empty.', 'Add at least one node or role.');
   if (value.length > TARGETS_MAX) {
@@ -217,12 +222,11 @@ function readTargetList(value: readonly unknown[], say: Say): string[] | undefin
   return targets;
 }
 
-/** One target or a list of them. */
+/** Schema for a node ID or role, or a list of them. */
 export const targets: Field<Targets> = field((value, say) =>
   Array.isArray(value) ? readTargetList(value, say) : readTarget(value, say, []),
 );
 
-/** A group of a partition. */
 export const targetList: Field<string[]> = field((value, say) =>
   Array.isArray(value)
     ? readTargetList(value, say)

@@ -1,8 +1,8 @@
-/** Shows which figures one may type, and which are asked about because they can mean two things. */
+/** Tests which typed number formats are accepted and which are ambiguous. */
 import { expect, it } from 'vitest';
 import { figureIn, figuresIn, meaningsOf } from './figure';
 
-it('reads a figure with a point, grouped as the page writes it', () => {
+it("parses numbers with a decimal point and thousands separators", () => {
   const typed = ['20', ' 1.5 ', '1,500', '1 500', '12,500.25', '.5', '−3', '-2.5', '1,500,000'];
   expect(typed.map(figureIn)).toEqual([20, 1.5, 1500, 1500, 12500.25, 0.5, -3, -2.5, 1_500_000]);
   expect(['', 'soon', '1.2.3', '1e3', '1,50,000', 'Infinity', '.'].map(figureIn)).toEqual(
@@ -10,11 +10,11 @@ it('reads a figure with a point, grouped as the page writes it', () => {
   );
 });
 
-it('reads a comma before a fraction where it can be nothing else', () => {
+it("accepts a decimal comma when it is unambiguous", () => {
   expect(['0,125', '0,5', '1500,5'].map(figureIn)).toEqual([0.125, 0.5, 1500.5]);
 });
 
-it('asks where a comma can stand before a fraction or among thousands', () => {
+it("returns both readings when a comma could be a decimal or thousands separator", () => {
   expect(['1,5', '−12,50', '1,5000'].map(figureIn)).toEqual([null, null, null]);
   expect(['1,5', '−12,50', '1,5000'].map(meaningsOf)).toEqual([
     ['1.5', '15'],
@@ -24,7 +24,7 @@ it('asks where a comma can stand before a fraction or among thousands', () => {
   expect(['1,500', '0,5', '1.5', '15', 'soon', ''].map(meaningsOf)).toEqual(Array(6).fill(null));
 });
 
-it('parts a list at its commas, and leaves what may be one figure as it was typed', () => {
+it("splits a list at commas and leaves ambiguous items as strings", () => {
   expect(figuresIn(' 5,  7.5;x')).toEqual([5, 7.5, 'x']);
   expect(figuresIn('0,50,100')).toEqual([0, 50, 100]);
   expect(figuresIn('1000, 1 20')).toEqual([1000, 1, 20]);

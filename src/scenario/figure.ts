@@ -1,13 +1,19 @@
-/** Figures as people type and copy them: `1,500`, `1 500`, `2.5`. Pure. */
+/** Parses numbers as users type or paste them, such as `1,500`, `1 500` and `2.5`. */
 
-/** Groups of three, with commas or spaces between them, as the page writes them. */
+/** Matches a number with commas or spaces as thousands separators, as the app displays it. */
 const GROUPED = /^-?[1-9]\d{0,2}([,\s\u202f]\d{3})+(\.\d+)?$/;
-/** A comma that may stand before a fraction, or among thousands of which a digit is missing. */
+/**
+ * Matches a number whose comma could be a decimal separator or a thousands separator with a digit
+ * missing.
+ */
 const UNCLEAR = /^-?[1-9]\d{0,2},\d+$/;
 
 const plainOf = (text: string): string => text.trim().replace('−', '-');
 
-/** A number, grouped or not; null if it is none, or if its comma can be read in two ways. */
+/**
+ * Parses a number with or without thousands separators. Returns null if the text is not a number or
+ * its comma is ambiguous.
+ */
 export function figureIn(text: string): number | null {
   const typed = plainOf(text);
   const isGrouped = GROUPED.test(typed);
@@ -16,7 +22,10 @@ export function figureIn(text: string): number | null {
   return /^-?(\d+\.?\d*|\.\d+)$/.test(plain) ? Number(plain) : null;
 }
 
-/** The two things that a figure like `1,5` can mean, as one would type them; null: it is none like that. */
+/**
+ * Returns the two possible readings of a number such as `1,5` (`1.5` and `15`), or null if the text
+ * is not ambiguous.
+ */
 export function meaningsOf(text: string): readonly [string, string] | null {
   const typed = plainOf(text);
   if (GROUPED.test(typed) || !UNCLEAR.test(typed)) return null;
@@ -24,8 +33,8 @@ export function meaningsOf(text: string): readonly [string, string] | null {
 }
 
 /**
- * The figures of a list. A comma parts them; only what would be one figure with a comma among its thousands stays as it
- * was typed, because nobody can know which of the two it is.
+ * Parses a comma-separated list of numbers. An item such as `1,500` is returned as a string,
+ * because it could be one number or two.
  */
 export function figuresIn(text: string): readonly (number | string)[] {
   return text

@@ -1,4 +1,7 @@
-/** One list of faults for clusters of different algorithms: each gets what it knows. */
+/**
+ * Adapts a scenario to another algorithm, so that clusters of different algorithms can be compared
+ * under one list of faults.
+ */
 import type { Algorithm } from '../engine/protocol';
 import { refuse } from './problems';
 import { validate } from './schema';
@@ -9,7 +12,10 @@ export interface Fitted {
   readonly leftOut: number;
 }
 
-/** The scenario without what its algorithm does not know: single commands, or a whole condition of the run. */
+/**
+ * Removes the commands and top-level settings that the algorithm does not support. `leftOut` counts
+ * the removed items.
+ */
 export function fitted(scenario: Scenario, algorithm: Algorithm, leftOut = 0): Result<Fitted> {
   const checked = validate(scenario, algorithm, 'link');
   if (checked.ok) return { ok: true, value: { scenario: checked.value, leftOut } };
@@ -25,8 +31,8 @@ export function fitted(scenario: Scenario, algorithm: Algorithm, leftOut = 0): R
   return fitted({ ...(rest as unknown as Scenario), commands: kept }, algorithm, leftOut + lost);
 }
 
-/** Conditions that a cluster can be compared without. */
+/** Top-level settings that may be removed from a comparison cluster. */
 const DROPPED: readonly string[] = ['clocks', 'initial', 'network', 'disk'];
 
-/** `commands[2]` or the key of the document. */
+/** Returns the command (`commands[2]`) or the top-level key that a problem refers to. */
 const keyOf = ({ path }: Problem): string => /^commands\[\d+\]|^\w+/.exec(path)?.[0] ?? '';

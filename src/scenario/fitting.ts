@@ -1,7 +1,7 @@
 /**
- * Whether a scenario fits the algorithm it names, in the form of its variant: parameters, the message
- * types, timers, actions and parameters its commands name, what it asks of a seated or serving cluster.
- * Everything is read from the algorithm's own description, so nothing here knows any algorithm.
+ * Checks a scenario against the selected variant of its algorithm: parameters, the message types,
+ * timers and actions named by commands, and support for an initial state and client requests.
+ * Everything is read from the algorithm's definition, so no check is specific to one algorithm.
  */
 import { variantFor } from '../engine/variants';
 import type { Algorithm, Json, NodeId, ParamSpec, Part } from '../engine/protocol';
@@ -16,13 +16,19 @@ import { nodeIds } from './nodes';
 import { askNearest, meant } from './nearest';
 import { oneOf, problemAt, quote } from './problems';
 
-/** The outermost part of the nodes that may lead: the one commands speak to. */
+/**
+ * Returns the outermost protocol layer of the candidate nodes, which is the layer that receives
+ * commands.
+ */
 function electingPart(algorithm: Algorithm): Part | undefined {
   const kind = algorithm.kinds[algorithm.candidates];
   return kind?.parts[kind.order[0] ?? ''];
 }
 
-/** Every message type by its wire name: those of embedded parts are prefixed (`raft/RequestVote`). */
+/**
+ * Lists all message types by wire name. Types of embedded protocol layers have a prefix, as in
+ * `raft/RequestVote`.
+ */
 export function wireNames(algorithm: Algorithm): string[] {
   const names = new Set<string>();
   for (const kind of Object.values(algorithm.kinds)) {
@@ -35,13 +41,13 @@ export function wireNames(algorithm: Algorithm): string[] {
   return [...names];
 }
 
-/** The outermost part of each kind of node, that of the candidates first. */
+/** Returns the outermost protocol layer of each node kind, starting with the candidates'. */
 function outerParts(algorithm: Algorithm): readonly Part[] {
   const parts = Object.values(algorithm.kinds).map(({ order, parts }) => parts[order[0] ?? '']);
   return [...new Set([electingPart(algorithm), ...parts])].filter((part) => part !== undefined);
 }
 
-/** Every timer that a command can make ring, at a node of some kind. */
+/** Lists the timers that a command can fire, across all node kinds. */
 export function timerNames(algorithm: Algorithm): readonly string[] {
   const kinds = Object.values(algorithm.kinds);
   const embedded = kinds.flatMap(({ order, parts }) => order.slice(1).map((name) => parts[name]));
@@ -49,28 +55,27 @@ export function timerNames(algorithm: Algorithm): readonly string[] {
   return [...new Set(all.flatMap((part) => part?.timers ?? []))];
 }
 
-/** Everything a person may ask of a node of this algorithm by name. */
+/** Lists the actions that an `act` command can request from this algorithm's nodes. */
 export function actionNames(algorithm: Algorithm): readonly string[] {
   const names = outerParts(algorithm).flatMap(({ actions }) => Object.keys(actions ?? {}));
   return [...new Set(names)];
 }
 
-/** The parameters that may change during a run. */
+/** Returns the parameters that may change during a run. */
 export function liveParams(algorithm: Algorithm): readonly ParamSpec[] {
   return algorithm.params.filter(({ live }) => live === true);
 }
 
-/** True if a scenario may seat a leader or give logs. */
+/** True if a scenario may specify an initial leader or initial logs. */
 export function canSeat(algorithm: Algorithm): boolean {
   return electingPart(algorithm)?.onSeat !== undefined;
 }
 
-/** True if a scenario may send requests. */
 export function canServe(algorithm: Algorithm): boolean {
   return electingPart(algorithm)?.onRequest !== undefined;
 }
 
-/** The bounds of a parameter that is a number or a range of numbers. */
+/** Returns the bounds of a numeric or range parameter, with defaults based on its unit. */
 export function paramBounds(spec: ParamSpec): Bounds {
   const ms = spec.unit === 'ms';
   const whole = spec.unit === 'count';
@@ -82,7 +87,10 @@ export function paramBounds(spec: ParamSpec): Bounds {
   };
 }
 
-/** One of the choices, or a list of nodes; whether they are nodes of the scenario is checked with them. */
+/**
+ * Accepts one of the parameter's choices or a list of node IDs. The caller checks that the nodes
+ * exist.
+ */
 function readChoiceOrNodes(spec: ParamSpec, value: Json, say: Say): Json | undefined {
   const choices = spec.choices ?? [];
   if (choices.some((choice) => choice === value)) return value;
@@ -92,7 +100,7 @@ function readChoiceOrNodes(spec: ParamSpec, value: Json, say: Say): Json | undef
   return say('Expected one of the predefined values or a list of nodes.', hint);
 }
 
-/** A list of at least one number, each within bounds. */
+/** Accepts a non-empty list of numbers within the parameter's bounds. */
 function readNumbers(spec: ParamSpec, value: Json, say: Say): Json | undefined {
   if (!Array.isArray(value) || value.length === 0 || value.length > NODES_MAX) {
     return say('Expected a list of numbers.', 'Use a list such as [0, 15].');
@@ -106,7 +114,10 @@ function readNumbers(spec: ParamSpec, value: Json, say: Say): Json | undefined {
   return numbers;
 }
 
-/** One parameter's value in its shape and bounds; undefined after a word to `say`. */
+/**
+ * Validates a parameter value against its shape and bounds. Returns undefined after reporting a
+ * problem.
+ */
 function readParam(spec: ParamSpec, value: Json, say: Say): Json | undefined {
   switch (spec.shape) {
     case 'flag':
@@ -136,18 +147,21 @@ function readParam(spec: ParamSpec, value: Json, say: Say): Json | undefined {
   }
 }
 
-/** What `checkFit` learnt: parameters and commands rebuilt, and keys the algorithm does not know. */
+/**
+ * The scenario's normalized parameters and commands, and the keys that the algorithm does not
+ * recognize.
+ */
 export interface Fit {
   readonly params: { readonly [name: string]: Json };
   readonly commands: readonly Command[];
-  /** Absent where the scenario asks for none. */
+  /** Absent if the scenario has no workload. */
   readonly workload?: WorkloadChoice;
   readonly unknownKeys: readonly Problem[];
 }
 
 type Params = { readonly [name: string]: Json };
 
-/** Parameters and how those that are not there are met: each is one of the algorithm, in its bounds. */
+/** Checks parameter values against their specifications and collects unknown parameter names. */
 class ParamFitter {
   readonly unknownKeys: Problem[] = [];
   private readonly specs: ReadonlyMap<string, ParamSpec>;
@@ -161,7 +175,7 @@ class ParamFitter {
     this.specs = new Map(algorithm.params.map((spec) => [spec.name, spec]));
   }
 
-  /** The parameters of the document, rebuilt. */
+  /** Validates the scenario's parameters and returns a normalized copy. */
   all(given: Params): Params {
     const params: { [name: string]: Json } = {};
     for (const [name, value] of Object.entries(given)) {
@@ -190,7 +204,10 @@ class ParamFitter {
     return params;
   }
 
-  /** Parameters set during a run: only those that are marked live, rebuilt. */
+  /**
+   * Validates the parameters of a `set` command, which may only change those marked `live`. Returns
+   * a normalized copy.
+   */
   live(given: Params, path: readonly PathStep[]): Params {
     const { id } = this.algorithm;
     const params: { [name: string]: Json } = {};
@@ -219,7 +236,10 @@ class ParamFitter {
     return params;
   }
 
-  /** The same value, after a word on every node in it that is none of the scenario's. */
+  /**
+   * Reports each node in a node list parameter that is not in the scenario. Returns `value`
+   * unchanged.
+   */
   private known(spec: ParamSpec, value: Json, path: readonly PathStep[]): Json {
     if (spec.shape !== 'choiceOrNodes' || !Array.isArray(value)) return value;
     for (const [index, node] of (value as readonly string[]).entries()) {
@@ -242,7 +262,10 @@ class ParamFitter {
   }
 }
 
-/** Whether what a command speaks of is known to the algorithm. */
+/**
+ * Checks that the message types, timers, actions and parameters named by commands exist in the
+ * algorithm.
+ */
 class CommandFitter {
   private readonly types: readonly string[];
   private readonly timers: readonly string[];
@@ -260,7 +283,7 @@ class CommandFitter {
     this.serves = canServe(algorithm);
   }
 
-  /** The command, its parameters rebuilt where it sets some. */
+  /** Validates a command and returns it with any parameters normalized. */
   fit(command: Command, path: readonly PathStep[]): Command {
     const { id } = this.algorithm;
     switch (command.do) {
@@ -301,7 +324,7 @@ class CommandFitter {
     return command;
   }
 
-  /** What a point waits for is known too. */
+  /** Checks that the message type and rule named by the scenario's highlight exist. */
   point({ type, rule }: Point): void {
     this.known('message', type, this.types, ['point', 'type']);
     if (rule === undefined || this.algorithm.rules.some(({ id }) => id === rule)) return;
@@ -323,7 +346,10 @@ class CommandFitter {
   }
 }
 
-/** Adds what does not fit the algorithm; returns parameters and commands rebuilt. */
+/**
+ * Adds incompatibilities with the algorithm to `found`, and returns the normalized parameters and
+ * commands.
+ */
 export function checkFit(scenario: Scenario, whole: Algorithm, found: Findings): Fit {
   const algorithm = variantFor(whole, scenario.params);
   if (scenario.algorithm !== algorithm.id) {

@@ -1,7 +1,8 @@
 /**
- * A document in an address: a few letters that say what it is, then base64url of raw deflate of its JSON. The
- * fragment is never sent to a server. Writing and reading are synchronous and lose nothing; each stage of reading
- * has its cap and its own plain sentence, and nothing throws for a bad link.
+ * Encodes a document as a URL fragment: a prefix that identifies its type, then its JSON as
+ * base64url of raw deflate. Browsers never send the fragment to a server. Encoding and decoding are
+ * synchronous and lossless. Each decoding stage has its own size limit and error message, and an
+ * invalid link never throws.
  */
 import { deflateSync } from 'fflate';
 import type { Json } from '../engine/protocol';
@@ -19,30 +20,30 @@ import { plainJson } from './plain';
 import { problemAt, refuse, refuseAt } from './problems';
 import type { Problem, Result } from './types';
 
-/** What a link can hold. */
+/** The type of document that a share link contains. */
 export interface LinkKind {
-  /** What its fragment begins with. */
+  /** The fragment's prefix, such as `#s=`. */
   readonly prefix: string;
-  /** What it is called in sentences. */
+  /** The noun used for the document in error messages. */
   readonly of: 'scenario' | 'lesson';
 }
 
-/** Where a problem of the link itself is said to be. */
+/** The `path` reported for problems with the link itself. */
 const HERE = 'link';
 const DAMAGED = 'The link is corrupted or truncated.';
 
 const again = ({ of }: LinkKind): string =>
   `Copy the entire link again, or ask for the ${of} as a file.`;
 
-/** A text as a fragment: equal texts give equal ones. */
+/** Compresses text into a URL fragment. Equal texts produce equal fragments. */
 export function packFragment({ prefix }: LinkKind, text: string): string {
-  // The memory is said outright: left to the library, it would come from a logarithm of the length.
+  // Set `mem` explicitly. By default, the library derives it from a logarithm of the input length.
   return prefix + toBase64url(deflateSync(toUtf8(text), { level: 9, mem: 4 }));
 }
 
 /**
- * The fragment that holds this value, its prefix included; equal values give equal fragments. Beyond 2,000
- * characters it carries a note that a file is easier to hand on; beyond 8,000 it is refused.
+ * Encodes a value as a URL fragment, including the prefix. Equal values produce equal fragments.
+ * Adds a note recommending a file above 2,000 characters, and fails above 8,000.
  */
 export function toFragment(kind: LinkKind, value: unknown): Result<string> {
   const fragment = packFragment(kind, JSON.stringify(value));
@@ -59,7 +60,10 @@ export function toFragment(kind: LinkKind, value: unknown): Result<string> {
   };
 }
 
-/** The text inside a fragment, of at most so many bytes: every stage before JSON. */
+/**
+ * Decodes and decompresses a fragment to at most `bytesMax` bytes of text, without parsing it as
+ * JSON.
+ */
 export function unpackFragment(
   kind: LinkKind,
   fragment: string,
@@ -90,24 +94,27 @@ export function unpackFragment(
   );
 }
 
-/** The fragment of an address or of what was pasted: from the first `#` on. */
+/** Returns the text from the first `#` onward, or all of it if there is no `#`. */
 function fragmentOf(address: string): string {
   const text = address.trim();
   const at = text.indexOf('#');
   return at < 0 ? text : text.slice(at);
 }
 
-/** Problems of the JSON in a link, said to be in the link where they have no path of their own. */
+/**
+ * Fails with the JSON problems of a link. Problems without a path are attributed to the link
+ * itself.
+ */
 function inLink(kind: LinkKind, problems: readonly Problem[]): Result<never> {
   return refuse(
     problems.map(({ path, problem }) => problemAt(path === '' ? HERE : path, problem, again(kind))),
   );
 }
 
-/** The value in a fragment or in a whole address, as plain JSON. */
+/** Decodes a URL fragment, or a full URL, to plain JSON. */
 export function fromFragment(kind: LinkKind, address: string): Result<Json> {
   const { prefix, of } = kind;
-  // An address before the fragment costs nothing: only the fragment is ever unpacked.
+  // Only the fragment is decoded, so the rest of the URL does not count toward the limit.
   const fragment = fragmentOf(address);
   if (!fragment.startsWith(prefix) || fragment.length === prefix.length) {
     const hint = `A ${of} link must contain data after ${prefix}. Copy the entire link again.`;

@@ -1,4 +1,4 @@
-/** The address of a frame is read as it was written, and says what is wrong with it. */
+/** Tests that embed URLs round-trip and that invalid options are reported. */
 import { describe, expect, it } from 'vitest';
 import { USUAL_LOOK, frameLink, readFrameLink } from './frameLink';
 import { linkIn } from './pasted';
@@ -11,8 +11,8 @@ function problemOf(fragment: string): string {
   return read.ok ? '' : read.problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' ');
 }
 
-describe('the address of a frame', () => {
-  it('says only what is not usual, and is read as it was written', () => {
+describe("an embed URL", () => {
+  it("omits default options and round-trips", () => {
     expect(frameLink(LINK, USUAL_LOOK)).toBe(LINK);
     const look = {
       controls: false,
@@ -26,7 +26,7 @@ describe('the address of a frame', () => {
     expect(readFrameLink(written)).toEqual({ ok: true, value: { link: LINK, look } });
   });
 
-  it('survives editors that write its signs otherwise, and words that sites add', () => {
+  it("tolerates escaped separators and unknown parameters", () => {
     const look = { ...USUAL_LOOK, fromMs: 5, loop: true };
     const expected = { ok: true, value: { link: LINK, look } };
     for (const text of [
@@ -38,7 +38,7 @@ describe('the address of a frame', () => {
     }
   });
 
-  it('opens as a link of the page as well', () => {
+  it("also opens as a regular share link", () => {
     const made = { engine: 1, algorithm: 1 };
     const link = encodeLink({ scenario: { v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, made });
     if (!link.ok) throw new Error('no link');
@@ -46,7 +46,7 @@ describe('the address of a frame', () => {
     expect(linkIn(`https://example.org/#${framed.slice(1)}`)?.fragment).toBe(link.value);
   });
 
-  it('says what is wrong and what to write', () => {
+  it("reports invalid options with a hint", () => {
     expect(problemOf('')).toContain('select Share');
     expect(problemOf(`${LINK}&theme=pink`)).toBe(
       '"pink" is not a valid value for "theme". Use theme=light, theme=dark or theme=auto.',

@@ -1,23 +1,23 @@
 /**
- * The address of a run that stands in a frame of another site: its link, then how it is shown there,
- * `#s=...&from=1200&to=3000&loop=yes`. All of it stands behind the `#`: so it is copied with the link, no server is
- * told, and a browser keeps one `embed.html` for all frames.
+ * URLs for embedding a run in an iframe: the share link followed by display options, as in
+ * `#s=...&from=1200&to=3000&loop=yes`. The options are in the fragment, so they are copied with the
+ * link, never reach a server, and let the browser cache one `embed.html` for all frames.
  */
 import { figureIn } from './figure';
 import { problemAt, quote, refuse } from './problems';
 import type { Problem, Result } from './types';
 
 export interface FrameLook {
-  /** With the strip and the steps, or with no more than Play. */
+  /** True to show the leader bar and the step buttons, false to show only Play. */
   readonly controls: boolean;
-  /** Where it begins and ends, ms; null: with the run. */
+  /** Playback start and end in ms. Null means the start or end of the run. */
   readonly fromMs: number | null;
   readonly toMs: number | null;
   readonly loop: boolean;
   readonly theme: FrameTheme;
 }
 
-/** `auto`: as the reader's system has it. */
+/** `auto` follows the viewer's system theme. */
 export const FRAME_THEMES = ['auto', 'light', 'dark'] as const;
 export type FrameTheme = (typeof FRAME_THEMES)[number];
 
@@ -34,7 +34,7 @@ const SWITCH: ReadonlyMap<string, boolean> = new Map([
   ['no', false],
 ]);
 
-/** What stands behind a link for this look; what is usual is left out. */
+/** Appends the embed options to a share link, omitting default values. */
 export function frameLink(link: string, look: FrameLook): string {
   const { controls, fromMs, toMs, loop, theme } = look;
   const said = [
@@ -47,7 +47,9 @@ export function frameLink(link: string, look: FrameLook): string {
   return [link, ...said.filter((one) => one !== '')].join('&');
 }
 
-/** An address as it was before a mailer or an editor wrote its signs by their numbers. */
+/**
+ * Undoes percent-encoding added by an email client or an editor. Returns malformed input unchanged.
+ */
 function plainOf(fragment: string): string {
   try {
     return decodeURIComponent(fragment);
@@ -57,12 +59,15 @@ function plainOf(fragment: string): string {
 }
 
 export interface FrameAddress {
-  /** The link alone. */
+  /** The share link without the embed options. */
   readonly link: string;
   readonly look: FrameLook;
 }
 
-/** Reads the fragment of a frame. What it does not know is left aside: some sites add words of their own. */
+/**
+ * Parses the fragment of an embed URL. Unknown parameters are ignored, because some sites append
+ * their own.
+ */
 export function readFrameLink(fragment: string): Result<FrameAddress> {
   const [link = '', ...rest] = plainOf(fragment).split(/&(?:amp;)?/);
   if (link.length <= 1) {

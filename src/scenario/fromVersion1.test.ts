@@ -1,4 +1,4 @@
-/** What documents of version 1 left to defaults that are others today. */
+/** Tests that migrating a version 1 document preserves the defaults that have since changed. */
 import { describe, expect, it } from 'vitest';
 import { fromVersion1 } from './fromVersion1';
 import { loadDocument } from './load';
@@ -10,7 +10,7 @@ async function paramsOf(document: object): Promise<unknown> {
 }
 
 describe('etcd', () => {
-  it('was without PreVote, unless a document asked for it, and its clients were careful', async () => {
+  it("defaults to PreVote off and careful clients, and keeps explicit values", async () => {
     expect(await paramsOf({ algorithm: 'etcd' })).toEqual({
       preVote: false,
       careful: true,
@@ -24,7 +24,7 @@ describe('etcd', () => {
 describe('consul', () => {
   const ask = (params: object): Promise<unknown> => paramsOf({ algorithm: 'consul', params });
 
-  it('was without PreVote, had Raft’s own times, and its leaders stopped after their TTL', async () => {
+  it("defaults to PreVote off, the old Raft timeouts, and leaders that stop after their TTL", async () => {
     expect(await paramsOf({ algorithm: 'consul' })).toMatchObject({
       preVote: false,
       electionTimeoutMs: [1000, 2000],
@@ -34,25 +34,25 @@ describe('consul', () => {
     });
   });
 
-  it('keeps what a document says itself', async () => {
+  it("keeps explicit values", async () => {
     const said = { preVote: true, electionTimeoutMs: [150, 300], heartbeatMs: 30 };
     expect(await ask(said)).toMatchObject(said);
   });
 
-  it('tried again after a third of the lock-delay', async () => {
+  it("retries after a third of the lock-delay", async () => {
     expect(await ask({ lockDelayMs: 1000, ttlMs: 1000 })).toMatchObject({ retryMs: 333.333 });
     expect(await ask({ lockDelayMs: 0, ttlMs: 600 })).toMatchObject({ retryMs: 20 });
     expect(await ask({ lockDelayMs: 0, ttlMs: 1 })).toMatchObject({ retryMs: 1 });
   });
 
-  it('with a lock-delay of more than a minute has the longest there is, and tries as rarely', async () => {
+  it("caps the lock-delay at one minute but keeps the original retry interval", async () => {
     const longer = { lockDelayMs: 60_000, retryMs: 60_000 };
     expect(await ask({ lockDelayMs: 180_000 })).toMatchObject(longer);
   });
 });
 
 describe('zookeeper', () => {
-  it('a leader of ZooKeeper stops when it is disconnected, unless that was off', () => {
+  it("stops a disconnected leader unless obeyDisconnected was false", () => {
     const params = (given: object) =>
       fromVersion1({ algorithm: 'zookeeper', params: { ...given } });
     expect(fromVersion1({ algorithm: 'zookeeper' })['params']).toEqual({ careful: true });
@@ -61,7 +61,7 @@ describe('zookeeper', () => {
   });
 });
 
-it('other algorithms, and what is no document, stay as they are', () => {
+it("leaves other algorithms and malformed documents unchanged", () => {
   for (const document of [
     { v: 1, algorithm: 'raft', params: { preVote: true } },
     { v: 1, algorithm: 'consul', params: 'none' },

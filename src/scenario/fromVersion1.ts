@@ -1,12 +1,16 @@
 /**
- * From format version 1 to 2: what version 2 would read otherwise is written out, so that old documents keep their
- * meaning. Everything else stays, sense or not: it is checked afterwards.
+ * Migrates a scenario from format version 1 to 2. Values whose default changed are written
+ * explicitly, so that old documents keep their meaning. Everything else is copied unchanged and
+ * validated afterward.
  */
 import type { Json } from '../engine/protocol';
 import type { JsonObject } from './plain';
 import { isJsonObject } from './plain';
 
-/** A group that was not written stood for all the others, servers and users included. */
+/**
+ * In version 1, all unlisted nodes, including servers and users, formed an implicit partition
+ * group.
+ */
 function withRest(groups: readonly Json[]): readonly Json[] {
   const isWritten = groups.some((group) => Array.isArray(group) && group.includes('rest'));
   return isWritten ? groups : [...groups, ['rest']];
@@ -22,12 +26,14 @@ function command(old: Json): Json {
   return old;
 }
 
-// ------------------------------------------------------------------------------- parameters
 
-/** The longest lock-delay that Consul keeps to. */
+/** The longest lock-delay that Consul honors. */
 const LOCK_DELAY_MAX_MS = 60_000;
 
-/** Who was refused the lock tried again after a third of the lock-delay, or at least a thirtieth of the TTL. */
+/**
+ * In version 1, a client that was denied the lock retried after a third of the lock-delay, but no
+ * sooner than a thirtieth of the TTL.
+ */
 function consulRetry({ lockDelayMs = 15_000, ttlMs = 15_000 }: JsonObject): JsonObject {
   if (typeof lockDelayMs !== 'number' || typeof ttlMs !== 'number') return {};
   const us = Math.floor(Math.max(lockDelayMs / 3, ttlMs / 30) * 1000);
@@ -48,12 +54,15 @@ function consul(params: JsonObject): JsonObject {
   };
 }
 
-/** A leader stopped when it was disconnected, unless this was off. */
+/** In version 1, a disconnected leader stopped leading unless `obeyDisconnected` was false. */
 function zookeeper({ obeyDisconnected = true, ...params }: JsonObject): JsonObject {
   return { ...params, careful: obeyDisconnected };
 }
 
-/** By algorithm: the parameters of an old document with those written out that had another default. */
+/**
+ * Functions, by algorithm ID, that write the version 1 value of each parameter whose default has
+ * changed.
+ */
 const PARAMS: { readonly [algorithm: string]: (params: JsonObject) => JsonObject } = {
   etcd: (params) => ({ preVote: false, careful: true, checkKey: true, ...params }),
   consul,

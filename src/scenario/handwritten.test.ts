@@ -1,4 +1,4 @@
-/** Shows that a scenario is read as people write and copy it, and that what cannot be read is named by its cause. */
+/** Tests that handwritten and pasted scenarios load, and that syntax errors name their cause. */
 import { describe, expect, it } from 'vitest';
 import { parseFile } from './document';
 import { loadText } from './load';
@@ -6,7 +6,7 @@ import { loadText } from './load';
 const CRASH = '{ "atMs": 1000, "do": "crash", "node": "leader" }';
 const RAFT = `{ "v": 2, "algorithm": "raft", "nodes": 5, "commands": [${CRASH}] }`;
 
-/** The scenario in a text, and what is noted of it; a refusal as it is put. */
+/** Returns the loaded scenario and its notes, or the error messages. */
 async function opened(text: string): Promise<unknown> {
   const loaded = await loadText(text);
   if (!loaded.ok) return loaded.problems.map(({ problem, hint }) => `${problem} ${hint}`);
@@ -24,11 +24,11 @@ describe('a scenario', () => {
     ['a block of Markdown', `\`\`\`json\n${RAFT}\n\`\`\`\n`],
     ['a block in a letter', `Try this:\n\n~~~\n// so\n${RAFT}\n~~~\n\nWhat do you see?`],
     ['what npm prints', `\n> conclave@0.1.0 sim\n> node scripts/sim.mjs open x\n\n${RAFT}\n`],
-  ])('is read with %s', async (_, text) => {
+  ])("loads with %s", async (_, text) => {
     expect(await opened(text)).toEqual({ scenario, notes: undefined });
   });
 
-  it('is taken out of a report', async () => {
+  it("is extracted from a run report", async () => {
     const report = JSON.stringify({ scenario, algorithm: 'raft', seed: '1', events: 3 });
     expect(await opened(report)).toEqual({
       scenario,
@@ -36,13 +36,13 @@ describe('a scenario', () => {
     });
   });
 
-  it('is asked for where a report has several', async () => {
+  it("is rejected if the report contains several scenarios", async () => {
     expect(await opened(JSON.stringify({ over: 'nodes', points: [{ scenario }] }))).toEqual([
       'This report contains several scenarios. Copy one of the scenarios into a separate file.',
     ]);
   });
 
-  it('keeps what only looks like a comment or a comma', () => {
+  it("keeps comment markers and commas inside strings", () => {
     const text = '{"name": "a // b, ] /* c */", "list": [1, 2]}';
     expect(parseFile(text)).toEqual({ ok: true, value: JSON.parse(text) as unknown });
   });
@@ -72,13 +72,13 @@ it.each([
   ['{"v": 2 /* so }', 'column 9: Unterminated comment.'],
   ['/* so', 'column 1: Unterminated comment.'],
   ['{"v": 2,,}', 'column 9: Expected a key in double quotes.'],
-])('what cannot be read is named by its cause: %s', (text, said) => {
+])("explains the cause of a syntax error: %s", (text, said) => {
   const read = parseFile(text);
   const { problem = '', hint = '' } = (read.ok ? undefined : read.problems[0]) ?? {};
   expect(`${problem} ${hint}`).toContain(said);
 });
 
-it('a place is told as it is in the text that was copied', () => {
+it("reports error positions relative to the pasted text", () => {
   const read = parseFile('Look:\n```json\n{\n  "v": 2;\n}\n```\n');
   expect(read).toMatchObject({
     problems: [{ problem: 'Invalid JSON at line 4, column 9: Expected a comma or }.' }],

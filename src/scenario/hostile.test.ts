@@ -1,6 +1,7 @@
 /**
- * 2,000 hostile inputs of 18 classes (a hundred thousand in the deep tests): each gets a plain answer of at most 300
- * characters, none throws, none reaches a prototype, and what does open is valid and can be assembled.
+ * Fuzzes the loader with 18 classes of malicious input (a sample by default, 100,000 inputs in the
+ * deep tests). Each input must yield either a valid, runnable scenario or problems of at most 300
+ * characters, without throwing or polluting a prototype.
  */
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -45,7 +46,7 @@ function checkAnswer(result: Result<Scenario>): void {
     expect(path.length + problem.length + hint.length).toBeLessThanOrEqual(300);
     expect(problem).toMatch(/\S/);
     expect(hint).toMatch(/\S/);
-    // Nothing invisible and nothing that turns the text round is passed on.
+    // Error messages must not contain invisible or text direction characters.
     expect(path + problem + hint).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}]/u);
   }
 }
@@ -55,7 +56,7 @@ afterEach(() => {
   expect(Reflect.ownKeys(Array.prototype)).toEqual(arrayKeys);
 });
 
-describe(`hostile input, ${PER_CLASS} of each class`, { timeout: timeoutOf(PER_CLASS) }, () => {
+describe(`malicious input, ${PER_CLASS} per class`, { timeout: timeoutOf(PER_CLASS) }, () => {
   it.each(HOSTILE.map((one, index) => ({ ...one, index })))('$name', (one) => {
     fc.assert(
       fc.property(one.inputs, (input) => {
@@ -67,7 +68,7 @@ describe(`hostile input, ${PER_CLASS} of each class`, { timeout: timeoutOf(PER_C
     );
   });
 
-  it('some inputs of the mixed classes do open, so that both ways are tried', () => {
+  it("the mixed classes generate both valid and invalid inputs", () => {
     for (const name of ['wrong types', 'odd numbers', 'odd texts', 'text cut and pasted wrongly']) {
       const inputs = HOSTILE.find((one) => one.name === name)?.inputs;
       if (inputs === undefined) throw new Error(`No class ${name}`);
@@ -77,21 +78,21 @@ describe(`hostile input, ${PER_CLASS} of each class`, { timeout: timeoutOf(PER_C
   });
 });
 
-describe('inflateCapped', { timeout: timeoutOf(0) }, () => {
-  it.each([1, 64, 256])('stops a bomb of %i MiB after little more than the cap', (mebibytes) => {
+describe("inflateWithLimit", { timeout: timeoutOf(0) }, () => {
+  it.each([1, 64, 256])("stops a %i MiB decompression bomb shortly after the limit", (mebibytes) => {
     const result = inflateCapped(bomb(mebibytes), INFLATED_BYTES_MAX);
     expect(result).toMatchObject({ ok: false, why: 'tooLarge' });
-    // One feed of 64 bytes can add at most 66 KB to what was within the cap.
+    // One 64-byte chunk can exceed the limit by at most 66 KB.
     expect(result.ok ? 0 : result.bytesSeen).toBeLessThan(INFLATED_BYTES_MAX + 68_000);
   });
 
-  it('unpacks exactly the cap and not one byte more', () => {
+  it("accepts output of exactly the limit and rejects one byte more", () => {
     const packed = bomb(1);
     expect(inflateCapped(packed, 1 << 20)).toMatchObject({ ok: true });
     expect(inflateCapped(packed, (1 << 20) - 1)).toMatchObject({ ok: false, why: 'tooLarge' });
   });
 
-  it('calls nothing, and an end that is missing, broken', () => {
+  it("reports empty or truncated input as broken", () => {
     expect(inflateCapped(new Uint8Array(0), 100)).toMatchObject({ ok: false, why: 'broken' });
     expect(inflateCapped(bomb(1).slice(0, 500), 1 << 20)).toMatchObject({ why: 'broken' });
   });

@@ -1,18 +1,22 @@
 /**
- * Raw deflate, unpacked with a cap that is held while unpacking: a few bytes are fed at a time, and
- * the first one too many of output ends it, so a bomb never gets the memory it asks for.
+ * Decompresses raw deflate data with an output limit. Input is fed in small chunks and
+ * decompression stops as soon as the limit is exceeded, so a decompression bomb cannot exhaust
+ * memory.
  */
 import { Inflate } from 'fflate';
 
-/** Fed at once, in bytes. Deflate grows at most 1,032-fold, so one feed yields at most 66 KB. */
+/** Deflate expands data at most 1,032-fold, so one input chunk yields at most 66 KB. */
 const FEED_BYTES = 64;
 
-/** What unpacking gave, or why not: `tooLarge` for the cap, `broken` for damage or a missing end. */
+/**
+ * The decompressed bytes, or an error: `tooLarge` if the limit is exceeded, `broken` if the data is
+ * corrupted or truncated.
+ */
 export type Inflated =
   | { readonly ok: true; readonly bytes: Uint8Array }
   | { readonly ok: false; readonly why: 'tooLarge' | 'broken'; readonly bytesSeen: number };
 
-/** Unpacks raw deflate into at most `bytesMax` bytes. Never throws for bad input. */
+/** Decompresses raw deflate data into at most `bytesMax` bytes. Never throws on invalid input. */
 export function inflateCapped(packed: Uint8Array, bytesMax: number): Inflated {
   const pieces: Uint8Array[] = [];
   let total = 0;
@@ -27,7 +31,7 @@ export function inflateCapped(packed: Uint8Array, bytesMax: number): Inflated {
       if (total > bytesMax) return { ok: false, why: 'tooLarge', bytesSeen: total };
     }
   } catch {
-    // The library throws for damaged data, with whatever its tables ran into.
+    // The deflate library throws various errors on corrupted data.
     return { ok: false, why: 'broken', bytesSeen: total };
   }
   if (packed.length === 0) return { ok: false, why: 'broken', bytesSeen: 0 };

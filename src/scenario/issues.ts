@@ -1,5 +1,6 @@
 /**
- * What zod found wrong, in our words. Unknown keys are kept apart, because a file may have them.
+ * Converts zod issues to user-facing problems. Unknown keys are collected separately because files
+ * are allowed to contain them.
  */
 import type * as z from 'zod/mini';
 import type { Field } from './field';
@@ -9,7 +10,7 @@ import { PROBLEMS_MAX } from './limits';
 import { askNearest } from './nearest';
 import { problemAt, quote, refuse } from './problems';
 
-/** What a schema found: contradictions of the shape, and keys it does not know. */
+/** Schema violations, with unknown keys listed separately. */
 export interface ShapeProblems {
   readonly problems: readonly Problem[];
   readonly unknownKeys: readonly Problem[];
@@ -22,7 +23,7 @@ const EXPECTED: { readonly [type: string]: string } = {
   string: 'a string',
 };
 
-/** What is said of an unknown key that resembles none of ours. */
+/** Hint for an unknown key that resembles no valid key. */
 const NOTHING_NEAR = 'Check the spelling, or remove the key.';
 
 function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly hint: string } {
@@ -30,7 +31,7 @@ function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly 
     const hint: unknown = issue.params?.['hint'];
     return { problem: issue.message, hint: typeof hint === 'string' ? hint : '' };
   }
-  // Parses ask zod to report inputs; one that is not there is a key that is missing.
+  // Parsing uses `reportInput`, so an issue without an input means that a key is missing.
   if (issue.code !== 'invalid_key' && issue.input === undefined) {
     return {
       problem: 'A required key is missing.',
@@ -61,7 +62,7 @@ function pathOf(path: readonly PropertyKey[]): PathStep[] {
   return path.map((step) => (typeof step === 'number' ? step : String(step)));
 }
 
-/** The issues of one parse as problems, no more of each kind than anyone reads. */
+/** Converts the zod issues of one parse to problems. Both lists are capped at the problem limit. */
 export function shapeProblems(issues: readonly z.core.$ZodIssue[]): ShapeProblems {
   const problems: Problem[] = [];
   const unknownKeys: Problem[] = [];
@@ -87,7 +88,9 @@ export function shapeProblems(issues: readonly z.core.$ZodIssue[]): ShapeProblem
   return { problems, unknownKeys: unknownKeys.slice(0, PROBLEMS_MAX) };
 }
 
-/** `link`: unknown keys are refused. `file`: they are left out and listed as notes. */
+/**
+ * In `link` mode, unknown keys are errors. In `file` mode, they are dropped and listed as notes.
+ */
 export type Mode = 'file' | 'link';
 
 function parse<T>(schema: Field<T>, document: unknown): z.core.util.SafeParseResult<T> {
@@ -95,8 +98,8 @@ function parse<T>(schema: Field<T>, document: unknown): z.core.util.SafeParseRes
 }
 
 /**
- * The document by its schema, in its strict and its loose form: a value, or what is wrong with it; unknown keys are
- * notes where they may be.
+ * Parses a document with the strict schema. In `file` mode, if unknown keys are the only problem,
+ * parses it with the loose schema and returns those keys as notes.
  */
 export function readShape<T>(
   strict: Field<T>,
@@ -108,7 +111,7 @@ export function readShape<T>(
   if (read.success) return { ok: true, value: read.data };
   const { problems, unknownKeys } = shapeProblems(read.error.issues);
   if (mode === 'link') return refuse([...problems, ...unknownKeys]);
-  // What is missing may stand there under another name.
+  // Include likely typos, because a missing key may just be misspelled.
   const slips = unknownKeys.filter(({ hint }) => hint !== NOTHING_NEAR);
   if (problems.length > 0) return refuse([...problems, ...slips]);
   const again = parse(loose, document);

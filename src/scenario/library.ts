@@ -1,6 +1,6 @@
 /**
- * The scenarios that come with the page: each algorithm's presets, found through the registry. Which
- * there are is only known once an algorithm is loaded, so the lists come as promises.
+ * The built-in scenario library: the presets of every registered algorithm and workload. Listing
+ * them requires loading the algorithms, so the functions are asynchronous.
  */
 import type { Algorithm, Preset } from '../engine/protocol';
 import type { Level, Question } from './questions';
@@ -14,20 +14,20 @@ import { examplesOf, wordsWithExamples } from './examples';
 import { pointOf } from './points';
 import { algorithmOf, validate } from './schema';
 
-/** One scenario of the library. */
+/** A built-in scenario as listed in the library. */
 export interface LibraryEntry {
-  /** Unique among all: `raft/split-vote`. */
+  /** Unique across the library, for example `raft/split-vote`. */
   readonly id: string;
   readonly algorithm: string;
   readonly title: string;
-  /** What to look at in it. */
+  /** A description of what to watch for during the run. */
   readonly watch: string;
-  /** What it comes down to, in words; empty where that is not said. */
+  /** The caption of the scenario's highlight. Empty if it has none. */
   readonly point: string;
-  /** What it answers, and how much one must know for it. */
+  /** The topic and difficulty under which the scenario is listed. */
   readonly question: Question;
   readonly level: Level;
-  /** The scenario, checked like any other, with its algorithm. */
+  /** Validates the scenario and returns it with its algorithm. */
   load(): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }>;
 }
 
@@ -37,14 +37,15 @@ function opened(
   algorithm: Algorithm,
 ): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }> {
   const document = { ...(example as object), ...pointOf(owner, id) };
-  // As strict as a link: our own scenarios have no excuse for unknown keys.
+  // Use the strict `link` mode: built-in scenarios must not contain unknown keys.
   const scenario = validate(document, algorithm, 'link');
   if (!scenario.ok) return scenario;
   return { ok: true, value: { scenario: scenario.value, algorithm } };
 }
 
 function entryOf(owner: string, preset: Preset, algorithm: Algorithm): LibraryEntry {
-  // Ours are valid (a test loads each), and checking them all would take a moment that one feels.
+  // Skip validation: a test loads every preset, and validating them all here would cause a
+  // noticeable delay.
   const scenario = preset.scenario as unknown as Scenario;
   const words = wordsWithExamples(algorithm);
   return {
@@ -59,12 +60,15 @@ function entryOf(owner: string, preset: Preset, algorithm: Algorithm): LibraryEn
   };
 }
 
-/** The scenarios of one algorithm, in the order in which its folder lists them. */
+/** Returns an algorithm's built-in scenarios in declaration order. */
 export function libraryOf(algorithm: Algorithm): readonly LibraryEntry[] {
   return examplesOf(algorithm).map((preset) => entryOf(algorithm.id, preset, algorithm));
 }
 
-/** What one workload brings: its scenarios, and an algorithm with it on top, whose texts name them. */
+/**
+ * A workload's built-in scenarios. `algorithm` has the workload attached and supplies the scenario
+ * texts.
+ */
 export interface WorkloadShelf {
   readonly kind: string;
   readonly name: string;
@@ -89,12 +93,15 @@ async function shelfOf({ kind, name }: WorkloadEntry): Promise<WorkloadShelf> {
   return { kind, name, idea, algorithm: first, entries };
 }
 
-/** The scenarios of every workload, in the order of their registry. */
+/** Loads the built-in scenarios of every workload, in registry order. */
 export function workloadShelves(): Promise<readonly WorkloadShelf[]> {
   return Promise.all(workloads.map(shelfOf));
 }
 
-/** Every scenario there is, algorithm by algorithm in the registry's order, then workload by workload. */
+/**
+ * Loads all built-in scenarios in registry order: first those of the algorithms, then those of the
+ * workloads.
+ */
 export async function library(): Promise<readonly LibraryEntry[]> {
   const loads = await Promise.all(registry.map((line) => line.load()));
   const shelves = await workloadShelves();
@@ -104,7 +111,10 @@ export async function library(): Promise<readonly LibraryEntry[]> {
   ];
 }
 
-/** The scenarios of one algorithm or workload, without loading the others; none if there is no such thing. */
+/**
+ * Loads the scenarios of a single algorithm or workload. Returns an empty list for an unknown
+ * `owner`.
+ */
 async function entriesOf(owner: string): Promise<readonly LibraryEntry[]> {
   const algorithm = await loadAlgorithm(owner);
   if (algorithm !== null) return libraryOf(algorithm);
@@ -112,20 +122,29 @@ async function entriesOf(owner: string): Promise<readonly LibraryEntry[]> {
   return shelf === undefined ? [] : (await shelfOf(shelf)).entries;
 }
 
-/** One scenario by its id, without loading the whole library; null if there is none. */
+/**
+ * Finds a built-in scenario by ID without loading the entire library. Returns null if there is
+ * none.
+ */
 export async function findEntry(id: string): Promise<LibraryEntry | null> {
   const entries = await entriesOf(id.slice(0, Math.max(0, id.indexOf('/'))));
   return entries.find((entry) => entry.id === id) ?? null;
 }
 
-/** What decides the run. Both must have come from the schema, which has one order of keys. */
+/**
+ * Serializes the fields that determine a run. The scenario must be validated, so that its keys are
+ * in canonical order.
+ */
 function runText(scenario: Scenario): string {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
   const { view: _view, point: _point, ...run } = rest;
   return JSON.stringify(run);
 }
 
-/** The scenario of the library that runs as this one does; null if none does. */
+/**
+ * Finds the built-in scenario that produces the same run as `scenario`. Returns null if there is
+ * none.
+ */
 export async function entryLike(scenario: Scenario): Promise<LibraryEntry | null> {
   const { algorithm, workload, seed } = scenario;
   const owners = workload === undefined ? [algorithm] : [algorithm, workload.kind];

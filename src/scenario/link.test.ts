@@ -1,6 +1,6 @@
 /**
- * Links: nothing is lost on the way there and back, equal contents give equal links, and every way a
- * link can be broken gets its own plain sentence. The golden link must open for ever.
+ * Tests share links: round trips are lossless, equal contents produce equal links, and each kind of
+ * corruption has its own error message.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
@@ -11,10 +11,10 @@ import { linkContents, runsOf, timeoutOf } from './testing/scenarios';
 import { toy } from './testing/toy';
 
 const KNOWN = ['toy', 'bare'];
-/** A sample; the deep tests make a hundred thousand. */
+/** A small sample by default. The deep tests run 100,000 cases. */
 const RUNS = { seed: 2, numRuns: runsOf(200), markInterruptAsFailure: true };
 
-/** A link as anyone could make one, whatever is in it. */
+/** Encodes arbitrary data as a link, bypassing validation. */
 function linkOf(text: string | Uint8Array): string {
   return LINK_PREFIX + deflateRawSync(text).toString('base64url');
 }
@@ -30,7 +30,7 @@ function written(content: LinkContent): string {
   return link.value;
 }
 
-/** The one problem of an address that cannot be opened. */
+/** Returns the first problem of a URL that must fail to open. */
 function problemOf(address: string): string {
   const opened = open(address);
   if (opened.ok) throw new Error('The link opened');
@@ -43,11 +43,11 @@ const MADE = { engine: 1, algorithm: 3 };
 const FRAME = { scenario: SMALL, made: MADE };
 
 describe('round trip', { timeout: timeoutOf(RUNS.numRuns) }, () => {
-  it('gives back exactly what was put in, and the same link again', () => {
+  it("restores the content exactly and re-encodes it to the same link", () => {
     fc.assert(
       fc.property(linkContents, (content) => {
         const link = encodeLink(content);
-        // Random scenarios can be longer than any link may be; those are refused, not cut.
+        // Skip random scenarios that are too long for a link. They are rejected, not truncated.
         fc.pre(link.ok);
         const opened = open(link.value);
         expect(opened).toStrictEqual({ ok: true, value: content });
@@ -81,7 +81,7 @@ describe('round trip', { timeout: timeoutOf(RUNS.numRuns) }, () => {
     );
   });
 
-  it('is raw deflate of JSON that any other program can read', () => {
+  it("produces standard raw deflate of JSON", () => {
     const link = written({ ...FRAME, at: { event: 812, hash: '0123456789abcdef'.repeat(2) } });
     const packed = Buffer.from(link.slice(LINK_PREFIX.length), 'base64url');
     expect(JSON.parse(inflateRawSync(packed).toString('utf8'))).toEqual({
@@ -90,7 +90,7 @@ describe('round trip', { timeout: timeoutOf(RUNS.numRuns) }, () => {
     });
   });
 
-  it('opens from a whole address and with spaces around it', () => {
+  it("opens a full URL surrounded by whitespace", () => {
     const link = written(FRAME);
     expect(open(`  https://example.org/some/folder/?x=1${link}\n`)).toEqual({
       ok: true,
@@ -107,24 +107,24 @@ describe('length', () => {
       node: `n${(index % 3) + 1}`,
     }));
 
-  it('has ten nodes and twenty faults in well under 1,000 characters', () => {
+  it("fits ten nodes and twenty faults in under 1,000 characters", () => {
     const link = written({ scenario: { ...SMALL, nodes: 10, commands: commands(20) }, made: MADE });
     expect(link.length).toBeLessThan(1000);
   });
 
-  it('says from 2,000 characters on that a file is safer', () => {
+  it("recommends a file above 2,000 characters", () => {
     const link = encodeLink({ scenario: { ...SMALL, commands: commands(350) }, made: MADE });
     expect(link.ok && link.value.length).toBeGreaterThan(2000);
     expect(link.ok && link.notes?.[0]?.hint).toBe('Sharing a file is more reliable.');
     expect(encodeLink(FRAME)).not.toHaveProperty('notes');
   });
 
-  it('refuses to write more than 8,000 characters', () => {
+  it("rejects links longer than 8,000 characters", () => {
     const link = encodeLink({ scenario: { ...SMALL, commands: commands(2000) }, made: MADE });
     expect(link).toMatchObject({ ok: false, problems: [{ hint: 'Save a file instead.' }] });
   });
 
-  it('never writes what could not be read', () => {
+  it("does not encode invalid content", () => {
     const scenario = { ...SMALL, nodes: 0 };
     expect(encodeLink({ scenario, made: MADE })).toMatchObject({
       ok: false,
@@ -134,39 +134,39 @@ describe('length', () => {
   });
 });
 
-describe('a broken link', () => {
+describe("an invalid link", () => {
   const link = written(FRAME);
 
-  it('is refused at every length it can be cut to', () => {
+  it("is rejected when truncated at any length", () => {
     for (let end = 0; end < link.length; end++) {
       expect(open(link.slice(0, end)).ok, `cut to ${end}`).toBe(false);
     }
   });
 
-  it('says that there is no scenario in the address', () => {
+  it("reports a URL without a scenario", () => {
     for (const address of ['', '#', '#s=', '#x=abc', 'https://example.org/', 's=abc']) {
       expect(problemOf(address)).toMatch(/^link: This URL does not contain a scenario\./);
     }
   });
 
-  it('says which character cannot stand there', () => {
+  it("reports the position of an invalid character", () => {
     expect(problemOf(`${link.slice(0, 10)}!${link.slice(11)}`)).toMatch(
       /^link: The link has an invalid character at position 11\. Copy the entire link again/,
     );
   });
 
-  it('says that it is longer than what is read', () => {
+  it("reports a fragment that exceeds the length limit", () => {
     expect(problemOf(LINK_PREFIX + 'A'.repeat(32_768))).toMatch(
       /32771 characters long, but the limit is 32768/,
     );
   });
 
-  it('says that it is damaged', () => {
+  it("reports corrupted data", () => {
     expect(problemOf(`${LINK_PREFIX}AAAA`)).toMatch(/^link: The link is corrupted/);
     expect(problemOf(`${LINK_PREFIX}____`)).toMatch(/^link: The link is corrupted/);
   });
 
-  it('stops a bomb while it unpacks', () => {
+  it("stops a decompression bomb", () => {
     for (const size of [300_000, 1 << 20, 20 << 20]) {
       const bomb = linkOf(Buffer.alloc(size, 0x20));
       expect(bomb.length).toBeLessThan(32_768);
@@ -176,13 +176,13 @@ describe('a broken link', () => {
     }
   });
 
-  it('says that bytes are no text', () => {
+  it("reports invalid UTF-8", () => {
     expect(problemOf(linkOf(Uint8Array.from([0x22, 0xff, 0x22])))).toMatch(
       /^link: The data in the link is not valid UTF-8 \(byte 2\)\./,
     );
   });
 
-  it('says where the JSON breaks', () => {
+  it("reports invalid JSON", () => {
     expect(problemOf(linkOf('{"scenario":'))).toMatch(/^link: Invalid JSON at line 1, column 13/);
     expect(problemOf(linkOf('['.repeat(100_000)))).toMatch(
       /The data is nested more than 16 levels deep/,
@@ -191,7 +191,7 @@ describe('a broken link', () => {
     expect(problemOf(linkOf('{"__proto__":{"a":1}}'))).toMatch(/"__proto__" is not allowed/);
   });
 
-  it('says what the content lacks', () => {
+  it("reports missing, unknown and invalid keys", () => {
     const link = (value: unknown) => linkOf(JSON.stringify(value));
     expect(problemOf(link(7))).toMatch(/^: Expected an object/);
     expect(problemOf(link({ scenario: SMALL }))).toMatch(/^made: /);
@@ -211,7 +211,7 @@ describe('a broken link', () => {
     expect(problemOf(link({ made: MADE, scenario: odd }))).toMatch(/^colour: Unknown key "colour"/);
   });
 
-  it('reads numbers that JSON lets grow beyond all bounds', () => {
+  it("reports a number that overflows to infinity", () => {
     const text = JSON.stringify(FRAME).replace('"nodes":3', '"nodes":1e999');
     expect(problemOf(linkOf(text))).toMatch(/^scenario\.nodes: Infinity is not a finite number/);
   });

@@ -1,6 +1,6 @@
 /**
- * A scenario in an address: `#s=`, then the JSON `{scenario, at?, made, answer?, beside?}` as `fragment.ts` packs it;
- * `beside` holds the runs that it is compared with.
+ * Encodes and decodes scenario share links: `#s=` followed by the compressed JSON `{scenario, at?,
+ * made, answer?, beside?}`. `beside` holds the comparison runs.
  */
 import * as z from 'zod/mini';
 import type { Algorithm, Json } from '../engine/protocol';
@@ -15,23 +15,25 @@ import { algorithmOf, validate } from './schema';
 import type { RunFrame } from './shape';
 import { linkFrame } from './shape';
 
-/** What a link's fragment begins with. */
 export const LINK_PREFIX = '#s=';
 
-/** What the address of a run begins with that was too long for a link: only one device has that run. */
+/**
+ * Fragment prefix for a run that was too large for a share link and is stored only on the device
+ * that created it.
+ */
 export const KEPT_PREFIX = '#kept=';
 
 const SCENARIO: LinkKind = { prefix: LINK_PREFIX, of: 'scenario' };
 
 /**
- * The fragment that holds this content, `#s=` included; equal contents give equal fragments. Beyond
- * 2,000 characters it carries a note that a file is easier to hand on; beyond 8,000 it is refused.
+ * Encodes the content as a `#s=` URL fragment. Equal contents produce equal fragments. Adds a note
+ * recommending a file above 2,000 characters, and fails above 8,000.
  */
 export function encodeLink(content: LinkContent): Result<string> {
   const frame = readFrame(content);
   if (!frame.ok) return frame;
   const { beside = [], answer, ...first } = frame.value;
-  // Through the schema, so that no link is ever written that cannot be read, in one order of keys.
+  // Validate first, so that every generated link can be opened and has its keys in canonical order.
   const runs = allOk([first, ...beside].map(validRun));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
@@ -42,10 +44,10 @@ export function encodeLink(content: LinkContent): Result<string> {
   });
 }
 
-/** A text as a fragment: equal texts give equal ones. */
+/** Compresses text into a `#s=` fragment. Equal texts produce equal fragments. */
 export const pack = (text: string): string => packFragment(SCENARIO, text);
 
-/** The text inside a fragment: every stage before JSON. */
+/** Decompresses a `#s=` fragment to text, without parsing it as JSON. */
 export const unpack = (fragment: string): Result<string> => unpackFragment(SCENARIO, fragment);
 
 function validRun(run: RunFrame): Result<RunFrame> {
@@ -53,7 +55,10 @@ function validRun(run: RunFrame): Result<RunFrame> {
   return scenario.ok ? { ok: true, value: { ...run, scenario: scenario.value } } : scenario;
 }
 
-/** What all runs of a link gave, the first first. A problem of another one says whose it is. */
+/**
+ * Combines the results for all runs of a link, main run first. Problems in a comparison run get the
+ * path prefix `beside[i]`.
+ */
 export function allOk<T>(results: readonly Result<T>[]): Result<readonly T[]> {
   const values: T[] = [];
   for (const [index, result] of results.entries()) {
@@ -68,11 +73,11 @@ const inBeside =
   ({ path, problem, hint }: Problem): Problem =>
     problemAt(`beside[${index}]${path === '' ? '' : `.${path}`}`, problem, hint);
 
-/** A run of a link that could be read, before its algorithm is loaded and its scenario checked. */
+/** A run decoded from a link, before its algorithm is loaded and its scenario is validated. */
 export interface DecodedRun {
-  /** The scenario as it stands in the link. */
+  /** The unvalidated scenario as stored in the link. */
   readonly document: JsonObject;
-  /** The algorithm it names; one we have. */
+  /** The scenario's algorithm ID, verified to be a known one. */
   readonly algorithm: string;
   readonly at?: NonNullable<LinkContent['at']>;
   readonly made: Versions;
@@ -85,7 +90,7 @@ export interface DecodedLink extends DecodedRun {
 
 type Frame = z.output<typeof linkFrame>;
 
-/** What stands around the scenario, checked. */
+/** Validates the link's fields other than the scenarios. */
 function readFrame(value: unknown): Result<Frame> {
   const frame = z.safeParse(linkFrame, value, { reportInput: true });
   if (frame.success) return { ok: true, value: frame.data };
@@ -94,15 +99,15 @@ function readFrame(value: unknown): Result<Frame> {
 }
 
 /**
- * Reads a link: a fragment or a whole address. The scenario in it is only looked at as far as needed
- * to know its algorithm (one of `known`, by default the registry's); `openLink` checks the rest.
+ * Decodes a URL fragment or a full URL. Of the scenario, only the algorithm ID is checked, against
+ * `known` (by default the registry). `validateDecodedLink` checks the rest.
  */
 export function decodeLink(address: string, known?: readonly string[]): Result<DecodedLink> {
   const plain = fromFragment(SCENARIO, address);
   return plain.ok ? decodeContent(plain.value, known) : plain;
 }
 
-/** The same for what is inside a link, as plain JSON. */
+/** Like `decodeLink`, for content that is already decompressed and parsed. */
 export function decodeContent(content: Json, known?: readonly string[]): Result<DecodedLink> {
   const frame = readFrame(content);
   if (!frame.ok) return frame;
@@ -126,7 +131,7 @@ function decodedRun(
 ): Result<DecodedRun> {
   const algorithm = algorithmOf(document, known);
   if (!algorithm.ok) return algorithm;
-  // `algorithmOf` refused everything that is no object.
+  // The cast is safe because `parseAlgorithmId` rejects anything but an object.
   return {
     ok: true,
     value: {
@@ -138,7 +143,10 @@ function decodedRun(
   };
 }
 
-/** A decoded run, its scenario brought up to date and checked, with the task that the link answers. */
+/**
+ * Migrates and validates the scenario of a decoded run. Keeps the link's position, versions and
+ * answer metadata.
+ */
 export function openLink(
   { document, at, made, answer }: Omit<DecodedLink, 'beside'>,
   algorithm: Algorithm,

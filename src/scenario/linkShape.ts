@@ -1,6 +1,6 @@
 /**
- * What the schemas of documents and of commands have in common: how objects are made, strictly or
- * loosely, and how a link, its rules and the messages on it are written. No keys of the document.
+ * Building blocks shared by the scenario and command schemas: strict and loose object factories,
+ * and schemas for network link names, link settings and message names.
  */
 import * as z from 'zod/mini';
 import type { Json } from '../engine/protocol';
@@ -11,17 +11,20 @@ import { either, field } from './field';
 import { TIME_NOT_ZERO, flag, numberIn, rangeIn, readNodeId, wordOf } from './fields';
 import { quote } from './problems';
 
-/** Makes the schema of an object: strict or loose. */
+/** Creates an object schema that either rejects or drops unknown keys. */
 export type ObjectMaker = <S extends z.core.$ZodLooseShape>(
   shape: S,
 ) => z.ZodMiniType<z.output<z.ZodMiniObject<S, z.core.$strip>>>;
 
-/** In place of a message, an unknown key comes with the keys that there are: `issues.ts` asks for the nearest. */
+/**
+ * Rejects unknown keys. The issue's message holds the list of valid keys, from which the closest
+ * match is later suggested.
+ */
 export const strictly: ObjectMaker = (shape) =>
   z.strictObject(shape, {
     error: ({ code }) => (code === 'unrecognized_keys' ? Object.keys(shape).join(' ') : undefined),
   });
-/** Strict, and adds every key to these. */
+/** Returns a strict object factory that also adds every key it defines to `keys`. */
 export const noting =
   (keys: Set<string>): ObjectMaker =>
   (shape) => {
@@ -30,14 +33,20 @@ export const noting =
   };
 export const loosely: ObjectMaker = (shape) => z.object(shape);
 
-/** A key that may be absent, but not undefined. */
+/** Marks a key that may be absent but not `undefined`. */
 export const maybe = z.exactOptional;
 export const ratio: Field<number> = numberIn({ min: 0, max: 1 });
 
-/** Only the algorithm knows what may stand here; what arrives has been copied as plain JSON. */
+/**
+ * Accepts any value, which the algorithm validates later. The input has already been copied as
+ * plain JSON.
+ */
 export const anyJson = z.unknown() as unknown as Field<Json>;
 
-/** The two ends of `n1>n2`, or null. That they exist is checked elsewhere. */
+/**
+ * Parses a link name such as `n1>n2`, or returns null if it is malformed. Does not check that the
+ * nodes exist.
+ */
 export function linkEnds(name: string): readonly [from: string, to: string] | null {
   const [from = '', to = '', more] = name.split('>');
   const quiet = () => undefined;
@@ -45,7 +54,7 @@ export function linkEnds(name: string): readonly [from: string, to: string] | nu
   return [from, to];
 }
 
-/** `n1>n2`: a directed link. */
+/** Schema for the name of a directed network link, such as `n1>n2`. */
 export const linkName: Field<string> = field((value, say) =>
   typeof value === 'string' && linkEnds(value) !== null
     ? value
@@ -57,7 +66,10 @@ export const linkName: Field<string> = field((value, say) =>
 
 const NUMBERED = /^([1-9][0-9]{0,8}|0)b?$/;
 
-/** The two ends of the link of a message's name (`n1>n2#14`, `n1>n2#14b`), or null. */
+/**
+ * Returns the sender and receiver in a message name (`n1>n2#14`, `n1>n2#14b`), or null if it is
+ * malformed.
+ */
 export function messageEnds(name: string): readonly [from: string, to: string] | null {
   const [link = '', number = '', more] = name.split('#');
   if (more !== undefined || !NUMBERED.test(number) || parseInt(number, 10) > MESSAGES_MAX)
@@ -65,7 +77,10 @@ export function messageEnds(name: string): readonly [from: string, to: string] |
   return linkEnds(link);
 }
 
-/** The name of one message: its link, its number on it, and `b` for a copy. */
+/**
+ * A message name consists of the network link, the message's number on that link, and `b` for a
+ * duplicate.
+ */
 export const messageName: Field<string> = field((value, say) =>
   typeof value === 'string' && messageEnds(value) !== null
     ? value
@@ -75,7 +90,7 @@ export const messageName: Field<string> = field((value, say) =>
       ),
 );
 
-/** The rules of a link, each of which may be absent. */
+/** Creates the schema fields for a network link's settings, all optional. */
 export function linkRules(object: ObjectMaker): {
   [K in keyof LinkRules]-?: z.ZodMiniExactOptional<Field<NonNullable<LinkRules[K]>>>;
 } {

@@ -1,6 +1,6 @@
 /**
- * Opening through the registry: the golden links, files and documents of the real algorithms, and every
- * scenario of the library. A golden link is never changed: links that are out in the world must open.
+ * Tests loading with the real algorithm registry: golden links, files, documents and every library
+ * scenario. Never change a golden link, because links that users have shared must keep working.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ import { SCHEMA_VERSION } from './migrations';
 import { otherVersions, versionsNow } from './versions';
 
 interface Golden {
-  /** The format version in which it was written. */
+  /** The format version in which the link was created. */
   readonly v: number;
   readonly link: string;
   readonly content: LinkContent;
@@ -34,7 +34,7 @@ describe('golden links', () => {
     expect(() => assemble(scenario, algorithm)).not.toThrow();
   });
 
-  it('are still written the same way', () => {
+  it("still encodes current-format content to the same links", () => {
     const today = GOLDEN.filter(({ v }) => v === SCHEMA_VERSION);
     expect(today).not.toHaveLength(0);
     for (const { link, content } of today) {
@@ -43,7 +43,7 @@ describe('golden links', () => {
   });
 });
 
-describe('links that compare', () => {
+describe("comparison links", () => {
   const made = { engine: 1, algorithm: 1 };
   const crash: Command = { atMs: 1000, do: 'crash', node: 'leader' };
   const scenario = (algorithm: string): Scenario => ({
@@ -66,7 +66,7 @@ describe('links that compare', () => {
     return link.value;
   };
 
-  it('give back every run with its algorithm', async () => {
+  it("load every run with its algorithm", async () => {
     const given = content(scenario('bully'), scenario('zookeeper'));
     const loaded = await loadLink(written(given));
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
@@ -80,7 +80,7 @@ describe('links that compare', () => {
     expect(runs).toEqual([{ scenario: given.scenario, at, made }, ...(given.beside ?? [])]);
   });
 
-  it('say in which run something does not fit', async () => {
+  it("identify the run that has a problem", async () => {
     const unfit = { ...scenario('bully'), params: { heartbeatMs: 50 } };
     expect(await loadLink(written(content(unfit)))).toMatchObject({
       ok: false,
@@ -92,7 +92,7 @@ describe('links that compare', () => {
     });
   });
 
-  it('hold no more than can be compared', () => {
+  it("reject too many clusters", () => {
     const others = ['bully', 'ring', 'paxos'].map(scenario);
     expect(encodeLink(content(...others))).toMatchObject({
       ok: false,
@@ -104,7 +104,7 @@ describe('links that compare', () => {
 describe('files and documents', () => {
   const text = '{"v": 2, "algorithm": "raft", "nodes": 5, "colour": "red"}';
 
-  it('opens a file with its algorithm and says what it left out', async () => {
+  it("loads a file with its algorithm and notes the dropped keys", async () => {
     const loaded = await loadFile(text);
     expect(loaded).toMatchObject({
       ok: true,
@@ -113,19 +113,19 @@ describe('files and documents', () => {
     });
   });
 
-  it('is stricter with a document that is to be shared', async () => {
+  it("rejects unknown keys in link mode", async () => {
     const loaded = await loadDocument(JSON.parse(text), 'link');
     expect(loaded).toMatchObject({ ok: false, problems: [{ path: 'colour' }] });
   });
 
-  it('passes on what is wrong at each stage', async () => {
+  it("reports the problems of each loading stage", async () => {
     expect(await loadFile('{')).toMatchObject({ ok: false, problems: [{ path: '' }] });
     expect(await loadFile('{"v": 2}')).toMatchObject({ problems: [{ path: 'algorithm' }] });
     expect(await loadFile(text.replace('5', '0'))).toMatchObject({ problems: [{ path: 'nodes' }] });
     expect(await loadLink('#s=')).toMatchObject({ ok: false, problems: [{ path: 'link' }] });
   });
 
-  it('tells links from file names', () => {
+  it("distinguishes links from file names", () => {
     for (const link of ['#s=abc', ' #s=abc', 'http://127.0.0.1:4173/#s=abc', 'https://a.b/c#s=d']) {
       expect(looksLikeLink(link), link).toBe(true);
     }
@@ -136,7 +136,7 @@ describe('files and documents', () => {
 });
 
 describe('versions', () => {
-  it('says whether a link was made by this very build', async () => {
+  it("detects whether a link was created with the current versions", async () => {
     const { algorithm } = await (registry[0]?.load() ?? Promise.reject(new Error('empty')));
     const now = versionsNow(algorithm);
     expect(otherVersions(now, algorithm)).toBe(false);
@@ -146,7 +146,7 @@ describe('versions', () => {
 });
 
 describe('the library', () => {
-  it('has at least eight scenarios, all with an id, a title and something to watch', async () => {
+  it("has at least eight scenarios, each with an ID, a title and a description", async () => {
     const entries = await library();
     expect(entries.length).toBeGreaterThanOrEqual(8);
     expect(new Set(entries.map((entry) => entry.id)).size).toBe(entries.length);
@@ -155,16 +155,16 @@ describe('the library', () => {
       if (!opened.ok) throw new Error(`${entry.id}: ${JSON.stringify(opened.problems)}`);
       const { scenario, algorithm } = opened.value;
       expect(scenario.algorithm).toBe(entry.algorithm);
-      // Without a text its key would stand there.
+      // A missing text would fall back to its key, which is a single word.
       for (const said of [entry.title, entry.watch]) expect(said, entry.id).toMatch(/^\S+ \S/);
-      // Shared from the library, each is an easy link.
+      // Every library scenario fits in a link short enough to need no warning.
       const link = encodeLink({ scenario, made: versionsNow(algorithm) });
       expect(link.ok && link.notes, entry.id).toBeUndefined();
     }
   });
 });
 
-describe('what a file or a clipboard holds', () => {
+describe("file or clipboard text", () => {
   const [{ link } = { link: '' }] = GOLDEN;
   const scenario = { v: 2, algorithm: 'raft', nodes: 3 };
   const opened = async (text: string): Promise<unknown> => {
@@ -173,12 +173,12 @@ describe('what a file or a clipboard holds', () => {
     return loaded.value.scenario;
   };
 
-  it('is a document where it begins like one, whatever links stand in it', async () => {
+  it("is loaded as a document if it starts like one, even if it contains links", async () => {
     const document = { ...scenario, notes: `Compare with https://example.org/${link}` };
     expect(await opened(`\n${JSON.stringify(document)}`)).toEqual(document);
   });
 
-  it('is else the link in it; that there are others is said', async () => {
+  it("is otherwise loaded from its first link, with a note if there are others", async () => {
     const linked = await opened(link);
     expect(await opened(`Hello Ada,\n> see <https://example.org/${link}>.\n`)).toEqual(linked);
     expect(await opened(JSON.stringify({ link }))).toEqual(linked);
@@ -194,7 +194,7 @@ describe('what a file or a clipboard holds', () => {
     expect(await loadText(`${link} ${link}`)).not.toHaveProperty('notes');
   });
 
-  it('says in which line a link is damaged', async () => {
+  it("reports the line of a corrupted link", async () => {
     const damaged = await loadText(`Hello,\nhere it is: https://example.org/${link.slice(0, 90)}.`);
     expect(damaged).toMatchObject({
       ok: false,

@@ -1,6 +1,7 @@
 /**
- * From a link, a file or a document to a scenario with its algorithm: the one way in for page and
- * command alike. Loads the algorithm through the registry; a promise rejects only if that fails.
+ * Loads a scenario and its algorithm from a link, a file or a parsed document. This is the single
+ * entry point for the web app and the CLI. A promise rejects only if the algorithm cannot be loaded
+ * from the registry.
  */
 import * as z from 'zod/mini';
 import type { Algorithm } from '../engine/protocol';
@@ -24,25 +25,28 @@ import { spelt, speltParams } from './spelling';
 import { loadWithWorkload, workloadOf } from './withWorkload';
 import { algorithmOf, validate } from './schema';
 
-/** What was opened, ready for `assemble`. */
+/** A validated scenario with its algorithm, ready for `buildRunSpec`. */
 export interface Loaded {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
-  /** Where it was copied, if it says so. */
+  /** The playhead position at which the link was copied, if recorded. */
   readonly at?: NonNullable<LinkContent['at']>;
-  /** Which versions made it; null if it records none. */
+  /** The versions that saved the scenario. Null if none were recorded. */
   readonly made: Versions | null;
-  /** The run as `made` counted its events, if they were translated. Save this one together with `made`. */
+  /**
+   * The run with its original event counts, present only if they were migrated. Save this run
+   * together with `made`.
+   */
   readonly saved?: Run;
-  /** The document had format version 1 before it was migrated. */
+  /** True if the document had format version 1 before it was migrated. */
   readonly isFormat1?: true;
-  /** The task that it says it answers. */
+  /** The lesson task that the link claims to answer. */
   readonly answer?: AnswerTo;
-  /** What it is compared with. */
+  /** The comparison runs. */
   readonly beside?: readonly Loaded[];
 }
 
-/** An algorithm whose id `algorithmOf` has found, with the workload that the document names on top. */
+/** Loads the algorithm with the verified `id` and attaches the workload that the document names. */
 async function loaded(id: string, document: unknown): Promise<Result<Algorithm>> {
   const kind = workloadOf(document);
   if (!kind.ok) return kind;
@@ -51,7 +55,10 @@ async function loaded(id: string, document: unknown): Promise<Result<Algorithm>>
   return { ok: true, value: algorithm };
 }
 
-/** Checks a document together with the algorithm it names, and reads the versions that it records under `made`. */
+/**
+ * Validates a document against the algorithm it names, and reads the versions recorded under
+ * `made`.
+ */
 export async function loadDocument(document: unknown, mode: Mode): Promise<Result<Loaded>> {
   const plain = plainJson(document);
   if (!plain.ok || !isJsonObject(plain.value)) return loadWritten(document, mode, null);
@@ -69,7 +76,10 @@ export async function loadDocument(document: unknown, mode: Mode): Promise<Resul
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
 
-/** In a file, words may be spelled as people type them. Keys that were read as others are noted. */
+/**
+ * Loads a file after correcting case and whitespace in its keys and names. Corrected keys are
+ * listed in the notes.
+ */
 async function loadTyped(document: JsonObject, made: Versions | null): Promise<Result<Loaded>> {
   const { document: mended, notes } = spelt(document);
   const known = [...notes];
@@ -79,14 +89,18 @@ async function loadTyped(document: JsonObject, made: Versions | null): Promise<R
     return named;
   });
   if (known.length === 0) return read;
-  // What is left out matters more than what was understood all the same.
+  // List dropped keys before corrected ones, because they matter more.
   if (read.ok) return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, PROBLEMS_MAX) };
-  // What stands under a key that used to be left out as unknown may not fit the one that it is read as.
+  // A corrected key may hold a value that is invalid for it. Retry without corrections, which drops
+  // that key as unknown.
   const left = await loadWritten(document, 'file', made);
   return left.ok ? left : read;
 }
 
-/** As it is written. `mend`: a last change to it once its algorithm is there. */
+/**
+ * Loads a document without spelling corrections. `correct` can modify it once its algorithm is
+ * loaded.
+ */
 async function loadWritten(
   document: unknown,
   mode: Mode,
@@ -97,7 +111,7 @@ async function loadWritten(
   if (!id.ok) return id;
   const algorithm = await loaded(id.value, document);
   if (!algorithm.ok) return algorithm;
-  // `algorithmOf` has refused everything that is not an object.
+  // The cast is safe because `parseAlgorithmId` rejects anything but an object.
   const written = mend(algorithm.value) as JsonObject;
   const scenario = validate(migrate(written, made, algorithm.value), algorithm.value, mode);
   if (!scenario.ok) return scenario;
@@ -106,7 +120,10 @@ async function loadWritten(
   return { ...scenario, value: { ...value, ...markFormat(written) } };
 }
 
-/** Applies the algorithm's migrations, as for a link. A bad `v` is left for `validate` to report. */
+/**
+ * Applies the algorithm's migrations, as for a link. An invalid `v` is left for `validateScenario`
+ * to report.
+ */
 function migrate(document: JsonObject, made: Versions | null, { version }: Algorithm): JsonObject {
   if (made === null) return document;
   const current = migrateSchema(document);
@@ -120,7 +137,10 @@ function markFormat(document: JsonObject): Pick<Loaded, 'isFormat1'> {
 const openFragment = (fragment: string): Promise<Result<Loaded>> =>
   openDecoded(decodeLink(fragment));
 
-/** Opens what a link would hold, from its JSON: a run that is too long for one is kept like this. */
+/**
+ * Loads link content from uncompressed JSON, the format in which runs too large for a link are
+ * stored.
+ */
 export async function loadContent(text: string): Promise<Result<Loaded>> {
   const json = parseJson(text);
   const plain = json.ok ? plainJson(json.value) : json;
@@ -153,7 +173,7 @@ async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<Loa
   };
 }
 
-/** The problems of a link with the line in which it stands, if there are several. */
+/** Prefixes a link's problems with its line number, unless the link is on the first line. */
 function inItsLine(problems: readonly Problem[], text: string, link: PastedLink): Result<never> {
   const line = text.slice(0, link.from).split('\n').length;
   if (line === 1) return { ok: false, problems };
@@ -166,7 +186,7 @@ function inItsLine(problems: readonly Problem[], text: string, link: PastedLink)
   };
 }
 
-/** What is to be known about the other links of a text: that there are some. */
+/** Returns a note if the text contains another, different link after this one. */
 function othersBeside(text: string, link: PastedLink): readonly Problem[] {
   for (const { whole, fragment } of linksIn(text.slice(link.to))) {
     if (!whole || fragment === link.fragment) continue;
@@ -176,7 +196,7 @@ function othersBeside(text: string, link: PastedLink): readonly Problem[] {
   return [];
 }
 
-/** Why the address of a run that a device keeps opens nothing here. */
+/** Returns the error for a `#kept=` link whose run is not stored on this device. */
 export function refuseKept(): Result<never> {
   const problem = 'This run was too large to fit in a link, and it is not stored on this device.';
   return refuseAt(
@@ -186,7 +206,7 @@ export function refuseKept(): Result<never> {
   );
 }
 
-/** Opens a link: a fragment, an address with one, or any text in which one stands. */
+/** Loads a scenario from a URL fragment, a full URL, or any text that contains a link. */
 export async function loadLink(text: string): Promise<Result<Loaded>> {
   const link = linkIn(text);
   if (link === null) return text.includes(KEPT_PREFIX) ? refuseKept() : openFragment(text);
@@ -196,7 +216,10 @@ export async function loadLink(text: string): Promise<Result<Loaded>> {
   return { ...opened, ...(notes.length > 0 && { notes }) };
 }
 
-/** Opens the text of a scenario file, or of a report, which holds the scenario that was run. */
+/**
+ * Loads the contents of a scenario file, or of a run report, which includes the scenario that was
+ * run.
+ */
 export async function loadFile(text: string): Promise<Result<Loaded>> {
   const document = parseFile(text);
   if (!document.ok) return document;
@@ -217,19 +240,21 @@ export async function loadFile(text: string): Promise<Result<Loaded>> {
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
 
-/** A document, not what `sim link` prints. */
+/** True if the text starts with a JSON object, other than the output of `sim link`. */
 function isDocument(text: string): boolean {
   const document = unwrapped(text);
   return /^\{(?!\s*"link")/.test(document.slice(findFirstToken(document)));
 }
 
-/** Opens whatever a file or somebody's clipboard holds: a document, or a text with a link in it. */
+/**
+ * Loads file or clipboard contents, which may be a scenario document or text that contains a link.
+ */
 export async function loadText(text: string): Promise<Result<Loaded>> {
   const isLink = text.length <= FILE_BYTES_MAX && !isDocument(text) && linkIn(text) !== null;
   return isLink ? loadLink(text) : loadFile(text);
 }
 
-/** True for text that is meant as a link rather than as a file name. */
+/** True if `text` is meant as a link rather than a file name. */
 export function looksLikeLink(text: string): boolean {
   const isAddress = /[a-z]+:\/\/[^\s]*(?:#|%23)(?:s|kept=)/i.test(text);
   return text.trimStart().startsWith(LINK_PREFIX) || isAddress || linkIn(text)?.whole === true;

@@ -1,7 +1,7 @@
 /**
- * What only several fields of a scenario together can contradict: names that stand for nobody, names
- * given twice, curves that cannot be. Unwise values pass. What depends on the algorithm is checked in
- * `fitting.ts`.
+ * Semantic validation across the fields of a scenario: unknown node IDs, duplicate IDs and
+ * impossible delay distributions. Valid but unwise values are accepted. Algorithm compatibility is
+ * checked separately.
  */
 import type { NodeId } from '../engine/protocol';
 import type { Command, LinkRules, Network, Problem, Scenario, Targets } from './types';
@@ -14,7 +14,7 @@ import { askNearest } from './nearest';
 import { messageEnds } from './linkShape';
 import { nodeIds, nodePriorities } from './nodes';
 
-/** Collects problems, no more than anyone reads. */
+/** Collects validation problems, up to the reporting limit. */
 export class Findings {
   readonly problems: Problem[] = [];
 
@@ -23,7 +23,10 @@ export class Findings {
   }
 }
 
-/** What a node that an algorithm brings along may be called, where nobody knows the algorithm yet. */
+/**
+ * Matches IDs that an algorithm might give to its additional nodes. Used when the algorithm is not
+ * loaded yet.
+ */
 const OTHER_NODE = /^[a-mo-z]\d{1,2}$/;
 
 class Checker {
@@ -67,7 +70,10 @@ class Checker {
     }
   }
 
-  /** The nodes that are brought along have names of their own, and there is room for them. */
+  /**
+   * Checks that the nodes added by the algorithm or workload have unused IDs and fit within the
+   * node limit.
+   */
   private guests(): void {
     const otherNodes = this.otherNodes ?? [];
     const who =
@@ -152,8 +158,8 @@ class Checker {
   }
 
   /**
-   * Logs as some run could have left them: terms never go down, and entries of the same place and term
-   * are the same entry, so that whatever comes before them is the same too (Raft's Log Matching).
+   * Checks that the initial logs could result from a real run: terms never decrease, and logs that
+   * have the same term at an index are identical up to that index (Raft's Log Matching property).
    */
   private logs(): void {
     const before = new Map<string, { readonly term: number; readonly node: NodeId }>();
@@ -254,7 +260,10 @@ class Checker {
     }
   }
 
-  /** Nobody can be in two groups; `any` and `follower` are drawn anew each time, so they may repeat. */
+  /**
+   * A node cannot be in two partition groups. `any` and `follower` are drawn at random each time,
+   * so they may repeat.
+   */
   private groups(groups: readonly (readonly string[])[], path: readonly PathStep[]): void {
     const once = new Set<string>();
     for (const [index, group] of groups.entries()) {
@@ -304,8 +313,8 @@ class Checker {
 }
 
 /**
- * Adds what contradicts itself within a scenario of the right shape. `otherNodes`: the nodes that the
- * algorithm brings along; null: nobody knows them yet.
+ * Adds the semantic problems of a structurally valid scenario to `found`. `otherNodes` lists the
+ * nodes that the algorithm adds, or is null if they are not known yet.
  */
 export function checkMeaning(
   scenario: Scenario,

@@ -1,6 +1,6 @@
 /**
- * The mechanism of migrations, with invented ones: forward only, in order, the input never touched,
- * twice as good as once. The documents of version 1 are opened as they were written.
+ * Tests the migration mechanism with fake migrations: they run forward in order, never mutate their
+ * input and are idempotent.
  */
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from './plain';
@@ -14,7 +14,7 @@ function frozen(document: JsonObject): JsonObject {
   return Object.freeze(document);
 }
 
-/** From 1 to 2 a key is renamed, from 2 to 3 a list is wrapped. */
+/** Version 2 renames a key, and version 3 wraps a value in a list. */
 const CHAIN: readonly SchemaMigration[] = [
   {
     from: 1,
@@ -30,7 +30,7 @@ function migrated(document: JsonObject): JsonObject {
 }
 
 describe('schema migrations', () => {
-  it('go forward through every version', () => {
+  it("apply every step up to the current version", () => {
     expect(migrated(frozen({ v: 1, title: 'a', nodes: 5 }))).toEqual({
       v: 3,
       name: 'a',
@@ -43,12 +43,12 @@ describe('schema migrations', () => {
     });
   });
 
-  it('leave a document of today as it is: twice is once', () => {
+  it("leave a current document unchanged", () => {
     const once = migrated(frozen({ v: 1, title: 'a', nodes: 5 }));
     expect(migrated(frozen(once))).toBe(once);
   });
 
-  it('refuse a newer version with advice, and what is no version', () => {
+  it("reject a newer version with a hint, and reject invalid versions", () => {
     expect(migrateSchema({ v: 4 }, CHAIN, 3)).toMatchObject({
       ok: false,
       problems: [{ path: 'v', hint: expect.stringContaining('Reload the page') as string }],
@@ -59,7 +59,7 @@ describe('schema migrations', () => {
     expect(migrateSchema({}, CHAIN, 3)).toMatchObject({ problems: [{ hint: 'Add "v": 3.' }] });
   });
 
-  it('refuse where a step is missing rather than guess', () => {
+  it("fail if a migration step is missing", () => {
     expect(migrateSchema({ v: 1 }, CHAIN.slice(1), 3)).toMatchObject({
       problems: [{ problem: 'Format version 1 is not supported.' }],
     });
@@ -67,14 +67,14 @@ describe('schema migrations', () => {
 });
 
 describe('algorithm migrations', () => {
-  /** Versions 1 to 3 of an algorithm whose default rose from 5 to 6 to 7. */
+  /** Migrations for an algorithm whose default was 5, 6 and 7 in versions 1, 2 and 3. */
   const table: readonly AlgorithmMigration[] = [
     { algorithm: 'toy', from: 1, change: (document) => withParam(document, 'tries', 5) },
     { algorithm: 'toy', from: 2, change: (document) => withParam(document, 'tries', 6) },
     { algorithm: 'other', from: 1, change: () => ({}) },
   ];
 
-  it('write the default of its day into an older document', () => {
+  it("write the saved version's default into an older document", () => {
     const document = frozen({ v: 1, algorithm: 'toy', nodes: 3 });
     expect(migrateAlgorithm(document, 1, 3, table)['params']).toEqual({ tries: 5 });
     expect(migrateAlgorithm(document, 2, 3, table)['params']).toEqual({ tries: 6 });
@@ -92,17 +92,17 @@ describe('algorithm migrations', () => {
     expect(migrateAlgorithm(document, 2, 3, steps)['notes']).toBe('2');
   });
 
-  it('keep what the document says itself', () => {
+  it("keep explicit values", () => {
     const document = frozen({ v: 1, algorithm: 'toy', params: { tries: 1, winner: 'min' } });
     expect(migrateAlgorithm(document, 1, 3, table)).toEqual(document);
   });
 
-  it('done twice are as if done once', () => {
+  it("are idempotent", () => {
     const once = migrateAlgorithm(frozen({ v: 1, algorithm: 'toy' }), 1, 3, table);
     expect(migrateAlgorithm(frozen(once), 1, 3, table)).toEqual(once);
   });
 
-  it('leave a document of a newer version to run as it is', () => {
+  it("leave a document from a newer version unchanged", () => {
     const document = frozen({ v: 1, algorithm: 'toy' });
     expect(migrateAlgorithm(document, 9, 3, table)).toBe(document);
   });

@@ -1,7 +1,7 @@
 /**
- * Old documents made new. Two kinds: a change of the schema (`v`) and a change of an algorithm's
- * behaviour or default (its version in a link's `made`). Migrations only go forward, return new
- * objects and never touch what they were given; a document migrated twice is as if migrated once.
+ * Migrates old documents after a schema change (`v`) or a change in an algorithm's behavior or
+ * defaults (its version in `made`). Migrations are forward-only and idempotent, and never mutate
+ * their input.
  */
 import type { Json } from '../engine/protocol';
 import type { Result } from './types';
@@ -10,21 +10,21 @@ import type { JsonObject } from './plain';
 import { isJsonObject } from './plain';
 import { quote, refuseAt } from './problems';
 
-/** The schema version written today. */
+/** The current scenario format version. */
 export const SCHEMA_VERSION = 2;
 
-/** From schema version `from` to the next. `v` itself is raised by the chain. */
+/** Migrates from schema version `from` to the next. `migrateSchema` increments `v` itself. */
 export interface SchemaMigration {
   readonly from: number;
   readonly change: (document: JsonObject) => JsonObject;
 }
 
-/** Every schema change there ever was, oldest first, without gaps. */
+/** All schema migrations, oldest first, with no gaps. */
 const SCHEMA_MIGRATIONS: readonly SchemaMigration[] = [{ from: 1, change: fromVersion1 }];
 
 /**
- * The document in the schema of today. Refuses a missing or impossible `v`, and a newer one with the
- * advice to get a newer page. The other two arguments are for tests of the mechanism.
+ * Migrates a document to the current schema. Rejects a missing or invalid `v`, and advises updating
+ * the app for a newer one. The optional arguments are for tests.
  */
 export function migrateSchema(
   document: JsonObject,
@@ -59,20 +59,25 @@ export function migrateSchema(
   return { ok: true, value: migrated };
 }
 
-/** From algorithm version `from` to the next: usually the old default written out. */
+/**
+ * Migrates from algorithm version `from` to the next, usually by writing the old default
+ * explicitly.
+ */
 export interface AlgorithmMigration {
   readonly algorithm: string;
   readonly from: number;
   readonly change: (document: JsonObject) => JsonObject;
 }
 
-/** Every change of behaviour that a scenario can undo by saying the old value. Oldest first. */
+/**
+ * Migrations for behavior changes that a scenario can undo by setting the old value. Oldest first.
+ */
 const ALGORITHM_MIGRATIONS: readonly AlgorithmMigration[] = [];
 
 /**
- * The document as it has to read today to run as it did with version `made` of its algorithm. Where
- * no migration exists (or `made` is newer than we are) it is returned as it is: it runs, and the hash
- * in the link tells whether it reproduced.
+ * Rewrites a document so that it runs as it did with `savedVersion` of its algorithm. If no
+ * migration applies, or that version is newer than the current one, the document is returned
+ * unchanged. It still runs, and the link's trace hash shows whether the run was reproduced.
  */
 export function migrateAlgorithm(
   document: JsonObject,
@@ -92,7 +97,7 @@ export function migrateAlgorithm(
   return migrated;
 }
 
-/** The document with a parameter written out, unless it says it already: a change for migrations. */
+/** Helper for migrations: sets a parameter unless the document already specifies it. */
 export function withParam(document: JsonObject, name: string, value: Json): JsonObject {
   const params = isJsonObject(document['params']) ? document['params'] : {};
   if (Object.hasOwn(params, name)) return document;

@@ -1,12 +1,14 @@
-/** Which of the words that may stand somewhere is meant by one that may not. */
+/** Matches a mistyped word to a list of valid words, for corrections and "Did you mean" hints. */
 import { quote } from './problems';
 
-/** Without what people add and change as they type: spaces around it, capital letters. */
 const folded = (word: string): string => word.trim().toLowerCase();
 
-/** The word itself, or the only one that differs from it by case and spaces alone; null: there is none, or several. */
+/**
+ * Returns the exact match, or else the only word that differs just by case and surrounding
+ * whitespace. Returns null if there is none or more than one.
+ */
 export function meant<W extends string>(word: string, known: readonly W[]): W | null {
-  // Nearly all words are as they should be, and a document has tens of thousands.
+  // Fast path: nearly all words match exactly, and a document can have tens of thousands.
   const exact = known.find((one) => one === word);
   if (exact !== undefined) return exact;
   const typed = folded(word);
@@ -14,7 +16,10 @@ export function meant<W extends string>(word: string, known: readonly W[]): W | 
   return same.length === 1 ? (same[0] ?? null) : null;
 }
 
-/** Letters to be changed, added, left out or swapped with the next to make one word of the other. */
+/**
+ * Counts the substitutions, insertions, deletions and adjacent transpositions needed to turn one
+ * word into the other.
+ */
 function steps(one: string, other: string): number {
   let before: number[] = [];
   let last = Array.from({ length: other.length + 1 }, (_, at) => at);
@@ -32,10 +37,13 @@ function steps(one: string, other: string): number {
   return last[other.length] ?? 0;
 }
 
-/** A longer word is no slip of the hand, and comparing it would take long. */
+/** A longer word is unlikely to be a typo and would be slow to compare. */
 const LETTERS_MAX = 40;
 
-/** The known word that is nearest, if a slip or two lead from it to this one: one for every three letters. */
+/**
+ * Returns the closest known word, allowing one edit per three characters. Returns null if none is
+ * close enough.
+ */
 export function nearest(word: string, known: readonly string[]): string | null {
   const typed = folded(word);
   if (typed.length > LETTERS_MAX) return null;
@@ -48,7 +56,7 @@ export function nearest(word: string, known: readonly string[]): string | null {
   return best;
 }
 
-/** The question whether the nearest word is meant, before what else there is to say; alone what there is to say. */
+/** Returns `fallbackHint`, preceded by "Did you mean ...?" if a known word is close to `word`. */
 export function askNearest(word: unknown, known: readonly string[], otherwise: string): string {
   const near = typeof word === 'string' ? nearest(word, known) : null;
   return near === null ? otherwise : `Did you mean ${quote(near)}? ${otherwise}`.trim();

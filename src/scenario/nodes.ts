@@ -1,22 +1,29 @@
 /**
- * The nodes a scenario names, in list order: the order in which everything happens. Alone in this file,
- * so that running a scenario needs none of the code that checks one.
+ * Expands a scenario's `nodes` into IDs and priorities. List order is the order in which nodes are
+ * processed. This is a separate module so that running a scenario does not load the validation
+ * code.
  */
 import type { NodeId } from '../engine/protocol';
 import type { Scenario } from './types';
 
-/** The ids of the nodes in list order: n1..nN for a count. */
+/** Returns the node IDs in list order. A count of N expands to n1..nN. */
 export function nodeIds(nodes: Scenario['nodes']): NodeId[] {
   if (typeof nodes !== 'number') return nodes.map((node) => node.id);
   return Array.from({ length: nodes }, (_, index) => interned(`n${index + 1}`));
 }
 
-/** The same text as the name of a property: V8 then compares it, and looks it up, by its address. */
+/**
+ * Using a string as a property key makes V8 intern it, so that comparisons and lookups use its
+ * pointer.
+ */
 function interned(text: string): string {
   return Object.keys({ [text]: true })[0] ?? text;
 }
 
-/** The priorities in list order; by default the position, from 1. Larger outranks. */
+/**
+ * Returns the node priorities in list order. The default is the 1-based position, and a larger
+ * value ranks higher.
+ */
 export function nodePriorities(nodes: Scenario['nodes']): number[] {
   if (typeof nodes !== 'number') return nodes.map((node, index) => node.priority ?? index + 1);
   return Array.from({ length: nodes }, (_, index) => index + 1);

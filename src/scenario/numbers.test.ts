@@ -1,4 +1,4 @@
-/** A parameter that is a list of numbers: what may stand there, and what is said against the rest. */
+/** Tests the validation of parameters that hold a list of numbers. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../algorithms/paxos/index';
 import { validate } from './schema';
@@ -8,8 +8,8 @@ function checked(proposeAtMs: unknown) {
   return validate({ v: 2, algorithm: 'paxos', nodes: 3, params }, algorithm, 'link');
 }
 
-describe('a list of numbers', () => {
-  it('is taken as it is', () => {
+describe("a number list parameter", () => {
+  it("accepts a valid list unchanged", () => {
     const result = checked([0, 12.5]);
     expect(result.ok && result.value.params?.['proposeAtMs']).toEqual([0, 12.5]);
   });
@@ -19,7 +19,7 @@ describe('a list of numbers', () => {
     [[], 'params.proposeAtMs'],
     [[0, 'soon'], 'params.proposeAtMs[1]'],
     [[-1], 'params.proposeAtMs[0]'],
-  ])('%j is refused where it is wrong', (value, path) => {
+  ])("rejects %j and reports the path of the problem", (value, path) => {
     const result = checked(value);
     expect(result.ok).toBe(false);
     if (!result.ok) expect(result.problems[0]?.path).toEqual(path);

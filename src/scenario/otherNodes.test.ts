@@ -1,4 +1,7 @@
-/** Nodes that an algorithm brings along: assembled after the candidates, and known by name everywhere. */
+/**
+ * Tests the non-candidate nodes that an algorithm adds: they follow the candidates and can be
+ * referenced by ID throughout a scenario.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as chubby } from '../algorithms/chubby/index';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -16,8 +19,8 @@ function problemsOf(more: object): readonly string[] {
   return checked.ok ? [] : checked.problems.map(({ path, problem }) => `${path}: ${problem}`);
 }
 
-describe('nodes beside the candidates', () => {
-  it('comes after the candidates, never leads, and has its own kind', () => {
+describe("auxiliary nodes", () => {
+  it("follow the candidates, cannot lead, and have their own kind", () => {
     const checked = validate(document({}), chubby, 'link');
     if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
     const spec = assemble(checked.value, chubby);
@@ -33,7 +36,7 @@ describe('nodes beside the candidates', () => {
     expect(view.ids).toHaveLength(5);
   });
 
-  it('can be named by commands, links, clocks and seats, each in its one order', () => {
+  it("can be referenced by commands, links and clocks, and are sorted after the candidates", () => {
     const named = {
       network: { links: { 'c1>n1': { delayMs: 5 }, 'n1>c1': { delayMs: 5 } } },
       clocks: { c2: { ppm: 5 }, n1: { ppm: 5 } },
@@ -51,7 +54,7 @@ describe('nodes beside the candidates', () => {
     expect(actionNames(chubby)).toEqual(['release']);
   });
 
-  it('is refused where there is nobody of that name, or only a candidate will do', () => {
+  it("are rejected if unknown, used as the leader, duplicated or too many", () => {
     expect(problemsOf({ commands: [{ atMs: 5, do: 'crash', node: 'c3' }] })).toEqual([
       'commands[0].node: There is no node "c3".',
     ]);
@@ -66,7 +69,7 @@ describe('nodes beside the candidates', () => {
     ]);
   });
 
-  it('is nobody for an algorithm that brings none; unknown where the algorithm is', () => {
+  it("are rejected if the algorithm adds none, but accepted if the algorithm is not loaded", () => {
     const crash = { v: 2, nodes: 3, commands: [{ atMs: 5, do: 'crash', node: 'c1' }] };
     expect(validate({ ...crash, algorithm: 'raft' }, raft, 'link').ok).toBe(false);
     expect(validate({ ...crash, algorithm: 'chubby' }, null, 'link').ok).toBe(true);

@@ -1,4 +1,7 @@
-/** Links are found in all that mail, chat and people make of them; a damaged one is told as damaged. */
+/**
+ * Tests that links are found after email, chat or users have mangled them, and that corrupted links
+ * are reported as such.
+ */
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -22,12 +25,12 @@ const LINK = linkTo('7', 30);
 const HOST = 'http://127.0.0.1:4400/';
 const ADDRESS = HOST + LINK;
 
-/** The text with `between` after every so many characters. */
+/** Inserts `between` after every `every` characters. */
 function broken(text: string, every: number, between: string): string {
   return text.match(new RegExp(`[^]{1,${every}}`, 'g'))?.join(between) ?? '';
 }
 
-/** As mail programs write `=` and long lines. */
+/** Escapes `=` and wraps long lines, as quoted-printable email does. */
 const quotedPrintable = (text: string): string => broken(text.replaceAll('=', '=3D'), 75, '=\r\n');
 
 const SHAPES: readonly (readonly [name: string, text: string])[] = [
@@ -69,11 +72,11 @@ const SHAPES: readonly (readonly [name: string, text: string])[] = [
   ['JSON', JSON.stringify({ link: LINK })],
 ];
 
-it.each(SHAPES)('is found in %s', (_name, text) => {
+it.each(SHAPES)("finds a link in %s", (_name, text) => {
   expect(linkIn(text)).toMatchObject({ fragment: LINK, whole: true });
 });
 
-it('is found where another program has packed it, and its lines are broken', () => {
+it("finds a line-wrapped link that another program compressed", () => {
   const opened = unpack(LINK);
   const packed = deflateRawSync(opened.ok ? opened.value : '', { level: 1 }).toString('base64url');
   expect(LINK).not.toContain(packed);
@@ -81,7 +84,7 @@ it('is found where another program has packed it, and its lines are broken', () 
   expect(linkIn(text)).toMatchObject({ fragment: `#s=${packed}`, whole: true });
 });
 
-it('is found exactly, whatever its last letters are and wherever its lines break', () => {
+it("recovers the exact link for any line wrapping and trailing text", () => {
   const between = fc.constantFrom('\n', '\r\n> ', ' ', '=\r\n', '\u00ad');
   const after = fc.constantFrom('', '-', '__', '\nYours', ' and more', '.', '-- Ada');
   const property = fc.property(
@@ -99,10 +102,10 @@ it('is found exactly, whatever its last letters are and wherever its lines break
   fc.assert(property, { seed: 5, numRuns: 40 });
 });
 
-describe('several of them', () => {
+describe("multiple links", () => {
   const other = linkTo('8');
 
-  it('are found one after the other, each with the words before it', () => {
+  it("are found in order, each with the text that precedes it", () => {
     const text = [
       `Ada Lovelace: ${ADDRESS}`,
       `> - Bob <bob@example.org> — ${broken(HOST + other, 72, '\n> ')}`,
@@ -128,14 +131,14 @@ describe('several of them', () => {
     for (const { from, to } of found) expect(text.slice(from, to)).toMatch(/^(http|#s=).*[\w-]$/s);
   });
 
-  it('do not disturb each other when two texts are read at a time', () => {
+  it("are found correctly when two texts are scanned concurrently", () => {
     const [one, two] = [linksIn(`${LINK} ${other}`), linksIn(`....... ${other} ${LINK}`)];
     const take = (links: typeof one): string => (links.next().value ?? { fragment: '' }).fragment;
     expect([take(one), take(two), take(one), take(two)]).toEqual([LINK, other, other, LINK]);
   });
 });
 
-describe('what is no whole link', () => {
+describe("text without an intact link", () => {
   const problemIn = (text: string): string | undefined => {
     const found = linkIn(text);
     expect(found?.whole).toBe(false);
@@ -143,13 +146,13 @@ describe('what is no whole link', () => {
     return decoded.ok ? undefined : decoded.problems[0]?.problem;
   };
 
-  it('is nothing where there is no link', () => {
+  it("returns null if there is no link", () => {
     for (const text of ['', 'Hello', HOST, 'n1>n2#14', 'colour #sea=1', '{"v": 2}']) {
       expect(linkIn(text)).toBeNull();
     }
   });
 
-  it('is told as damaged, not as having a full stop in it', () => {
+  it("reports the corruption rather than the trailing punctuation", () => {
     expect(problemIn(`See (${ADDRESS.slice(0, -20)}).`)).toMatch(/corrupted or truncated/);
     expect(problemIn(`${ADDRESS.slice(0, 60)}*${ADDRESS.slice(61)}`)).toMatch(
       /^The link has an invalid character at position 39/,
@@ -159,7 +162,7 @@ describe('what is no whole link', () => {
   });
 });
 
-it('reads a text full of damaged links in a moment', () => {
+it("scans a text full of corrupted links quickly", () => {
   const damaged = broken(`${LINK.slice(0, 200)}${'x'.repeat(9000)}`, 76, '\n');
   const text = `${damaged}\n`.repeat(100);
   expect([...linksIn(text)]).toHaveLength(100);

@@ -1,7 +1,7 @@
 /**
- * Links in whatever people paste: a sentence, a mail that broke the lines, Markdown, a table, a file. What is packed
- * in a link says itself where it ends, so nothing has to be known of what stands around it, nor of how a program has
- * broken it up.
+ * Finds share links in pasted text, such as prose, line-wrapped email, Markdown or tables. A
+ * deflate stream marks its own end, so a link can be recovered regardless of the surrounding text
+ * or how it was wrapped.
  */
 import { parseJson } from './document';
 import { LINK_PREFIX, pack, unpack } from './link';
@@ -9,36 +9,45 @@ import { FRAGMENT_CHARACTERS_MAX } from './limits';
 import { clip } from './problems';
 
 export interface PastedLink {
-  /** `#s=...` as it was made. Of a damaged one what is left of it, for `decodeLink` to say what is wrong. */
+  /**
+   * The original `#s=...` fragment. For a corrupted link, this is what remains of it, so that
+   * `decodeLink` can report the problem.
+   */
   readonly fragment: string;
-  /** Nothing is missing: it unpacks. */
+  /** True if the link is intact and can be decompressed. */
   readonly whole: boolean;
-  /** The words before it on its line, without the address: `Ada` of `Ada: http://...`. */
+  /** The text before the URL on the same line, such as `Ada` in `Ada: http://...`. */
   readonly note: string;
-  /** Where it begins and ends in the text, with its address and what a mailer hung onto it. */
+  /**
+   * The link's start and end offsets in the text, including the full URL and any parameters
+   * appended by an email client.
+   */
   readonly from: number;
   readonly to: number;
 }
 
 const NOTE_CHARACTERS_MAX = 80;
-/** So far back somebody is looked for who wrote a note, and an address: some mailers wrap it into a long one. */
+/**
+ * Number of characters to search backward for the note and the start of the URL. Some email
+ * gateways wrap a link in a much longer URL.
+ */
 const BEFORE_CHARACTERS_MAX = 500;
 
 /**
- * What may have come between two letters: spaces and line breaks, quote marks after them, what cannot be seen, a stray
- * backslash, the line ends of quoted-printable mail.
+ * Matches filler that may have been inserted into a link: whitespace, email quote markers,
+ * invisible characters, backslashes and quoted-printable soft line breaks.
  */
 const BETWEEN = String.raw`(?:[\s>\\\u00AD\u200B-\u200D\u2060\uFEFF]|=(?=\r?\n)|%0[AD]|%20){0,99}`;
-/** `#s=` as it was written, as a part of an address, or in HTML. */
+/** Matches `#s=` in literal, percent-encoded or HTML-escaped form. */
 const PREFIX = new RegExp(
   `(?:#|%(?:25)*23|&#35;|&#[xX]23;)${BETWEEN}s${BETWEEN}(?:%(?:25)*3[dD]|&#61;|=)${BETWEEN}`,
   'g',
 );
 const LETTERS = /[\w-]+/y;
 const GAP = new RegExp(BETWEEN, 'y');
-/** In quoted-printable mail every `=` has its number behind it. */
+/** Quoted-printable email encodes `=` as `=3D`. */
 const EQUALS_NUMBER = '3D';
-/** What a mailer hangs onto an address. */
+/** Matches parameters that an email client appends to a URL. */
 const TAIL = /[&?%][^\s<>"'()[\]]*/y;
 
 function matchAt(pattern: RegExp, text: string, at: number): string {
@@ -46,7 +55,10 @@ function matchAt(pattern: RegExp, text: string, at: number): string {
   return pattern.exec(text)?.[0] ?? '';
 }
 
-/** Letters without what came between them, and where each run of them stands in the text. */
+/**
+ * A link's base64url characters with the filler removed, and the position of each unbroken run in
+ * the text.
+ */
 interface Joined {
   readonly letters: string;
   readonly runs: readonly { readonly from: number; readonly length: number }[];
@@ -66,7 +78,7 @@ function joinedAt(text: string, start: number): Joined {
   return { letters, runs };
 }
 
-/** Where the first `count` letters end in the text. */
+/** Returns the text offset just after the first `count` payload characters. */
 function endOf({ runs }: Joined, count: number): number {
   let left = count;
   for (const { from, length } of runs) {
@@ -76,30 +88,30 @@ function endOf({ runs }: Joined, count: number): number {
   return 0;
 }
 
-/** The JSON text that these letters unpack to; null: to none. */
+/** Decompresses a base64url payload. Returns null unless the result is valid JSON. */
 function jsonIn(letters: string): string | null {
   const text = unpack(LINK_PREFIX + letters);
   return text.ok && parseJson(text.value).ok ? text.value : null;
 }
 
-/** The same where letters may be too many: what follows the end of what is packed is not read. */
+/** Like `unpackJson`, but ignores extra characters after the end of the deflate stream. */
 const jsonBefore = (letters: string): string | null =>
   jsonIn(letters.padEnd(Math.ceil(letters.length / 4) * 4, 'A'));
 
-/** How many of these letters are the link; 0: no number of them is. */
+/** Returns how many leading characters form a valid link payload, or 0 if no prefix does. */
 function lengthOf(letters: string): number {
   const json = jsonBefore(letters);
   if (json === null) return 0;
   const own = pack(json).slice(LINK_PREFIX.length);
   if (letters.startsWith(own)) return own.length;
-  // Packed by another program, so where it ends is tried out.
+  // The link was compressed by another program, so find its end by binary search.
   let [none, enough] = [0, letters.length];
   while (enough - none > 1) {
     const middle = Math.floor((none + enough) / 2);
     if (jsonBefore(letters.slice(0, middle)) === null) none = middle;
     else enough = middle;
   }
-  // What was filled up may have stood for the last letters.
+  // Padding may have substituted for the last characters, so also try slightly longer prefixes.
   for (let length = enough; length <= Math.min(enough + 2, letters.length); length++) {
     if (jsonIn(letters.slice(0, length)) !== null) return length;
   }
@@ -111,10 +123,10 @@ interface Found {
   readonly to: number;
 }
 
-/** The whole link whose letters begin here; null if there is none. */
+/** Matches an intact link payload at `start`. Returns null if there is none. */
 function wholeAt(text: string, start: number): Found | null {
   const first = matchAt(LETTERS, text, start);
-  // Nearly always nothing is in its way, and it ends with its last letter.
+  // Fast path: most links contain no filler and end at the last base64url character.
   if (first.length > FRAGMENT_CHARACTERS_MAX) return null;
   if (/[^_-]$/.test(first) && jsonIn(first) !== null)
     return { letters: first, to: start + first.length };
@@ -124,7 +136,10 @@ function wholeAt(text: string, start: number): Found | null {
   return { letters: joined.letters.slice(0, length), to: endOf(joined, length) };
 }
 
-/** What is left of a damaged link: up to a space, without what closes a sentence or an address. */
+/**
+ * Matches the remains of a corrupted link: everything up to the next space or URL delimiter,
+ * without trailing punctuation.
+ */
 function restAt(text: string, start: number): Found {
   const rest = text.slice(start, start + 2 * FRAGMENT_CHARACTERS_MAX);
   const [word = ''] = /^[^\s<>"&]*/.exec(rest) ?? [];
@@ -133,7 +148,7 @@ function restAt(text: string, start: number): Found {
   return { letters: word.slice(0, length), to: start + length };
 }
 
-/** Where the address before a fragment begins. */
+/** Returns the start offset of the URL whose fragment begins at `at`. */
 function addressBefore(text: string, at: number, least: number): number {
   let from = at;
   const first = Math.max(least, at - BEFORE_CHARACTERS_MAX);
@@ -144,7 +159,7 @@ function addressBefore(text: string, at: number, least: number): number {
   return /[./]|^localhost/.test(word) ? from : at;
 }
 
-/** The words before a link as a person meant them: without quote marks, tags, bullets and what leads on to the link. */
+/** Strips quotes, tags, bullets and separators from the text that precedes a link. */
 function noteIn(text: string): string {
   const plain = text
     .replace(/<[^<>]*>?/g, ' ')
@@ -154,7 +169,7 @@ function noteIn(text: string): string {
   return clip(plain, NOTE_CHARACTERS_MAX);
 }
 
-/** Every link in a text, one after the other as they are asked for. */
+/** Lazily yields every share link in `text`, in order. */
 export function* linksIn(text: string): Generator<PastedLink, void> {
   let behind = 0;
   PREFIX.lastIndex = 0;
@@ -163,7 +178,7 @@ export function* linksIn(text: string): Generator<PastedLink, void> {
     const isNumbered = text.startsWith(EQUALS_NUMBER, start);
     const whole =
       (isNumbered ? wholeAt(text, start + EQUALS_NUMBER.length) : null) ?? wholeAt(text, start);
-    // Taken for a link only because of what follows.
+    // A prefix that contains whitespace counts as a link only if an intact payload follows.
     if (whole === null && /\s/.test(found[0])) continue;
     const { letters, to } = whole ?? restAt(text, start);
     const line = Math.max(behind, text.lastIndexOf('\n', found.index) + 1);
@@ -176,12 +191,15 @@ export function* linksIn(text: string): Generator<PastedLink, void> {
       from,
       to: behind,
     };
-    // Others may have looked meanwhile.
+    // Another generator may have used the shared regex while this one was suspended.
     PREFIX.lastIndex = behind;
   }
 }
 
-/** The link that somebody means who pastes this: the first that is whole, else the first; null: there is none. */
+/**
+ * Returns the first intact link in `text`, or else the first corrupted one. Returns null if there
+ * is no link.
+ */
 export function linkIn(text: string): PastedLink | null {
   let first: PastedLink | null = null;
   for (const link of linksIn(text)) {

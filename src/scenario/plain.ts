@@ -1,7 +1,7 @@
 /**
- * A copy of a foreign value as plain JSON, built item by item: nothing of the original's prototypes,
- * getters or extra properties comes along. Refuses what JSON cannot say and what we never read. The
- * shape is not looked at here.
+ * Deep-copies an untrusted value as plain JSON, without its prototypes, getters or extra
+ * properties. Rejects values that JSON cannot represent, and forbidden keys. Does not validate
+ * against a schema.
  */
 import type { Json } from '../engine/protocol';
 import type { Problem, Result } from './types';
@@ -9,7 +9,6 @@ import type { PathStep } from './problems';
 import { DEPTH_MAX, FORBIDDEN_KEYS, LIST_ITEMS_MAX, OBJECT_KEYS_MAX, PROBLEMS_MAX } from './limits';
 import { problemAt, quote, refuse } from './problems';
 
-/** Half of a surrogate pair without the other half. */
 const LONE_HALF = /\p{Cs}/u;
 
 class Copier {
@@ -44,7 +43,7 @@ class Copier {
   }
 
   private number(value: number): Json {
-    // Negative zero is written as 0 by JSON: without this, reading back would change the document.
+    // JSON serializes negative zero as 0, so normalize it to keep round trips lossless.
     if (Number.isFinite(value)) return value === 0 ? 0 : value;
     return this.refuse(`${quote(value)} is not a finite number.`, 'Use a finite number.');
   }
@@ -72,7 +71,7 @@ class Copier {
         if (FORBIDDEN_KEYS.includes(key)) {
           return this.refuse(`The key ${quote(key)} is not allowed.`, 'Remove this key.');
         }
-        // A key with no value is the same as no key; only values built in memory can have one.
+        // Treat an undefined value as an absent key. Only objects built in memory can have one.
         if (item !== undefined) copy[key] = this.copy(item, depth);
         return null;
       });
@@ -97,17 +96,19 @@ class Copier {
   }
 }
 
-/** The value as plain JSON of its own, or why it cannot be. The original is only read. */
+/**
+ * Returns a deep copy of `value` as plain JSON, or the problems that prevent it. Never mutates
+ * `value`.
+ */
 export function plainJson(value: unknown): Result<Json> {
   const copier = new Copier();
   const copy = copier.copy(value, 0);
   return copier.problems.length > 0 ? refuse(copier.problems) : { ok: true, value: copy };
 }
 
-/** A JSON value that is an object with keys. */
 export type JsonObject = { readonly [key: string]: Json };
 
-/** True for an object with keys: no list, no null. */
+/** True for objects other than arrays and null. */
 export function isJsonObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

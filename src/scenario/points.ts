@@ -1,6 +1,6 @@
 /**
- * What the examples of each algorithm and workload are there to show. It stands in a file of its own in
- * their folders, because only the library needs it.
+ * Loads the highlights (the event each preset demonstrates) of every algorithm and workload. They
+ * are in a separate module in each folder because only the scenario library needs them.
  */
 import { findInFolder } from '../lib/findInFolder';
 import type { Point, Points } from './types';
@@ -10,12 +10,17 @@ const files = import.meta.glob<{ readonly points: Points }>(
   { eager: true },
 );
 
-/** The points of the examples in the folder `owner`: an algorithm, or a workload. */
+/**
+ * Returns the preset highlights of `owner`, which is the folder name of an algorithm or a workload.
+ */
 export function pointsOf(owner: string): Points {
   return findInFolder(files, owner)?.points ?? {};
 }
 
-/** An example with its point, where it has one. */
+/**
+ * Returns `{ point }` for spreading into a preset's scenario, or an empty object if the preset has
+ * no highlight.
+ */
 export function pointOf(owner: string, example: string): { readonly point?: Point } {
   const point = pointsOf(owner)[example];
   return point === undefined ? {} : { point };

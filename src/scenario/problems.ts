@@ -1,6 +1,6 @@
 /**
- * How a refusal is put into words: path, what is wrong, what to do, never more than 300 characters in
- * all. Whatever is quoted from a document is cut short and has its invisible characters spelled out.
+ * Formats validation problems as a path, a message and a hint, at most 300 characters in total.
+ * Text quoted from a document is truncated, and its invisible characters are escaped.
  */
 import type { Problem, Result } from './types';
 import { PROBLEM_CHARACTERS_MAX, PROBLEMS_MAX } from './limits';
@@ -9,20 +9,25 @@ const PATH_CHARACTERS_MAX = 60;
 const HINT_CHARACTERS_MAX = 100;
 const QUOTE_CHARACTERS_MAX = 24;
 
-/** A step of a path: a key, or a position in a list from 0. */
+/** An object key or a zero-based list index. */
 export type PathStep = string | number;
 
-/** Cuts a text at `max` characters, not inside a surrogate pair, and marks the cut. */
+/**
+ * Truncates text to `max` characters, including the ellipsis, without splitting a surrogate pair.
+ */
 export function clip(text: string, max: number): string {
   if (text.length <= max) return text;
   const end = /[\ud800-\udbff]/.test(text.charAt(max - 2)) ? max - 2 : max - 1;
   return `${text.slice(0, end)}…`;
 }
 
-/** Characters that cannot be seen or that turn the text around them; shown by their number. */
+/**
+ * Matches characters that are invisible or change the text direction. Messages show them as code
+ * point escapes.
+ */
 const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu;
 
-/** Text from a document as it may stand in a sentence of ours. */
+/** Truncates untrusted text and escapes its invisible characters, for use in an error message. */
 export function shown(text: string): string {
   const spelt = clip(text, QUOTE_CHARACTERS_MAX).replace(
     UNSEEN,
@@ -31,7 +36,10 @@ export function shown(text: string): string {
   return clip(spelt, 2 * QUOTE_CHARACTERS_MAX);
 }
 
-/** A value from a document as it may stand in a sentence: short, and told apart by its marks. */
+/**
+ * Formats a document value for an error message. Strings are truncated and quoted, and lists and
+ * objects are named by type.
+ */
 export function quote(value: unknown): string {
   if (typeof value === 'string') return `"${shown(value)}"`;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
@@ -40,7 +48,10 @@ export function quote(value: unknown): string {
   return Array.isArray(value) ? 'a list' : typeof value === 'object' ? 'an object' : 'a value';
 }
 
-/** `commands[2].node`; keys that are no plain word are put in quotes: `links["n1>n2"]`. */
+/**
+ * Formats a path such as `commands[2].node`. Keys that are not identifiers are quoted:
+ * `links["n1>n2"]`.
+ */
 export function pathText(path: readonly PathStep[]): string {
   let text = '';
   for (const step of path) {
@@ -51,7 +62,10 @@ export function pathText(path: readonly PathStep[]): string {
   return text;
 }
 
-/** A problem within its length. `path` is where, `problem` what is wrong, `hint` what to do. */
+/**
+ * Creates a problem, truncated to the length limit. `problem` says what is wrong and `hint` how to
+ * fix it.
+ */
 export function problemAt(
   path: readonly PathStep[] | string,
   problem: string,
@@ -63,12 +77,12 @@ export function problemAt(
   return { path: where, problem: clip(problem, room), hint: advice };
 }
 
-/** A refusal with as many problems as anyone reads. */
+/** Returns a failed result with at most `MAX_REPORTED_PROBLEMS` problems. */
 export function refuse<T>(problems: readonly Problem[]): Result<T> {
   return { ok: false, problems: problems.slice(0, PROBLEMS_MAX) };
 }
 
-/** A refusal with one problem. */
+/** Returns a failed result with a single problem. */
 export function refuseAt<T>(
   path: readonly PathStep[] | string,
   problem: string,
@@ -77,7 +91,7 @@ export function refuseAt<T>(
   return refuse([problemAt(path, problem, hint)]);
 }
 
-/** `a, b or c` of at most eight words, for hints. */
+/** Formats up to eight words as `a, b or c`, for use in hints. */
 export function oneOf(words: readonly string[]): string {
   const few = words.slice(0, 8).map(shown);
   if (words.length > few.length) return `${few.join(', ')}, among others`;

@@ -1,4 +1,4 @@
-/** Shows where a scenario stands in the library: by what it does, and by how much happens in it. */
+/** Tests how library scenarios are classified by topic and difficulty. */
 import { describe, expect, it } from 'vitest';
 import { registry } from '../algorithms/registry';
 import { library } from './library';
@@ -14,11 +14,11 @@ const with_ = (part: Partial<Scenario>): Scenario => ({
 const crash: Command = { atMs: 100, do: 'crash', node: 'leader' };
 const timeout = (node: string): Command => ({ atMs: 130, do: 'timeout', node });
 
-describe('a scenario stands', () => {
-  it('under the question it answers', () => {
+describe("scenario classification", () => {
+  it("derives the topic from the commands and the workload", () => {
     expect(questionOf(with_({}))).toBe('election');
     expect(questionOf(with_({ commands: [crash] }))).toBe('crash');
-    // The crash only opens the race.
+    // The crash only sets up the race between two candidates, so the topic is the election.
     const race = [crash, timeout('n1'), timeout('n2')];
     expect(questionOf(with_({ commands: race }))).toBe('election');
     expect(questionOf(with_({ workload: { kind: 'payments' }, commands: [crash] }))).toBe(
@@ -26,7 +26,7 @@ describe('a scenario stands', () => {
     );
   });
 
-  it('at a level that rises with what one must know', () => {
+  it("raises the difficulty with each additional concept", () => {
     expect(levelOf(with_({ commands: [crash] }))).toBe('first');
     expect(levelOf(with_({ commands: [crash], params: { preVote: true } }))).toBe('next');
     const clocks = { n1: { ppm: 1000 } };
@@ -35,7 +35,7 @@ describe('a scenario stands', () => {
 });
 
 describe('the library', () => {
-  it('has an answer to each question, and a first step with every algorithm', async () => {
+  it("covers every topic and level, and has a beginner scenario for every algorithm", async () => {
     const all = await library();
     expect(QUESTIONS.filter((one) => all.every(({ question }) => question !== one))).toEqual([]);
     expect(LEVELS.filter((one) => all.every(({ level }) => level !== one))).toEqual([]);

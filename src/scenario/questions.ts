@@ -1,10 +1,10 @@
 /**
- * By what the scenarios of the library are found: the question that one answers and how much one must
- * know for it, both read from the scenario itself, so that a new one stands in its place at once.
+ * Classifies library scenarios by topic and difficulty. Both are derived from the scenario itself,
+ * so a new preset needs no manual classification.
  */
 import type { Command, Scenario } from './types';
 
-/** In the order of the library: what a newcomer asks first comes first. */
+/** Topics in display order, starting with those most relevant to a beginner. */
 export const QUESTIONS = [
   'election',
   'crash',
@@ -17,14 +17,20 @@ export const QUESTIONS = [
 
 export type Question = (typeof QUESTIONS)[number];
 
-/** From what shows one thing by itself to what takes some knowledge of the algorithm. */
+/**
+ * Ordered from scenarios that show a single concept to those that require knowledge of the
+ * algorithm.
+ */
 export const LEVELS = ['first', 'next', 'deep'] as const;
 
 export type Level = (typeof LEVELS)[number];
 
 type Deeds = ReadonlySet<Command['do']>;
 
-/** The first that a scenario does decides what it is about: a cut node that crashes later is about the cut. */
+/**
+ * The first matching entry determines the topic. For example, a scenario with both a partition and
+ * a crash is about the partition.
+ */
 const ABOUT: readonly (readonly [Question, readonly Command['do'][]])[] = [
   ['time', ['clock', 'pause']],
   ['cut', ['partition', 'cut']],
@@ -33,7 +39,7 @@ const ABOUT: readonly (readonly [Question, readonly Command['do'][]])[] = [
   ['handOver', ['act']],
 ];
 
-/** True if two ask at the same instant, whatever made them. */
+/** True if two `timeout` commands fire at the same time. */
 function isRace(commands: readonly Command[]): boolean {
   const asked = commands.filter((command) => command.do === 'timeout');
   return asked.some(({ atMs }, index) => asked.findIndex((one) => one.atMs === atMs) < index);
@@ -47,13 +53,16 @@ export function questionOf({ workload, clocks, commands = [] }: Scenario): Quest
   return ABOUT.find(([, some]) => some.some((deed) => deeds.has(deed)))?.[0] ?? 'election';
 }
 
-/** What ends a fault, and what only sets a scene, is nothing to be learned for itself. */
+/** Commands that only clear a fault or set up a situation. They do not add to the difficulty. */
 const PLAIN: ReadonlySet<Command['do']> = new Set([
   ...(['restart', 'heal', 'join', 'unblock', 'resume'] as const),
   ...(['timeout', 'request'] as const),
 ]);
 
-/** Counts what differs from a plain run: kinds of deeds, options that are switched on, uneven links, logs and clocks. */
+/**
+ * Rates difficulty by counting deviations from a basic run: command types, non-numeric options,
+ * per-link settings, initial logs and clock settings.
+ */
 export function levelOf(scenario: Scenario): Level {
   const { params, workload, network, clocks, initial, commands = [] } = scenario;
   const deeds = new Set(commands.map((command) => command.do).filter((deed) => !PLAIN.has(deed)));

@@ -1,5 +1,6 @@
 /**
- * One case for every way commands, parameters and the like can be wrong, each with the place it names and the words it uses.
+ * Tests the validation of commands, parameters, initial state, highlights and view settings, with
+ * one case per kind of error.
  */
 import { describe, expect, it } from 'vitest';
 import type { Problem } from './types';
@@ -16,7 +17,7 @@ function problemsOf(document: unknown, mode: 'file' | 'link'): readonly Problem[
 const command = (fields: object) => ({ ...SMALL, commands: [{ atMs: 5, ...fields }] });
 const params = (fields: object) => ({ ...SMALL, params: fields });
 
-/** A document, the path of its problem, and words of it. */
+/** An invalid document with the expected path and message of its first problem. */
 type Case = readonly [name: string, document: unknown, path: string, words: RegExp];
 
 const INITIAL: readonly Case[] = [
@@ -400,7 +401,7 @@ function heals(count: number): object[] {
   return Array.from({ length: count }, () => ({ atMs: 1, do: 'heal' }));
 }
 
-describe('what is refused', () => {
+describe("validation errors", () => {
   describe.each([
     ['initial', INITIAL],
     ['commands', COMMANDS],

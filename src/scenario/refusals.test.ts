@@ -1,5 +1,6 @@
 /**
- * One case for every way the document, its nodes, texts and network can be wrong, each with the place it names and the words it uses.
+ * Tests the validation of a scenario's top level, nodes, text fields and network, with one case per
+ * kind of error.
  */
 import { describe, expect, it } from 'vitest';
 import type { Problem } from './types';
@@ -15,10 +16,10 @@ function problemsOf(document: unknown, mode: 'file' | 'link'): readonly Problem[
 
 const network = (fields: object) => ({ ...SMALL, network: fields });
 
-/** A document, the path of its problem, and words of it. */
+/** An invalid document with the expected path and message of its first problem. */
 type Case = readonly [name: string, document: unknown, path: string, words: RegExp];
 
-/** Where the copying stops: sixteen levels down, the path cut to 60 characters. */
+/** Expected paths at the depth limit of 16 levels, truncated to 60 characters. */
 const DEEP_X = `params.tries${'.x'.repeat(14)}`;
 const DEEP_TRIES = `params${'.tries'.repeat(9)}`.slice(0, 59) + '…';
 
@@ -163,7 +164,7 @@ function listed(count: number): object[] {
   return Array.from({ length: count }, (_, index) => ({ id: `a${index}` }));
 }
 
-describe('what is refused', () => {
+describe("validation errors", () => {
   describe.each([
     ['whole', WHOLE],
     ['nodes', NODES],

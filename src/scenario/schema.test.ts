@@ -1,6 +1,6 @@
 /**
- * The schema: what it accepts and how it rebuilds it. The ways a document can be wrong are tabled in
- * `refusals.test.ts` and `refusals-commands.test.ts`.
+ * Tests which scenarios validation accepts and how it normalizes them. Individual error cases are
+ * in the table-driven validation error tests.
  */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -32,15 +32,15 @@ function valueOf(document: unknown): Scenario {
 const network = (fields: object) => ({ ...SMALL, network: fields });
 const params = (fields: object) => ({ ...SMALL, params: fields });
 
-/** Random scenarios: a sample, the deep tests make a hundred thousand. */
+/** Number of random scenarios: a small sample by default, 100,000 in the deep tests. */
 const RUNS = runsOf(150);
 
-describe('what it accepts', { timeout: timeoutOf(RUNS) }, () => {
-  it('takes the least there can be', () => {
+describe("valid scenarios", { timeout: timeoutOf(RUNS) }, () => {
+  it("accepts a minimal scenario", () => {
     expect(valueOf(SMALL)).toStrictEqual(SMALL);
   });
 
-  it('hands every valid scenario out as it came in', () => {
+  it("returns every valid scenario unchanged", () => {
     fc.assert(
       fc.property(linkContents, ({ scenario }) => {
         expect(validate(scenario, toy, 'link')).toStrictEqual({ ok: true, value: scenario });
@@ -49,7 +49,7 @@ describe('what it accepts', { timeout: timeoutOf(RUNS) }, () => {
     );
   });
 
-  it('takes the example of the documentation, workload and all', async () => {
+  it("accepts the documentation's example, including its workload", async () => {
     const text = readFileSync(new URL('./testing/example.json', import.meta.url), 'utf8');
     const document: unknown = JSON.parse(text);
     const trusted = validate(document, null, 'file');
@@ -64,7 +64,7 @@ describe('what it accepts', { timeout: timeoutOf(RUNS) }, () => {
     expect(validate(document, await loadWithWorkload('raft', 'payments'), 'link').ok).toBe(true);
   });
 
-  it('allows what is unwise', () => {
+  it("accepts valid but unwise values", () => {
     const unwise = {
       ...network({ delayMs: 0.001, loss: 1, duplicate: 1 }),
       nodes: 1,
@@ -75,7 +75,7 @@ describe('what it accepts', { timeout: timeoutOf(RUNS) }, () => {
     expect(problemsOf(unwise)).toEqual([]);
   });
 
-  it('rounds times to whole microseconds and takes negative zero for zero', () => {
+  it("rounds times to microseconds and normalizes negative zero", () => {
     const scenario = valueOf({
       ...network({ delayMs: [0.1 + 0.2, 15.00049], loss: -0 }),
       commands: [{ atMs: -0, do: 'heal' }],
@@ -86,7 +86,7 @@ describe('what it accepts', { timeout: timeoutOf(RUNS) }, () => {
     expect(trusted).toStrictEqual({ ok: true, value: { ...SMALL, params: { any: [0] } } });
   });
 
-  it('lets drawn roles stand in several groups', () => {
+  it("allows randomly drawn roles in several partition groups", () => {
     const groups = [
       ['follower', 'any', 'leader'],
       ['follower', 'any', 'crashed'],
@@ -94,7 +94,7 @@ describe('what it accepts', { timeout: timeoutOf(RUNS) }, () => {
     expect(problemsOf({ ...SMALL, commands: [{ atMs: 1, do: 'partition', groups }] })).toEqual([]);
   });
 
-  it('is the same when done twice, and leaves the document as it was', () => {
+  it("is idempotent and does not mutate its input", () => {
     const document = { ...network({ delayMs: 1.23456 }), params: { tries: 2, everyMs: 1 } };
     const before = structuredClone(document);
     const once = valueOf(document);
@@ -114,7 +114,7 @@ describe('unknown keys', () => {
   };
   const places = ['commands[0].now', 'network.lag', 'colour', 'params.speed'];
 
-  it('are refused in links', () => {
+  it("are rejected in links", () => {
     const paths = problemsOf(document).map((problem) => problem.path);
     expect(paths.sort(byText)).toEqual(places.slice(0, 3).sort(byText));
     expect(problemsOf(params({ speed: 3 }))).toMatchObject([
@@ -122,7 +122,7 @@ describe('unknown keys', () => {
     ]);
   });
 
-  it('are left out of files and listed', () => {
+  it("are dropped from files and listed as notes", () => {
     const result = validate(document, toy, 'file');
     expect(result).toMatchObject({ ok: true });
     if (!result.ok) return;
@@ -141,7 +141,7 @@ function byText(a: string, b: string): number {
 }
 
 describe('prototypes', () => {
-  it('refuses keys that reach into them, at each depth', () => {
+  it("rejects prototype pollution keys at any depth", () => {
     for (const key of ['__proto__', 'constructor', 'prototype']) {
       const hostile = (value: unknown) =>
         JSON.parse(`{"${key}": ${JSON.stringify(value)}}`) as object;
@@ -162,7 +162,7 @@ describe('prototypes', () => {
     expect(Reflect.ownKeys(Object.prototype)).not.toContain('polluted');
   });
 
-  it('hands nothing foreign on', () => {
+  it("does not copy prototypes, inherited properties or functions", () => {
     class Odd {
       readonly v = 1;
       readonly algorithm = 'toy';
@@ -176,13 +176,13 @@ describe('prototypes', () => {
   });
 });
 
-describe('what it refuses', () => {
-  it('says at most twenty things at once', () => {
+describe("invalid scenarios", () => {
+  it("reports at most 20 problems", () => {
     const commands = Array.from({ length: 100 }, () => ({ atMs: -1, do: 'crash', node: 'n9' }));
     expect(problemsOf({ ...SMALL, commands })).toHaveLength(20);
   });
 
-  it('finds a mistake behind many unknown keys, and lists no more keys than anyone reads', () => {
+  it("finds an error after many unknown keys, and lists at most 20 unknown keys", () => {
     const commands = Array.from({ length: 500 }, (_, index) => ({
       atMs: index === 400 ? -1 : 1,
       do: 'heal',
@@ -197,7 +197,7 @@ describe('what it refuses', () => {
     expect(result.ok && result.notes).toHaveLength(20);
   });
 
-  it('asks of an algorithm only what it can do', () => {
+  it("rejects features that the algorithm does not support", () => {
     const plain = { ...SMALL, algorithm: 'bare' };
     const seated = { ...plain, initial: { leader: 'n1' } };
     expect(problemsOf(seated, bare)).toMatchObject([
@@ -214,9 +214,9 @@ describe('what it refuses', () => {
   });
 });
 
-describe('algorithmOf', () => {
+describe("parseAlgorithmId", () => {
   const known = ['toy', 'bare'];
-  it('names the algorithm to load', () => {
+  it("returns the document's algorithm ID", () => {
     expect(algorithmOf(SMALL, known)).toEqual({ ok: true, value: 'toy' });
   });
 
@@ -231,7 +231,7 @@ describe('algorithmOf', () => {
       'algorithm',
       /does not specify an algorithm/,
     ],
-  ])('refuses %s', (_, document: unknown, path, words) => {
+  ])("rejects %s", (_, document: unknown, path, words) => {
     const result = algorithmOf(document, known);
     expect(result.ok ? [] : result.problems).toMatchObject([{ path }]);
     expect(result.ok ? '' : result.problems[0]?.problem).toMatch(words);

@@ -1,7 +1,7 @@
 /**
- * The only way to make a scenario from a foreign value: copied as plain JSON, migrated, checked for
- * shape, for contradictions and against its algorithm, and rebuilt field by field in one fixed order.
- * Never throws for what it is given.
+ * The only way to turn an untrusted value into a `Scenario`. The value is copied as plain JSON,
+ * migrated, checked for structure, semantics and algorithm compatibility, and rebuilt in canonical
+ * key order. Invalid input never throws.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Problem, Result, Scenario } from './types';
@@ -24,8 +24,9 @@ import { markUnsupportedTargets } from './unsupportedTargets';
 export type { Mode };
 
 /**
- * The id of the algorithm a document names, so that it can be loaded before `validate`. Refuses what
- * is no object, names none, or names one we do not have.
+ * Returns the algorithm ID of a document, so that the algorithm can be loaded before
+ * `validateScenario`. Fails if the document is not an object or its algorithm is missing or
+ * unknown.
  */
 export function algorithmOf(
   document: unknown,
@@ -51,8 +52,8 @@ export function algorithmOf(
 }
 
 /**
- * The scenario a document describes, or everything that is wrong with it (at most 20 problems). With
- * `algorithm` null its parameters, message types and timers are taken on trust.
+ * Returns the validated scenario, or up to 20 problems. If `algorithm` is null, parameters, message
+ * types and timers are not checked.
  */
 export function validate(
   document: unknown,
@@ -86,7 +87,7 @@ export function validate(
     const fit = checkFit(scenario, algorithm, found);
     if (mode === 'file') notes.push(...fit.unknownKeys);
     else found.problems.push(...fit.unknownKeys);
-    // Spread keeps the place of keys that are there.
+    // Object spread preserves the position of existing keys.
     if (scenario.params !== undefined) scenario = { ...scenario, params: fit.params };
     if (scenario.commands !== undefined) scenario = { ...scenario, commands: fit.commands };
     if (fit.workload !== undefined) scenario = { ...scenario, workload: fit.workload };

@@ -1,8 +1,7 @@
 /**
- * The shape of a scenario document and of what a link holds, as zod schemas: which keys there are and
- * what may stand in each. Strict schemas refuse unknown keys, loose ones leave them out; both rebuild
- * every object field by field, in the order written here. Commands are in `commandShape.ts`; what only
- * several fields together can contradict is checked in `meaning.ts`.
+ * Zod schemas for scenario documents and share link contents. Strict schemas reject unknown keys
+ * and loose schemas drop them. Both rebuild every object with its keys in the order declared here.
+ * Command schemas and cross-field checks are in separate modules.
  */
 import * as z from 'zod/mini';
 import type { AnswerTo, LinkedRun, Scenario, Versions, WorkloadChoice } from './types';
@@ -47,7 +46,7 @@ function nodes(object: ObjectMaker): Field<Scenario['nodes']> {
   return either<Scenario['nodes']>((value) => (Array.isArray(value) ? list : count));
 }
 
-/** Its parameters are checked against the workload itself, once that is loaded (`fitting.ts`). */
+/** Workload parameters are validated by the compatibility check, once the workload is loaded. */
 const workload = byKey(textOf(), anyJson) as unknown as Field<WorkloadChoice>;
 
 function scenario(object: ObjectMaker): Field<Scenario> {
@@ -109,21 +108,20 @@ function scenario(object: ObjectMaker): Field<Scenario> {
 
 const keys = new Set<string>();
 
-/** Refuses unknown keys. */
+/** Rejects unknown keys. */
 export const strictScenario: Field<Scenario> = scenario(noting(keys));
-/** Every key that may stand somewhere in a scenario, names of nodes and parameters apart. */
+/** All keys that can appear anywhere in a scenario, excluding node IDs and parameter names. */
 export const SCENARIO_KEYS: readonly string[] = [...keys];
-/** Leaves unknown keys out. */
+/** Drops unknown keys. */
 export const looseScenario: Field<Scenario> = scenario(loosely);
 
-/** The key `made` of a link or a file. */
+/** Schema for the `made` key of a link or a file. */
 export const versionsShape: Field<Versions> = strictly({
   engine: wholeIn(1, ORDINAL_MAX),
   algorithm: wholeIn(1, ORDINAL_MAX),
   workload: maybe(wholeIn(1, ORDINAL_MAX)),
 });
 
-/** A run in a link, before its scenario is checked. */
 export type RunFrame = Omit<LinkedRun, 'scenario'> & { readonly scenario: unknown };
 
 const runFrame = {
@@ -141,7 +139,7 @@ const runFrame = {
   made: versionsShape,
 };
 
-/** What a link holds around its scenarios, which are checked by themselves. Strict. */
+/** Strict schema for the contents of a share link. The scenarios in it are validated separately. */
 export const linkFrame: Field<
   RunFrame & { readonly answer?: AnswerTo; readonly beside?: readonly RunFrame[] }
 > = strictly({

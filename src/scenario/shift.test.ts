@@ -1,4 +1,7 @@
-/** `shiftMs`: one draw a seed moves script and end together, and nobody else's luck. */
+/**
+ * Tests that `shiftMs` delays the scripted commands and the end of the run by one offset per seed,
+ * without affecting other random draws.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -31,8 +34,8 @@ function timesOf(scenario: Scenario): readonly number[] {
   return [...new Kernel(spec).commandTimes(), spec.untilUs ?? -1];
 }
 
-describe('a shift', () => {
-  it('moves all commands and the end by the same time, another one for each seed', () => {
+describe("shiftMs", () => {
+  it("delays all commands and the end by the same offset, which varies by seed", () => {
     const drawn = seeds.map((seed) => {
       const shift = shiftUsOf({ ...CRASH, seed, shiftMs: [100, 400] });
       const moved = timesOf({ ...CRASH, seed, shiftMs: [100, 400] });
@@ -45,14 +48,14 @@ describe('a shift', () => {
     expect(Math.max(...drawn) - Math.min(...drawn)).toBeGreaterThan(250_000);
   });
 
-  it('is the same for every cluster', () => {
+  it("gives every cluster the same offset for the same seed", () => {
     const shift = { seed: '7', shiftMs: [0, 1000] } as const;
     expect(shiftUsOf({ ...CRASH, ...shift })).toBe(
       shiftUsOf({ v: 2, algorithm: 'bully', nodes: 9, ...shift }),
     );
   });
 
-  it('leaves the run up to the first command as it was', () => {
+  it("does not change the run before the first command", () => {
     const hashAt = (scenario: Scenario): string => {
       const session = createSession(scenario, raft, undefined, () => []);
       session.seekUs(699_000);
@@ -64,7 +67,7 @@ describe('a shift', () => {
     expect(ends({ ...CRASH, shiftMs: 20 })).not.toBe(ends(CRASH));
   });
 
-  it('leaves what a person did where it was done, and its run can be opened again', () => {
+  it("does not shift user commands, so a saved run replays identically", () => {
     const session = createSession({ ...CRASH, shiftMs: [10, 500] }, raft, undefined, () => []);
     session.seekUs(300_000);
     session.act({ do: 'crash', node: 'n1' });
@@ -76,7 +79,7 @@ describe('a shift', () => {
     expect(again.commands.at(-1)?.outcome?.us).toBe(300_000);
   });
 
-  it('is refused where it is no time, and the example of the page is accepted', () => {
+  it("rejects invalid times and accepts the documentation's example", () => {
     expect(validate({ ...CRASH, shiftMs: [3, 1] }, raft, 'link').ok).toBe(false);
     expect(validate({ ...CRASH, shiftMs: -1 }, raft, 'link').ok).toBe(false);
     const page = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 'utf8');

@@ -1,8 +1,8 @@
 /**
- * `shiftMs`: moves everything that a scenario does to its run, and the run's end, by one time that the seed
- * draws. A fault written at 1,000 ms would otherwise hit every run at the same point of the cluster's routine,
- * and a thousand runs would measure that point. The draw has a stream of its own and depends on the seed and
- * the range alone, so clusters that are compared get the same one.
+ * Implements `shiftMs`, which delays all scripted commands and the end of the run by one random
+ * offset per seed. Without it, a fault at 1,000 ms would hit every run at the same phase of the
+ * cluster's periodic activity, and a batch would measure only that phase. The offset has its own
+ * random stream and depends only on the seed and the range, so compared clusters get the same one.
  */
 import type { Micros } from '../engine/protocol';
 import type { Command, Scenario } from './types';
@@ -10,20 +10,23 @@ import { Stream } from '../lib/random';
 import { DEFAULT_SEED } from './defaults';
 import { rangeUs, usOf } from './times';
 
-/** By how much this seed moves the commands and the end; 0 where the scenario has no `shiftMs`. */
+/**
+ * Returns the offset by which this seed delays the commands and the end of the run. It is 0 without
+ * `shiftMs`.
+ */
 export function shiftUsOf({ shiftMs = 0, seed }: Scenario): Micros {
   const [loUs, hiUs] = rangeUs(shiftMs);
   if (loUs === hiUs) return loUs;
   return new Stream(`${seed ?? DEFAULT_SEED}/shift`).between(loUs, hiUs);
 }
 
-/** The instant at which the run ends; null: nowhere. */
+/** Returns the shifted end time of the run, or null if the scenario has no `untilMs`. */
 export function untilUsOf(scenario: Scenario): Micros | null {
   const { untilMs } = scenario;
   return untilMs === undefined ? null : usOf(untilMs) + shiftUsOf(scenario);
 }
 
-/** By how much a command is moved: what a person did in a run stays at the instant at which it was done. */
+/** Only scripted commands are shifted. User commands keep the time at which they were issued. */
 export function commandShiftUs({ origin }: Command, shiftUs: Micros): Micros {
   return origin === 'hand' ? 0 : shiftUs;
 }

@@ -1,4 +1,7 @@
-/** Shows that words are read as people spell them where they can mean one thing only, and else asked about. */
+/**
+ * Tests that unambiguous differences in case and whitespace are corrected, and that other typos get
+ * a suggestion.
+ */
 import { describe, expect, it } from 'vitest';
 import { loadDocument } from './load';
 import { meant, nearest } from './nearest';
@@ -8,7 +11,7 @@ const RAFT = { v: 2, algorithm: 'raft', nodes: 3 };
 
 interface Read {
   readonly scenario: Scenario | null;
-  /** What is noted or refused, each in a line. */
+  /** The notes or errors, one line each. */
   readonly said: readonly string[];
 }
 
@@ -22,7 +25,7 @@ async function read(document: object): Promise<Read> {
 const command = (fields: object) => ({ ...RAFT, commands: [{ atMs: 5, ...fields }] });
 
 describe('keys', () => {
-  it('of another case are read as the ones that were meant, and that is said', async () => {
+  it("in the wrong case are corrected with a note", async () => {
     const { scenario, said } = await read({
       ...RAFT,
       params: { heartbeatMS: 10 },
@@ -50,7 +53,7 @@ describe('keys', () => {
     ]);
   });
 
-  it('that are misspelt are left out, and the nearest is named', async () => {
+  it("with a typo are dropped, and the closest key is suggested", async () => {
     const { scenario, said } = await read({ ...RAFT, network: { delaysMs: [50, 60] }, tint: 1 });
     expect(scenario).toEqual({ ...RAFT, network: {} });
     expect(said).toEqual([
@@ -59,7 +62,7 @@ describe('keys', () => {
     ]);
   });
 
-  it('that are missing are refused beside the one that was misspelt', async () => {
+  it("that are missing are reported together with the likely typo", async () => {
     const { said } = await read({ ...RAFT, commands: [{ attMs: 5, do: 'heal' }] });
     expect(said).toEqual([
       'commands[0].atMs: A required key is missing. Add this key. A file saved by Conclave shows the expected format.',
@@ -67,7 +70,7 @@ describe('keys', () => {
     ]);
   });
 
-  it('are left out where the one they resemble stands there, or cannot hold what they do', async () => {
+  it("are dropped if the correct key is also present or the value is invalid for it", async () => {
     expect((await read({ ...RAFT, Seed: '8', seed: '7' })).scenario?.seed).toBe('7');
     const { scenario, said } = await read({ ...RAFT, Notes: { by: 'Ada' } });
     expect(scenario).toEqual(RAFT);
@@ -76,7 +79,7 @@ describe('keys', () => {
 });
 
 describe('names', () => {
-  it('of commands, roles and nodes may have another case and spaces around them', async () => {
+  it("of commands, roles and nodes ignore case and surrounding whitespace", async () => {
     const nodes = [{ id: ' gamma ' }, { id: 'Beta' }, { id: 'beta' }];
     const { scenario, said } = await read({
       v: 2,
@@ -105,13 +108,13 @@ describe('names', () => {
     });
   });
 
-  it('mean the same in old documents, before those are migrated', async () => {
+  it("are corrected in old documents before migration", async () => {
     const old = { v: 1, algorithm: 'raft', nodes: 3 };
     const { scenario } = await read({ ...old, Commands: [{ atMs: 5, do: 'Crash', node: 'N1' }] });
     expect(scenario?.commands).toEqual([{ atMs: 5, do: 'crash', node: 'n1', how: 'power' }]);
   });
 
-  it('that are nobody’s are refused with the nearest', async () => {
+  it("that are unknown are rejected, and the closest name is suggested", async () => {
     const nodes = [{ id: 'alpha' }, { id: 'gamma' }];
     const { said } = await read({ ...command({ do: 'crash', node: 'gama' }), nodes });
     expect(said).toEqual([
@@ -123,7 +126,7 @@ describe('names', () => {
   });
 });
 
-it('takes a word for another only where there is one', () => {
+it("matches a word only if the match is unambiguous and close enough", () => {
   expect(meant(' LEADER', ['leader', 'rest'])).toBe('leader');
   expect([meant('BETA', ['Beta', 'beta']), meant('beta', ['Beta', 'beta'])]).toEqual([
     null,

@@ -1,7 +1,7 @@
 /**
- * A scenario as somebody typed it, with the words that were meant: keys, commands, roles and nodes may differ from
- * ours by case and by spaces around them. Comes before everything else that reads a file, so that all of it, migrations
- * included, sees the same words. What is not ours to know (parameters, texts) stays as it is.
+ * Corrects case and surrounding whitespace in the keys, commands, roles and node IDs of a
+ * handwritten scenario. Runs before any other processing of a file, so that migrations and
+ * validation see the same spelling. Parameter values and free text are not changed.
  */
 import { registry } from '../algorithms/registry';
 import type { Algorithm, Json } from '../engine/protocol';
@@ -18,24 +18,27 @@ import { problemAt, quote } from './problems';
 import { SCENARIO_KEYS } from './shape';
 import type { Problem } from './types';
 
-/** Under these stand names that only the algorithm knows, and texts of people. */
+/** Keys whose values hold algorithm-specific names or user text, and are not normalized here. */
 const FREE = ['params', 'op', 'args'];
-/** Under these stand objects by the name of a node or a link. */
+/** Keys whose values are objects indexed by node ID or link name. */
 const BY_NODE = ['clocks', 'logs', 'links', 'seats'];
-/** Under these stand nodes, roles, links or messages, or lists of them. */
+/** Keys whose values name nodes, roles, links or messages, singly or in a list. */
 const NAMING = ['node', 'nodes', 'from', 'to', 'groups', 'leader', 'select', 'message'];
-/** What is between the nodes in the name of a link or a message. */
+/** Matches the separators in a link or message name such as `n1>n2#14`. */
 const JOINTS = /([>#])/;
-/** Nodes that an algorithm or a workload brings along: `b1`. */
+/** Matches IDs of nodes added by an algorithm or a workload, such as `b1`. */
 const OTHER_NODE = /^\s*[a-z]\d{1,2}\s*$/i;
 
-/** A document with the words that were meant, and a note on every kind of key that was read as another. */
+/** A document with corrected spelling, and one note per distinct corrected key. */
 export interface Spelt {
   readonly document: JsonObject;
   readonly notes: readonly Problem[];
 }
 
-/** The keys of an object as they were meant, unless that one stands there too; says which were changed. */
+/**
+ * Corrects each key unless the object already has the correctly spelled key. Calls `onChange` for
+ * every correction.
+ */
 function speltKeys(
   object: JsonObject,
   known: readonly string[],
@@ -49,7 +52,6 @@ function speltKeys(
   });
 }
 
-/** That a key was taken for another. */
 const readAs = (path: readonly PathStep[], typed: string, key: string): Problem =>
   problemAt(
     [...path, typed],
@@ -106,7 +108,7 @@ class Speller {
     return Object.fromEntries(entries);
   }
 
-  /** A node, a role, a link or a message. */
+  /** Normalizes a node ID, role, link name or message name. */
   private name(typed: string): string {
     if (this.names.includes(typed)) return typed;
     const parts = typed.split(JOINTS).map((part) => {
@@ -126,7 +128,10 @@ function withKind(workload: JsonObject): JsonObject {
   return kind === undefined ? workload : { ...workload, kind: wordOf(kind, workloadKinds) };
 }
 
-/** A document of another kind with the keys that were meant; what stands under some of them is left to others. */
+/**
+ * Corrects the keys of a non-scenario document, such as a lesson. Values under `skippedKeys` are
+ * left unchanged.
+ */
 export function speltBy(
   document: JsonObject,
   known: readonly string[],
@@ -149,7 +154,7 @@ export function speltBy(
   return { document: object(document, []), notes: [...notes.values()].slice(0, PROBLEMS_MAX) };
 }
 
-/** The ids of the nodes as the document gives them, by their number or one by one. */
+/** Reads the node IDs from an unvalidated document, where `nodes` is a count or a list. */
 function idsIn(document: JsonObject): readonly string[] {
   const nodes = Object.entries(document).find(([key]) => meant(key, ['nodes']) !== null)?.[1];
   if (typeof nodes === 'number') {
@@ -163,13 +168,15 @@ function idsIn(document: JsonObject): readonly string[] {
   });
 }
 
-/** The document with the words that were meant, names of parameters apart. */
+/** Corrects the spelling of everything in a scenario except parameter names. */
 export function spelt(document: JsonObject): Spelt {
   const speller = new Speller(idsIn(document));
   return { document: speller.object(document, []), notes: speller.notes };
 }
 
-/** The same for the names of parameters, which the algorithm and its workload know. */
+/**
+ * Corrects the spelling of parameter names, using those defined by the algorithm and its workload.
+ */
 export function speltParams(document: JsonObject, whole: Algorithm): Spelt {
   const notes: Problem[] = [];
   const spell = (given: Json, known: readonly string[], path: readonly PathStep[]): Json => {

@@ -1,10 +1,10 @@
-/** Exchanges the names of two nodes in parts of a scenario. */
+/** Swaps two node IDs in parts of a scenario. */
 import type { NodeId } from '../engine/protocol';
 import type { Command, Scenario } from './types';
 
 export type NodeSwap = readonly [NodeId, NodeId];
 
-/** Handles a node (`n1`), a link (`n1>n2`) and a message (`n1>n2#14`). */
+/** Swaps the IDs in a node name (`n1`), a link name (`n1>n2`) or a message name (`n1>n2#14`). */
 function swapName(name: string, [a, b]: NodeSwap): string {
   return name.replace(/#.*|[^>#]+/g, (id) => (id === a ? b : id === b ? a : id));
 }
@@ -22,7 +22,7 @@ function swapInKeys<T>(byName: Readonly<Record<string, T>>, swap: NodeSwap): Rec
   return Object.fromEntries(Object.entries(byName).map(([key, one]) => [swapName(key, swap), one]));
 }
 
-/** The keys of a command that can name nodes. */
+/** Command keys whose values can contain node IDs. */
 const NODE_KEYS = [
   'node',
   'nodes',

@@ -1,13 +1,13 @@
-/** From the milliseconds of a document to the whole microseconds of a run. */
+/** Converts the milliseconds used in documents to the integer microseconds used in runs. */
 import type { Micros } from '../engine/protocol';
 import type { Range } from './types';
 
-/** Milliseconds to the nearest whole microsecond. */
+/** Rounds to the nearest microsecond. */
 export function usOf(ms: number): Micros {
   return Math.round(ms * 1000);
 }
 
-/** Both ends of a range, in us; a bare number is fixed. */
+/** Converts a range to [lo, hi] in microseconds. A single number becomes both ends. */
 export function rangeUs(range: Range): readonly [Micros, Micros] {
   return typeof range === 'number' ? [usOf(range), usOf(range)] : [usOf(range[0]), usOf(range[1])];
 }

@@ -1,15 +1,18 @@
-/** What the parts of an algorithm have in common that decides which faults make a difference. */
+/** Traits of an algorithm's protocol layers that determine which faults can affect it. */
 import type { Algorithm, Part } from '../engine/protocol';
 
 const partsOf = ({ kinds }: Algorithm): readonly Part[] =>
   Object.values(kinds).flatMap(({ parts }) => Object.values(parts));
 
-/** True if some node hears it when a process dies: then a machine without power is another fault. */
+/**
+ * True if some node is notified when a connected process dies. Only then does a power failure
+ * differ from a process crash.
+ */
 export function hasConnections(algorithm: Algorithm): boolean {
   return partsOf(algorithm).some(({ connection }) => connection !== undefined);
 }
 
-/** True if somebody waits by the wall clock: otherwise setting that changes nothing. */
+/** True if some node uses the wall clock for timing. Otherwise, a wall clock jump has no effect. */
 export function readsWallClock(algorithm: Algorithm, params: object): boolean {
   return partsOf(algorithm).some(({ wallClock }) => wallClock?.(params) === true);
 }

@@ -1,31 +1,31 @@
 /**
- * What a scenario is: the versioned document that determines a run. Types only, open to every room.
+ * Types of the scenario, the versioned document that determines a run. Any module may import them.
  *
- * Times are milliseconds with at most three decimals; `assemble` turns them into microseconds.
- * `schema.ts` checks documents against these types and is the only way to make one from JSON.
+ * Times are milliseconds with at most three decimals; `buildRunSpec` converts them to microseconds.
+ * `validateScenario` is the only way to create a `Scenario` from JSON.
  */
 import type { Json, NodeId, Op } from '../engine/protocol';
 
-/** The schema version written today. */
+/** The current scenario format version. */
 export type ScenarioVersion = 2;
 
-/** A number, or a range [lo, hi] from which each draw is uniform. */
+/** A fixed number, or a range [lo, hi] that is sampled uniformly. */
 export type Range = number | readonly [number, number];
 
-/** One-way delay: fixed, uniform, normal-like or long-tailed (ms). */
+/** One-way message delay in ms: fixed, uniform, approximately normal or long-tailed. */
 export type Delay =
   | Range
   | {
       readonly dist: 'normal' | 'longTail';
-      /** Median. */
+      /** Median delay. */
       readonly p50: number;
-      /** 99th percentile; larger than p50. */
+      /** 99th percentile delay. Must be greater than `p50`. */
       readonly p99: number;
-      /** Smallest possible value. */
+      /** Minimum delay. */
       readonly min: number;
     };
 
-/** How a link behaves. Ratios are 0..1. */
+/** Settings of a network link. `loss` and `duplicate` are probabilities from 0 to 1. */
 export interface LinkRules {
   readonly delayMs?: Delay;
   readonly loss?: number;
@@ -34,34 +34,43 @@ export interface LinkRules {
 }
 
 export interface Network extends LinkRules {
-  /** By directed link: `n1>n2`. */
+  /** Overrides by directed link name, such as `n1>n2`. */
   readonly links?: { readonly [link: string]: LinkRules };
-  /** What becomes of a message that reaches a crashed node: `kept` waits for its restart. */
+  /**
+   * Handling of messages that reach a crashed node. With `kept`, they are delivered after it
+   * restarts.
+   */
   readonly crashedInbox?: 'lost' | 'kept';
 }
 
-/** An id, or a role found out when the command fires. */
+/** A node ID, or a role that is resolved when the command fires. */
 export type Target = NodeId | 'leader' | 'store-leader' | 'follower' | 'any' | 'crashed' | 'rest';
 
-/** When a command fires. `after`: events of that instant already handled (acting by hand). */
+/**
+ * Fields common to all commands. `after` is the number of events at `atMs` that are handled before
+ * the command, and is recorded for user actions.
+ */
 export interface CommandBase {
   readonly atMs: Range;
   readonly after?: number;
-  /** Stable name; draws of this command come from the stream of that name. */
+  /** A stable ID that also names the command's random stream. */
   readonly id?: string;
-  /** Set by the player on commands of a person; absent: `script`. */
+  /** Set on commands issued by the user. Absent on scripted commands. */
   readonly origin?: 'hand';
-  /** The file limited the command to some nodes with a key that it does not support, so it is missed. */
+  /**
+   * Set if the file tried to restrict the command to some nodes with an unsupported key. Such a
+   * command is skipped.
+   */
   readonly unsupportedTarget?: true;
 }
 
 export type Targets = Target | readonly Target[];
 
-/** What a command does, without its time. */
+/** A command without its timing fields. */
 export type Deed =
   /**
-   * The process dies: whoever is connected to it hears of that after one delay. `power`: the whole machine does,
-   * and nobody hears anything.
+   * Kills the process. Connected peers are notified after one network delay. With `how: 'power'`,
+   * the entire machine fails and no peer is notified.
    */
   | { readonly do: 'crash'; readonly node: Targets; readonly how?: 'power' }
   | { readonly do: 'restart'; readonly node: Targets }
@@ -69,7 +78,10 @@ export type Deed =
       readonly do: 'pause';
       readonly node: Targets;
       readonly forMs?: number;
-      /** On resume: held timers first, or held messages first. Default `timers`. */
+      /**
+       * Whether pending timers or pending messages are handled first on resume. Defaults to
+       * `timers`.
+       */
       readonly resumeFirst?: 'timers' | 'messages';
     }
   | { readonly do: 'resume'; readonly node: Targets }
@@ -97,63 +109,78 @@ export type Deed =
     }
   | { readonly do: 'request'; readonly node: Targets; readonly op: Op }
   /**
-   * Crashes the node if it is up and empties its disk: it restarts without anything it ever wrote, but for the
-   * variables that `keep` names.
+   * Crashes the node if it is up and erases its disk. It restarts with no persisted state except
+   * the variables in `keep`.
    */
   | { readonly do: 'wipe'; readonly node: Targets; readonly keep?: readonly string[] }
-  /** A new rate of both its clocks from now on (parts per million off), a jump of its wall clock. */
+  /**
+   * `ppm` sets the drift of both of the node's clocks, in parts per million. `jumpMs` makes its
+   * wall clock jump.
+   */
   | {
       readonly do: 'clock';
       readonly node: Targets;
       readonly ppm?: number;
       readonly jumpMs?: number;
     }
-  /** What to do with one message on its way: `n1>n2#14`, a duplicate `n1>n2#14b`. */
+  /** Acts on one in-flight message, such as `n1>n2#14` or its duplicate `n1>n2#14b`. */
   | ({ readonly do: 'drop' | 'duplicate' | 'deliver' } & OneMessage)
   | ({ readonly do: 'delay'; readonly byMs: number } & OneMessage)
-  /** What the algorithm lets a person ask of a node (transfer, resign, release). */
+  /** Invokes an algorithm-specific action on a node, such as transfer, resign or release. */
   | { readonly do: 'act'; readonly node: Targets; readonly action: string; readonly args?: Json }
-  /** New rules of every link, of some links, of disks, or new values of parameters marked live. */
+  /**
+   * Changes the settings of all links, selected links or disks, or the parameters marked `live`.
+   */
   | { readonly do: 'set'; readonly network: LinkRules }
   | { readonly do: 'set'; readonly link: LinkChange }
   | { readonly do: 'set'; readonly disk: DiskChange }
   | { readonly do: 'set'; readonly params: { readonly [name: string]: Json } }
-  /** Keeps what falls due from happening until it is chosen or let go. Default: everything, everywhere. */
+  /**
+   * Holds due events until a `choose` or `unhold` command releases them. Defaults to all event
+   * kinds on all nodes.
+   */
   | { readonly do: 'hold'; readonly kinds?: readonly HeldKind[]; readonly nodes?: Targets }
-  /** Lets one held thing happen: at once, or when it falls due. */
+  /** Releases one held event, immediately or as soon as it is due. */
   | ({ readonly do: 'choose' } & Chosen)
   | { readonly do: 'unhold' };
 
-/** What can be held: deliveries, timers, the ends of disk writes. */
+/** The kinds of event that can be held: message deliveries, timers and disk write completions. */
 export type HeldKind = 'messages' | 'timers' | 'writes';
 
-/** The one thing that is chosen: a message by its name, a node's timer, a node's disk write. */
+/**
+ * The event released by a `choose` command: a named message, a node's timer or a node's disk write.
+ */
 export type Chosen =
   | OneMessage
   | { readonly node: Targets; readonly timer: string; readonly key?: string }
   | { readonly node: Targets; readonly write: true };
 
-/** One message on its way; `type`: missed if it is of another type (the run has changed meanwhile). */
+/**
+ * Identifies an in-flight message. If `type` is set and does not match, the run has changed and the
+ * command is skipped.
+ */
 export interface OneMessage {
   readonly message: string;
   readonly type?: string;
 }
 
-/** New rules of the links from some nodes to others, and back unless `oneWay`. */
+/**
+ * New settings for the links from `from` to `to`, and for the reverse links unless `oneWay` is set.
+ */
 export interface LinkChange extends LinkRules {
   readonly from: Targets;
   readonly to: Targets;
   readonly oneWay?: boolean;
 }
 
-/** How long writes of some nodes take from now on, and whether their disks are stuck: no write ends then. */
+/** New disk settings for some nodes. While a disk is `stuck`, no write completes. */
 export interface DiskChange {
   readonly node: Targets;
   readonly writeMs?: Range;
   readonly stuck?: boolean;
 }
 
-/** How long a write takes; `nodes` where it is another time. */
+/** Disk write latency, with per-node overrides in `nodes`. */
 export interface Disk {
   readonly writeMs?: Range;
   readonly nodes?: { readonly [node: NodeId]: Range };
@@ -161,16 +188,22 @@ export interface Disk {
 
 export type Command = CommandBase & Deed;
 
-/** State from which the run starts, instead of an empty one. */
+/** The state in which a run starts, instead of an empty one. */
 export interface Initial {
-  /** `fresh`: every timer armed at 0 with a full draw; `random`: first due uniform over [0, draw]. */
+  /**
+   * `fresh` starts every timer at 0 ms with its full timeout. `random` picks each first expiry
+   * uniformly from [0, timeout].
+   */
   readonly timers?: 'fresh' | 'random';
   readonly leader?: NodeId;
-  /** Terms of the entries of each node's log. */
+  /** The term of each entry in each node's initial log. */
   readonly logs?: { readonly [node: NodeId]: readonly number[] };
 }
 
-/** What can be waited for in a run; `session/instants.ts` says how each is found. */
+/**
+ * The kinds of event that a condition can wait for. The session module defines how each is
+ * detected.
+ */
 export type InstantName =
   | 'grants'
   | 'stands'
@@ -185,40 +218,44 @@ export type InstantName =
   | 'lost'
   | 'applies';
 
-/** A condition over a run: one event of a kind. */
+/** A condition that is met by an event of a given kind. */
 export interface Condition {
   readonly when: InstantName;
-  /** One of these; left out: whichever node. */
+  /** Matches only events at these nodes. Defaults to any node. */
   readonly node?: NodeId | readonly NodeId[];
-  /** Wire name of a message, where the kind asks for one. */
+  /** Wire name of a message type, for conditions on messages. */
   readonly type?: string;
-  /** Id of a rule, where the kind asks for one. */
+  /** Rule ID, for the `applies` condition. */
   readonly rule?: string;
-  /** Only the second, the third ... of them; left out: each. */
+  /** Matches only the nth such event. By default, every one matches. */
   readonly nth?: number;
-  /** Only from this instant on. */
+  /** Ignores events before this time. */
   readonly afterMs?: number;
 }
 
-/** A state that lasts without a break. */
+/** A condition that is met when a state holds continuously for `forMs`. */
 export interface Lasting {
   /**
-   * `led`: one of `node` (left out: whoever) is seated; `rivals`: two live nodes believe they lead; `leaderless`:
-   * nobody is seated; `majorityLost`: no majority is up, awake and connected.
+   * `led`: one of `node` (default: any node) is the established leader. `rivals`: two live nodes
+   * both believe they lead. `leaderless`: there is no established leader. `majorityLost`: no
+   * majority is up, unpaused and connected.
    */
   readonly when: 'led' | 'rivals' | 'leaderless' | 'majorityLost';
   readonly node?: NodeId | readonly NodeId[];
   readonly forMs: number;
 }
 
-/** A figure of the run, counted over the stretch in question: `doubleCharges`, `leaderlessMs`, `messages`. */
+/**
+ * Bounds on a metric such as `doubleCharges`, `leaderlessMs` or `messages`, measured over the
+ * evaluated time range.
+ */
 export interface FigureGoal {
   readonly figure: string;
   readonly atLeast?: number;
   readonly atMost?: number;
 }
 
-/** Anything that can be said of a stretch of a run. */
+/** A predicate over a time range of a run. */
 export type Goal =
   | Condition
   | Lasting
@@ -226,46 +263,48 @@ export type Goal =
   | { readonly all: readonly Goal[] }
   | { readonly any: readonly Goal[] }
   | { readonly not: Goal }
-  /** One after the other, in this order. */
+  /** The goals must be met one after another, in this order. */
   | { readonly then: readonly Goal[] };
 
-/** What a scenario is there to show: the event that it comes down to. */
+/** The event that a scenario is meant to demonstrate. */
 export interface Point extends Condition {
-  /** Said when it happens, where the event's own sentence does not say it plainly. */
+  /**
+   * Caption shown when the event occurs, for cases where the default caption is not clear enough.
+   */
   readonly say?: string;
 }
 
-/** The points of a folder's examples, by the id of the example. */
+/** The highlights of an algorithm's or workload's presets, by preset ID. */
 export interface Points {
   readonly [example: string]: Point;
 }
 
-/** How a person last looked at the run. Never part of the run's identity. */
+/** Saved view settings. They never affect the run or its identity. */
 export interface ViewHints {
-  /** Events handled when it was copied. */
+  /** Playhead position, as the number of events handled when the scenario was copied. */
   readonly at?: number;
-  /** Virtual ms per wall second, or Auto. */
+  /** Playback speed in virtual ms per wall-clock second, or `auto`. */
   readonly pace?: 'auto' | number;
   readonly messages?: 'focus' | 'all';
   readonly select?: NodeId;
-  /** What the timeline shows, from and to; without it the timeline is closed. */
+  /** The timeline's visible time range. If absent, the timeline is closed. */
   readonly windowMs?: readonly [number, number];
   readonly seats?: { readonly [node: NodeId]: readonly [number, number] };
 }
 
-/** What the leader is for: a kind of workload on top of the algorithm, and its parameters. */
+/** The workload that runs on top of the algorithm, and its parameters. */
 export interface WorkloadChoice {
   readonly kind: string;
   readonly [name: string]: Json;
 }
 
-/** Everything that determines a run, and how it is described. */
+/** Everything that determines a run, plus descriptive metadata. */
 export interface Scenario {
   readonly v: ScenarioVersion;
   readonly name?: string;
   readonly about?: string;
   readonly algorithm: string;
-  /** A count makes n1..nN; a list gives ids and priorities in list order. */
+  /** A count creates nodes n1..nN. A list gives their IDs and priorities in order. */
   readonly nodes: number | readonly { readonly id: NodeId; readonly priority?: number }[];
   readonly seed?: string;
   readonly params?: { readonly [name: string]: Json };
@@ -278,18 +317,18 @@ export interface Scenario {
   readonly initial?: Initial;
   readonly commands?: readonly Command[];
   readonly untilMs?: number;
-  /** One draw a seed moves all commands and the end by so much. */
+  /** Delays all scripted commands and the end of the run by one offset, drawn once per seed. */
   readonly shiftMs?: Range;
   readonly point?: Point;
-  /** What to look at, by beat. */
+  /** Hints shown during playback. Each appears after the key event whose number is `beat`. */
   readonly watch?: readonly { readonly beat: number; readonly say: string }[];
   readonly notes?: string;
   readonly view?: ViewHints;
 }
 
-/** What is wrong with a document, where, and what to do. */
+/** A validation problem: its location in the document, what is wrong and how to fix it. */
 export interface Problem {
-  /** `commands[2].node`; empty for the whole document. */
+  /** A path such as `commands[2].node`. Empty for the entire document. */
   readonly path: string;
   readonly problem: string;
   readonly hint: string;
@@ -299,33 +338,36 @@ export type Result<T> =
   | { readonly ok: true; readonly value: T; readonly notes?: readonly Problem[] }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-/** Which builds made a link: integers that rise with behaviour. */
+/** The versions that created a link or a file. Each integer increases whenever behavior changes. */
 export interface Versions {
   readonly engine: number;
   readonly algorithm: number;
   readonly workload?: number;
 }
 
-/** What a link says of itself that was made as an answer to a task. Whoever judges it goes by the run alone. */
+/**
+ * Metadata of a link submitted as the answer to a lesson task. Grading relies only on the run
+ * itself.
+ */
 export interface AnswerTo {
-  /** The titles of the scene and of its lesson. */
+  /** The titles of the task's scene and of its lesson. */
   readonly task: string;
   readonly lesson: string;
-  /** Whose it is, if they say so. */
+  /** The student's name, if given. */
   readonly by?: string;
 }
 
-/** A run as a link holds it. */
+/** A run as stored in a share link. */
 export interface LinkedRun {
   readonly scenario: Scenario;
-  /** The exact event it was copied at, and the run's hash there. */
+  /** The event count at which the link was copied, and the trace hash at that point. */
   readonly at?: { readonly event: number; readonly hash: string };
   readonly made: Versions;
 }
 
-/** What a link holds. */
+/** The decoded contents of a share link. */
 export interface LinkContent extends LinkedRun {
   readonly answer?: AnswerTo;
-  /** The runs that it is compared with. */
+  /** The comparison runs. */
   readonly beside?: readonly LinkedRun[];
 }

@@ -1,7 +1,7 @@
 /**
- * Unknown keys in a file are dropped with a note. That is unsafe where the key was meant to limit a command to some
- * nodes, as in `{"do": "set", "node": "n2", "params": ...}`: without the key, the command would affect all of them.
- * Such a command is marked instead, and the engine reports it as missed.
+ * Unknown keys in a file are dropped with a note. That is unsafe if the key was meant to restrict a
+ * command to some nodes, as in `{"do": "set", "node": "n2", "params": ...}`: without the key, the
+ * command would affect all nodes. Such a command is marked instead, and the engine skips it.
  */
 import type { Json, NodeId } from '../engine/protocol';
 import { ROLES, STORE_LEADER } from './fields';
@@ -13,10 +13,13 @@ import type { PathStep } from './problems';
 import type { Command, Problem, Scenario } from './types';
 
 const TARGET_KEY = /^(nodes?|from|to|links?|groups?|targets?)$/i;
-/** Keys that people add as remarks, even if the remark is just a node's name. */
+/** Matches keys used for comments, which are never targets even if their value is a node ID. */
 const REMARK_KEY = /^(_.*|\/\/|comments?|notes?|name|label|description|why)$/i;
 
-/** How to limit a command that affects everything by default; null for commands that always name their targets. */
+/**
+ * Returns a hint on how to restrict a command that affects everything by default. Returns null for
+ * commands that always name their targets.
+ */
 function suggestFix(command: Command): string | null {
   switch (command.do) {
     case 'set':
@@ -37,7 +40,7 @@ function suggestFix(command: Command): string | null {
   }
 }
 
-/** The path of the first key that was dropped from `written` and that names nodes. */
+/** Returns the path of the first key that was dropped from `written` and refers to nodes. */
 function findDroppedTarget(
   written: Json | undefined,
   kept: object,
@@ -56,15 +59,15 @@ function findDroppedTarget(
   return inner === null ? null : ['network', ...inner];
 }
 
-/** The settings of a scenario that apply to all nodes, and how to limit each. */
+/** Scenario settings that apply to all nodes, each with a hint on how to restrict it. */
 const SETTING_FIXES = [
   ['network', 'Use "links", for example {"n1>n2": {"loss": 1}}.'],
   ['disk', 'Use "nodes", for example {"n1": 20}.'],
 ] as const;
 
 /**
- * Marks the commands that lost such a key when `document` was parsed, with a note for each. A setting cannot be
- * missed, so its note warns that it applies to all nodes.
+ * Marks each command that lost a node-restricting key when `document` was parsed, and adds a note
+ * for it. A setting cannot be skipped, so its note warns that it applies to all nodes.
  */
 export function markUnsupportedTargets(
   document: JsonObject,

@@ -1,25 +1,28 @@
 /**
- * The variants of an algorithm as a form for parameters needs them: which parameters each has, with its
- * own defaults. Everything is read from the algorithm's description.
+ * Describes an algorithm's variants for the parameter form: each variant's parameters and their
+ * defaults, as read from the algorithm's definition.
  */
 import { variantFor, variantOf } from '../engine/variants';
 import type { Algorithm, ParamSpec } from '../engine/protocol';
 import type { Scenario } from './types';
 
-/** What a form shows of one variant. */
+/** The parameters and texts that the form shows for one variant. */
 export interface VariantFace {
   readonly params: readonly ParamSpec[];
-  /** Texts of its face: the help of its parameters is among them. */
+  /** The variant's presentation texts, including the help for its parameters. */
   readonly texts: { readonly [key: string]: string };
 }
 
-/** The parameters and texts of a variant; of the algorithm itself where it has no such variant. */
+/**
+ * Returns the parameters and texts of a variant, or those of the algorithm itself if it has no such
+ * variant.
+ */
 export function variantFace(algorithm: Algorithm, variant: string | null): VariantFace {
   const { params, face } = variantOf(algorithm, variant);
   return { params, texts: { ...algorithm.face.texts.en, ...face.texts.en } };
 }
 
-/** Every variant with the algorithm as it has it; none where there is only one. */
+/** Returns each variant's name and definition. Empty if the algorithm has no variants. */
 export function namedVariants(
   algorithm: Algorithm,
 ): readonly { readonly name: string; readonly variant: Algorithm }[] {

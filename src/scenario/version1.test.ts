@@ -1,6 +1,6 @@
 /**
- * Every scenario of the library as a link of format version 1 held it: each opens, and runs as it did then, or
- * is listed with the corrections that changed it.
+ * Tests the format version 1 links of all library scenarios. Each must open, and either reproduce
+ * its original run or be listed under the fix that changed it.
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -15,7 +15,7 @@ const LINKS = JSON.parse(
 const of = (algorithm: string, names: string): readonly string[] =>
   names.split(' ').map((name) => `${algorithm}/${name}`);
 
-/** Scenarios that run otherwise today, by the mistakes that were corrected. */
+/** Scenarios that now run differently, grouped by the fix that changed them. */
 const CORRECTED: { readonly [mistake: string]: readonly string[] } = {
   'a leader of Raft that hands over says so once': of('raft', 'hand-over'),
   'Bully handles the messages that arrive at a deadline before it times out': [
@@ -52,7 +52,7 @@ const CORRECTED: { readonly [mistake: string]: readonly string[] } = {
   ],
 };
 
-/** True if the scenario in a link still comes to the hash that stands in it. */
+/** True if the link's scenario still produces the trace hash stored in the link. */
 async function runsAsItDid(link: string): Promise<boolean> {
   const loaded = await loadLink(link);
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
@@ -62,7 +62,7 @@ async function runsAsItDid(link: string): Promise<boolean> {
   return kernel.hash() === at?.hash;
 }
 
-it('open, and run as they did unless a mistake was corrected', async () => {
+it("version 1 links open and reproduce their runs, except where a fix changed them", async () => {
   const changed: string[] = [];
   for (const [name, link] of Object.entries(LINKS)) {
     if (!(await runsAsItDid(link))) changed.push(name);

@@ -1,4 +1,7 @@
-/** Warns that a saved scenario may no longer run as it did when it was saved. Shared by the page and the CLI. */
+/**
+ * Warns that a saved scenario may no longer run as it did when it was saved. Shared by the web app
+ * and the CLI.
+ */
 import type { Loaded } from './load';
 import type { Problem } from './types';
 import { versionsNow } from './versions';
@@ -7,8 +10,8 @@ const MAY_DIFFER = 'so the run may differ from the one that was saved.';
 const SAVE_AGAIN = 'Check the run, then save it again.';
 
 /**
- * Null if the recorded versions are the current ones. Also null for a format 2 document that records none: it cannot
- * be told from a handwritten one.
+ * Returns null if the recorded versions are current. Also returns null for a format 2 document
+ * without versions, which is indistinguishable from a handwritten one.
  */
 export function findVersionWarning({ algorithm, made, isFormat1 }: Loaded): Problem | null {
   const now = versionsNow(algorithm);

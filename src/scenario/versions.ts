@@ -1,18 +1,22 @@
 /**
- * The versions that links and files record: integers that increase with every change of behavior.
+ * The engine, algorithm and workload versions recorded in links and files. Each is an integer that
+ * increases with every change in behavior.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario, Versions } from './types';
 import { ENGINE_VERSION } from '../engine/spec';
 
-/** What a link made now says. */
+/** Returns the versions to record in a newly created link or file. */
 export function versionsNow(algorithm: Algorithm): Versions {
   const { version, workload } = algorithm;
   const made = { engine: ENGINE_VERSION, algorithm: version };
   return workload === undefined ? made : { ...made, workload: workload.version };
 }
 
-/** A scenario as it is saved in a file or a lesson. Loading takes `made` off again: it is no part of the run. */
+/**
+ * Adds `made` to a scenario for saving in a file or a lesson. Loading removes it again because it
+ * is not part of the run.
+ */
 export function withVersions(
   scenario: Scenario,
   made: Versions,
@@ -20,7 +24,10 @@ export function withVersions(
   return { ...scenario, made };
 }
 
-/** True if a link was made with other versions than these: its run may differ. */
+/**
+ * True if `made` differs from the current versions, in which case the run may have a different
+ * outcome.
+ */
 export function otherVersions(made: Versions, algorithm: Algorithm): boolean {
   const now = versionsNow(algorithm);
   return (

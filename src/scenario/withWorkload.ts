@@ -1,6 +1,6 @@
 /**
- * The algorithm of a scenario with its workload on top: which one a document names, and how to load both.
- * What putting one on top means is decided in `workloads/`.
+ * Reads which workload a scenario document names, and loads the algorithm with that workload
+ * attached. The workloads module defines how the two are combined.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Result } from './types';
@@ -8,7 +8,10 @@ import { loadAlgorithm } from '../algorithms/registry';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
 import { oneOf, quote, refuseAt } from './problems';
 
-/** The kind of workload a document asks for; undefined: none. Refuses what is no workload of ours. */
+/**
+ * Returns the document's workload kind, or undefined if it has no workload. Fails for an unknown
+ * workload.
+ */
 export function workloadOf(document: unknown): Result<string | undefined> {
   if (typeof document !== 'object' || document === null || !Object.hasOwn(document, 'workload')) {
     return { ok: true, value: undefined };
@@ -25,7 +28,10 @@ export function workloadOf(document: unknown): Result<string | undefined> {
   return refuseAt('workload.kind', `Unknown workload ${quote(kind)}.`, hint);
 }
 
-/** An algorithm by id, with a workload of that kind on top if one is given. Null: no such algorithm. */
+/**
+ * Loads an algorithm by ID and attaches the workload `kind`, if given. Returns null for an unknown
+ * algorithm.
+ */
 export async function loadWithWorkload(id: string, kind?: string): Promise<Algorithm | null> {
   const algorithm = await loadAlgorithm(id);
   if (algorithm === null || kind === undefined) return algorithm;

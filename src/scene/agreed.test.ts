@@ -1,4 +1,7 @@
-/** Shows why a crown is full or hollow, and what stands beside a voter that follows nobody yet. */
+/**
+ * Tests the support tally and fill of a leader's crown, and the label of a node that has voted but
+ * has no leader yet.
+ */
 import { describe, expect, it } from 'vitest';
 import { legendOf } from './legend';
 import type { Scenario } from '../scenario/types';
@@ -19,7 +22,7 @@ function crowns(scene: Scene): readonly NodeMark[] {
 const told = (scene: Scene): readonly string[] =>
   crowns(scene).map(({ seated, label }) => `${seated ? 'leads' : 'claims'} ${label?.tally}`);
 
-/** Every event's picture, from one instant to another. */
+/** Yields the scene after each event in a time range. */
 function* pictures(session: Session, fromUs: number, toUs: number): Generator<Scene> {
   session.seekUs(toUs);
   const last = session.playhead.event;
@@ -30,14 +33,14 @@ function* pictures(session: Session, fromUs: number, toUs: number): Generator<Sc
   }
 }
 
-describe('a crown', () => {
-  it('says nothing more while all are in reach and agree', async () => {
+describe("leader crown", () => {
+  it("shows no tally while all nodes are reachable and agree", async () => {
     const session = await sessionOf(TORN);
     session.seekUs(1_199_000);
     expect(told(buildScene(session, viewOf()))).toEqual(['leads ']);
   });
 
-  it('is no longer full on a paused leader once a majority has another', async () => {
+  it("marks a paused leader as superseded once a majority follows another", async () => {
     const session = await sessionOf({ commands: [{ atMs: 1200, do: 'pause', node: 'leader' }] });
     const supersededAt = (us: number) => {
       session.seekUs(us);
@@ -47,7 +50,7 @@ describe('a crown', () => {
     expect(supersededAt(3_000_000)).toMatchObject([{ paused: true }]);
   });
 
-  it('tells how many in reach agree, of the majority that is needed, and nothing of one just elected', async () => {
+  it("shows reachable supporters out of the majority needed, except for a newly elected leader", async () => {
     const session = await sessionOf(TORN);
     session.seekUs(1_200_000);
     const torn = buildScene(session, viewOf());
@@ -57,7 +60,7 @@ describe('a crown', () => {
     expect([...seen].sort((a, b) => (a < b ? -1 : 1))).toEqual(['claims ', 'claims 2/3', 'leads ']);
   });
 
-  it('tells how few still agree with a leader that was paused while the others chose anew', async () => {
+  it("shows the low support of a leader that was paused during a new election", async () => {
     const pause = { atMs: 1200, do: 'pause', node: 'leader' } as const;
     const session = await sessionOf({ ...TORN, commands: [pause] });
     const seen = new Set(
@@ -68,7 +71,7 @@ describe('a crown', () => {
     );
   });
 
-  it('where reach is what counts, needs all of it: two of two lead, and it is split brain', async () => {
+  it("requires all reachable nodes to agree in Bully, and shows split brain", async () => {
     const session = await sessionOf({ ...TORN, algorithm: 'bully' });
     const seen = new Set(
       [...pictures(session, 1_200_000, 2_400_000)].map((scene) => told(scene).join(', ')),
@@ -87,7 +90,7 @@ describe('a crown', () => {
   });
 });
 
-it('who has voted and follows nobody yet shows for whom, and no doubt', async () => {
+it("shows a leaderless voter's candidate instead of the unknown-leader flag", async () => {
   const session = await sessionOf({
     seed: '3',
     commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
@@ -107,7 +110,7 @@ it('who has voted and follows nobody yet shows for whom, and no doubt', async ()
   expect(backed).toBeGreaterThan(3);
 });
 
-it('at 25 nodes no message flies under a node that it does not concern', async () => {
+it("routes messages around unrelated nodes in a 25-node cluster", async () => {
   const session = await sessionOf({
     nodes: 25,
     seed: '3',

@@ -1,6 +1,6 @@
 /**
- * The arrangement of a run on a stage: who sits where, and the largest labels for which nothing covers
- * anything. Looks at both sides of the stage: a wide one that is low has as little room as a narrow one.
+ * Chooses the node layout for a run: the one with the largest labels that causes no overlaps. Both
+ * stage dimensions matter, because a short, wide stage is as cramped as a narrow one.
  */
 import type { Face, KindPlace, NodeId } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -10,20 +10,23 @@ import { labelFaults, placeLabels } from './labels';
 import { planPositions } from './positions';
 import type { Cast, Positions, Stage } from './positions';
 
-/** A table smaller than this share of the stage leaves no room for what flies over it. */
+/**
+ * A cluster circle whose radius is below this fraction of the stage's shorter side leaves too
+ * little space for messages.
+ */
 const TABLE_SHARE = 0.24;
 
-/** Smaller nodes than this are worth smaller labels. */
+/** Smaller labels are preferred over nodes with a radius below this, in px. */
 const RADIUS_LEAST = 10;
 
-/** Of a crowd, one in so many is tried. */
+/** In a large cluster, label placement is tested for only every nth node. */
 const TRIED_EACH = 8;
 
 function placeOf(face: Face, kind: string): KindPlace {
   return face.kinds?.[kind]?.place ?? 'main';
 }
 
-/** Who is on the stage of this run, and where their kind stands. */
+/** Collects the run's nodes, their partition groups, and the stage region of each node. */
 export function castOf(run: RunView): Cast {
   const { world } = run;
   const { face } = run.algorithm;
@@ -45,7 +48,7 @@ export function castOf(run: RunView): Cast {
   };
 }
 
-/** Labels beside the ring or above and below it: which to try, the better first. */
+/** Returns the layouts to try, best first: labels beside the circle, or above and below it. */
 function variants(cast: Cast, stage: Stage, label: LabelRoom): readonly Positions[] {
   const width = stage.width - stage.reserveRight;
   const words = detailOf(cast.ids.length) === 'words';
@@ -58,12 +61,15 @@ function variants(cast: Cast, stage: Stage, label: LabelRoom): readonly Position
   return tall.radius > wide.radius ? [tall, wide] : [wide, tall];
 }
 
-/** The plan with the largest labels that fit; where none does, the one with the fewest faults. */
+/**
+ * Returns the layout with the largest labels that fit or, if none fits, the one with the fewest
+ * conflicts.
+ */
 export function arrange(cast: Cast, stage: Stage): Positions {
   const detail = detailOf(cast.ids.length);
   const width = Math.max(1, stage.width - stage.reserveRight);
   const least = TABLE_SHARE * Math.min(width, stage.height);
-  // In a crowd only those that stand out have more than a small name: one here and there is tried.
+  // In a large cluster only a few nodes get a full label at a time, so testing a sample is enough.
   const tried = detail === 'dots' ? cast.ids.filter((_, at) => at % TRIED_EACH === 0) : cast.ids;
   let best: Positions | null = null;
   let fewest = Infinity;

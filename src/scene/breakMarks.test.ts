@@ -1,6 +1,6 @@
 /**
- * How messages end in the picture: each kind of end has its own mark, at its own place, at its own
- * instant, the same forward and backward, and never before it is known.
+ * Tests that each kind of dropped message gets its own mark at the right place and time, in both
+ * playback directions, and never early.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Sent } from '../engine/protocol';
@@ -12,7 +12,7 @@ import { segmentMeetsBox } from './geometry';
 import { sessionOf, viewOf } from './testing/runs';
 import type { BreakMark, MessageMark, Point, Scene } from './types';
 
-/** One stage drew them all. */
+/** All tests share one cache, as the scenes of a real stage do. */
 const memory = createSceneMemory();
 
 const VIEW = viewOf({ messages: 'all' });
@@ -50,7 +50,7 @@ async function ran(scenario: Partial<Scenario>, untilUs: number): Promise<Sessio
   return session;
 }
 
-/** Slow links, so that cuts and heals fall into flights. */
+/** Slow links, so that partitions start and heal while messages are in flight. */
 const SLOW: Partial<Scenario> = {
   params: { electionTimeoutMs: [400, 600], heartbeatMs: 50 },
   network: { delayMs: [80, 120] },
@@ -58,7 +58,7 @@ const SLOW: Partial<Scenario> = {
 };
 const CUT = { atMs: 600, do: 'partition', groups: [['n1', 'n2'], ['rest']] } as const;
 
-describe('a message on a cut link', () => {
+describe("message on a cut link", () => {
   let session: Session;
   let cut: readonly Sent[];
   beforeAll(async () => {
@@ -67,7 +67,7 @@ describe('a message on a cut link', () => {
     expect(cut.length).toBeGreaterThan(10);
   });
 
-  it('waits at the tear and breaks there when it is due, or at the rim if it was past', () => {
+  it("is dropped at the partition when due, or at the receiver if it had already passed", () => {
     let atTear = 0;
     let atRim = 0;
     for (const sent of cut) {
@@ -95,7 +95,7 @@ describe('a message on a cut link', () => {
     expect(atRim).toBeGreaterThan(0);
   });
 
-  it('never stands on the far side of the tear it stopped at', () => {
+  it("never appears beyond the partition that blocks it", () => {
     for (const sent of cut.filter(({ sentUs }) => sentUs > 600_000)) {
       for (let us = sent.sentUs; us < sent.endedUs; us += 9000) {
         const scene = sceneAt(session, us);
@@ -109,7 +109,7 @@ describe('a message on a cut link', () => {
     }
   });
 
-  it('is drawn the same forward and backward', () => {
+  it("is drawn identically when playing forward and backward", () => {
     const instants = cut.flatMap(({ sentUs, endedUs }) => [
       sentUs + 1,
       endedUs - 1,
@@ -121,7 +121,7 @@ describe('a message on a cut link', () => {
     expect(backward.reverse()).toEqual(forward);
   });
 
-  it('glides on and arrives if the link is healed in time', async () => {
+  it("continues and is delivered if the link heals in time", async () => {
     const healed = await ran({ ...SLOW, commands: [CUT, { atMs: 670, do: 'heal' }] }, 1_000_000);
     const saved = sendsOf(healed).filter(
       ({ from, to, sentUs, dueUs, fate }) =>
@@ -148,8 +148,8 @@ describe('a message on a cut link', () => {
   });
 });
 
-describe('other ends', () => {
-  it('by chance: in mid-link, where it was, with its own mark, for a while', async () => {
+describe("other message drops", () => {
+  it("marks a random loss mid-link for a limited time", async () => {
     const session = await ran({ network: { loss: 0.3 } }, 1_500_000);
     const lost = sendsOf(session).filter((sent) => sent.fate === 'lost');
     expect(lost.length).toBeGreaterThan(15);
@@ -172,7 +172,7 @@ describe('other ends', () => {
   it.each([
     ['crashed', 'rim', { do: 'crash', node: 'leader', atMs: 700 }],
     ['blocked', 'blocked', { do: 'block', types: ['AppendEntries'], atMs: 700 }],
-  ] as const)('%s: at the receiver’s rim', async (fate, kind, command) => {
+  ] as const)("marks a message with fate %s at the receiver's rim", async (fate, kind, command) => {
     const session = await ran({ commands: [command] }, 1_100_000);
     const ended = sendsOf(session).filter((sent) => sent.fate === fate);
     expect(ended.length).toBeGreaterThan(1);
@@ -188,7 +188,7 @@ describe('other ends', () => {
     }
   });
 
-  it('by hand: where it was when it was dropped', async () => {
+  it("marks a manually dropped message at its last position", async () => {
     const session = await ran({ ...SLOW }, 400_000);
     const sent = sendsOf(session).find(({ sentUs }) => sentUs > 200_000)!;
     const us = sent.sentUs + 20_000;
@@ -201,8 +201,8 @@ describe('other ends', () => {
   });
 });
 
-describe('the tear', () => {
-  it.each([4, 5, 7, 9, 12])('covers no word, with %i nodes', async (nodes) => {
+describe("partition gap", () => {
+  it.each([4, 5, 7, 9, 12])("covers no label with %i nodes", async (nodes) => {
     const session = await ran({ nodes, commands: [{ ...CUT, atMs: 300 }] }, 400_000);
     for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
       const scene = buildScene(session, viewOf(size), memory);
@@ -217,7 +217,7 @@ describe('the tear', () => {
     }
   });
 
-  it('of one direction leaves the other open, and says which', async () => {
+  it("shows the working direction of a one-way cut", async () => {
     const session = await ran(
       { commands: [{ atMs: 300, do: 'cut', from: 'n2', to: 'n4', oneWay: true }] },
       400_000,

@@ -1,6 +1,7 @@
 /**
- * Messages that ended unhandled a moment ago, where they ended: at the tear, at the receiver's rim, in
- * mid-link for a random loss. Read backwards from the playhead, so a break is never drawn early.
+ * Marks recently dropped messages where they ended: at a partition, at the receiver's rim, or
+ * mid-link for a random loss. The trace is read backward from the playhead, so a drop is never
+ * shown early.
  */
 import type { Fate, NodeId, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
@@ -10,9 +11,9 @@ import { linkChanges, progressAt } from './flightProgress';
 import type { LinkChange } from './flightProgress';
 import type { BreakKind, BreakMark } from './types';
 
-/** A break is seen for this share of the mean delay of the network. */
+/** A drop mark stays visible for this multiple of the mean network delay. */
 const SEEN_SHARE = 1.2;
-/** At most so many events are looked back on, so that a storm cannot slow a frame. */
+/** Limits the backward scan, so that a message storm cannot slow down a frame. */
 const LOOK_BACK_MAX = 2000;
 const BREAKS_MAX = 120;
 
@@ -41,7 +42,7 @@ interface Ended {
   readonly fate: Fate;
 }
 
-/** How far a message had come when it ended, as a share of its path. */
+/** Returns how far a message had traveled when it was dropped, as a fraction of its path. */
 function shareAtEnd(end: Ended, tearAt: number, changes: readonly LinkChange[]): number {
   switch (end.fate) {
     case 'lost':
@@ -56,12 +57,12 @@ function shareAtEnd(end: Ended, tearAt: number, changes: readonly LinkChange[]):
   }
 }
 
-/** How long a break is seen, in virtual time. */
+/** Returns how long a drop mark stays visible, in simulated time. */
 export function seenUs(run: RunView): Micros {
   return Math.max(1, Math.round(run.delayUs.mean * SEEN_SHARE));
 }
 
-/** The breaks still to be seen at the playhead. */
+/** Returns the drop marks that are still visible at the playhead. */
 export function breakMarks(run: RunView, paths: FlightPaths): readonly BreakMark[] {
   const { us, event } = run.playhead;
   const wholeUs = seenUs(run);

@@ -1,6 +1,6 @@
 /**
- * The picture is a pure function of run and instant, tells nothing before it happened, and keeps to
- * the degrees of detail.
+ * Tests that a scene is a pure function of the run and the time, reveals no future events, and uses
+ * the right detail level.
  */
 import { describe, expect, it } from 'vitest';
 import { legendOf } from './legend';
@@ -8,10 +8,10 @@ import type { Session } from '../session/types';
 import { buildScene, createSceneMemory } from './buildScene';
 import { EVENTFUL, sessionOf, viewOf } from './testing/runs';
 
-/** One stage drew them all. */
+/** All tests share one cache, as the scenes of a real stage do. */
 const memory = createSceneMemory();
 
-/** Instants at which something is on its way, spread over a run. */
+/** Returns times spread over a run, each shortly after an event so that messages are in flight. */
 function instants(session: Session, untilUs: number, count: number): readonly number[] {
   session.seekUs(untilUs);
   const times = new Set<number>();
@@ -23,7 +23,7 @@ function instants(session: Session, untilUs: number, count: number): readonly nu
 }
 
 describe('buildScene', () => {
-  it('draws the same forward, backward and after a jump', async () => {
+  it("returns the same scene when playing forward, backward or seeking", async () => {
     const walked = await sessionOf(EVENTFUL);
     const jumped = await sessionOf(EVENTFUL);
     const view = viewOf();
@@ -45,7 +45,7 @@ describe('buildScene', () => {
     expect(new Set(pictures.values()).size).toBe(times.length);
   });
 
-  it('changes nothing of the run', async () => {
+  it("does not modify the run", async () => {
     const session = await sessionOf(EVENTFUL);
     session.seekUs(2_100_000);
     const hash = session.hashAt();
@@ -54,7 +54,7 @@ describe('buildScene', () => {
     expect(session.hashAt()).toBe(hash);
   });
 
-  it('draws a message that will be lost like any other, until it is lost', async () => {
+  it("draws a message normally until the moment it is lost", async () => {
     const session = await sessionOf({ network: { loss: 0.3 } });
     session.seekUs(2_000_000);
     const lost = Array.from({ length: session.trace.sends }, (_, i) =>
@@ -81,7 +81,7 @@ describe('buildScene', () => {
     }
   });
 
-  it('stops messages at the tear and breaks them there when they are due', async () => {
+  it("stops messages at a partition and drops them there when they are due", async () => {
     const session = await sessionOf({
       commands: [{ atMs: 600, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
     });
@@ -103,7 +103,7 @@ describe('buildScene', () => {
     }
   });
 
-  it('breaks a message for a crashed node at its rim', async () => {
+  it("drops a message to a crashed node at the node's rim", async () => {
     const session = await sessionOf({ commands: [{ atMs: 700, do: 'crash', node: 'leader' }] });
     session.seekUs(1_200_000);
     const ended = Array.from({ length: session.trace.sends }, (_, i) => session.trace.sent(i)).find(
@@ -124,7 +124,7 @@ describe('buildScene', () => {
     });
   });
 
-  it('keeps heartbeats quiet once everybody follows, and says how many', async () => {
+  it("draws steady-state heartbeats as ticks and counts them", async () => {
     const session = await sessionOf();
     session.seekUs(1_000_000);
     const leader = session.world.seats[0]!;
@@ -142,7 +142,7 @@ describe('buildScene', () => {
     expect(all.messages.every((mark) => mark.form === 'pill')).toBe(true);
   });
 
-  it('fills the ring of voters and hands over to the crown', async () => {
+  it("fills the vote ring and replaces it with the crown on election", async () => {
     const session = await sessionOf();
     const haves: number[] = [];
     while (session.world.seats.length === 0) {
@@ -162,7 +162,7 @@ describe('buildScene', () => {
     expect(seated[0]).toMatchObject({ glyph: 'crown', ring: null });
   });
 
-  it('names the countdown that ends first while nobody is seated', async () => {
+  it("marks the next countdown to expire while there is no leader", async () => {
     const session = await sessionOf();
     session.seekUs(50_000);
     const scene = buildScene(session, viewOf(), memory);
@@ -182,7 +182,7 @@ describe('buildScene', () => {
     [15, 'initials', false],
     [16, 'dots', false],
     [25, 'dots', false],
-  ] as const)('keeps to the degree of detail for %i nodes', async (nodes, detail, idle) => {
+  ] as const)("uses the expected detail level for %i nodes", async (nodes, detail, idle) => {
     const session = await sessionOf({ nodes });
     session.seekUs(1_000_000);
     const scene = buildScene(session, viewOf({ selected: 'n2' }), memory);
@@ -193,7 +193,7 @@ describe('buildScene', () => {
     else expect(named).toEqual(expect.arrayContaining(['n2', session.world.seats[0]!.node]));
   });
 
-  it('draws a toy of any face: Bully shows its answer window', async () => {
+  it("shows Bully's answer window from its presentation", async () => {
     const session = await sessionOf({
       algorithm: 'bully',
       commands: [{ atMs: 3000, do: 'crash', node: 'leader' }],

@@ -1,7 +1,7 @@
 /**
- * The picture of a run at its playhead: a pure function of the run's view and of how a person looks at
- * it. The same forward, backward and after a jump: the memory that a stage hands in holds only results
- * that would come out equal again.
+ * Builds the stage's display list as a pure function of the run at its playhead and the view
+ * settings. The result is the same when playing forward, backward or after a seek: the cache holds
+ * only values that would be recomputed identically.
  */
 import type { NodeId, NodeView, Ornament } from '../engine/protocol';
 import { chronicleOf } from '../narration/chronicle';
@@ -36,7 +36,7 @@ import type {
 } from './types';
 import { labelPositions, labelRoom, zoomStep, zoomedPlan } from './zoom';
 
-/** What a picture was laid out from, and its layout. */
+/** A node layout, with the inputs that it was computed from. */
 interface Layout {
   readonly key: string;
   readonly cast: Cast;
@@ -52,7 +52,7 @@ interface LastLinks {
   readonly marks: readonly LinkMark[];
 }
 
-/** What a stage keeps of its last picture, so that the next one is made in less time. */
+/** Intermediate results that a stage keeps from its last scene to speed up the next one. */
 export interface SceneMemory {
   layout: Layout | null;
   closer: { readonly of: Layout; readonly zoom: Zoom; readonly plan: Positions } | null;
@@ -61,7 +61,6 @@ export interface SceneMemory {
   readonly messages: MessageMemory;
 }
 
-/** The memory of a stage that has drawn nothing yet. */
 export function createSceneMemory(): SceneMemory {
   return {
     layout: null,
@@ -92,12 +91,15 @@ function layoutOf(run: RunView, view: SceneView, memory: SceneMemory): Layout {
   return memory.layout;
 }
 
-/** Where everything sits at the playhead, before any glide: what a viewer glides towards. */
+/**
+ * Returns the node layout at the playhead without animation. A layout transition moves the nodes
+ * toward these positions.
+ */
 export function positionsOf(run: RunView, view: SceneView, memory: SceneMemory): Positions {
   return planOf(layoutOf(run, view, memory), view, memory);
 }
 
-/** The positions of a layout as they are looked at. */
+/** Returns the layout with the view's zoom and pan applied. */
 function planOf(layout: Layout, view: SceneView, memory: SceneMemory): Positions {
   const { zoom } = view;
   if (!zoom) return layout.plan;
@@ -126,7 +128,10 @@ function labelsOf(
   return places;
 }
 
-/** The pairs between which an idle link is worth a line: those that talk as a rule. */
+/**
+ * Returns a predicate for the node pairs that normally communicate. Only their links are drawn
+ * while idle.
+ */
 function idlePairs({ layout, main, places }: Cast): (a: NodeId, b: NodeId) => boolean {
   if (layout === 'tiers') {
     return (a, b) => places.get(a) === 'service' && places.get(b) === 'service';
@@ -147,7 +152,7 @@ function linksOf(
   picked: SceneView['pickedLink'],
   memory: SceneMemory,
 ): readonly LinkMark[] {
-  // Both are the same objects until a command changes them.
+  // Both objects keep their identity until a command changes them.
   const cuts = chronicleOf(run).cuts.after(run.playhead.event);
   const networkRules = networkRulesNow(run);
   const key = picked?.join('-') ?? '';
@@ -160,7 +165,7 @@ function linksOf(
   if (isSame) return last.marks;
   const idle = idlePairs(cast);
   const { algorithm, world } = run;
-  // Those who ask a service have nothing to say to each other, unless a workload has.
+  // Clients of a service never message each other, unless a workload is running.
   const areClients = algorithm.workload === undefined && serversOf(run).length > 0;
   const strangers = (a: NodeId, b: NodeId): boolean =>
     areClients && world.node(a).candidate && world.node(b).candidate;
@@ -169,7 +174,7 @@ function linksOf(
   return marks;
 }
 
-/** Paths are the same as long as nobody moves. */
+/** Message paths are reused until a node moves. */
 function pathsOf(
   plan: Positions,
   positions: ReadonlyMap<NodeId, Point>,
@@ -181,10 +186,13 @@ function pathsOf(
   return memory.paths;
 }
 
-/** In a crowd, more large names than this hide each other. */
+/** In a large cluster, more full-size labels than this would overlap. */
 const LARGE_MAX = 12;
 
-/** True for nodes that have a large name in any crowd: leaders and those someone looks at. */
+/**
+ * Leaders and nodes that are selected, hovered or named in the caption get a full-size label at any
+ * cluster size.
+ */
 function isLookedAt(at: Instant, node: NodeView, view: SceneView): boolean {
   return (
     (node.up && at.face.roles[node.role]?.glyph === 'crown') ||
@@ -194,12 +202,15 @@ function isLookedAt(at: Instant, node: NodeView, view: SceneView): boolean {
   );
 }
 
-/** True for nodes that are in the story: their role is not the plain one. */
+/** True for a live node whose role has its own glyph, such as a candidate. */
 function isInStory(at: Instant, node: NodeView): boolean {
   return node.up && (at.face.roles[node.role]?.glyph ?? 'plain') !== 'plain';
 }
 
-/** Whose names are written large: all up to 15 nodes, above those that stand out; the others' small. */
+/**
+ * Decides which nodes get a full-size label: all of them in clusters of up to 15, otherwise only
+ * the notable ones.
+ */
 function namesOf(
   at: Instant,
   nodes: readonly NodeView[],
@@ -222,10 +233,13 @@ function namesOf(
   };
 }
 
-/** How far tinted ground reaches beyond a node and its ring, px. */
+/** Distance that a group tint extends beyond a node and its ring. */
 const GROUND_PX = 6;
 
-/** The group in which most of the service is; null: there is no service, or no group has so much of it. */
+/**
+ * Returns the partition group that holds a majority of the service's nodes, or null if there is no
+ * service or no such group.
+ */
 function servedGroup({ places }: Cast, { groupOf }: Positions): number | null {
   const service = [...places].flatMap(([id, place]) => (place === 'service' ? [id] : []));
   const groups = service.map((id) => groupOf.get(id));
@@ -233,7 +247,10 @@ function servedGroup({ places }: Cast, { groupOf }: Positions): number | null {
   return most ?? null;
 }
 
-/** Where most of the service is in one group, only those cut off from it stand on a ground of their own. */
+/**
+ * Builds the tints that distinguish partition groups. If one group holds a majority of the service,
+ * only the nodes outside it are tinted.
+ */
 function groundMarks(
   cast: Cast,
   plan: Positions,
@@ -241,7 +258,7 @@ function groundMarks(
 ): readonly GroundMark[] {
   if (!plan.tinted) return [];
   const served = servedGroup(cast, plan);
-  // Just short of where labels begin.
+  // The tint ends just before the labels begin.
   const radius = plan.clearance + GROUND_PX;
   return [...positions].flatMap(([id, { x, y }]) => {
     const group = plan.groupOf.get(id);
@@ -252,7 +269,7 @@ function groundMarks(
 
 const NO_STEPS: readonly RingStepMark[] = [];
 
-/** The display list of the stage at the playhead. */
+/** Builds the stage's display list at the playhead. */
 export function buildScene(
   run: RunView,
   view: SceneView,

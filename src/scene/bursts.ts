@@ -1,8 +1,8 @@
 /**
- * How much is written on the messages of one burst, and how each runs, so that none hides another. A
- * burst is a chain of story messages whose flights overlap in time; it is judged by the flights as they
- * were planned when they were sent, so that the detail falls when more set out and never
- * rises while they fly. Words on all; else initials; else dots.
+ * Chooses the detail level and a route for each message in a burst, so that none hides another. A
+ * burst is a chain of significant messages whose flights overlap in time. Layout uses the flights
+ * as planned at send time, so detail can drop when more messages are sent but never rises
+ * mid-flight. The levels are full labels, initials and dots.
  */
 import type { Micros } from '../engine/protocol';
 import { storyWhenSent } from '../narration/story';
@@ -18,21 +18,21 @@ import type { Route, Routes } from './routes';
 import { edgeAhead, halfAcross } from './routes';
 import type { Detail, SceneView } from './types';
 
-/** More than so many on their way at once, and only dots are drawn. */
+/** With more messages than this in flight at once, all are drawn as dots. */
 export const PILLS_MAX = 60;
 /**
- * Where traffic never ceases, a burst begins one or two blocks of so many sends ago: at the same one for
- * a whole block, so that what flies is laid out the same from frame to frame.
+ * Under continuous traffic, a burst starts one or two blocks of this many sends ago. The start
+ * stays fixed for a whole block, which keeps the layout stable between frames.
  */
 const BLOCK = 64;
-/** Ways that are tried for what one event sent. */
+/** Limit on the routes tried for the messages that one event sent. */
 const TRIES_MAX = 300;
-/** Share of a flight in which a pill gives way to one that comes towards it. */
+/** Fraction of its flight time that a pill takes to move aside for an oncoming one. */
 const GIVES_WAY = 0.15;
 
 export interface Burst {
   readonly detail: Detail;
-  /** Of those with words or initials, by index of the send. */
+  /** Routes of the messages drawn as pills, by send index. */
   readonly runs: ReadonlyMap<number, Run>;
 }
 
@@ -41,7 +41,7 @@ const NO_LOOK: Looks = {
   type: '',
   routine: false,
 };
-/** What waits by hand, as something that others must not meet. */
+/** Converts held messages into stationary obstacles that other messages must avoid. */
 function standing({ places }: Queues, flights: readonly Flight[]): readonly Flown[] {
   return flights.flatMap(({ sent, from, to }): readonly Flown[] => {
     const place = places.get(sent);
@@ -52,13 +52,13 @@ function standing({ places }: Queues, flights: readonly Flight[]): readonly Flow
   });
 }
 
-/** Sends made by the playhead: those before this index. */
+/** Returns the number of messages sent up to the playhead. */
 function sendsUntil(run: RunView): number {
   const { event } = run.playhead;
   return event < run.trace.length ? run.trace.event(event).sends[0] : run.trace.sends;
 }
 
-/** The story messages of the burst that is under way, in sending order. */
+/** Returns the significant messages of the current burst, in send order. */
 function membersOf(run: RunView, all: boolean): readonly Member[] {
   const members: Member[] = [];
   const end = sendsUntil(run);
@@ -76,16 +76,16 @@ function membersOf(run: RunView, all: boolean): readonly Member[] {
   return members.reverse();
 }
 
-/** One message and the ways it could run, the best first. */
+/** A message and its possible routes, best first. */
 interface Open {
   readonly member: Member;
   readonly choices: readonly Route[];
 }
 
-/** Lays out the messages of a burst, event by event, in the order in which they were sent. */
+/** Assigns routes to the messages of a burst, one event at a time in send order. */
 class Layout {
   readonly runs = new Map<number, Flown>();
-  /** How many found no room. */
+  /** Number of messages for which no free route was found. */
   left = 0;
   private tries = 0;
 
@@ -96,7 +96,7 @@ class Layout {
     private readonly standing: readonly Flown[],
   ) {}
 
-  /** Adds all that one event sent; false if some found no room. */
+  /** Routes all messages that one event sent. Returns false if any did not fit. */
   add(members: readonly Member[]): boolean {
     const flying = this.flyingAt(members[0]?.sentUs ?? 0);
     const open = members.map((member) => this.open(member, flying));
@@ -110,7 +110,7 @@ class Layout {
     return this.addSome(open);
   }
 
-  /** Adds as many as find room, in order. */
+  /** Routes as many of the messages as fit, in order. */
   private addSome(open: readonly Open[]): false {
     for (const one of open) {
       const flying = this.flyingAt(one.member.sentUs);
@@ -134,7 +134,10 @@ class Layout {
     return this.routes.of(this.routes.paths.of(member.from, member.to), w, h);
   }
 
-  /** The ways a message could run: where one comes towards it, both better keep to their half of the link. */
+  /**
+   * Lists a message's possible routes. If another message is coming the opposite way, both prefer
+   * their own half of the link.
+   */
   private open(member: Member, flying: readonly Flown[]): Open {
     const choices = this.sized(member);
     const towards = flying.filter(
@@ -160,7 +163,10 @@ class Layout {
     if (moved !== undefined) this.runs.set(other.member.sent, moved);
   }
 
-  /** A run for each such that none meets another; null if there is none or it takes too long to find. */
+  /**
+   * Backtracks to find collision-free routes for all messages. Returns null if there are none or
+   * the attempt limit is reached.
+   */
   private solve(
     open: readonly Open[],
     found: readonly Flown[],
@@ -182,12 +188,11 @@ class Layout {
   }
 }
 
-/** True if the mark lies wholly on its own side of the link. */
+/** True if the pill lies entirely on its own side of the link. */
 function isAside({ path, w, h, shift }: Route): boolean {
   return shift >= halfAcross(path, w, h) - path.side - 0.5;
 }
 
-/** What was sent together. */
 function byEvent(members: readonly Member[]): readonly (readonly Member[])[] {
   const groups: Member[][] = [];
   for (const member of members) {
@@ -199,12 +204,12 @@ function byEvent(members: readonly Member[]): readonly (readonly Member[])[] {
 }
 
 /**
- * The runs of a burst as it grows, event by event. Words for all as long as they have room; from the event
- * on at which they have not, initials for all, and dots for those that have no room at all: one kind of
- * message is written in one way.
+ * Lays out a burst incrementally, event by event. All messages get full labels while they fit. From
+ * the first event at which they do not, all get initials, and any that still do not fit become
+ * dots. This keeps messages of one kind labeled consistently.
  */
 class Plan {
-  /** What was laid out, by index of the send. */
+  /** Send indexes of the messages laid out so far. */
   readonly sends: number[] = [];
   private all: boolean;
   private isFull = false;
@@ -223,20 +228,20 @@ class Plan {
     return { detail: 'initials', runs: this.initials.runs };
   }
 
-  /** Adds all that one event sent. */
+  /** Adds all messages that one event sent. */
   add(group: readonly Member[]): void {
     for (const { sent } of group) this.sends.push(sent);
     const { initials, words } = this;
     this.all &&= words.add(group);
     initials.add(group);
-    // Too many dots, and all are.
+    // If most messages would be dots anyway, draw all of them as dots.
     this.isFull ||= !this.all && initials.left > initials.runs.size;
   }
 }
 
 const DOTS: Burst = { detail: 'dots', runs: new Map() };
 
-/** True if at some send too many were on their way. */
+/** True if more than `MAX_MESSAGE_PILLS` messages were in flight at any send. */
 function isStorm(members: readonly Member[]): boolean {
   if (members.length <= PILLS_MAX) return false;
   return members.some(({ sentUs }, index) => {
@@ -246,7 +251,7 @@ function isStorm(members: readonly Member[]): boolean {
   });
 }
 
-/** The burst last laid out: most frames see the same one, or one to which an event added. */
+/** The most recent burst layout. Most frames reuse it, or extend it by one event. */
 export interface LastBurst {
   readonly key: string;
   readonly routes: Routes;
@@ -255,8 +260,8 @@ export interface LastBurst {
 }
 
 /**
- * The burst at the playhead, with at most this detail of detail. `queues`: what waits; what a person
- * holds back is flown around.
+ * Lays out the burst at the playhead, with no more detail than `maxDetail`. Routes avoid the held
+ * messages in `queues`.
  */
 export function burstOf(
   run: RunView,
@@ -277,7 +282,7 @@ export function burstOf(
   const last = memory.burst;
   const same = last?.key === key && last.routes === routes && last.run === run;
   let plan = same ? last?.plan : undefined;
-  // What was laid out must be how this burst began.
+  // The cached layout is reusable only if it is a prefix of the current burst.
   if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
     const layout = (detail: Written): Layout => new Layout(detail, routes, view, waiting);
     plan = new Plan(most, layout('words'), layout('initials'));
@@ -287,7 +292,7 @@ export function burstOf(
   return plan.burst;
 }
 
-/** The route at an instant: it eases from the old one to the new one. */
+/** Returns a message's route at a given time, easing from its previous route to its new one. */
 export function routeAt(run: Run, us: Micros): Route {
   const share = Math.max(0, Math.min(1, (us - run.sinceUs) / run.overUs));
   if (share >= 1) return run.route;

@@ -1,6 +1,6 @@
 /**
- * Whether two messages of a burst would hide each other, judged by their flights as they were planned when
- * they were sent. Not here: which way each takes (bursts.ts).
+ * Tests whether two message pills would overlap on screen, based on their flights as planned at
+ * send time.
  */
 import type { NodeId, Micros } from '../engine/protocol';
 import type { Looks } from './messageLooks';
@@ -8,29 +8,32 @@ import type { Route } from './routes';
 import { middleAt } from './routes';
 import type { Detail, Point } from './types';
 
-/** Corners of two pills may share so much, px: outlines touch, words do not. */
+/** Pill corners may overlap by this many px, so that outlines can touch but text cannot. */
 const TOUCH_X = 7;
 const TOUCH_Y = 4;
-/** The due of what waits until someone chooses it. */
+/** The due time of a message that is held until the user releases it. */
 export const STANDS_US = Number.MAX_SAFE_INTEGER;
 
 export type Written = Exclude<Detail, 'dots'>;
 
-/** One message of a burst: what of it was known when it was sent. */
+/** A message in a burst, described only by what was known when it was sent. */
 export interface Member {
   readonly sent: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly sentUs: Micros;
   readonly dueUs: Micros;
-  /** The event that sent it: what one node sends at once is laid out at once. */
+  /** The event that sent the message. Messages from the same event are laid out together. */
   readonly sentBy: number;
   readonly look: Looks;
 }
 
-/** How one message runs: beside its line from `sinceUs` on, as before until then. */
+/**
+ * A message's route. Starting at `sinceUs`, the message moves from `before` to `route` over
+ * `overUs`.
+ */
 export interface Run {
-  /** What is written on it. */
+  /** Whether the pill shows a full label or an initial. */
   readonly detail: Written;
   readonly route: Route;
   readonly before: Route;
@@ -42,13 +45,16 @@ export interface Flown extends Run {
   readonly member: Member;
 }
 
-/** The mark's middle, by time, on its planned flight. */
+/** Returns the pill's center at a given time on its planned flight. */
 function middle({ member, route }: Flown, us: Micros): Point {
   const share = (us - member.sentUs) / Math.max(1, member.dueUs - member.sentUs);
   return middleAt(route, route.first + share * (route.last - route.first));
 }
 
-/** The part of [0, 1] in which |from + (to - from) s| < room; null if there is none. */
+/**
+ * Returns the interval of s in [0, 1] where |from + (to - from) s| < limit, or null if there is
+ * none.
+ */
 function near(from: number, to: number, room: number): readonly [number, number] | null {
   const way = to - from;
   if (Math.abs(way) < 1e-9) return Math.abs(from) < room ? [0, 1] : null;
@@ -59,9 +65,9 @@ function near(from: number, to: number, room: number): readonly [number, number]
   return low < high ? [low, high] : null;
 }
 
-/** True if two marks cover each other at some instant at which both are to be on their way. */
+/** True if two pills overlap at any time when both are scheduled to be in flight. */
 export function meet(a: Flown, b: Flown): boolean {
-  // What flies stops behind what waits on its own path.
+  // A moving message stops behind held messages on its own path, so it cannot collide with them.
   const stands = a.member.dueUs === STANDS_US || b.member.dueUs === STANDS_US;
   if (stands && a.member.from === b.member.from && a.member.to === b.member.to) return false;
   const from = Math.max(a.member.sentUs, b.member.sentUs);

@@ -1,4 +1,7 @@
-/** The figures of a workload in the legend's line: the workload's own words, alarms only when they ring. */
+/**
+ * Tests that workload metrics use the workload's own texts, and that alarm metrics appear only when
+ * nonzero.
+ */
 import { expect, it } from 'vitest';
 import { sessionOf } from './testing/runs';
 import type { Scenario } from '../scenario/types';
@@ -16,13 +19,13 @@ async function toldOf(kind: string, preset: string, ms: number): Promise<readonl
   return figuresAt(session, words).map((one) => `${one.words}${one.alarm ? '!' : ''}`);
 }
 
-it('counts charges, and those too many only where there are some', async () => {
+it("shows extra charges only when there are any", async () => {
   expect(await toldOf('payments', 'twice', 1275)).toContain('extra charges: 1!');
   expect((await toldOf('payments', 'fenced-bank', 1275)).join()).not.toContain('extra');
   expect(await toldOf('payments', 'fenced-bank', 1275)).toContain('rejected: 1');
 });
 
-it('tells uptime as a share of the time so far, and wrong answers', async () => {
+it("shows uptime as a percentage of elapsed time, and stale reads", async () => {
   expect(await toldOf('orchestrator', 'no-election', 900)).toContain('API uptime: 100 %');
   expect((await toldOf('orchestrator', 'no-election', 3500)).join()).toMatch(/API uptime: 7\d/);
   expect((await toldOf('register', 'bully-split', 2000)).join()).toMatch(/stale reads: \d+!/);

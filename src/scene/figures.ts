@@ -1,19 +1,22 @@
-/** What a workload has come to at the playhead: charges, uptime, wrong answers. Not the summary of a whole run. */
+/**
+ * A workload metric at the playhead, such as charges, uptime or wrong answers. This is not the
+ * summary of the whole run.
+ */
 import type { RunView } from '../session/types';
 import type { SceneView } from './types';
 
 export interface Figure {
   readonly name: string;
   readonly words: string;
-  /** It should be 0 and is not. */
+  /** True if the metric should be 0 but is not. */
   readonly alarm: boolean;
 }
 
 const percent = (share: number): string => `${Math.floor(share * 1000) / 10} %`;
 
 /**
- * The figures that the workload has words for: `<id>.figure.<name>` for those always told,
- * `<id>.alarm.<name>` for those told once they are not 0.
+ * Returns the metrics that have a text: `<id>.figure.<name>` is always shown, and
+ * `<id>.alarm.<name>` is shown once the value is nonzero.
  */
 export function figuresAt(run: RunView, words: SceneView['words']): readonly Figure[] {
   const { workload, face } = run.algorithm;

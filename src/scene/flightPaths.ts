@@ -1,54 +1,67 @@
 /**
- * The way of a message through the picture: a straight line from rim to rim, beside the middle line of
- * its link, so that the two directions never share a path. Not here: what flies on it (routes.ts).
+ * Computes the paths that messages follow on the stage. A path runs from rim to rim, offset from
+ * the link's center line so that the two directions never share a lane.
  */
 import type { NodeId } from '../engine/protocol';
 import type { Positions } from './positions';
 import { tearStop } from './tear';
 import type { Point } from './types';
 
-/** Distance of a path from the middle line, px: where words, initials or only dots fly. */
+/**
+ * Distance of a lane from the link's center line in px: normally, on a cramped stage, and for dots.
+ */
 const LANE = 13;
 const LANE_CLOSE = 11;
 const LANE_DOTS = 5;
-/** A path never leaves a small node beside its rim: at most this share of its radius. */
+/**
+ * Limits the lane offset to this fraction of a node's clearance radius, so that paths still meet
+ * small nodes.
+ */
 const LANE_OF_RIM = 0.6;
-/** The same where both paths give way to a node that stands close to the link. */
+/**
+ * The offset limit, as a fraction of the clearance radius, when both lanes shift to avoid a node
+ * near the link.
+ */
 const ASIDE_OF_RIM = 0.92;
-/** Room between such a node's ring and the middle of what flies past, px. */
+/** Gap between a nearby node's ring and the center of a passing message, in px. */
 const PAST_NODE = 11;
 
-/** The same where only dots fly, and the most a path bends for it, as a share of its length. */
+/**
+ * Gap between a nearby node's ring and a passing dot, in px. A path bends by at most
+ * `MAX_BEND_RATIO` of its length to keep the gap.
+ */
 const PAST_DOT = 5;
 const BOW_MAX = 0.3;
 
-/** One direction between two nodes. */
+/** The path of messages in one direction between two nodes. */
 export interface FlightPath {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Where it leaves the sender's rim and meets the receiver's. */
+  /** The points where the path leaves the sender's rim and meets the receiver's rim. */
   readonly start: Point;
   readonly end: Point;
-  /** Direction of flight: of the straight line from one node's middle to the other's. */
+  /** Direction of travel, from the sender's center to the receiver's. */
   readonly angle: number;
   readonly ux: number;
   readonly uy: number;
-  /** Unit vector away from the middle line of the link. */
+  /** Unit vector that points away from the link's center line. */
   readonly outX: number;
   readonly outY: number;
-  /** Distance from the line between both paths of the link, px. */
+  /** Distance from the line midway between the link's two lanes, in px. */
   readonly side: number;
   readonly length: number;
-  /** How far its middle bends outwards (inwards below 0) past nodes that stand on its line, px. */
+  /**
+   * Outward bend at the path's midpoint to avoid other nodes, in px. Negative values bend inward.
+   */
   readonly bow: number;
-  /** Share of the path at which a cut stops what flies: just before the gap. */
+  /** Fraction of the path at which a cut stops a message, just before the gap. */
   readonly tearAt: number;
 }
 
 /**
- * The side of the middle line on which a direction flies, as a unit vector. What flies to the right
- * keeps to the right edge of the link and what flies to the left to its left edge: so words that fan out
- * of one node, or meet on one link, lean away from each other.
+ * Returns the unit vector from a link's center line to the lane for one direction. Rightward
+ * traffic uses the link's right edge and leftward traffic its left edge, so pills that fan out from
+ * a node or meet on a link lean away from each other.
  */
 export function pathSide(ux: number, uy: number): Point {
   const rightward = ux > 1e-9 || (ux >= -1e-9 && uy > 0);
@@ -59,22 +72,22 @@ export function pathSide(ux: number, uy: number): Point {
   return rightward ? { x, y } : { x: -x, y: -y };
 }
 
-/** How far from the middle line paths run in an arrangement of positions, px. */
+/** Returns the distance of a lane from the link's center line in this layout, in px. */
 export function pathOffset(plan: Positions): number {
   const wished = plan.detail === 'dots' ? LANE_DOTS : plan.crowded ? LANE_CLOSE : LANE;
   return Math.min(wished, plan.clearance * LANE_OF_RIM);
 }
 
-/** What rings of votes reach beyond the clearance of a node, px. */
+/** Distance that a vote ring extends beyond a node's clearance radius, in px. */
 const GAUGE = 6;
 const GAUGE_DOTS = 3;
 
-/** Radius around a node within which no message is drawn. */
+/** Returns the radius around a node within which no message is drawn. */
 export function rimOf(plan: Positions): number {
   return plan.clearance + (plan.detail === 'dots' ? GAUGE_DOTS : GAUGE);
 }
 
-/** The ways of one arrangement of positions, made as they are asked for. */
+/** Lazily computes and caches the message paths for one set of node positions. */
 export class FlightPaths {
   private readonly made = new Map<NodeId, Map<NodeId, FlightPath>>();
 
@@ -83,7 +96,7 @@ export class FlightPaths {
     readonly positions: ReadonlyMap<NodeId, Point>,
   ) {}
 
-  /** The path from one node to another; to itself it is a point. */
+  /** Returns the path from one node to another. A path from a node to itself is a point. */
   of(from: NodeId, to: NodeId): FlightPath {
     let there = this.made.get(from);
     if (there === undefined) {
@@ -134,7 +147,10 @@ export class FlightPaths {
     };
   }
 
-  /** The bend by which small marks pass nodes beside the line; 0 where they stand on both sides of it. */
+  /**
+   * Returns the bend that lets dots pass nodes near the line, or 0 if there are nodes on both
+   * sides.
+   */
   private bow(from: NodeId, to: NodeId, way: Way, out: Point, offset: number): number {
     const a = this.positions.get(from) ?? this.plan.centre;
     const need = this.plan.clearance + PAST_DOT;
@@ -153,8 +169,8 @@ export class FlightPaths {
   }
 
   /**
-   * How far outwards both paths of a link move together, so that what flies on them passes other nodes;
-   * the least that is enough, 0 where nothing is.
+   * Returns the smallest outward shift of both lanes that lets messages clear other nodes, or 0 if
+   * no shift is needed or none works.
    */
   private aside(from: NodeId, to: NodeId, way: Way, out: Point, side: number): number {
     const { plan } = this;
@@ -202,17 +218,20 @@ interface Way {
   readonly whole: number;
 }
 
-/** How much of its bow a path has at a share of its length: all in its middle. */
+/**
+ * Returns the fraction of the full bend at a position along a path: 0 at the ends and 1 at the
+ * midpoint.
+ */
 function arch(share: number): number {
   return 4 * share * (1 - share);
 }
 
-/** How far a path stands outwards of its straight line, so far along, px. */
+/** Returns a path's outward offset from a straight line at `along` px from its start. */
 export function bowAt({ bow, length }: FlightPath, along: number): number {
   return bow === 0 ? 0 : bow * arch(Math.max(0, Math.min(1, along / length)));
 }
 
-/** A point of a path. */
+/** Returns the point at a fraction (0 to 1) of a path. */
 export function pathAt(path: FlightPath, share: number): Point {
   const { start, end } = path;
   const bow = bowAt(path, share * path.length);

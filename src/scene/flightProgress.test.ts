@@ -1,4 +1,7 @@
-/** A message in flight: even flight, stopped by a cut, on again after a heal, never backwards. */
+/**
+ * Tests that a message moves at constant speed, stops at a cut, continues after a heal and never
+ * moves backward.
+ */
 import { describe, expect, it } from 'vitest';
 import { libraryOf } from '../scenario/library';
 import { loadWithWorkload } from '../scenario/withWorkload';
@@ -7,21 +10,21 @@ import type { LinkChange } from './flightProgress';
 import { linkChanges, progressAt } from './flightProgress';
 import { sessionOf, viewOf } from './testing/runs';
 
-/** One stage drew them all. */
+/** All tests share one cache, as the scenes of a real stage do. */
 const memory = createSceneMemory();
 
 const way = { from: 'n1', to: 'n2', sentUs: 1000, arrivesUs: 2000, tearAt: 0.5 };
 const cutAt = (us: number): LinkChange => ({ us, value: new Set(['n1>n2']) });
 const healAt = (us: number): LinkChange => ({ us, value: new Set() });
 
-describe('progressAt', () => {
-  it('flies evenly on a whole link', () => {
+describe("computeMessageProgress", () => {
+  it("moves at constant speed on a working link", () => {
     expect(progressAt(way, 1000, [])).toEqual({ share: 0, held: false });
     expect(progressAt(way, 1250, [])).toEqual({ share: 0.25, held: false });
     expect(progressAt(way, 2000, []).share).toBe(1);
   });
 
-  it('stops at the tear of a link that is cut before or during the flight', () => {
+  it("stops at the gap of a link that is cut before or during the flight", () => {
     for (const us of [500, 1200]) {
       expect(progressAt(way, 1400, [cutAt(us)]).share).toBeCloseTo(0.4);
       expect(progressAt(way, 1500, [cutAt(us)])).toEqual({ share: 0.5, held: true });
@@ -29,20 +32,20 @@ describe('progressAt', () => {
     }
   });
 
-  it('flies on to the rim if it had passed the tear', () => {
+  it("continues to the receiver if it had already passed the gap", () => {
     const past = progressAt(way, 1900, [cutAt(1700)]);
     expect(past.share).toBeCloseTo(0.9);
     expect(past.held).toBe(false);
   });
 
-  it('glides on after a heal and still arrives in time', () => {
+  it("continues after a heal and arrives on time", () => {
     const changes = [cutAt(1100), healAt(1800)];
     expect(progressAt(way, 1800, changes).share).toBe(0.5);
     expect(progressAt(way, 1900, changes).share).toBeCloseTo(0.75);
     expect(progressAt(way, 2000, changes).share).toBeCloseTo(1);
   });
 
-  it('never goes backwards, whatever is cut and healed', () => {
+  it("never moves backward through repeated cuts and heals", () => {
     const changes = [cutAt(1050), healAt(1300), cutAt(1350), healAt(1700), cutAt(1950)];
     let last = 0;
     for (let us = 1000; us <= 2000; us += 10) {
@@ -53,8 +56,8 @@ describe('progressAt', () => {
   });
 });
 
-describe('linkChanges', () => {
-  it('are those that had happened by the playhead', async () => {
+describe("getCutLinksChanges", () => {
+  it("matches the links that are cut at the playhead", async () => {
     const session = await sessionOf({
       commands: [
         { atMs: 100, do: 'partition', groups: [['n1', 'leader'], ['rest']] },
@@ -76,8 +79,8 @@ describe('linkChanges', () => {
   });
 });
 
-describe('a cut that names a role', () => {
-  it('stops no message between nodes that are still connected', async () => {
+describe("cut that selects nodes by role", () => {
+  it("does not stop messages between nodes that are still connected", async () => {
     const etcd = await loadWithWorkload('etcd', undefined);
     const loaded = libraryOf(etcd!)
       .find(({ id }) => id === 'etcd/stale-store')

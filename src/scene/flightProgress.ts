@@ -1,37 +1,40 @@
 /**
- * How far a message is on its way, knowing only what had happened by the instant asked for: it flies
- * evenly, stops at a tear that opens before it, glides on if the tear is healed in time.
+ * Computes how far a message has traveled, using only events up to the requested time. A message
+ * moves at constant speed, stops at a partition that opens ahead of it, and continues if the
+ * partition heals in time.
  */
 import type { LinkName, NodeId, Micros } from '../engine/protocol';
 import { chronicleOf } from '../narration/chronicle';
 import type { Change } from '../narration/chronicle';
 import type { RunView } from '../session/types';
 
-/** All directed links that are cut from an instant on. */
+/** The set of directed links that are cut from a given time on. */
 export type LinkChange = Change<ReadonlySet<LinkName>>;
 
-/** Every change of the links in the first `events` events, in order. */
+/** Returns every change to the set of cut links within the first `events` events, in order. */
 export function linkChanges(run: RunView, events: number): readonly LinkChange[] {
   return chronicleOf(run).cuts.changes(events);
 }
 
-/** One way of a message: its ends in time and where on it the tear lies. */
+/** A message's send and arrival times, and the point on its path where a cut would stop it. */
 export interface Way {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly sentUs: Micros;
   readonly arrivesUs: Micros;
-  /** Share of the way at which a cut stops it. */
+  /** Fraction of the path at which a cut stops the message. */
   readonly tearAt: number;
 }
 
-/** How far it is, 0..1, and whether a cut holds it. */
+/**
+ * The fraction of its path that a message has traveled (0 to 1), and whether a cut is blocking it.
+ */
 export interface Progress {
   readonly share: number;
   readonly held: boolean;
 }
 
-/** How far the message is at `us`. `changes`: those that had happened by then, in order. */
+/** Returns a message's progress at time `us`. `changes` must be in chronological order. */
 export function progressAt(way: Way, us: Micros, changes: readonly LinkChange[]): Progress {
   const whole = way.arrivesUs - way.sentUs;
   if (whole <= 0) return { share: 1, held: false };

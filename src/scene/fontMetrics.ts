@@ -1,10 +1,11 @@
 /**
- * How wide words are in the product's type face, so that pills and labels can be laid out without a
- * page. Advance widths of ASCII were measured once from Atkinson Hyperlegible Next at weights 400 and
- * 700; other characters count as a wide letter. Not kerning, not shaping: an upper estimate is enough.
+ * Estimates text width in the app's font, so that pills and labels can be laid out without a DOM.
+ * ASCII advance widths were measured from Atkinson Hyperlegible Next at weights 400 and 700, and
+ * other characters count as a wide letter. Kerning and shaping are ignored, because an upper bound
+ * is enough.
  */
 
-/** Text size of a name in a crowd, px. */
+/** Font size of node names in a large cluster. */
 export const NAME_SMALL_PX = 13;
 
 const FIRST = 32;
@@ -27,7 +28,7 @@ const DIGIT = 632;
 
 const known = new Map<string, number>();
 
-/** Width of a text at 1000 px per em. */
+/** Returns the width of a text at 1000 units per em. */
 function thousandths(text: string, bold: boolean): number {
   const key = (bold ? 'b' : 'r') + text;
   const cached = known.get(key);
@@ -36,7 +37,7 @@ function thousandths(text: string, bold: boolean): number {
   let width = 0;
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
-    // Tabular figures are all of one width.
+    // The font's tabular digits all have the same width.
     width += code >= 48 && code <= 57 ? DIGIT : (table[code - FIRST] ?? OTHER);
   }
   if (known.size > 2000) known.clear();
@@ -44,7 +45,7 @@ function thousandths(text: string, bold: boolean): number {
   return width;
 }
 
-/** Width of a text in px at a font size in px. */
+/** Returns the width of a text in px. */
 export function textWidth(text: string, sizePx: number, bold = false): number {
   return (thousandths(text, bold) * sizePx) / 1000;
 }

@@ -1,17 +1,13 @@
-/**
- * Plain plane geometry: points, boxes, segments. No idea of nodes or messages, no allocation beyond
- * the result.
- */
+/** 2D geometry helpers for points, boxes and line segments. */
 import type { Box, Point } from './types';
 
 export const TAU = 2 * Math.PI;
 
-/** Distance of two points. */
 export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }
 
-/** A segment without so many px at each end; never beyond its middle. */
+/** Shortens a segment by `trim` px at each end, but never past its midpoint. */
 export function trimmed(a: Point, b: Point, trim: number): readonly [Point, Point] {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
@@ -25,18 +21,21 @@ export function trimmed(a: Point, b: Point, trim: number): readonly [Point, Poin
   ];
 }
 
-/** A point on a circle, or on one drawn out to so many times its width. */
+/** Returns a point on a circle that is stretched horizontally by `aspectRatio`. */
 export function onCircle(centre: Point, radius: number, angle: number, wide = 1): Point {
   return { x: centre.x + radius * wide * Math.cos(angle), y: centre.y + radius * Math.sin(angle) };
 }
 
-/** The angle in [0, 2 pi). */
+/** Normalizes an angle to [0, 2 pi). */
 export function turn(angle: number): number {
   const rest = angle % TAU;
   return rest < 0 ? rest + TAU : rest;
 }
 
-/** Where the segment a-b crosses c-d, as a share of a-b; null if they do not meet. */
+/**
+ * Returns where segment a-b crosses segment c-d, as a fraction of a-b, or null if they do not
+ * cross.
+ */
 export function crossing(a: Point, b: Point, c: Point, d: Point): number | null {
   const rx = b.x - a.x;
   const ry = b.y - a.y;
@@ -51,26 +50,25 @@ export function crossing(a: Point, b: Point, c: Point, d: Point): number | null 
   return t >= 0 && t <= 1 && u >= 0 && u <= 1 ? t : null;
 }
 
-/** True if two boxes share more than an edge. */
+/** Boxes that only share an edge do not count as overlapping. */
 export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
-/** The area two boxes share. */
 export function overlapArea(a: Box, b: Box): number {
   const w = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
   const h = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
   return w > 0 && h > 0 ? w * h : 0;
 }
 
-/** Distance from a point to the nearest point of a box; 0 inside. */
+/** Returns the distance to the nearest point of the box, or 0 for a point inside it. */
 export function distanceToBox(p: Point, box: Box): number {
   const dx = Math.max(box.x - p.x, 0, p.x - box.x - box.w);
   const dy = Math.max(box.y - p.y, 0, p.y - box.y - box.h);
   return Math.hypot(dx, dy);
 }
 
-/** True if the segment touches the box. */
+/** Touching the box's edge counts as intersecting. */
 export function segmentMeetsBox(a: Point, b: Point, box: Box): boolean {
   let low = 0;
   let high = 1;
@@ -90,7 +88,7 @@ export function segmentMeetsBox(a: Point, b: Point, box: Box): boolean {
   return low <= high;
 }
 
-/** True if `inner` lies wholly inside a stage of this size. */
+/** True if `inner` lies entirely within a stage of the given size. */
 export function inside(inner: Box, width: number, height: number): boolean {
   return inner.x >= 0 && inner.y >= 0 && inner.x + inner.w <= width && inner.y + inner.h <= height;
 }

@@ -1,6 +1,7 @@
 /**
- * The boxes of a picture, for the test that nothing covers a name, nothing is clipped, no text is too
- * small and every node can be hit. Text sizes are what the painters use.
+ * Computes the bounding boxes of a scene's labels, nodes and pills, with the font sizes that the
+ * painters use. Tests use the boxes to check for overlaps, clipping, small text and small hit
+ * areas.
  */
 import type { NodeId } from '../engine/protocol';
 import { NAME_SMALL_PX, textWidth } from './fontMetrics';
@@ -12,28 +13,28 @@ export const NAME_FONT_PX = 18;
 export const BADGE_FONT_PX = 14;
 export const CELL_FONT_PX = 13;
 export const CELL = 17;
-/** Height of the line with the name; the badge's line is below it. */
+/** Height of a label's first line, which holds the name. The badge line is below it. */
 export const NAME_LINE = 22;
 const BADGE_LINE = 20;
-/** Between two things on one line. */
+/** Gap between two items on a label line, in px. */
 const PART_GAP = 6;
 
 export interface Placed extends Box {
   readonly what: 'name' | 'badge' | 'flag' | 'tally' | 'cells' | 'chip' | 'node' | 'pill';
   readonly of: string;
-  /** 0 for what is not text. */
+  /** Font size, or 0 for an element that is not text. */
   readonly fontPx: number;
 }
 
 export interface Geometry {
   readonly boxes: readonly Placed[];
-  /** Diameter of each node's own area, px. */
+  /** Diameter of each node's exclusive hit area, in px. */
   readonly hits: readonly { readonly node: NodeId; readonly diameter: number }[];
 }
 
 export const FLAG_PAD = 7;
 
-/** Words of a flag: whom the node believes in. */
+/** Returns the ID of the leader that a node believes in, or "?" if it knows none. */
 export function flagText(leader: NodeId | null): string {
   return leader ?? '?';
 }
@@ -51,7 +52,7 @@ function widthOf(parts: readonly Part[]): number {
   return parts.reduce((sum, part) => sum + part.w, 0) + Math.max(0, parts.length - 1) * PART_GAP;
 }
 
-/** A text as a part; none for an empty text. */
+/** Returns a one-item list for a text, or an empty list if the text is empty. */
 function wordPart(
   what: Placed['what'],
   text: string,
@@ -63,7 +64,7 @@ function wordPart(
   return [{ what, w: textWidth(text, fontPx, bold) + 2 * pad, fontPx }];
 }
 
-/** The lines of a label: what stands on each, in reading order. */
+/** Distributes a label's items over its lines, in reading order. */
 function linesOf(id: string, label: LabelMark): readonly (readonly Part[])[] {
   if (label.form === 'small') return [wordPart('name', id, NAME_SMALL_PX)];
   const name = wordPart('name', id, NAME_FONT_PX, 0, true);
@@ -85,7 +86,7 @@ function linesOf(id: string, label: LabelMark): readonly (readonly Part[])[] {
   const chips = label.chips.flatMap(({ text }) => wordPart('chip', text, BADGE_FONT_PX, CHIP_PAD));
   const has = (line: readonly Part[], more: readonly Part[]): boolean =>
     widthOf([...line, ...more]) <= label.box.w;
-  // Where not all of them fit below, the first one stands beside the name.
+  // If the chips do not all fit on the second line, the first chip moves up beside the name.
   const [beside] = chips;
   if (beside !== undefined && !has(second, chips) && has(first, [beside])) {
     first.push(beside);
@@ -93,22 +94,26 @@ function linesOf(id: string, label: LabelMark): readonly (readonly Part[])[] {
   }
   const [left] = chips;
   const isAlarm = label.chips[label.chips.length - chips.length]?.alarm === true;
-  // Alone on its line it may stand out a little, and what is wrong matters more than a term.
+  // A chip alone on its line may overflow slightly. An alarm chip takes priority over the term
+  // badge.
   if (left !== undefined && (isAlarm || second.length === 0) && !isRows && !has(second, [left])) {
     return [first, left.w <= label.box.w * ALONE_WIDER ? [left] : second];
   }
   for (const chip of chips) {
-    // What does not fit is left to the Node panel.
+    // Chips that do not fit are shown only in the Node panel.
     if (!has(second, [chip])) break;
     second.push(chip);
   }
   return [first, second];
 }
 
-/** Between words and the edge of the stage, px. */
+/** Minimum gap between text and the edge of the stage, in px. */
 const EDGE = 3;
 
-/** Where a line of this width begins: as the label is aligned, but on the stage if its box is. */
+/**
+ * Returns the x coordinate where a label line starts. The line follows the label's alignment, but
+ * is kept on the stage if the label's box is on it.
+ */
 function startOf({ box, align, stageWidth }: LabelMark, width: number): number {
   const free = box.w - width;
   const x = box.x + (align === 'start' ? 0 : align === 'end' ? free : free / 2);
@@ -116,7 +121,7 @@ function startOf({ box, align, stageWidth }: LabelMark, width: number): number {
   return isOn ? Math.max(EDGE, Math.min(x, stageWidth - EDGE - width)) : x;
 }
 
-/** The lines of a label and what stands on them, in reading order, each with its box. */
+/** Returns the box of every item in a node's label, in reading order. */
 export function labelBoxes(node: NodeMark): readonly Placed[] {
   const label = node.label;
   if (label === null) return [];
@@ -134,7 +139,7 @@ export function labelBoxes(node: NodeMark): readonly Placed[] {
   return placed;
 }
 
-/** Every box of the picture that something may not cover or that may not be clipped. */
+/** Returns the box of every scene element that must not be covered or clipped. */
 export function geometryOf(scene: Scene): Geometry {
   const boxes: Placed[] = [];
   for (const node of scene.nodes) {

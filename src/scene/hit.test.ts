@@ -1,4 +1,4 @@
-/** Pointers: the nearest node within reach, the whole of a large disc, messages beside nodes. */
+/** Tests hit testing of nodes and messages, and the clamping of dragged nodes. */
 import { describe, expect, it } from 'vitest';
 import { buildScene } from './buildScene';
 import { NODE_REACH, freeRadius, messageAt, nodeAt, onDisc } from './hit';
@@ -11,8 +11,8 @@ async function scene(nodes = 5, us = 1_010_000) {
   return buildScene(session, viewOf({ messages: 'all' }));
 }
 
-describe('nodeAt', () => {
-  it('takes the nearest node, at most 44 px away', async () => {
+describe("findNodeAtPoint", () => {
+  it("finds the nearest node within 44 px", async () => {
     const picture = await scene();
     const [a] = picture.nodes;
     expect(nodeAt(picture, { x: a!.x + 40, y: a!.y })).toBe('n1');
@@ -20,7 +20,7 @@ describe('nodeAt', () => {
     expect(onDisc(picture, { x: a!.x, y: a!.y + a!.radius })).toBe(true);
   });
 
-  it('takes the whole of a disc that is larger than that', async () => {
+  it("hits anywhere on a disc that is larger than the hit radius", async () => {
     const picture = await scene();
     const [a, ...rest] = picture.nodes;
     const large = { ...picture, nodes: [{ ...a!, radius: 60 }, ...rest] };
@@ -28,7 +28,7 @@ describe('nodeAt', () => {
     expect(nodeAt(large, { x: a!.x + 65, y: a!.y })).toBeNull();
   });
 
-  it('gives every node its own cell however close they sit', async () => {
+  it("gives every node its own hit area in a dense cluster", async () => {
     const picture = await scene(25);
     for (const node of picture.nodes) {
       expect(nodeAt(picture, node)).toBe(node.id);
@@ -43,8 +43,8 @@ describe('nodeAt', () => {
   });
 });
 
-describe('messageAt', () => {
-  it('finds each pill at its middle', async () => {
+describe("findMessageAtPoint", () => {
+  it("finds a pill at its center", async () => {
     const session = await sessionOf({ commands: [{ atMs: 1000, do: 'crash', node: 'leader' }] });
     session.seekUs(1_000_000);
     while (session.flights().filter((one) => one.message.type === 'RequestVote').length < 3) {
@@ -59,7 +59,7 @@ describe('messageAt', () => {
   });
 });
 
-describe('positionAt', () => {
+describe("toRelativeStagePosition", () => {
   it('keeps a dragged node on the stage', () => {
     const stage = { width: 1280, height: 500, reserveRight: 360 };
     expect(positionAt({ x: 460, y: 250 }, stage, 48)).toEqual([0.5, 0.5]);

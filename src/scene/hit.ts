@@ -1,18 +1,24 @@
 /**
- * What lies under a pointer. A node's area is its Voronoi cell, at most 44 px around; a message's is
- * its mark and a little more. Messages lie above nothing but the ground, so nodes come first.
+ * Hit testing for the stage. A node's hit area is its Voronoi cell, limited to a 44 px radius. A
+ * message's hit area is its mark plus some padding. Nodes are drawn above messages, so they take
+ * priority.
  */
 import type { NodeId } from '../engine/protocol';
 import { distance } from './geometry';
 import type { LinkMark, MessageMark, Point, Scene } from './types';
 
-/** How far from its middle a node takes a pointer at least, where no other node is nearer, px. */
+/**
+ * A pointer within this many px of a node's center hits the node, unless another node is closer.
+ */
 export const NODE_REACH = 44;
 const MESSAGE_REACH = 8;
-/** Half the width of the strip in which a link takes a pointer, px: 24 px in all. */
+/** Half the width of a link's 24 px hit area. */
 const LINK_REACH = 12;
 
-/** The nearest node within reach; a large disc takes a pointer wherever it is. Null if there is none. */
+/**
+ * Returns the nearest node within the hit radius, or null. A disc larger than the hit radius can be
+ * hit anywhere.
+ */
 export function nodeAt(scene: Scene, point: Point): NodeId | null {
   let best: NodeId | null = null;
   let least = Infinity;
@@ -26,12 +32,12 @@ export function nodeAt(scene: Scene, point: Point): NodeId | null {
   return best;
 }
 
-/** True if the pointer is on the disc itself, so that a message beside it does not matter. */
+/** True if the point is on a node's disc, in which case the node wins over a nearby message. */
 export function onDisc(scene: Scene, point: Point): boolean {
   return scene.nodes.some((node) => distance(node, point) <= node.radius + 2);
 }
 
-/** The topmost message under the pointer; null if there is none. */
+/** Returns the topmost message under the pointer, or null. */
 export function messageAt(scene: Scene, point: Point): MessageMark | null {
   for (let i = scene.messages.length - 1; i >= 0; i--) {
     const mark = scene.messages[i] as MessageMark;
@@ -42,7 +48,6 @@ export function messageAt(scene: Scene, point: Point): MessageMark | null {
   return null;
 }
 
-/** Distance of a point from a segment. */
 function fromSegment({ x, y }: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const square = dx * dx + dy * dy || 1;
@@ -50,7 +55,7 @@ function fromSegment({ x, y }: Point, a: Point, b: Point): number {
   return Math.hypot(a.x + dx * share - x, a.y + dy * share - y);
 }
 
-/** The nearest drawn link under the pointer; null if there is none. */
+/** Returns the nearest visible link under the pointer, or null. */
 export function linkAt(scene: Scene, point: Point): LinkMark | null {
   let best: LinkMark | null = null;
   let least = LINK_REACH;
@@ -63,7 +68,7 @@ export function linkAt(scene: Scene, point: Point): LinkMark | null {
   return best;
 }
 
-/** Radius of the round area around each node that no other node's cell cuts into. */
+/** Returns the radius of the largest circle around a node that lies within its own hit area. */
 export function freeRadius(scene: Scene, id: NodeId): number {
   const node = scene.nodes.find((one) => one.id === id);
   if (node === undefined) return 0;

@@ -1,41 +1,45 @@
 /**
- * How much is written beside a node: words up to 9 nodes, initials up to 15, dots above; and within
- * each degree the shapes a label may take, largest first. Which of them fits is tried in
- * arrangement.ts.
+ * Defines the detail levels (full labels up to 9 nodes, initials up to 15, dots above that) and the
+ * node label sizes available at each level.
  */
 import type { Detail } from './types';
 
-/** Up to so many nodes get words; up to so many initials; above, dots. */
+/** The largest cluster sizes that get full labels and initials. Larger clusters get dots. */
 export const WORDS_MAX = 9;
 export const INITIALS_MAX = 15;
-/** Below this width there is no room for names beside the ring. */
+/** A stage narrower than this has no space for labels beside the circle of nodes. */
 export const NARROW_PX = 560;
-/** Where positions are close, torn networks take less room for their gaps. */
+/** With this many nodes or more, the layout is tighter and partition gaps take less space. */
 export const CLOSE_FROM = 7;
 
-/** `rows`: name and log, below badge and flag. `short`: name and flag, below the badge. */
+/**
+ * `rows` has the name and log above the badge and flag. `short` has the name and flag above the
+ * badge.
+ */
 export type LabelForm = 'rows' | 'short' | 'line' | 'name' | 'small';
 
-/** The room set aside for a label, whatever is written in it. */
+/** The space reserved for a node's label, regardless of its content. */
 export interface LabelRoom {
   readonly form: LabelForm;
   readonly w: number;
   readonly h: number;
 }
 
-/** Room for a label where there is plenty, by degree of detail. */
+/** The preferred label size at each detail level. */
 export const LABEL_SIZE: { readonly [D in Detail]: LabelRoom } = {
   words: { form: 'rows', w: 108, h: 44 },
   initials: { form: 'short', w: 66, h: 42 },
   dots: { form: 'line', w: 92, h: 24 },
 };
-/** A narrow stage has no room beside the ring: labels stand above and below, and are shorter. */
+/** A shorter label for narrow stages, where labels go above and below the circle. */
 export const LABEL_NARROW: LabelRoom = { form: 'rows', w: 84, h: 42 };
-/** A narrow stage with many nodes: still shorter, beside the nodes, the flag on the line of the name. */
+/**
+ * An even shorter label for narrow stages with many nodes. The label goes beside the node, with the
+ * flag on the name's line.
+ */
 export const LABEL_COMPACT: LabelRoom = { form: 'short', w: 66, h: 42 };
-/** The name alone. */
 export const LABEL_NAME: LabelRoom = { form: 'name', w: 36, h: 22 };
-/** The name alone, small and muted: for the many that are not in the story now. */
+/** A small, muted name for the nodes of a large cluster that have no notable role at the moment. */
 export const LABEL_SMALL: LabelRoom = { form: 'small', w: 28, h: 16 };
 
 export function detailOf(count: number): Detail {
@@ -43,7 +47,7 @@ export function detailOf(count: number): Detail {
   return count <= INITIALS_MAX ? 'initials' : 'dots';
 }
 
-/** The labels to try, largest first. */
+/** Returns the label sizes to try, largest first. */
 export function labelsToTry(detail: Detail, width: number, count: number): readonly LabelRoom[] {
   const narrow = width < NARROW_PX;
   switch (detail) {

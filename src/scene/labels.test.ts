@@ -1,4 +1,4 @@
-/** Names of a crowd: each of them stands nearest to the node whose name it is. */
+/** Tests that in large clusters every label is closest to its own node. */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../engine/protocol';
 import { distanceToBox } from './geometry';
@@ -16,7 +16,7 @@ function crowd(count: number, layout: Cast['layout']): Cast {
     : { ids, main: ids, places: new Map(), groups: [ids], layout };
 }
 
-/** Of names of these nodes, those that stand nearer to another one. */
+/** Returns the nodes whose label is closer to another node than to themselves. */
 function astray(cast: Cast, named: readonly NodeId[]): readonly NodeId[] {
   const plan = arrange(cast, STAGE);
   const small = cast.ids.filter((id) => !named.includes(id));
@@ -37,10 +37,10 @@ describe.each([
   [25, 'circle'],
   [16, 'tiers'],
   [25, 'tiers'],
-] as const)('of %i nodes, as %s', (count, layout) => {
+] as const)("%i nodes in the %s layout", (count, layout) => {
   const cast = crowd(count, layout);
 
-  it.each([1, 2, 3, 5])('with %i neighbours in the story, all names stand by their own', (many) => {
+  it.each([1, 2, 3, 5])("keeps every label closest to its own node when %i neighbors have full labels", (many) => {
     for (let from = 0; from < count; from += 1) {
       const named = Array.from({ length: many }, (_, at) => `n${((from + at) % count) + 1}`);
       expect(astray(cast, named), named.join(' ')).toEqual([]);

@@ -1,7 +1,7 @@
 /**
- * Where the words beside each node stand, so that no label covers a node, another label or, as far as
- * there is room, a link. Chosen once per arrangement from the size set aside for a label, never from
- * what is written in it: values that change do not move anything.
+ * Places the label beside each node so that it covers no node, no other label and, if possible, no
+ * link. Placement is computed once per layout from the reserved label size, not from the text, so
+ * changing values never move a label.
  */
 import type { NodeId } from '../engine/protocol';
 import type { LabelForm, LabelRoom } from './labelDetail';
@@ -11,7 +11,7 @@ import { TAU, distanceToBox, inside, onCircle, overlapArea, segmentMeetsBox } fr
 import type { Positions } from './positions';
 import type { Box, LabelMark, Point } from './types';
 
-/** A label's place relative to its node, so that it follows a gliding node. */
+/** A label's position relative to its node, so that the label follows when the node moves. */
 export interface LabelPlace {
   readonly form: LabelForm;
   readonly dx: number;
@@ -22,28 +22,31 @@ export interface LabelPlace {
 }
 
 interface Candidate extends LabelPlace {
-  /** Direction of the label from its node, unit vector. */
+  /** Unit vector from the node toward the label. */
   readonly ux: number;
   readonly uy: number;
 }
 
 const DIAGONAL = Math.SQRT1_2;
-/** Between a node's ring (or the halo of a selected one) and its label, px. */
+/** Gap between a node's ring (or selection halo) and its label, in px. */
 const LABEL_GAP = 7;
-/** The same for small names: there is no room for more. */
+/** Gap between a node's ring and a small label, in px. Large clusters have no space for more. */
 const SMALL_GAP = 4;
-/** Between a label and the middle line of a tear, px. */
+/** Minimum distance between a label and the center line of a partition gap, in px. */
 const TEAR_ROOM = 12;
 const RIM_SAMPLES = 180;
 const RIM_COST = 3;
-/** Of the room for a label, how much is written in as a rule. */
+/** Fraction of a label's reserved width that its text usually fills. */
 const WRITTEN = 0.84;
-/** A name that stands nearer to another node seems to be that one's. */
+/**
+ * Penalty for a label that is closer to another node than to its own, and so appears to belong to
+ * that node.
+ */
 const ASTRAY_COST = 500;
-/** Radius a node's arc needs, as a share of its own. */
+/** Outer radius of a node's timer arc, relative to the node's radius. */
 const ARC = 1.25;
 
-/** The places around a node whose ring needs `gap` from its middle. */
+/** Lists possible label positions around a node, `gap` px from its center. */
 function candidates(form: LabelForm, w: number, h: number, gap: number): readonly Candidate[] {
   const nearX = gap * 0.86;
   const nearY = gap * 0.52;
@@ -74,7 +77,10 @@ function candidates(form: LabelForm, w: number, h: number, gap: number): readonl
   ].map((place) => ({ ...place, form, w, h }) as Candidate);
 }
 
-/** Where the edge of the stage is near, and a neighbour in the row. */
+/**
+ * Lists slightly off-center positions above and below a node, for nodes that have both the stage
+ * edge and a neighbor nearby.
+ */
 function nearlyAbove(
   w: number,
   h: number,
@@ -96,11 +102,13 @@ interface Surroundings {
   readonly height: number;
   readonly links: readonly (readonly [Point, Point])[];
   readonly rim: readonly Point[];
-  /** Where small names stand as long as nothing is in their way. */
+  /** The default boxes of small labels, which are used unless something is in the way. */
   readonly small: ReadonlyMap<NodeId, Box>;
 }
 
-/** Points of the table's rim: a name on a line is harder to read. */
+/**
+ * Samples points on the cluster circle, because a label that crosses its outline is harder to read.
+ */
 function rimOf({ table }: Positions): readonly Point[] {
   if (table.radius <= 0) return [];
   return Array.from({ length: RIM_SAMPLES }, (_, index) =>
@@ -108,21 +116,22 @@ function rimOf({ table }: Positions): readonly Point[] {
   );
 }
 
-/** True if the point lies in the box. */
 function covers(box: Box, p: Point): boolean {
   return p.x >= box.x && p.x <= box.x + box.w && p.y >= box.y && p.y <= box.y + box.h;
 }
 
-/** Of the table, the inner part that belongs to what flies. */
+/** Fraction of the cluster circle's radius that is reserved for messages. */
 const INNER = 0.8;
 
-/** True if the middle of a box lies where messages fly. */
+/** True if a box's center lies in the inner area where messages travel. */
 function onTable({ table, positions }: Positions, { x, y, w, h }: Box): boolean {
   if (positions.size < 3) return false;
   return Math.hypot((x + w / 2 - table.x) / table.wide, y + h / 2 - table.y) < table.radius * INNER;
 }
 
-/** How bad a place is: outside, over something, or not away from the middle. */
+/**
+ * Scores a label position (lower is better), penalizing clipping, overlaps and not facing outward.
+ */
 function cost(
   id: NodeId,
   place: Candidate,
@@ -133,7 +142,8 @@ function cost(
   const box = boxAt(node, place);
   let sum = inside(box, all.width, all.height) ? 0 : 5000;
   const own = distanceToBox(node, box);
-  // The smaller forms stand close to their nodes; there an overlap is the greater evil.
+  // Only one-line labels are penalized for being closer to another node. Smaller formats stay near
+  // their nodes, so overlaps matter more.
   const mayStray = place.form === 'line';
   for (const at of all.plan.positions.values()) {
     const apart = distanceToBox(at, box);
@@ -161,14 +171,17 @@ function cost(
   return sum + 24 * (1 - (place.ux * out.x + place.uy * out.y));
 }
 
-/** Links that are drawn: all pairs where there are few nodes, else none. */
+/**
+ * Returns all node pairs at full detail, and none in larger clusters, where idle links are not
+ * drawn.
+ */
 function drawnLinks(plan: Positions): readonly (readonly [Point, Point])[] {
   if (plan.detail !== 'words') return [];
   const points = [...plan.positions.values()];
   return points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const));
 }
 
-/** The place of a small name: straight outward from its node. */
+/** Places a small label directly outward from its node. */
 function smallPlace(plan: Positions, id: NodeId): LabelPlace {
   const w = Math.ceil(textWidth(id, NAME_SMALL_PX)) + 2;
   const { h } = LABEL_SMALL;
@@ -193,7 +206,6 @@ function smallBoxes(plan: Positions, ids: readonly NodeId[]): ReadonlyMap<NodeId
   return boxes;
 }
 
-/** The best place of one label. */
 function choose(
   id: NodeId,
   choices: readonly Candidate[],
@@ -212,7 +224,7 @@ function choose(
   return best;
 }
 
-/** Small names where nothing is in their way. */
+/** Adds a small label for each node where it would overlap nothing. */
 function addSmall(
   ids: readonly NodeId[],
   all: Surroundings,
@@ -234,8 +246,8 @@ function addSmall(
 }
 
 /**
- * A place for the label of each node in `named`, by node, greedy in list order, then once more with all
- * others in place; and, where there is room left, a small one for each node in `small`.
+ * Places a label for each node in `named`: greedily in list order, then again with all other labels
+ * in place. Nodes in `small` then get a small label where space remains.
  */
 export function placeLabels(
   plan: Positions,
@@ -275,7 +287,7 @@ export function placeLabels(
   return places;
 }
 
-/** The part of a label's room that words usually take. */
+/** Returns the part of a label's reserved box that text usually fills. */
 function written(box: Box, { align, form }: LabelPlace): Box {
   if (form === 'name' || form === 'small') return box;
   const w = box.w * WRITTEN;
@@ -284,7 +296,10 @@ function written(box: Box, { align, form }: LabelPlace): Box {
   return { ...box, x, w };
 }
 
-/** How many labels are missing, clipped, over a node, over each other, over the middle of the table. */
+/**
+ * Counts labels that are missing, clipped, or overlapping a node, another label or the message
+ * area.
+ */
 export function labelFaults(
   plan: Positions,
   places: ReadonlyMap<NodeId, LabelPlace>,

@@ -1,6 +1,6 @@
 /**
- * Over the whole matrix of stages and node counts: nothing covers a name, nothing is clipped, text is
- * large enough, every node can be hit; torn networks sit group by group.
+ * Tests the circle layout across stage sizes and node counts: no label is covered, clipped or too
+ * small, every node can be clicked, and partition groups are separated.
  */
 import { describe, expect, it } from 'vitest';
 import { legendOf } from './legend';
@@ -19,8 +19,8 @@ const STAGES = [
 ] as const;
 const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 16, 25];
 
-describe.each(STAGES)('the stage of a $name', ({ name: _name, ...stage }) => {
-  it.each(COUNTS)('lays out %i nodes without a fault', async (nodes) => {
+describe.each(STAGES)("$name stage", ({ name: _name, ...stage }) => {
+  it.each(COUNTS)("lays out %i nodes without layout problems", async (nodes) => {
     const session = await sessionOf({ nodes });
     session.seekUs(900_000);
     const scene = buildScene(session, viewOf({ ...stage, selected: 'n1' }));
@@ -35,7 +35,7 @@ describe.each(STAGES)('the stage of a $name', ({ name: _name, ...stage }) => {
     [9, [['n4', 'n5', 'n6', 'n7'], ['rest']]],
     [12, [['n1', 'n2', 'n3', 'n4', 'n5'], ['rest']]],
     [25, [['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8'], ['rest']]],
-  ] as const)('lays out %i torn nodes without a fault', async (nodes, groups) => {
+  ] as const)("lays out %i partitioned nodes without layout problems", async (nodes, groups) => {
     const session = await sessionOf({ nodes, commands: [{ atMs: 500, do: 'partition', groups }] });
     session.seekUs(900_000);
     const scene = buildScene(session, viewOf(stage));
@@ -44,12 +44,12 @@ describe.each(STAGES)('the stage of a $name', ({ name: _name, ...stage }) => {
   });
 });
 
-describe('messages', () => {
+describe("message pills", () => {
   it.each([
     ['raft', 5],
     ['raft', 9],
     ['bully', 5],
-  ] as const)('of an election of %s with %i nodes cover no name', async (algorithm, nodes) => {
+  ] as const)("cover no node name in a %s election with %i nodes", async (algorithm, nodes) => {
     const session = await sessionOf({
       algorithm,
       nodes,
@@ -71,8 +71,8 @@ describe('messages', () => {
   });
 });
 
-describe('a torn network', () => {
-  it('has the tear between every two nodes of different groups, and between no others', async () => {
+describe("partitioned network", () => {
+  it("has a gap between two nodes exactly when they are in different groups", async () => {
     const session = await sessionOf({
       nodes: 9,
       commands: [
@@ -93,7 +93,7 @@ describe('a torn network', () => {
     }
   });
 
-  it('keeps positions given by hand and tints the ground instead', async () => {
+  it("keeps manual positions and tints the groups instead", async () => {
     const session = await sessionOf({
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
     });
@@ -106,7 +106,7 @@ describe('a torn network', () => {
     expect([n3.x, n3.y]).toEqual([0.3 * 920, 0.6 * 530]);
   });
 
-  it('glides: half way is between here and there, and the end is the plan', async () => {
+  it("interpolates node positions during a layout transition", async () => {
     const session = await sessionOf({
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n3'], ['rest']] }],
     });
@@ -128,13 +128,13 @@ describe('a torn network', () => {
     expect(end.nodes).toEqual(there.nodes);
   });
 
-  it('leaves a way that no tear crosses broken in its middle', () => {
+  it("breaks a link at its midpoint if no partition gap crosses it", () => {
     expect(tearShare(null, { x: 0, y: 0 }, { x: 9, y: 9 })).toBe(0.5);
   });
 });
 
-describe('a single cut', () => {
-  it('shows which way is open', async () => {
+describe("single cut link", () => {
+  it("shows which direction still works", async () => {
     const session = await sessionOf({
       commands: [{ atMs: 10, do: 'cut', from: 'n1', to: 'n3', oneWay: true }],
     });

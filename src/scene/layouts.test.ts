@@ -1,6 +1,6 @@
 /**
- * Every layout from 1 to 50 nodes on stages of every shape, the low ones too (an open timeline, half a
- * phone): nothing covers a name, nothing is clipped, everyone up to 15 has a name, nodes keep apart.
+ * Tests every layout with 1 to 50 nodes on stages of every shape, including short ones. No label is
+ * covered or clipped, clusters of up to 15 nodes are fully labeled, and nodes do not touch.
  */
 import { describe, expect, it } from 'vitest';
 import type { Face } from '../engine/protocol';
@@ -27,7 +27,9 @@ const KINDS: NonNullable<Face['kinds']> = {
   client: { glyph: 'client', word: 'client', place: 'main' },
 };
 
-/** The run as another layout would show it; in tiers a third of the nodes is the service. */
+/**
+ * Returns a view of the run with another layout. In tiers, a third of the nodes form the service.
+ */
 function laidOut(run: RunView, layout: Face['layout']): RunView {
   const replicas = Math.min(5, Math.ceil(run.world.ids.length / 3));
   const kinds = layout === 'tiers' ? KINDS : {};
@@ -43,12 +45,12 @@ function laidOut(run: RunView, layout: Face['layout']): RunView {
   });
 }
 
-/** Faults that no layout can mend: half a phone has no room for the hits of so many. */
+/** Ignores small hit areas when the stage is too cramped for any layout to avoid them. */
 function mendable(scene: Scene, found: readonly string[], crowd: boolean): readonly string[] {
   return crowd ? found.filter((fault) => !fault.endsWith('is hard to hit')) : found;
 }
 
-/** Discs that touch. */
+/** Describes each pair of nodes whose discs touch. */
 function touching(scene: Scene): readonly string[] {
   const found: string[] = [];
   scene.nodes.forEach((a, index) => {
@@ -59,9 +61,9 @@ function touching(scene: Scene): readonly string[] {
   return found;
 }
 
-describe.each(STAGES)('the stage of a %s', (_, width, height, reserveRight) => {
-  describe.each(LAYOUTS)('as %s', (layout) => {
-    it.each(COUNTS)('lays out %i nodes without a fault', async (nodes) => {
+describe.each(STAGES)("%s stage", (_, width, height, reserveRight) => {
+  describe.each(LAYOUTS)("%s layout", (layout) => {
+    it.each(COUNTS)("lays out %i nodes without layout problems", async (nodes) => {
       const session = await sessionOf({ nodes });
       session.seekUs(nodes > 25 ? 20_000 : 420_000);
       const run = laidOut(session, layout);
@@ -75,14 +77,15 @@ describe.each(STAGES)('the stage of a %s', (_, width, height, reserveRight) => {
       for (const id of ['n1', `n${nodes}`]) {
         expect(scene.nodes.find((node) => node.id === id)?.label).not.toBeNull();
       }
-      // The table is for what flies: half of the smaller side at least.
+      // Messages need space, so the circle must span about half of the stage's shorter side or
+      // more.
       if (layout !== 'tiers' && nodes > 1 && scene.table.radius > 0) {
         expect(scene.table.radius * 2).toBeGreaterThan(Math.min(width, height) * 0.45);
       }
     });
   });
 
-  it('names most of 25 nodes', async () => {
+  it("labels as many of 25 nodes as the stage allows", async () => {
     const session = await sessionOf({ nodes: 25 });
     session.seekUs(0);
     const scene = buildScene(session, viewOf({ width, height, reserveRight }));
@@ -91,8 +94,8 @@ describe.each(STAGES)('the stage of a %s', (_, width, height, reserveRight) => {
   });
 });
 
-describe('a grid', () => {
-  it('takes over where a circle of many leaves no room', async () => {
+describe("grid layout", () => {
+  it("replaces the circle when the nodes do not fit on it", async () => {
     const session = await sessionOf({ nodes: 50 });
     session.seekUs(0);
     const phone = buildScene(session, viewOf({ width: 390, height: 390, reserveRight: 0 }));
@@ -102,7 +105,7 @@ describe('a grid', () => {
     expect(desktop.table.radius).toBeGreaterThan(150);
   });
 
-  it('tints the ground of groups instead of moving anyone', async () => {
+  it("tints partition groups instead of moving nodes", async () => {
     const session = await sessionOf({
       nodes: 50,
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] }],
@@ -114,8 +117,8 @@ describe('a grid', () => {
   });
 });
 
-describe('names in a crowd', () => {
-  it('are large for whom the caption speaks of, small for the others', async () => {
+describe("labels in a large cluster", () => {
+  it("are full-size for nodes in the caption and small for the others", async () => {
     const session = await sessionOf({ nodes: 25 });
     session.seekUs(0);
     const scene = buildScene(session, viewOf({ named: ['n21'] }));

@@ -1,29 +1,32 @@
 /**
- * Which kinds of mark stand in a picture: the line under the stage explains these and no others. Keys
- * and, where the algorithm has its own name for a mark, the key of that; the words are the page's.
+ * Finds the kinds of mark in a scene, so that the legend explains exactly those. Returns legend
+ * keys and any algorithm-specific text keys. The UI translates them.
  */
 import { showsPlate } from './ornaments';
 import type { LegendKey } from './legendKey';
 import type { MessageMark, NodeMark, RingMark, Scene } from './types';
 
-/** What the line under the stage explains. */
+/** The kinds of mark that the legend explains for one scene. */
 export interface Explained {
   readonly legend: readonly LegendKey[];
-  /** Words of the algorithm's own for a mark, by its key. */
+  /** Algorithm-specific text keys that replace the generic legend text. */
   readonly legendWords: { readonly [K in LegendKey]?: string };
-  /** What is written on a mark, for its drawing: the initial of a message, a number, a tally. */
+  /** Sample text to draw on each legend icon: a message initial, a number or a vote tally. */
   readonly legendInitials: { readonly [K in LegendKey]?: string };
-  /** Where messages of one shape bear several initials: the key of the word for each. */
+  /** For message shapes that appear with several initials, maps each initial to its text key. */
   readonly legendLetters: { readonly [K in LegendKey]?: ReadonlyMap<string, string> };
 }
 
 export interface LegendEntry {
   readonly key: LegendKey;
-  /** The last picture that had its mark: what is gone keeps its words. */
+  /**
+   * The legend of the last scene that contained this mark, so that the entry keeps its text after
+   * the mark disappears.
+   */
   readonly of: Explained;
 }
 
-/** The entries of a picture at rest. */
+/** Returns the legend entries for a single, still scene. */
 export const entriesAtRest = (of: Explained): readonly LegendEntry[] =>
   of.legend.map((key) => ({ key, of }));
 
@@ -31,16 +34,18 @@ type Words = { [K in LegendKey]?: string };
 
 class Seen {
   readonly keys = new Set<LegendKey>();
-  /** Kinds of message whose marks bear their word. */
+  /** Message shapes that appear with a full label. */
   readonly written = new Set<LegendKey>();
-  /** Kinds of message of which some mark bears none. */
+  /** Message shapes that appear at least once without a full label. */
   readonly bare = new Set<LegendKey>();
   readonly words: Words = {};
   readonly initials: Words = {};
-  /** Of each kind of message whose marks bear initials: one of them for each word. */
+  /** For each message shape that appears with initials, one initial per message name. */
   readonly letters = new Map<LegendKey, Map<string, string>>();
 
-  /** Marks of one look share one entry: it says what each of them means. */
+  /**
+   * Adds a legend key. Marks that look the same share one entry, which lists all their meanings.
+   */
   add(key: LegendKey, word = ''): void {
     this.keys.add(key);
     const said = this.words[key];
@@ -49,7 +54,10 @@ class Seen {
   }
 }
 
-/** A message without its word is explained by it, unless others of its kind say something else. */
+/**
+ * An unlabeled message is explained by its name, unless other messages of the same shape have
+ * different names.
+ */
 function seeMessage(seen: Seen, mark: MessageMark): void {
   // All ticks look alike, so their entry names every message type that is drawn as one.
   if (mark.form === 'tick') return seen.add('tick', mark.word);
@@ -131,10 +139,10 @@ function seeNode(seen: Seen, node: NodeMark): void {
   else if (flag !== null) seen.add(flag.differs ? 'flag' : 'belief');
 }
 
-/** With more entries than this, messages that bear their word are left to explain themselves. */
+/** Above this many entries, messages that have a full label are left out of the legend. */
 const MOST_KEYS = 9;
 
-/** Kinds of mark in the order of the legend: what is unusual first. */
+/** Lists the kinds of mark in a scene in legend order, with unusual ones first. */
 export function legendOf(scene: Scene): Explained {
   const seen = new Seen();
   if (scene.tear !== null) seen.add('tear');
@@ -152,7 +160,7 @@ export function legendOf(scene: Scene): Explained {
   if (seen.keys.size > MOST_KEYS) {
     for (const key of seen.written) if (!seen.bare.has(key)) seen.keys.delete(key);
   }
-  // Nobody can guess what a letter stands for.
+  // Entries that explain initials come early, because an initial cannot be guessed.
   const order = new Set([...NEWS, ...ORDER.filter((key) => seen.letters.has(key)), ...ORDER]);
   const mixed = [...seen.letters].filter(([key]) => seen.words[key] === '');
   return {
@@ -163,7 +171,10 @@ export function legendOf(scene: Scene): Explained {
   };
 }
 
-/** Who leads and what is out of the ordinary: it never waits behind what is there all the time. */
+/**
+ * Leadership and abnormal states. These entries always come before those of marks that are always
+ * present.
+ */
 export const NEWS: readonly LegendKey[] = [
   'split',
   'claims',
@@ -176,8 +187,8 @@ export const NEWS: readonly LegendKey[] = [
 ];
 
 /**
- * Where there is no room for all, what comes last is left out: so first who leads and what is out of the ordinary,
- * then what has a number in it, then what runs out, and last what explains itself.
+ * Legend priority: the last entries are dropped when space runs out. Leadership and abnormal states
+ * come first, then marks with numbers, then timers, then self-explanatory marks.
  */
 const ORDER: readonly LegendKey[] = [
   ...NEWS,

@@ -1,4 +1,4 @@
-/** Shows which entries of a legend find room on its lines. */
+/** Tests which legend entries fit on the legend's lines. */
 import { describe, expect, it } from 'vitest';
 import { fitEntries } from './legendFit';
 
@@ -8,20 +8,20 @@ const linesOf = (widths: readonly number[]): string =>
     .map(({ index, line }) => `${index}:${line}`)
     .join(' ');
 
-describe('the lines of the legend', () => {
-  it('are used to their end where all entries fit', () => {
+describe("layoutLegendEntries", () => {
+  it("uses the full width of each line when all entries fit", () => {
     expect(linesOf([40, 50, 100])).toBe('0:0 1:0 2:1');
   });
 
-  it('do not stay empty for one entry that is too wide', () => {
+  it("skips an entry that is too wide instead of leaving a line empty", () => {
     expect(linesOf([40, 90, 30, 60, 20])).toBe('0:0 2:0 3:1');
   });
 
-  it('take later entries into the first one where some are left out', () => {
+  it("fills the first line with later entries when some are omitted", () => {
     expect(linesOf([40, 60, 90, 20])).toBe('0:0 1:1 3:0');
   });
 
-  it('always have the first entry', () => {
+  it("always includes the first entry", () => {
     expect(linesOf([150, 20])).toBe('0:0 1:1');
   });
 });

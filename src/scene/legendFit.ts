@@ -1,11 +1,14 @@
-/** Which entries of the legend have room on its lines: the same on the page and in a picture that is taken along. */
+/**
+ * Decides which legend entries fit on the legend's lines. The page and exported images share this
+ * layout.
+ */
 
 export interface LegendRoom {
   readonly width: number;
   readonly lines: number;
-  /** Between two entries. */
+  /** Horizontal gap between entries, in px. */
   readonly gap: number;
-  /** Kept free at the end of the last line, where some are left out. */
+  /** Width reserved at the end of the last line when some entries are omitted. */
   readonly morePx: number;
 }
 
@@ -16,8 +19,8 @@ export interface Fitted {
 }
 
 /**
- * Entries of these widths in their order. Where not all have room, each takes the first line that has some: one that is too
- * wide gives way to later ones.
+ * Lays out entries of the given widths in order. If they do not all fit, each takes the first line
+ * with enough space, and one that is too wide is skipped in favor of later ones.
  */
 export function fitEntries(widths: readonly number[], room: LegendRoom): readonly Fitted[] {
   const all = flow(widths, room, false);

@@ -1,7 +1,7 @@
-/** The names of the marks that the line under the stage explains: the keys of its words. Types only. */
+/** The keys of all marks that the legend can explain. Each key also identifies the entry's text. */
 import type { KindGlyph } from '../engine/protocol';
 
-/** Kinds of mark that the line under the stage explains. */
+/** A kind of mark that the legend can explain. */
 export type LegendKey =
   | 'leader'
   | 'claims'

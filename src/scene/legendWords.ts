@@ -1,19 +1,22 @@
-/** What stands beside a mark in the legend: the algorithm's own words for it, or those for what makes its leader. */
+/**
+ * Formats the text of a legend entry, using the algorithm's own wording or else the generic wording
+ * for its leadership rule.
+ */
 import type { Algorithm } from '../engine/protocol';
 import type { Explained } from './legend';
 import type { LegendKey } from './legendKey';
 import type { SceneView } from './types';
 
-/** Marks for which an algorithm may have words of its own, by the mark's name. */
+/** Marks whose legend text an algorithm can override with a `mark.<key>` text. */
 const OWN: readonly LegendKey[] = ['leader', 'claims', 'spent', 'danger', 'cells'];
 
-/** So many initials are spelt out in one entry. */
+/** Maximum number of message initials that one entry spells out. */
 const LETTERS_MAX = 3;
 
 /** With more message types than this drawn as ticks, the entry uses its generic label. */
 const TICK_TYPES_MAX = 3;
 
-/** `page`: texts of the page; `words`: those of the algorithm. */
+/** `translateUi` looks up the app's texts, and `translateAlgorithm` the algorithm's. */
 export function entryWords(
   key: LegendKey,
   { legendWords, legendInitials, legendLetters }: Explained,
@@ -30,7 +33,7 @@ export function entryWords(
   }
   const isOwn = OWN.includes(key) && `mark.${key}` in face.texts.en;
   const said = legendWords[key] ?? (isOwn ? `mark.${key}` : '');
-  // One look, several meanings.
+  // Marks that look the same can have several meanings, stored as space-separated text keys.
   const meanings = said === '' ? [] : [...new Set(said.split(' ').map(label))];
   if (key === 'tick' && meanings.length > TICK_TYPES_MAX) return page('legend.tick');
   if (meanings.length > 0) return meanings.join(page('legend.or'));

@@ -1,17 +1,21 @@
 /**
- * Lines that last: whom a node watches, whom it is connected to, whom it sends to in a ring; and the oval
- * that a ring of many is drawn out to. Only rings and services have these.
+ * Builds the persistent lines between nodes (watches, client connections and ring successors), and
+ * spaces the nodes of a large ring along an ellipse. Only ring algorithms and coordination services
+ * use these.
  */
 import type { Face, NodeId, Ornament, WorldView } from '../engine/protocol';
 import { TAU, trimmed } from './geometry';
 import type { Cast, Positions } from './positions';
 import type { Point, RingStepMark, TieMark } from './types';
 
-/** How far a lasting line bends aside, as a share of its length and in px at most. */
+/** Sideways bend of a watch line, as a fraction of its length and as a maximum in px. */
 const BEND_SHARE = 0.1;
 const BEND_MAX = 26;
 
-/** Adds the lasting lines of one node to a list. A link that is cut shows its cut, and nothing over it. */
+/**
+ * Appends one node's watch and connection lines to a list. Lines over a cut link are omitted, so
+ * that the cut stays visible.
+ */
 export function addTies(
   ties: TieMark[],
   { linked }: WorldView,
@@ -38,7 +42,10 @@ export function addTies(
   }
 }
 
-/** Whom a node of a ring sends to next: what its algorithm says, else the next one that is up. */
+/**
+ * Returns a node's successor in the ring: the one that the algorithm reports, or else the next live
+ * node.
+ */
 function nextOf(
   face: Face,
   world: WorldView,
@@ -60,7 +67,7 @@ function nextOf(
   return { to: null, closed: false };
 }
 
-/** The steps of a ring as it runs now; empty for other layouts. */
+/** Returns an arrow from each live ring node to its current successor. */
 export function ringSteps(
   face: Face,
   world: WorldView,
@@ -86,7 +93,9 @@ export function ringSteps(
 
 const OVAL_SAMPLES = 720;
 
-/** Points on an oval, equally far apart along it, the first at the top, clockwise; and which way is out. */
+/**
+ * Returns evenly spaced points on an ellipse, clockwise from the top, each with its outward normal.
+ */
 export function ovalPoints(
   centre: Point,
   rx: number,

@@ -1,6 +1,6 @@
 /**
- * The links as they are drawn: idle ones faintly where there are few nodes, cut ones broken at the
- * tear, a one-way cut open only in its direction. Directions are told apart; messages are not here.
+ * Builds the marks for network links. Idle links are drawn faintly in small clusters, cut links
+ * break at the partition, and one-way links show their working direction.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import type { NetworkRules } from '../narration/networkRules';
@@ -11,20 +11,20 @@ import type { Positions } from './positions';
 import { tearShare, tearShareFromEnd } from './tear';
 import type { LinkMark, Point, SceneView } from './types';
 
-/** Broken links of single cuts are drawn above 9 nodes too, up to so many. */
+/** Individually cut links are drawn even in clusters of more than 9 nodes, up to this many. */
 const BROKEN_MAX = 80;
 
-/** What of the links is neither place nor cut. */
+/** Inputs other than node positions and cuts that affect how links are drawn. */
 export interface LinkLooks {
-  /** The pairs that talk as a rule. */
+  /** True for node pairs that normally communicate. */
   readonly idle: (a: NodeId, b: NodeId) => boolean;
-  /** The pairs that never talk. */
+  /** True for node pairs that never communicate. */
   readonly strangers: (a: NodeId, b: NodeId) => boolean;
   readonly networkRules: NetworkRules;
   readonly picked: SceneView['pickedLink'];
 }
 
-/** One mark per pair that is worth a line. */
+/** Returns one mark for each node pair whose link should be drawn. */
 export function linkMarks(
   world: WorldView,
   plan: Positions,
@@ -46,11 +46,11 @@ export function linkMarks(
       const isPicked = picked !== null && picked.includes(a) && picked.includes(b);
       if (whole && !isPicked && (plan.detail !== 'words' || !idle(a, b))) continue;
       const apart = areApart(plan, a, b);
-      // That nodes are on different sides, or one is cut off from everybody, is drawn around them.
+      // Skips the link, because a partition or an isolated node is already shown around the nodes.
       if (!isPicked && strangers(a, b) && (apart || isCutOff(a) || isCutOff(b))) continue;
       if (!whole && plan.detail !== 'words' && (apart || ++broken > BROKEN_MAX)) continue;
       const state = whole ? 'whole' : there === back ? 'cut' : 'oneWay';
-      // A one-way link runs from the end that can still send.
+      // A one-way link starts at the node that can still send.
       const [first, second] = state === 'oneWay' && back ? [b, a] : [a, b];
       const [from, to] = trimmed(
         positions.get(first) ?? plan.centre,

@@ -1,14 +1,15 @@
 /**
- * How messages look, remembered by index, and which quiet ones leave a tick. Whether one is story is
- * narration's to judge: the picture, the pace and the list of steps follow the same judgement.
+ * Looks up and caches the appearance of messages, and decides which routine messages are drawn as
+ * ticks. The narration module decides which messages are significant, so the stage, playback pace
+ * and step list agree.
  */
 import type { AnyMessage, MessageFace } from '../engine/protocol';
 import type { Flight, RunView } from '../session/types';
 
-/** How a message looks, and whether it recurs when nothing is wrong. */
+/** A message's style, and whether it is routine traffic that recurs in a healthy cluster. */
 export interface Looks {
   readonly face: MessageFace;
-  /** Its real name: `RequestVote`. */
+  /** The protocol's name for the message, such as `RequestVote`. */
   readonly type: string;
   readonly routine: boolean;
 }
@@ -16,7 +17,10 @@ export interface Looks {
 const PLAIN: MessageFace = { word: '', initial: '', shape: 'answer', colour: 'quiet' };
 const looks = new WeakMap<AnyMessage, Looks>();
 
-/** The face of a message; a type its algorithm does not describe is a plain answer. */
+/**
+ * Returns a message's appearance. A type that the algorithm does not describe is styled as a plain
+ * reply.
+ */
 export function looksOf(run: RunView, message: AnyMessage): Looks {
   const cached = looks.get(message);
   if (cached !== undefined) return cached;
@@ -37,7 +41,7 @@ interface Seen {
 }
 
 const seen = new WeakMap<RunView, Seen>();
-/** Looks remembered by index at most; those of long ago are found again by replay. */
+/** The cache is reset above this size. Evicted messages are recovered by replay. */
 const SEEN_MAX = 20_000;
 
 function seenOf(run: RunView): Map<number, Looks> {
@@ -49,14 +53,14 @@ function seenOf(run: RunView): Map<number, Looks> {
   return known.looks;
 }
 
-/** The looks of a message in flight, kept for when it has landed. */
+/** Returns an in-flight message's appearance and caches it for use after delivery. */
 export function looksOfFlight(run: RunView, flight: Flight): Looks {
   const found = looksOf(run, flight.message);
   seenOf(run).set(flight.sent, found);
   return found;
 }
 
-/** The looks of any message sent so far: as it was seen flying, else by replay. */
+/** Returns the appearance of any message sent so far, from the cache or else by replay. */
 export function looksOfSent(run: RunView, sent: number): Looks {
   const known = seenOf(run);
   let found = known.get(sent);
@@ -67,7 +71,9 @@ export function looksOfSent(run: RunView, sent: number): Looks {
   return found;
 }
 
-/** True if a quiet message is drawn as a tick: requests are, their answers are not. */
+/**
+ * True if a routine message is drawn as a tick. Requests are drawn, and their replies are hidden.
+ */
 export function ticks(look: Looks): boolean {
   return look.face.shape !== 'answer' && look.face.shape !== 'grant';
 }

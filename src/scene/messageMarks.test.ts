@@ -1,6 +1,6 @@
 /**
- * Messages in the picture: each points where it flies, on a path of its own, covers no node and no name,
- * keeps its form while it flies, and says no more than is known.
+ * Tests that each message mark points toward its receiver, has its own lane, covers no node or
+ * label, and keeps its form in flight.
  */
 import { describe, expect, it } from 'vitest';
 import { story } from '../narration/story';
@@ -12,13 +12,13 @@ import { sessionOf, viewOf } from './testing/runs';
 import type { MessageMark, NodeMark, Scene, SceneView } from './types';
 import { part } from '../lib/testing/amount';
 
-/** One stage drew them all. */
+/** All tests share one cache, as the scenes of a real stage do. */
 const memory = createSceneMemory();
 
 const DESK = { width: 1280, height: 530, reserveRight: 360 } as const;
 const PHONE = { width: 390, height: 390, reserveRight: 0 } as const;
 
-/** The words a person reads, so that pills have their real widths. */
+/** Creates view options with the real English texts, so that pills have realistic widths. */
 function worded(session: Session, more: Partial<SceneView> = {}): SceneView {
   const texts = session.algorithm.face.texts.en;
   return viewOf({ words: (key) => texts[key] ?? key, ...more });
@@ -30,7 +30,10 @@ function nodeOf(scene: Scene, id: string): NodeMark {
   return node;
 }
 
-/** A crash and the election after it, looked at every so many microseconds while something flies. */
+/**
+ * Runs a leader crash and the following election, and returns sample times at which messages are in
+ * flight.
+ */
 async function election(
   algorithm: string,
   nodes: number,
@@ -57,7 +60,7 @@ function every<T>(list: readonly T[], most: number): readonly T[] {
   return list.filter((_, index) => index % step === 0);
 }
 
-describe('the direction of a message', () => {
+describe("message direction", () => {
   it.each([
     ['around the circle', {}],
     ['after dragging', { n1: [0.3, 0.7], n3: [0.62, 0.18], n4: [0.15, 0.5] }],
@@ -65,7 +68,7 @@ describe('the direction of a message', () => {
       'in a row',
       { n1: [0.2, 0.3], n2: [0.5, 0.3], n3: [0.8, 0.3], n4: [0.2, 0.8], n5: [0.8, 0.8] },
     ],
-  ] as const)('is that from its sender to its receiver %s', async (_, positions) => {
+  ] as const)("points from sender to receiver with nodes %s", async (_, positions) => {
     const pairs = new Set<string>();
     for (const seed of ['1', '2', '3', '4']) {
       const session = await sessionOf({ seed, params: { electionTimeoutMs: [150, 160] } });
@@ -78,7 +81,8 @@ describe('the direction of a message', () => {
           const to = nodeOf(scene, mark.to);
           pairs.add(`${mark.from}>${mark.to}`);
           expect(mark.angle).toBeCloseTo(Math.atan2(to.y - from.y, to.x - from.x), 9);
-          // Its line runs from rim to rim, in that direction, and through the mark.
+          // The message's line must run from rim to rim in that direction, and pass through the
+          // mark.
           const way = Math.atan2(mark.meets.y - mark.leaves.y, mark.meets.x - mark.leaves.x);
           expect(Math.cos(way - mark.angle)).toBeCloseTo(1, 6);
           expect(Math.hypot(mark.leaves.x - from.x, mark.leaves.y - from.y)).toBeLessThan(56);
@@ -95,7 +99,7 @@ describe('the direction of a message', () => {
     expect(pairs.size).toBeGreaterThan(12);
   });
 
-  it('keeps the two directions of a link apart, words and all', async () => {
+  it("keeps pills in opposite directions on a link from overlapping", async () => {
     let met = 0;
     for (const seed of ['1', '2', '3', '5', '8']) {
       const session = await sessionOf({ seed, params: { electionTimeoutMs: [150, 152] } });
@@ -123,7 +127,7 @@ function boxOf(mark: MessageMark): { x: number; y: number; w: number; h: number 
   return { x: mark.x - mark.w / 2, y: mark.y - mark.h / 2, w: mark.w, h: mark.h };
 }
 
-/** True if two pills share more than a corner of their outlines. */
+/** True if two pills overlap by more than a corner. */
 function hides(one: MessageMark, other: MessageMark): boolean {
   const a = boxOf(one);
   const b = boxOf(other);
@@ -132,7 +136,7 @@ function hides(one: MessageMark, other: MessageMark): boolean {
   return x > 8 && y > 5;
 }
 
-/** Everything a pill covers that it may not. */
+/** Describes every pill that is clipped or that covers a node, a label or another pill. */
 function covered(scene: Scene): readonly string[] {
   const faults: string[] = [];
   const { boxes } = geometryOf(scene);
@@ -157,14 +161,15 @@ function covered(scene: Scene): readonly string[] {
   return faults;
 }
 
-describe('what a message covers', () => {
+describe("message overlaps", () => {
   it.each(part([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]))(
-    'is no node, no word and no other message, with %i nodes',
+    "covers no node, label or other message with %i nodes",
     async (nodes) => {
       let pills = 0;
       for (const algorithm of ['raft', 'bully']) {
         const { session, instants } = await election(algorithm, nodes, '2');
-        // One way of looking after the other, as on a page: positions and bursts are laid out once for each.
+        // Views are in the outer loops, so that the layout and bursts are computed once per view,
+        // as in the app.
         for (const size of [DESK, PHONE]) {
           for (const messages of ['focus', 'all'] as const) {
             for (const us of every(instants, 24)) {
@@ -186,7 +191,7 @@ describe('what a message covers', () => {
 
 const RANK = { pill: 0, dot: 1, tick: 2 } as const;
 
-describe('the form of a message', () => {
+describe("message display form", () => {
   it.each(
     part([
       ['raft', 5],
@@ -195,7 +200,7 @@ describe('the form of a message', () => {
       ['raft', 12],
     ] as const),
   )(
-    'stays the same while it flies, unless more set out: %s, %i nodes',
+    "stays the same in flight unless more messages are sent: %s, %i nodes",
     async (algorithm, nodes) => {
       const { session, instants } = await election(algorithm, nodes, '3');
       for (const size of [DESK, PHONE]) {
@@ -225,7 +230,7 @@ describe('the form of a message', () => {
     20_000,
   );
 
-  it('is a word for a lone election of five nodes, and a dot in a storm', async () => {
+  it("is a full label in a five-node election and a dot in a message storm", async () => {
     const { session, instants } = await election('raft', 5, '3');
     let words = 0;
     let all = 0;
@@ -252,7 +257,7 @@ describe('the form of a message', () => {
     expect(dots).toBeGreaterThan(3);
   });
 
-  it('is the same for all of one picture that have room: words, or else initials', async () => {
+  it("uses the same detail level for all pills in a scene", async () => {
     let mixed = 0;
     for (const [algorithm, nodes] of [
       ['raft', 9],
@@ -270,7 +275,7 @@ describe('the form of a message', () => {
     expect(mixed).toBe(0);
   });
 
-  it('moves evenly: no jump between two instants of a flight', async () => {
+  it("moves smoothly, without jumps between frames", async () => {
     const { session, instants } = await election('bully', 5, '3');
     const from = instants[Math.floor(instants.length / 2)] as number;
     const last = new Map<number, MessageMark>();
@@ -288,8 +293,8 @@ describe('the form of a message', () => {
   });
 });
 
-describe('the counts', () => {
-  it('are those of the one judgement of what is story', async () => {
+describe("message counts", () => {
+  it("agree with narration on which messages are significant", async () => {
     const { session, instants } = await election('bully', 5, '1');
     let shown = 0;
     let quiet = 0;
@@ -310,8 +315,8 @@ describe('the counts', () => {
   });
 });
 
-describe('a copy', () => {
-  it('is drawn as one', async () => {
+describe("duplicated message", () => {
+  it("is marked as a copy", async () => {
     const session = await sessionOf({ network: { duplicate: 0.5 } });
     let copies = 0;
     for (let us = 100_000; us < 300_000; us += 5000) {

@@ -1,6 +1,6 @@
 /**
- * The messages on their way as marks: which are drawn, in which form, and where. Only what is known at
- * the playhead enters: how a message will end does not.
+ * Builds the marks for messages in flight: which are drawn, in what form, and where. Only
+ * information known at the playhead is used, so a mark never reveals how its message will end.
  */
 import type { NodeId, Micros } from '../engine/protocol';
 import { story } from '../narration/story';
@@ -22,7 +22,7 @@ import { linkChanges, progressAt } from './flightProgress';
 import type { LinkChange } from './flightProgress';
 import type { Box, Detail, MessageCounts, MessageForm, MessageMark, SceneView } from './types';
 
-/** A storm is counted whole, but no more marks than this are drawn. */
+/** Limit on the marks drawn during a message storm. All messages are still counted. */
 export const MARKS_MAX = 1500;
 
 export interface MessageMarks {
@@ -35,14 +35,14 @@ interface Chosen {
   readonly look: Looks;
   readonly story: boolean;
   readonly picked: boolean;
-  /** Without words: its way, kept for as long as nobody moves. */
+  /** The route used when the message is a dot or a tick, cached until a node moves. */
   bare: Route | null;
 }
 
 interface Choice {
   readonly chosen: readonly Chosen[];
   readonly counts: MessageCounts;
-  /** Everything is shown, story or not. */
+  /** True if routine messages are shown in full too. */
   readonly all: boolean;
 }
 
@@ -59,15 +59,15 @@ interface Settled {
   readonly routes: Routes;
 }
 
-/** What is kept of the messages drawn last. */
+/** Results from the previous frame's message layout. */
 export interface MessageMemory {
-  /** Between two events nothing sets out, ends or is held back. */
+  /** Valid until the next event, because no message is sent, ended or held between events. */
   choice: LastChoice | null;
   settled: Settled | null;
   burst: LastBurst | null;
 }
 
-/** Which messages are drawn; the same objects until the next event. */
+/** Returns the messages to draw. The result is cached until the next event. */
 function chosenOf(
   run: RunView,
   view: SceneView,
@@ -75,7 +75,7 @@ function chosenOf(
   memory: MessageMemory,
 ): Choice {
   const { pickedMessage, messages } = view;
-  // Whoever chooses what happens next needs to see all that can be chosen.
+  // While messages are held, the user picks the next one to deliver and so must see all of them.
   const all = messages === 'all' || run.world.holding.includes('messages');
   const key = `${run.revision} ${run.playhead.event} ${pickedMessage} ${all}`;
   const last = memory.choice;
@@ -109,21 +109,21 @@ function isWaiting({ waiting, held, arrivesUs }: Flight, us: Micros): boolean {
   return waiting || (held && arrivesUs <= us);
 }
 
-/** What one mark looks like and how it runs. */
+/** The form, text and route of one message mark. */
 interface Drawn {
   readonly form: MessageForm;
   readonly route: Route;
   readonly text: string;
-  /** Where it waits; null: it flies. */
+  /** Distance along the path at which the message waits, in px. Null while it is moving. */
   readonly along: number | null;
 }
 
-/** All that the marks of one picture share. */
+/** Builds message marks from the state that all marks in a scene share. */
 class Scribe {
   private readonly us: Micros;
   private readonly changes: readonly LinkChange[];
   private readonly dot: number;
-  /** Those that wait, by path. */
+  /** Send indexes of waiting messages, by directed link. */
   private readonly queued = new Map<string, Set<number>>();
 
   constructor(
@@ -145,7 +145,7 @@ class Scribe {
     }
   }
 
-  /** A quiet message that was picked is in no burst. */
+  /** Places a selected routine message, which is not part of any burst. */
   private lone({ flight, look }: Chosen, detail: Exclude<Detail, 'dots'>): Drawn | null {
     const text = textOf(look, detail, this.view);
     const { w, h } = sizeOf(look.face.shape, text, detail);
@@ -178,7 +178,10 @@ class Scribe {
     return one.bare;
   }
 
-  /** A mark without words where nothing waits and nothing was ever cut: most of them, in a storm all. */
+  /**
+   * Fast path for a dot or tick when no message is waiting and no link was ever cut. This covers
+   * most marks, and all of them in a message storm.
+   */
   private plain(one: Chosen): MessageMark {
     const { flight, look } = one;
     const route = this.bare(one);
@@ -218,7 +221,6 @@ class Scribe {
     return this.view.plainLabels === true ? face.word : type;
   }
 
-  /** True if its word stands on it. */
   private isWritten({ flight: { sent } }: Chosen, form: MessageForm): boolean {
     const { queues, burst } = this;
     const { detail } = queues.places.has(sent) ? queues : (burst.runs.get(sent) ?? burst);
@@ -278,8 +280,8 @@ class Scribe {
 }
 
 /**
- * The routes between the positions of a plan: those that nodes glide to, so that nothing is decided anew in
- * each frame of a glide. The same as long as neither positions nor labels change.
+ * Returns the route finder for the layout's final positions, so that routes are not recomputed in
+ * every frame of a layout transition. The finder is reused until positions or labels change.
  */
 function routesOf(
   plan: Positions,
@@ -298,8 +300,8 @@ function routesOf(
 }
 
 /**
- * All messages on their way at the playhead, in sending order. `most`: the most that may be written;
- * `places`: where words stand beside nodes.
+ * Builds marks for all messages in flight at the playhead, in send order. `maxDetail` caps the
+ * detail level, and `places` gives the node labels to avoid.
  */
 export function messageMarks(
   run: RunView,
@@ -315,7 +317,8 @@ export function messageMarks(
   const waiting: Waiting[] = chosen.filter((one) => one.story && isWaiting(one.flight, us));
   const queues = queuesOf(waiting, most, routes, view);
   const flying = counts.shown > waiting.length;
-  // One picture, one detail: nothing that flies says more than what it will queue up behind.
+  // Moving messages get no more detail than the queued ones that they will join, which keeps the
+  // scene consistent.
   const burst = burstOf(run, view, flying ? queues.detail : 'dots', all, routes, queues, memory);
   const scribe = new Scribe(run, view, paths, routes, burst, queues);
   return { marks: chosen.map((one) => scribe.mark(one)), counts };

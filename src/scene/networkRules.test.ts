@@ -1,4 +1,7 @@
-/** Shows what commands have made of the network by the playhead, and that the picture marks it, forward and backward. */
+/**
+ * Tests the network settings that commands change, and how the scene marks them when stepping
+ * forward and backward.
+ */
 import { describe, expect, it } from 'vitest';
 import { legendOf } from './legend';
 import type { Deed } from '../scenario/types';
@@ -14,8 +17,8 @@ async function after(...deeds: readonly Deed[]): Promise<Session> {
   return session;
 }
 
-describe('rules of links', () => {
-  it('of one link hold over those of all, until all are set anew', async () => {
+describe("link settings", () => {
+  it("override network-wide settings until the same setting is changed network-wide", async () => {
     const session = await after(
       { do: 'set', link: { from: 'n1', to: 'n2', oneWay: true, loss: 0.5 } },
       { do: 'set', network: { delayMs: 7 } },
@@ -26,7 +29,7 @@ describe('rules of links', () => {
     expect(rulesNow(session, 'n1', 'n2')).toMatchObject({ loss: 0 });
   });
 
-  it('mark the link in the picture, and no longer so before the command', async () => {
+  it("mark the link as modified only after the command", async () => {
     const session = await after({ do: 'set', link: { from: 'n1', to: 'n2', loss: 0.5 } });
     const altered = (): readonly string[] =>
       buildScene(session, viewOf())
@@ -40,8 +43,8 @@ describe('rules of links', () => {
   });
 });
 
-describe('blocks', () => {
-  it('stop a type where they say, and are lifted wherever they stop it', async () => {
+describe("message blocks", () => {
+  it("apply only to the given links, and unblocking a type lifts all its blocks", async () => {
     const session = await after(
       { do: 'block', types: ['RequestVote'] },
       { do: 'block', types: ['AppendEntries', 'RequestVote'], from: 'n1', to: 'n2' },
@@ -55,11 +58,11 @@ describe('blocks', () => {
   });
 });
 
-describe('the picture', () => {
+describe("fault marks in the scene", () => {
   const markOf = (session: Session, id: string) =>
     buildScene(session, viewOf()).nodes.find((node) => node.id === id);
 
-  it('marks clocks that run off, and a disk that was emptied until its node restarts', async () => {
+  it("marks drifting clocks, and a wiped disk until its node restarts", async () => {
     const session = await after(
       { do: 'clock', node: 'n1', ppm: 100 },
       { do: 'clock', node: 'n2', ppm: -100 },
@@ -75,7 +78,7 @@ describe('the picture', () => {
     expect(markOf(session, 'n3')?.wiped).toBe(false);
   });
 
-  it('shows every message while messages are held, and those overdue at the rim, one behind the other', async () => {
+  it("shows all messages during a hold, and marks overdue messages and timers as held", async () => {
     const session = await after();
     while (session.flights().length === 0) session.stepForward();
     session.act({ do: 'hold' });

@@ -1,21 +1,27 @@
-/** What commands have made of the network by the playhead. Which links are cut is the world's own to say. */
+/**
+ * Reads the network settings that commands have changed up to the playhead. Cut links are tracked
+ * by the world instead.
+ */
 import type { Blocked, NodeId } from '../engine/protocol';
 import { chronicleOf } from '../narration/chronicle';
 import type { NetworkRules } from '../narration/networkRules';
 import type { LinkRules } from '../scenario/types';
 import type { RunView } from '../session/types';
 
-/** The same object until a command changes it. */
+/** Returns the same object until a command changes the rules. */
 export function networkRulesNow(run: RunView): NetworkRules {
   return chronicleOf(run).rules.after(run.playhead.event);
 }
 
-/** True if rules of this link differ from what the run began with, either way. */
+/** True if a command has changed the link's settings in either direction since the run began. */
 export function isAltered({ everywhere, links }: NetworkRules, a: NodeId, b: NodeId): boolean {
   return Object.keys(everywhere).length > 0 || links.has(`${a}>${b}`) || links.has(`${b}>${a}`);
 }
 
-/** The rules of one direction of a link at the playhead: the scenario's, then what was set. */
+/**
+ * Returns the settings of one direction of a link at the playhead: the scenario's values,
+ * overridden by later commands.
+ */
 export function rulesNow(run: RunView, from: NodeId, to: NodeId): LinkRules {
   const { links, ...all } = run.scenario.network ?? {};
   const { everywhere, links: set } = networkRulesNow(run);
@@ -32,12 +38,12 @@ export function rulesNow(run: RunView, from: NodeId, to: NodeId): LinkRules {
   return { delayMs, loss, duplicate, fifo };
 }
 
-/** True if a block stops what goes from one node to another. */
+/** True if a message block applies to traffic from `a` to `b`. */
 export function stops({ from, to }: Blocked, a: NodeId, b: NodeId): boolean {
   return (from === null || from.includes(a)) && (to === null || to.includes(b));
 }
 
-/** The message types stopped from one node to another. */
+/** Returns the message types that are blocked from one node to another. */
 export function blockedTypes(
   { blocked }: NetworkRules,
   from: NodeId,

@@ -1,6 +1,6 @@
 /**
- * One node as it is drawn: glyph, fill, badge, belief flag, log cells, figures. Reads the world at the
- * playhead and nothing later. Its ring is rings.ts's, what it wears besides is ornaments.ts's.
+ * Builds the mark for a node: glyph, fill, badge, believed leader, log cells and counters. Reads
+ * only the state at the playhead, never later events.
  */
 import type {
   Face,
@@ -33,35 +33,41 @@ import type {
   SceneView,
 } from './types';
 
-/** How many cells of a log are shown. */
+/** Number of most recent log entries shown beside a node. */
 const CELLS_MAX = 4;
-/** Share of a routine period for which the leader's rim shows a round. */
+/** Duration of the leader's heartbeat pulse, as a fraction of the heartbeat period. */
 const PULSE_SHARE = 0.45;
 
-/** What all nodes of one instant have in common. */
+/** Values that are computed once per scene and shared by all node marks. */
 export interface Instant {
   readonly run: RunView;
   readonly world: WorldView;
   readonly us: Micros;
   readonly face: Face;
   readonly seated: ReadonlySet<NodeId>;
-  /** What most live candidates on the side of each node believe; none where no belief has more than half of them. */
+  /**
+   * For each node, the leader that a majority of the live candidates in its partition believe in.
+   * Absent if there is no majority.
+   */
   readonly common: ReadonlyMap<NodeId, NodeId | null>;
   readonly detectionUs: Micros;
   readonly routineUs: Micros;
-  /** The longest setting among the countdowns of one name. */
+  /** The longest duration among the current countdowns with each timer name. */
   readonly longestUs: ReadonlyMap<string, Micros>;
-  /** Live nodes' countdowns, by node. */
+  /** The countdown timer shown for each live node. */
   readonly countdowns: ReadonlyMap<NodeId, TimerView>;
-  /** What must run out before anybody new may lead. */
+  /** The wait that must expire before a new leader can take over, or null. */
   readonly held: Held | null;
-  /** Nobody is seated. */
+  /** True while there is no established leader. */
   readonly racing: boolean;
-  /** Who ends first while nobody is seated; null otherwise. */
+  /** The node that times out next while there is no established leader, otherwise null. */
   readonly first: NodeId | null;
 }
 
-/** The countdown of a node that is worth an arc: the detection timeout first, then the earliest. */
+/**
+ * Returns the timer to show as a node's countdown arc. Failure detection timeouts take priority,
+ * then the earliest timer.
+ */
 function countdownOf(node: NodeView, face: Face): TimerView | null {
   if (face.roles[node.role]?.passive) return null;
   let best: TimerView | null = null;
@@ -82,7 +88,10 @@ function countdownOf(node: NodeView, face: Face): TimerView | null {
   return best;
 }
 
-/** What more than half of the live candidates believe that a cut has left together. */
+/**
+ * Finds, within each partition group, the leader that more than half of the live candidates believe
+ * in.
+ */
 function commonBeliefs({ groups, node }: WorldView): Instant['common'] {
   const common = new Map<NodeId, NodeId | null>();
   for (const group of groups) {
@@ -131,12 +140,15 @@ export function instantOf(run: RunView, nodes: readonly NodeView[]): Instant {
   };
 }
 
-/** True if a node is down and its disk empty. */
+/** True if a node is down and its disk has been erased. */
 export function isWiped(run: RunView, { id, up }: NodeView): boolean {
   return !up && chronicleOf(run).node(id).wiped.after(run.playhead.event);
 }
 
-/** 1 when the leader's round has just gone out, fading: read from the timer it set for the next. */
+/**
+ * Returns 1 just after the leader sends heartbeats, fading to 0. The send time is inferred from
+ * when the next heartbeat timer was set.
+ */
 export function pulseOf(at: Instant, node: NodeView): number {
   if (!node.up || node.paused || !at.seated.has(node.id)) return 0;
   let age = Infinity;
@@ -151,7 +163,10 @@ export function glyphOf(at: Instant, node: NodeView): NodeGlyph {
   return node.up ? (at.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
 }
 
-/** The flag of a node that believes in another; a leader wears the crown instead. */
+/**
+ * Returns the flag that shows which leader a node follows. A node that believes in itself has a
+ * crown instead.
+ */
 export function flagOf(at: Instant, node: NodeView): FlagMark | null {
   if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
   const leader = node.belief.leader;
@@ -170,29 +185,32 @@ export function cellsOf(node: NodeView, ornaments: readonly Ornament[]): CellsMa
   };
 }
 
-/** Whether the clock of a node that is up runs off the true rate. */
+/** Returns whether a live node's clock runs fast or slow, or null if it is accurate. */
 export function clockOf({ up, clock }: NodeView): NodeMark['clock'] {
   if (!up || clock.ppm === 0) return null;
   return clock.ppm > 0 ? 'fast' : 'slow';
 }
 
-/** True if a timer of the node should have rung by now and is held back. */
+/** True if one of the node's timers is overdue because timers are being held. */
 export function holdsTimer({ world, us }: Instant, node: NodeView): boolean {
   if (!node.up || node.paused || !world.holding.includes('timers')) return false;
   return node.timers.some((timer) => timer.dueUs < us);
 }
 
-/** Smallest node on whose ring of voters names can be read. */
+/** Smallest node radius, in px, at which names on the vote ring are readable. */
 const NAMED_RING_MIN = 25;
 
 const NOTHING: readonly Ornament[] = [];
 
-/** What a node wears now; nothing while it is down. */
+/** Returns the decorations that the algorithm gives a node. A crashed node has none. */
 export function wornBy(at: Instant, node: NodeView): readonly Ornament[] {
   return node.up ? at.face.ornaments(node.state, at.world, node.id) : NOTHING;
 }
 
-/** How many of a majority there are, of two groups where more are missing. */
+/**
+ * Counts supporters against the majority needed. With several voter groups, reports the group that
+ * is furthest from a majority.
+ */
 function shareOf(some: readonly NodeId[], groups: VoterGroups) {
   const shares = groups.map((group) => ({
     have: group.filter((id) => some.includes(id)).length,
@@ -204,9 +222,9 @@ function shareOf(some: readonly NodeId[], groups: VoterGroups) {
 }
 
 /**
- * How many in its reach agree that it leads, of those its mandate needs: where that is too few (a leader
- * that was paused keeps its seat while the others choose anew), or where some are out of its reach. Empty
- * where nothing needs an explanation.
+ * Formats "have/need": the reachable nodes that accept this node as leader, out of those that its
+ * leadership rule requires. Shown if support is too low (a paused leader stays established while
+ * the others elect a new one) or if some nodes are unreachable. Empty otherwise.
  */
 function agreed({ run, world, seated }: Instant, { id, belief }: NodeView): string {
   const { mandate } = run.algorithm;
@@ -224,8 +242,8 @@ function agreed({ run, world, seated }: Instant, { id, belief }: NodeView): stri
 }
 
 /**
- * True if it has just won and the others have yet to hear of it: enough of them are in its reach, and none knows of a
- * newer attempt. An old leader that has lost them looks otherwise.
+ * True if the node has just won and the others have not heard yet: enough of them are reachable and
+ * none knows of a newer attempt. This distinguishes it from a stale leader.
  */
 function isElected({ run, world, us, seated }: Instant, { id, belief }: NodeView): boolean {
   const { mandate } = run.algorithm;
@@ -243,7 +261,7 @@ function isElected({ run, world, us, seated }: Instant, { id, belief }: NodeView
   return (mandate !== 'majority' || have >= need) && isNewest;
 }
 
-/** Two lead at once, and either can decide something. */
+/** True if the node is one of several simultaneous leaders that can each make decisions. */
 function isSplit({ run, world, seated }: Instant, { id, up }: NodeView): boolean {
   return up && seated.has(id) && canBothLead(run, world.seats);
 }
@@ -259,17 +277,20 @@ function badgeOf(at: Instant, node: NodeView, view: SceneView): string {
   return badge === null ? '' : `${view.words(badge.word)} ${badge.value}`;
 }
 
-/** Forms in which the label has a line for badge, flag and figures. */
+/** True for label formats with space for the badge, flag and chips. */
 function hasRows(form: LabelForm): boolean {
   return form === 'rows' || form === 'short';
 }
 
-/** True if it has given its voice to somebody: nobody leads it, but it is not at a loss. */
+/**
+ * True if the node has voted for a candidate. Such a node has no leader yet, but is not shown with
+ * a "?" flag.
+ */
 function backs(ornaments: readonly Ornament[]): boolean {
   return ornamentOf(ornaments, 'backs') !== undefined;
 }
 
-/** What is written beside a node, as far as its label has room. */
+/** Builds a node's label with as much content as its format allows. */
 function labelMark(
   at: Instant,
   node: NodeView,
@@ -282,7 +303,7 @@ function labelMark(
   const { form } = place;
   const nameOnly = form === 'name' || form === 'small';
   const rows = hasRows(form);
-  // On one line there is room for the votes or the term.
+  // A one-line label has space for the vote tally or the term, but not both.
   const badge = nameOnly || (form === 'line' && words.tally !== '') ? '' : words.badge;
   return {
     box: { x: point.x + place.dx, y: point.y + place.dy, w: place.w, h: place.h },
@@ -300,7 +321,6 @@ function labelMark(
   };
 }
 
-/** One node of the picture. */
 export function nodeMark(
   at: Instant,
   node: NodeView,
@@ -345,7 +365,7 @@ export function nodeMark(
     wiped: isWiped(at.run, node),
     belief: node.up ? node.belief.leader : null,
     badge,
-    // Under a ring it would not be seen.
+    // A ring would hide the pulse.
     pulse: ring === null ? pulseOf(at, node) : 0,
     ring,
     plate: plateOf(ornaments),

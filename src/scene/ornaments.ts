@@ -1,21 +1,24 @@
 /**
- * What a node wears besides its ring: the number in its disc and the figures beside its name. The lines
- * that lead from it to others are lines.ts's.
+ * Converts a node's decorations into the number inside its disc (the plate) and the chips beside
+ * its name.
  */
 import type { Ornament } from '../engine/protocol';
 import { ornamentOf } from './rings';
 import type { ChipMark, NodeMark, PlateMark } from './types';
 
-/** So many characters fit a plate or a mark. */
+/** Maximum number of characters on a plate or a chip. */
 const PLATE_CHARS = 4;
 const NO_CHIPS: readonly ChipMark[] = [];
 
-/** As much of a number or an id as there is room for. */
+/** Truncates a number or ID to fit on a plate. */
 export function plateText(value: number | string): string {
   return String(value).slice(0, PLATE_CHARS);
 }
 
-/** The number in the disc: a door's, a token's, else what gives the place in a queue. */
+/**
+ * Returns the number shown in a node's disc: a resource's fencing number, else the node's token,
+ * else its sequence number in a queue.
+ */
 export function plateOf(ornaments: readonly Ornament[]): PlateMark | null {
   if (ornaments.length === 0) return null;
   const door = ornamentOf(ornaments, 'door');
@@ -32,15 +35,18 @@ export function plateOf(ornaments: readonly Ornament[]): PlateMark | null {
   return { what: 'queue', text: plateText(queue.number), word: queue.label ?? '' };
 }
 
-/** A disc of a smaller radius has room for a glyph or a number, not for both. */
+/** A disc with a smaller radius (px) fits a glyph or a number, but not both. */
 export const PLATE_BELOW = 19;
 
-/** In a small disc the number gives way to the glyph of a role. */
+/** In a small disc, a role glyph takes priority over the number. */
 export function showsPlate({ up, glyph }: NodeMark, radius: number): boolean {
   return up && (radius >= PLATE_BELOW || glyph === 'plain' || glyph === 'keeps');
 }
 
-/** Figures and struck-out numbers, in the order in which the algorithm names them. */
+/**
+ * Builds the chips for counters, votes and rejected numbers, in the order that the algorithm lists
+ * them.
+ */
 export function chipsOf(
   ornaments: readonly Ornament[],
   words: (key: string) => string,

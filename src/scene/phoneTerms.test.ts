@@ -1,9 +1,12 @@
-/** On a phone the terms of those that lead can be read while the network is torn: that is what tells them apart. */
+/**
+ * Tests that both leaders' terms are shown on a phone during a partition, because the term is what
+ * distinguishes them.
+ */
 import { expect, it } from 'vitest';
 import { buildScene } from './buildScene';
 import { sessionOf, viewOf } from './testing/runs';
 
-it.each([3, 4, 5, 6, 7, 8, 9])('of %i nodes', async (nodes) => {
+it.each([3, 4, 5, 6, 7, 8, 9])("shows both leaders' terms with %i nodes", async (nodes) => {
   const groups = [['leader'], ['rest']];
   const run = await sessionOf({ nodes, commands: [{ atMs: 1000, do: 'partition', groups }] });
   run.seekUs(2.5e6);

@@ -1,6 +1,6 @@
 /**
- * Where toolbars, menus and cards go: right beside what they belong to, over neither it nor its name nor
- * the way of a message, inside their room, at every size of stage and for every node.
+ * Tests that popovers appear next to their anchor and within bounds, without covering the anchor,
+ * its label or a message's path, at every stage size.
  */
 import { describe, expect, it } from 'vitest';
 import { buildScene } from './buildScene';
@@ -33,7 +33,7 @@ function covers(box: Box, node: NodeMark): boolean {
   );
 }
 
-/** How far a box is from a node or its words. */
+/** Returns the distance from a box to a node or its label, whichever is closer. */
 function gap(box: Box, node: NodeMark): number {
   const apart = (a: Box, b: Box): number =>
     Math.hypot(
@@ -44,10 +44,10 @@ function gap(box: Box, node: NodeMark): number {
   return Math.min(distanceToBox(node, box) - node.radius * 1.36, ...words);
 }
 
-describe('placeBox', () => {
+describe("placePopover", () => {
   for (const stage of STAGES) {
     for (const nodes of [1, 3, 5, 9, 25]) {
-      it(`puts a menu right beside each of ${nodes} nodes on ${stage.width}x${stage.height}`, async () => {
+      it(`places a menu next to each of ${nodes} nodes on a ${stage.width}x${stage.height} stage`, async () => {
         const picture = await scene(nodes, stage);
         const room = { width: stage.width - 44, height: stage.height };
         for (const node of picture.nodes) {
@@ -60,7 +60,7 @@ describe('placeBox', () => {
     }
   }
 
-  it('leaves the ends of a link and the point that was clicked free', async () => {
+  it("does not cover a link's nodes or the clicked point", async () => {
     const picture = await scene(5, STAGES[0]!);
     for (const { a, b, from, to } of picture.links) {
       const at = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
@@ -74,7 +74,7 @@ describe('placeBox', () => {
     }
   });
 
-  it('leaves a message, its sender, its receiver and its way free', async () => {
+  it("does not cover a message, its sender, its receiver or its path", async () => {
     const session = await sessionOf({ commands: [{ atMs: 1000, do: 'crash', node: 'leader' }] });
     session.seekUs(1_000_000);
     while (session.flights().filter((one) => one.message.type === 'RequestVote').length < 3) {

@@ -1,6 +1,6 @@
 /**
- * Where a toolbar, a menu or a card goes: right beside what it belongs to, over neither that nor its
- * name nor the way to what it is about to change, and over as little else as possible. Pure maths.
+ * Positions a toolbar, menu or card next to its anchor on the stage. The popover avoids the anchor,
+ * the anchor's label and the path it affects, and covers as little else as possible.
  */
 import { distanceToBox, overlapArea, segmentMeetsBox } from './geometry';
 import { labelBoxes } from './geometryOf';
@@ -8,45 +8,53 @@ import type { Box, MessageMark, NodeMark, Point, Scene } from './types';
 
 const STEP = 12;
 const MARGIN = 8;
-/** Between a box and what it belongs to, px. */
+/** Preferred gap between a popover and its anchor. */
 export const BESIDE_PX = 10;
-/** Further than this nobody sees what it belongs to. */
+/** Beyond this distance, a popover no longer looks attached to its anchor. */
 const FAR_PX = 22;
-/** A card is tied to its message by the message's own mark, so it may leave the table free. */
+/**
+ * A message's card may be farther away, because the highlighted message identifies it. This lets
+ * the card avoid the cluster circle.
+ */
 const FAR_FROM_MESSAGE_PX = 180;
 const AIR_PX = 4;
-/** Round a node is its ring: this share of its radius more. */
+/** Radius of a node including its ring, relative to the radius of its disc. */
 const RING_SHARE = 1.36;
 
 interface Disc extends Point {
   readonly r: number;
 }
 
-/** What a box belongs to. */
+/** The stage element that a popover belongs to, described as placement constraints. */
 export interface Belongs {
-  /** It stands right beside the nearest of these. */
+  /** The popover is placed next to the nearest of these shapes. */
   readonly near: { readonly discs: readonly Disc[]; readonly boxes: readonly Box[] };
-  /** It never covers these. */
+  /** Shapes that the popover must not cover. */
   readonly clear: { readonly discs: readonly Disc[]; readonly boxes: readonly Box[] };
-  /** It covers none of these ways if that can be. */
+  /** Line segments that the popover avoids if possible. */
   readonly ways: readonly (readonly [Point, Point])[];
-  /** How far it may be at most, if that can be, px; and the cost of each px up to there. */
+  /** The preferred maximum distance from the anchor in px, and the cost per px of distance. */
   readonly far: number;
   readonly perPx: number;
 }
 
-/** The room a box may take: the stage less an open panel, and what lies below the stage if need be. */
+/**
+ * The area available to a popover: the stage minus any open panel, plus the space below the stage
+ * if needed.
+ */
 export interface Room {
   readonly width: number;
   readonly height: number;
 }
 
-/** A place and how much it covers; compare costs to choose between shapes. */
+/** A popover position and its cost. Compare costs to choose between popover shapes. */
 export interface PlacedBox extends Point {
   readonly cost: number;
 }
 
-/** Right beside: what has no mark of its own to be known by. */
+/**
+ * Distance settings for anchors that are not highlighted, so the popover must be directly adjacent.
+ */
 const BESIDE = { far: FAR_PX, perPx: 24 } as const;
 
 interface Size {
@@ -56,12 +64,12 @@ interface Size {
 
 const discOf = ({ x, y, radius }: NodeMark): Disc => ({ x, y, r: radius * RING_SHARE });
 
-/** A word with the air around it: letters reach beyond the line they stand on. */
+/** Pads a text box, because glyphs extend beyond their line box. */
 function aired({ x, y, w, h }: Box): Box {
   return { x: x - AIR_PX, y: y - AIR_PX, w: w + 2 * AIR_PX, h: h + 2 * AIR_PX };
 }
 
-/** A node with its ring and all that is written beside it. */
+/** Returns the shapes of a node, including its ring and its label. */
 function nodeShape(node: NodeMark): Belongs['clear'] {
   return { discs: [discOf(node)], boxes: labelBoxes(node).map(aired) };
 }
@@ -77,18 +85,16 @@ function shapeOf(scene: Scene, id: string): Belongs['clear'] {
   return node === undefined ? NOTHING : nodeShape(node);
 }
 
-/** A small box around a point. */
 function spot({ x, y }: Point, half = 8): Box {
   return { x: x - half, y: y - half, w: 2 * half, h: 2 * half };
 }
 
-/** A box that belongs to a node. */
 export function ofNode(scene: Scene, id: string): Belongs {
   const shape = shapeOf(scene, id);
   return { near: shape, clear: shape, ways: [], ...BESIDE };
 }
 
-/** A box that belongs to a link, asked for at a point of it or else at its middle. */
+/** Anchors a popover to the given point on a link, or to the link's midpoint if `at` is null. */
 export function ofLink(scene: Scene, from: string, to: string, at: Point | null): Belongs {
   const [a, b] = [from, to].map((id) => scene.nodes.find((one) => one.id === id));
   if (a === undefined || b === undefined) return ofPoint(at ?? scene.table);
@@ -98,7 +104,10 @@ export function ofLink(scene: Scene, from: string, to: string, at: Point | null)
   return { near, clear: both(ends, near), ways: [[a, b]], ...BESIDE };
 }
 
-/** A box that belongs to a message: what it flies to is where it will tell. */
+/**
+ * Anchors a popover to a message. The path to the receiver stays clear, because the message takes
+ * effect there.
+ */
 export function ofMessage(
   scene: Scene,
   mark: MessageMark | Point,
@@ -117,13 +126,12 @@ export function ofMessage(
   };
 }
 
-/** A box that belongs to nothing but a point. */
 export function ofPoint(at: Point): Belongs {
   const near = { discs: [], boxes: [spot(at, 1)] };
   return { near, clear: near, ways: [], ...BESIDE };
 }
 
-/** How far a box is from what it belongs to; 0: it touches. */
+/** Returns the distance from a box to its anchor, or 0 if they touch. */
 function away({ near }: Belongs, box: Box): number {
   let least = Infinity;
   for (const disc of near.discs) least = Math.min(least, distanceToBox(disc, box) - disc.r);
@@ -137,7 +145,7 @@ function between(a: Box, b: Box): number {
   return Math.hypot(dx, dy);
 }
 
-/** How much of what it belongs to a box covers; 0: nothing. */
+/** Returns a measure of how much of the anchor a box covers, or 0 if it covers none. */
 function covered({ clear }: Belongs, box: Box): number {
   let sum = 0;
   for (const disc of clear.discs) sum += Math.max(0, disc.r - distanceToBox(disc, box)) * 40;
@@ -151,7 +159,10 @@ interface Around {
   readonly names: readonly Box[];
 }
 
-/** What it belongs to stays free; then near; then names and nodes of others, and where messages fly. */
+/**
+ * Scores a position (lower is better). In order of priority: do not cover the anchor, stay close to
+ * it, and avoid other nodes, labels and the message area.
+ */
 function cost({ scene, belongs, names }: Around, box: Box, enough: number): number {
   const over = covered(belongs, box);
   let sum = over > 0 ? 100_000 + over * 10 : 0;
@@ -168,7 +179,10 @@ function cost({ scene, belongs, names }: Around, box: Box, enough: number): numb
   return onTable > 0 ? sum + onTable * 5 : sum;
 }
 
-/** Coordinates worth trying along one axis: a grid, and flush with either end of what is near. */
+/**
+ * Lists coordinates to try along one axis: a regular grid, plus positions aligned with the anchor's
+ * edges.
+ */
 function tries(least: number, most: number, size: number, ends: readonly number[]): number[] {
   const all: number[] = [];
   for (let at = least; at < most; at += STEP) all.push(at);
@@ -181,13 +195,13 @@ function tries(least: number, most: number, size: number, ends: readonly number[
   return all;
 }
 
-/** True if the box may stay where it is: within its room and over nothing it belongs to. */
+/** True if a popover can stay where it is, within its bounds and not covering its anchor. */
 export function fits(belongs: Belongs, box: Box, { width, height }: Room): boolean {
   const inRoom = box.x + box.w <= width - MARGIN && box.y + box.h <= height - MARGIN;
   return inRoom && box.x >= 0 && box.y >= 0 && covered(belongs, box) === 0;
 }
 
-/** The best left top corner for a box of this size. */
+/** Returns the best top-left corner for a popover of the given size. */
 export function placeBox(scene: Scene, belongs: Belongs, size: Size, room: Room): PlacedBox {
   const around = { scene, belongs, names: scene.nodes.flatMap(labelBoxes) };
   const right = Math.max(MARGIN, room.width - size.w - MARGIN);
@@ -212,7 +226,7 @@ export function placeBox(scene: Scene, belongs: Belongs, size: Size, room: Room)
   return best;
 }
 
-/** Shares of its height to which a list that scrolls may shrink, and what each costs against it. */
+/** Height fractions that a scrollable list may shrink to, each with its added cost. */
 const SHORTER = [
   { share: 1, handicap: 0 },
   { share: 0.8, handicap: 900 },
@@ -220,7 +234,10 @@ const SHORTER = [
   { share: 0.5, handicap: 3000 },
 ] as const;
 
-/** The best place for a list that may scroll: as tall as it can be right beside what it belongs to. */
+/**
+ * Returns the best position and height for a scrollable list, keeping it as tall as possible next
+ * to its anchor.
+ */
 export function placeList(
   scene: Scene,
   belongs: Belongs,

@@ -1,8 +1,7 @@
 /**
- * Where nodes sit: around a table, in tiers or in a grid, with callers and resources at the sides, group
- * by group when the network is torn. Pure in (cast, stage, label); the glide between two plans is the
- * viewer's and is added last. Not here: labels (labels.ts), which label fits (arrangement.ts), and what
- * crosses the tear (tear.ts).
+ * Computes node positions: on a circle, in tiers or in a grid, with callers and resources at the
+ * sides. During a partition, the groups move apart. The layout is a pure function of the topology,
+ * stage and label size, and transitions are applied afterward.
  */
 import type { Face, KindPlace, NodeId } from '../engine/protocol';
 import { getOwn } from '../lib/getOwn';
@@ -26,65 +25,84 @@ import type { Rows } from './rowPositions';
 import { ovalPoints } from './lines';
 import type { Box, Detail, Point, SceneView, TableMark, TearMark } from './types';
 
-/** A smaller ring has no room for words on its messages, however wide the stage is. */
+/**
+ * A circle with a smaller radius has no space for full message labels, however wide the stage is.
+ */
 export const ROOMY_RADIUS_PX = 160;
-/** More nodes than this may sit in a grid. */
+/** Clusters with at least this many nodes may be laid out as a grid. */
 const GRID_FROM = 16;
-/** Neighbours nearer than this on the circle are hard to tell and to hit. */
+/** Neighbors closer than this (px) on the circle are hard to distinguish and to click. */
 const CIRCLE_PITCH_MIN = 25;
-/** Of the width, what a side takes for callers or resources; of the height on a narrow stage. */
+/** Fraction of the stage width taken by a side column of callers or resources. */
 const SIDE_SHARE = 0.17;
 const SIDE_MIN = 130;
 const SIDE_MAX = 190;
-/** On a narrow stage that is low, what a side takes of the width. */
+/** Fraction of the width taken by a side column on a stage that is both narrow and short. */
 const SIDE_SHARE_LOW = 0.24;
-/** So many times as wide as high, a narrow stage has more room at its sides than above and below. */
+/**
+ * Above this width-to-height ratio, a narrow stage has more space at its sides than above and
+ * below.
+ */
 const LOW_FROM = 1.4;
 const SHELF_SHARE = 0.2;
-/** Where there is only one of them, it has room for what is written beside its nodes. */
+/**
+ * Fraction of the height for a row of callers or resources when only one such row exists, which
+ * leaves space for labels.
+ */
 const ONLY_SHELF_SHARE = 0.27;
-/** So few have their words beside them, and need only so much of the height, px. */
+/**
+ * A row with this few nodes has its labels beside the nodes, and needs only `COMPACT_ROW_HEIGHT`
+ * px.
+ */
 const SHELF_FEW = 2;
 const SHELF_LOW = 58;
-/** Where nothing is kept free for the panel, the tabs that open it stand at the right edge. */
+/**
+ * Width of the tabs that open the side panel. They sit at the right edge when no space is reserved
+ * for the panel.
+ */
 const TABS_PX = 40;
-/** Of the height, what each of two tiers takes. */
+/** Fraction of the height taken by each of the two tiers. */
 const TIER_SHARE = 0.42;
 
-/** Who sits there, and what their algorithm says of it. */
+/** The nodes to lay out, with their partition groups and the algorithm's layout preferences. */
 export interface Cast {
-  /** All actors in list order. */
+  /** All node IDs, in list order. */
   readonly ids: readonly NodeId[];
-  /** Those of the main place, in the order around the ring. */
+  /** The nodes of the main region, in ring order. */
   readonly main: readonly NodeId[];
-  /** Where all others stand. */
+  /** The region of every node that is not in the main region. */
   readonly places: ReadonlyMap<NodeId, KindPlace>;
   readonly groups: readonly (readonly NodeId[])[];
   readonly layout: Face['layout'];
 }
 
-/** The positions of one arrangement, before any glide. */
+/** The final node positions and sizes of a layout, without any transition applied. */
 export interface Positions {
   readonly detail: Detail;
   readonly centre: Point;
-  /** Of the table; in tiers and grids, half of what the nodes take up at most. */
+  /** Radius of the cluster circle. For tiers and grids, half of the stage's shorter side. */
   readonly radius: number;
   readonly nodeRadius: number;
-  /** Radius around a node that its ring needs. */
+  /** Radius around a node that is reserved for its ring. */
   readonly clearance: number;
   readonly narrow: boolean;
-  /** The stage is too small for words on messages, few as the nodes are: they would hide names. */
+  /**
+   * True if the stage is too small for full message labels, which would hide node names even in a
+   * small cluster.
+   */
   readonly crowded: boolean;
   readonly label: LabelRoom;
   readonly table: TableMark;
   readonly positions: ReadonlyMap<NodeId, Point>;
-  /** For each node the direction away from where messages fly, a unit vector. */
+  /** For each node, a unit vector that points away from the message area. */
   readonly outward: ReadonlyMap<NodeId, Point>;
-  /** Who reaches several groups is in none. */
+  /** Each node's partition group. A node that can reach several groups has no entry. */
   readonly groupOf: ReadonlyMap<NodeId, number>;
   readonly groups: number;
   readonly tear: TearMark | null;
-  /** Groups exist but positions stay: the ground is tinted instead. */
+  /**
+   * True if there is a partition but the nodes stay in place, so background tints show the groups.
+   */
   readonly tinted: boolean;
 }
 
@@ -95,7 +113,9 @@ interface Regions {
   readonly service: Box | null;
   readonly callers: Box | null;
   readonly resource: Box | null;
-  /** Callers and resources stand in columns at the sides, not above and below. */
+  /**
+   * True if callers and resources are in columns at the sides, rather than in rows above and below.
+   */
   readonly aside: boolean;
 }
 
@@ -103,7 +123,10 @@ function of(cast: Cast, place: KindPlace): readonly NodeId[] {
   return cast.ids.filter((id) => cast.places.get(id) === place);
 }
 
-/** The parts of the stage: sides for callers and resources, tiers for a service and its clients. */
+/**
+ * Divides the stage into side regions for callers and resources, and tiers for a service and its
+ * clients.
+ */
 function regionsOf(cast: Cast, width: number, height: number, tabs: number): Regions {
   let main: Box = { x: 0, y: 0, w: width, h: height };
   let callers: Box | null = null;
@@ -149,16 +172,16 @@ function regionsOf(cast: Cast, width: number, height: number, tabs: number): Reg
 interface Round {
   readonly circle: Circle;
   readonly centre: Point;
-  /** How many times as wide as high it is. */
+  /** Width-to-height ratio of the circle. */
   readonly wide: number;
-  /** A ring of many on a low stage is drawn out to an oval. */
+  /** Set when a large ring on a short stage is stretched into an ellipse. */
   readonly oval: ReturnType<typeof ovalPoints> | null;
 }
 
-/** Of the way to the next position, how much is at most the radius of a node. */
+/** Maximum node radius on an ellipse, as a fraction of the spacing between nodes. */
 const OVAL_SHARE = 0.4;
 
-/** The circle of the main place, or null where its nodes sit in rows. */
+/** Returns the circle for the main region, or null if its nodes are laid out in rows. */
 function roundOf(
   cast: Cast,
   box: Box,
@@ -173,7 +196,8 @@ function roundOf(
   const centre = { x: box.x + box.w / 2, y: box.y + box.h / 2 };
   const close = count >= GRID_FROM && pitchOf(circle, count) < CIRCLE_PITCH_MIN;
   if (!close) {
-    // Between neighbours on a ring of seven, or on the low stage of a large one, no word has room.
+    // Stretches the circle when labels would not fit between neighbors: with seven or more nodes,
+    // or on the short stage of presentation mode.
     const draws = cast.layout === 'circle' && detail === 'words' && box.w >= NARROW_PX;
     const wide =
       draws && (present || count >= CLOSE_FROM) ? widthOf(circle, box, beside, label) : 1;
@@ -187,7 +211,7 @@ function roundOf(
   return { circle: { radius: circle.radius, nodeRadius }, centre, wide: 1, oval };
 }
 
-/** Everything that sits in rows: tiers, sides, the grid. */
+/** Lays out all nodes that are not on the circle: tiers, side regions and the grid. */
 function rowsOf(
   cast: Cast,
   regions: Regions,
@@ -224,7 +248,7 @@ interface Placed {
   readonly outward: Map<NodeId, Point>;
 }
 
-/** Puts the nodes of the main place around the table. */
+/** Places the main region's nodes around the circle. */
 function placeRound(
   cast: Cast,
   { circle, centre, wide, oval }: Round,
@@ -250,8 +274,9 @@ function placeRound(
 }
 
 /**
- * Positions of all nodes for a label of this room. A torn network moves its groups apart. In rows, with any position
- * given by hand, and where that would change the order of a ring, they are told apart by the ground and nobody moves.
+ * Computes all node positions for a given label size. A partition moves the groups apart. In row
+ * layouts, with any manually placed node, or if moving would reorder a ring, the nodes stay in
+ * place and the groups are tinted instead.
  */
 export function planPositions(
   cast: Cast,
@@ -316,13 +341,15 @@ export function planPositions(
   };
 }
 
-/** True if the two are in different groups. */
 export function areApart({ groupOf }: Positions, a: NodeId, b: NodeId): boolean {
   const [one, other] = [groupOf.get(a), groupOf.get(b)];
   return one !== undefined && other !== undefined && one !== other;
 }
 
-/** The positions during a glide: on the straight way from where each node was. */
+/**
+ * Returns node positions during a layout transition, interpolated linearly from where each node
+ * started.
+ */
 export function glidden(plan: Positions, glide: SceneView['glide']): ReadonlyMap<NodeId, Point> {
   if (glide === null || glide.progress >= 1) return plan.positions;
   const moved = new Map<NodeId, Point>();
@@ -336,7 +363,10 @@ export function glidden(plan: Positions, glide: SceneView['glide']): ReadonlyMap
   return moved;
 }
 
-/** The nearest point at which a node may stand: so far from every edge, and not under what covers the right. */
+/**
+ * Returns the nearest point that is at least `margin` px inside the stage and outside the area
+ * reserved on the right.
+ */
 export function insideStage(
   { x, y }: Point,
   { width, height, reserveRight }: Pick<SceneView, 'width' | 'height' | 'reserveRight'>,
@@ -349,7 +379,9 @@ export function insideStage(
   };
 }
 
-/** The position a point of the stage stands for, as fractions, kept inside the stage. */
+/**
+ * Converts a point to fractions of the stage's width and height, after clamping it to the stage.
+ */
 export function positionAt(
   point: Point,
   stage: Pick<SceneView, 'width' | 'height' | 'reserveRight'>,

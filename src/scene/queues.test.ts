@@ -1,4 +1,7 @@
-/** Messages that wait stand in a tidy row along their path: none covers another, a node or a name. */
+/**
+ * Tests that waiting messages queue along their path without covering each other, a node or a
+ * label.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
 import { buildScene } from './buildScene';
@@ -29,12 +32,12 @@ const PAUSED: Partial<Scenario> = {
   commands: [{ atMs: 300, do: 'pause', node: 'n2' }],
 };
 
-describe('messages that wait', () => {
+describe("waiting messages", () => {
   it.each([
     ['held back', { ...HELD, algorithm: 'raft' }, 330_000],
     ['held back in an election of all', { ...HELD, algorithm: 'bully', nodes: 6 }, 900_000],
     ['at a node that is paused', { ...PAUSED, algorithm: 'raft' }, 440_000],
-  ] as const)('%s', async (_, scenario, us) => {
+  ] as const)("do not overlap anything when %s", async (_, scenario, us) => {
     for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
       const scene = await waitingAt(scenario, us, size);
       const marks = scene.messages.filter((mark) => mark.held);
@@ -55,7 +58,7 @@ describe('messages that wait', () => {
         for (const word of scene.nodes.flatMap(labelBoxes)) {
           if (mark.form === 'pill') expect(overlapArea(word, box)).toBeLessThan(1);
         }
-        // On its path, between the rims.
+        // The mark must lie on its path, between the two nodes.
         const long = Math.hypot(mark.meets.x - mark.leaves.x, mark.meets.y - mark.leaves.y);
         const way = Math.hypot(mark.lineX - mark.leaves.x, mark.lineY - mark.leaves.y);
         expect(way).toBeLessThan(long + 12);
@@ -63,7 +66,7 @@ describe('messages that wait', () => {
     }
   });
 
-  it('leave room between two in one queue for the point of the one behind', async () => {
+  it("leave space between queued pills for the arrow tip", async () => {
     let pairs = 0;
     for (const [scenario, us] of [
       [PAUSED, 440_000],
@@ -75,7 +78,7 @@ describe('messages that wait', () => {
         const behind = queue.slice(index + 1).find((o) => o.from === mark.from && o.to === mark.to);
         if (behind === undefined) return;
         pairs++;
-        // Boxes that overlap neither way; of the gaps to the side and upwards, the wider one counts.
+        // Two boxes are separate if there is a gap on either axis, so the larger gap counts.
         const gap = Math.max(
           Math.abs(mark.x - behind.x) - (mark.w + behind.w) / 2,
           Math.abs(mark.y - behind.y) - (mark.h + behind.h) / 2,
@@ -90,7 +93,7 @@ describe('messages that wait', () => {
     expect(pairs).toBeGreaterThan(0);
   });
 
-  it('keep the order in which they were sent: the first is at the rim', async () => {
+  it("queue in send order, with the first closest to the receiver", async () => {
     const scene = await waitingAt(PAUSED, 470_000, {});
     const queue = scene.messages.filter((mark) => mark.held && mark.to === 'n2');
     expect(queue.length).toBeGreaterThan(1);

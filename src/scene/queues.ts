@@ -1,7 +1,7 @@
 /**
- * Messages that have arrived and wait: held back until someone chooses them, or in the inbox of a node
- * that is busy or paused. They stand in a queue along their path, the first at the receiver's rim, with
- * as much written on them as there is room for.
+ * Lays out messages that have arrived but are waiting, either held by the user or in the inbox of a
+ * busy or paused node. They queue along their path, with the first at the receiver's rim, at the
+ * highest detail level that fits.
  */
 import type { Flight } from '../session/types';
 import { overlap } from './geometry';
@@ -18,7 +18,6 @@ export interface Waiting {
   readonly look: Looks;
 }
 
-/** Where one waits. */
 export interface Place {
   readonly route: Route;
   readonly along: number;
@@ -26,15 +25,18 @@ export interface Place {
 }
 
 export interface Queues {
-  /** The detail at which those that wait are written; the most there is if none waits. */
+  /**
+   * The detail level of the waiting messages. If none is waiting, this is the maximum level
+   * allowed.
+   */
   readonly detail: Detail;
-  /** By index of the send. */
+  /** Positions by send index. */
   readonly places: ReadonlyMap<number, Place>;
 }
 
-/** More than so many wait as dots. */
+/** With more waiting messages than this, all are drawn as dots. */
 const WRITTEN_MAX = 60;
-/** Between two that wait one behind the other, beside the point of the one behind, px. */
+/** Gap between two queued pills, in addition to the rear pill's arrow tip, in px. */
 const GAP = 2;
 
 function byPath(
@@ -51,14 +53,17 @@ function byPath(
   return found;
 }
 
-/** How far apart along the path two boxes of these sizes must stand. */
+/** Returns the minimum distance along the path between the centers of two queued pills. */
 function apart({ path, w, h }: Route, before: Route): number {
   const toX = (w + before.w) / 2 / Math.max(1e-6, Math.abs(path.ux));
   const toY = (h + before.h) / 2 / Math.max(1e-6, Math.abs(path.uy));
   return Math.min(toX, toY) + POINT + GAP;
 }
 
-/** The queue of one path at one detail, on the route of that number; null if it does not fit. */
+/**
+ * Lays out one path's queue using the route at index `choice`. Returns null if the queue does not
+ * fit.
+ */
 function queueAt(
   queue: readonly Waiting[],
   path: FlightPath,
@@ -89,16 +94,16 @@ function boxOf({ route, along }: Place, share: number): Box {
   return { x: x - w / 2, y: y - h / 2, w, h };
 }
 
-/** Of the box around a dot, how much is its own. */
+/** Fraction of a dot's bounding box that must not overlap other dots. */
 const DOT_SHARE = 0.7;
-/** Ways to hang on a path that are tried, the best first. */
+/** Indexes of the routes to try for each queue, best first. */
 const CHOICES = Array.from({ length: 30 }, (_, choice) => choice);
 
 class Row {
   readonly places = new Map<number, Place>();
   private readonly boxes: Box[] = [];
 
-  /** `share`: how much of each mark must stay free of others. */
+  /** `share` is the fraction of each mark's size that must not overlap other marks. */
   constructor(private readonly share: number) {}
 
   isFree(places: ReadonlyMap<number, Place>): boolean {
@@ -116,7 +121,7 @@ class Row {
   }
 }
 
-/** Every queue written at one detail; null if one has no room. */
+/** Lays out every queue as pills at one detail level. Returns null if any queue does not fit. */
 function written(
   lines: ReadonlyMap<FlightPath, readonly Waiting[]>,
   detail: Exclude<Detail, 'dots'>,
@@ -134,7 +139,10 @@ function written(
   return row.places;
 }
 
-/** Every queue as dots: farther from the rim where others stand there, closer together on short paths. */
+/**
+ * Lays out every queue as dots. A queue moves back from the rim if other dots are there, and is
+ * packed tighter on a short path.
+ */
 function dotted(lines: ReadonlyMap<FlightPath, readonly Waiting[]>, size: number): Row {
   const row = new Row(DOT_SHARE);
   for (const [path, queue] of lines) {
@@ -157,7 +165,10 @@ function dotted(lines: ReadonlyMap<FlightPath, readonly Waiting[]>, size: number
   return row;
 }
 
-/** How far along its path a flight comes, px: behind the last of those that wait there. */
+/**
+ * Returns how far along its path a moving message can go before it reaches the end of the queue, in
+ * px.
+ */
 export function behindQueue({ places }: Queues, sent: ReadonlySet<number>, route: Route): number {
   let last = route.last;
   for (const [one, place] of places) {
@@ -166,7 +177,7 @@ export function behindQueue({ places }: Queues, sent: ReadonlySet<number>, route
   return Math.max(route.first, last);
 }
 
-/** Places for all that wait, with at most this detail of detail. */
+/** Positions all waiting messages at the highest detail level that fits, up to `limit`. */
 export function queuesOf(
   waiting: readonly Waiting[],
   most: Detail,

@@ -1,6 +1,7 @@
 /**
- * The one ring a node wears: votes before a lease, a lease before a window, an arc or a countdown. What is
- * left of each, on whosever clock it runs. Reads the world at the playhead and nothing later.
+ * Chooses the one ring drawn around a node. In order of priority: votes, lease, time window, arc,
+ * countdown. Remaining time is measured on the clock that the timer runs on, using only the state
+ * at the playhead.
  */
 import type { NodeView, Ornament, TimerView, Micros } from '../engine/protocol';
 import { leftUs, timerOf } from '../narration/left';
@@ -9,12 +10,15 @@ import type { Instant } from './nodeMarks';
 import type { RingMark, SegmentMark } from './types';
 
 const TOP = -0.25 * TAU;
-/** A lead of the holder smaller than this share of the lease is not seen. */
+/**
+ * If the holder's lease outlasts the service's by less than this fraction, the difference is too
+ * small to draw.
+ */
 const DANGER_MIN = 0.004;
 
 type Of<K extends Ornament['kind']> = Extract<Ornament, { kind: K }>;
 
-/** The first ornament of a kind. */
+/** Returns the first decoration of the given kind. */
 export function ornamentOf<K extends Ornament['kind']>(
   ornaments: readonly Ornament[],
   kind: K,
@@ -28,21 +32,23 @@ function part(left: Micros | null, whole: Micros): number {
 }
 
 /**
- * What a full arc stands for. Arcs of one name share it, so that the shorter one ends first: the
- * longest detection timeout, or for much shorter waits (the answer to one ping) the longest of them.
+ * Returns the duration that a full circle represents. Timers with the same name share a scale, so a
+ * shorter arc expires sooner. The scale is the longest detection timeout or, for much shorter waits
+ * such as a ping reply, the longest such wait.
  */
 function scaleOf(at: Instant, timer: TimerView): Micros {
   const longest = at.longestUs.get(timer.name) ?? 0;
   return longest * 3 <= at.detectionUs ? longest : Math.max(at.detectionUs, longest);
 }
 
-/** More voters than this cannot be told apart around a small node. */
+/** More vote segments than this cannot be distinguished around a small node. */
 const SEGMENTS_MAX = 15;
 
 /**
- * One segment per voter, in the order and direction of their positions; the badge counts them. In a crowd a
- * gauge instead: filled clockwise from the top by one part for each vote won, with the notch where the
- * fill wins. Never both: a gauge beside the segments of n1 and n2 reads as if those two had voted.
+ * Builds a ring with one segment per voter, in the same order as the nodes on the stage. With many
+ * voters it is a gauge instead, which fills clockwise from the top toward a notch at the quorum.
+ * The two are never combined, because a gauge beside the segments of n1 and n2 would suggest that
+ * those two had voted.
  */
 function votersRing(ornament: Of<'voters'>, named: boolean): RingMark {
   const count = Math.max(1, ornament.voters.length);
@@ -95,7 +101,7 @@ function arcRing(arc: Of<'arc'>, { world, us }: Instant): RingMark | null {
   return { kind: 'arc', share, danger: arc.danger === true, word: arc.label };
 }
 
-/** The ring an ornament asks for, if it has anything to show now. */
+/** Returns the ring for a decoration, or null if it has nothing to show now. */
 function ringOfOrnament(
   at: Instant,
   node: NodeView,
@@ -116,7 +122,7 @@ function ringOfOrnament(
   }
 }
 
-/** Whoever keeps the lead from others for a time shows how much of it is left. */
+/** Shows the remaining time on the node that is delaying a leadership takeover. */
 function heldRing(at: Instant, node: NodeView): RingMark | null {
   if (at.held === null) return null;
   const { until, wholeUs, label } = at.held;
@@ -126,7 +132,7 @@ function heldRing(at: Instant, node: NodeView): RingMark | null {
 
 const ORDER = ['voters', 'lease', 'window', 'arc'] as const;
 
-/** The ring of a node at an instant; null: none. */
+/** Returns the ring to draw around a node at the playhead, or null. */
 export function ringOf(
   at: Instant,
   node: NodeView,

@@ -1,6 +1,6 @@
 /**
- * Positions around a table: the circle and the ring, and the circle torn into groups. Angles and sizes only;
- * which layout is chosen is positions.ts's.
+ * Computes the angles and sizes for nodes on a circle, including a circle that a partition splits
+ * into groups.
  */
 import type { LabelRoom } from './labelDetail';
 import { CLOSE_FROM, WORDS_MAX } from './labelDetail';
@@ -8,43 +8,44 @@ import { TAU, onCircle, turn } from './geometry';
 import type { Box, Detail, Point, TearMark } from './types';
 
 const NODE_RADIUS_MAX = 34;
-/** On a large stage nodes grow with it, up to so much. */
+/** Upper limit for the node radius on a large stage, where nodes grow with the circle. */
 const NODE_RADIUS_LARGE = 48;
 const NODE_RADIUS_MIN = 9;
-/** Up to so much, a node may take more of a small ring than of a large one. */
+/** Up to this radius, a node may take a larger fraction of a small circle than of a large one. */
 const SMALL_RING_NODE = 18;
-/** Radius of a node as a share of the distance to its neighbour. */
+/** Node radius as a fraction of the distance to the neighboring node. */
 const NODE_SHARE = 0.23;
 const DOT_RADIUS_MAX = 16;
 const EDGE = 6;
-/** Above the ring of many, room for a name that stands out behind the small ones. */
+/** Extra space above and below a large cluster, for a full label placed beyond the small ones. */
 const SMALL_NAMES = 14;
-/** Of the full turn, how much the gaps of a torn network take beyond ordinary spacing. */
+/** Fraction of the full circle that partition gaps take in addition to the normal spacing. */
 const GAPS_SHARE = 0.2;
 const GAPS_SHARE_CLOSE = 0.13;
 const CLOSE_EDGE = 12;
 const GAP_MAX = (50 / 360) * TAU;
 const TEAR_WIDTH_MAX = 30;
 
-/** Radius that a node's ring and rim need around it. */
+/** Returns the radius that a node needs, including its ring. */
 export function clearanceOf(nodeRadius: number): number {
   return nodeRadius + Math.max(4, nodeRadius * 0.36);
 }
 
-/** The radius of a node whose neighbours are this far away. */
 export function nodeRadiusAt(pitch: number, detail: Detail, most = NODE_RADIUS_LARGE): number {
   const wanted = pitch * NODE_SHARE;
   if (detail === 'dots') return Math.max(NODE_RADIUS_MIN, Math.min(wanted * 1.1, DOT_RADIUS_MAX));
   return Math.max(NODE_RADIUS_MIN, Math.min(wanted, most, NODE_RADIUS_LARGE));
 }
 
-/** The angle of each node of an untorn circle, first node at the top. */
+/**
+ * Returns a node's angle on the circle when there is no partition. The first node is at the top.
+ */
 export function baseAngle(index: number, count: number): number {
   const start = count === 2 ? -0.5 * TAU : -0.25 * TAU;
   return start + (index * TAU) / count;
 }
 
-/** Mean direction of some angles, or the first where they cancel out. */
+/** Returns the circular mean of the angles, or the first angle if they cancel out. */
 function meanAngle(angles: readonly number[]): number {
   let x = 0;
   let y = 0;
@@ -55,7 +56,7 @@ function meanAngle(angles: readonly number[]): number {
   return Math.hypot(x, y) < 1e-9 ? (angles[0] ?? 0) : Math.atan2(y, x);
 }
 
-/** The members of a group in circle order, starting after the widest hole between them. */
+/** Orders a group's members around the circle, starting after the widest gap between them. */
 function inOrder(members: readonly number[], count: number): readonly number[] {
   let start = 0;
   let widest = -1;
@@ -70,7 +71,7 @@ function inOrder(members: readonly number[], count: number): readonly number[] {
   return [...members.slice(start), ...members.slice(0, start)];
 }
 
-/** True if each group stands together on a ring of so many: none lies between the members of another. */
+/** True if each group occupies one unbroken arc of a ring of `count` nodes. */
 export function areArcs(groups: readonly (readonly number[])[], count: number): boolean {
   return groups.every((members) => {
     const ends = members.filter((index) => !members.includes((index + 1) % count));
@@ -78,7 +79,10 @@ export function areArcs(groups: readonly (readonly number[])[], count: number): 
   });
 }
 
-/** Angles by node index, and the middles of the gaps, for groups of node indexes. */
+/**
+ * Returns each node's angle and the center angle of each gap, for partition groups given as node
+ * indexes.
+ */
 export function tornAngles(
   groups: readonly (readonly number[])[],
   count: number,
@@ -113,22 +117,28 @@ export interface Circle {
   readonly nodeRadius: number;
 }
 
-/** The distance of neighbours on a circle of radius 1. */
+/** Returns the distance between neighboring nodes on a circle of radius 1. */
 function chordOf(count: number): number {
   return count > 1 ? 2 * Math.sin(Math.PI / count) : 2;
 }
 
-/** Of a node's side, what its label and the edge of the stage take, px. */
+/**
+ * Returns the horizontal space needed beside a node's center for its label and the stage margin, in
+ * px.
+ */
 function padOf(nodeRadius: number, beside: boolean, label: LabelRoom): number {
   const clearance = clearanceOf(nodeRadius);
   const sideways = beside || label.form === 'name' || label.form === 'small';
   return clearance + (sideways ? label.w : Math.max(0, label.w / 2 - clearance)) + EDGE;
 }
 
-/** A table drawn out farther than this is no ring any more. */
+/** An ellipse that is stretched further than this no longer looks like a ring. */
 const WIDE_MAX = 1.6;
 
-/** How many times its width a circle may be drawn out in its box, so that words have room on it. */
+/**
+ * Returns how much the circle can be stretched horizontally within its box, to make space for
+ * message labels.
+ */
 export function widthOf(
   { radius, nodeRadius }: Circle,
   { w }: Box,
@@ -139,7 +149,10 @@ export function widthOf(
   return Math.max(1, Math.min(WIDE_MAX, most));
 }
 
-/** The circle and the nodes that fit a box, with labels beside the ring or above and below it. */
+/**
+ * Returns the circle radius and node radius that fit a box, with labels either beside the circle or
+ * above and below it.
+ */
 export function fitCircle(
   { w, h }: Box,
   count: number,
@@ -158,19 +171,21 @@ export function fitCircle(
     const padY = clearance + (beside ? close : label.h + 3 + many) + EDGE;
     radius = Math.max(20, Math.min(w / 2 - padX, h / 2 - padY));
     const largest = Math.max(NODE_RADIUS_MAX, Math.min(NODE_RADIUS_LARGE, radius * 0.155));
-    // On a small ring the nodes matter more than the way between them.
+    // On a small circle, readable nodes matter more than the space between them.
     const most = Math.max(radius * 0.2, Math.min(SMALL_RING_NODE, radius * 0.36));
     nodeRadius = nodeRadiusAt(radius * chord, detail, Math.min(largest, most));
   }
   return { radius, nodeRadius };
 }
 
-/** How far neighbours on a circle stand apart. */
 export function pitchOf(circle: Circle, count: number): number {
   return circle.radius * chordOf(count);
 }
 
-/** The middle lines of a tear: one across for two groups, a star from the centre for more. */
+/**
+ * Builds the center lines of a partition gap: one line across for two groups, or spokes from the
+ * center for more.
+ */
 export function tearOf(
   centre: Point,
   radius: number,

@@ -1,7 +1,7 @@
 /**
- * How a mark of some size runs along its path: from the sender's rim to the receiver's, clear of every
- * other node and of every name; where on it the words hang. Geometry of one arrangement only: nothing
- * here knows which messages there are.
+ * Finds routes along a message path for a mark of a given size, from the sender's rim to the
+ * receiver's and clear of all other nodes and labels. Routes depend only on the node layout, not on
+ * which messages exist.
  */
 import { distanceToBox, overlap } from './geometry';
 import { bowAt, rimOf } from './flightPaths';
@@ -9,28 +9,31 @@ import type { FlightPath, FlightPaths } from './flightPaths';
 import { areApart } from './positions';
 import type { Box, Point } from './types';
 
-/** One way to run along a path. */
+/** One way for a mark to travel along a message path. */
 export interface Route {
   readonly path: FlightPath;
   readonly w: number;
   readonly h: number;
-  /** How far the middle of the mark stands from the line of its path, outwards, px. */
+  /** Outward offset of the mark's center from the path, in px. */
   readonly shift: number;
-  /** Way along the path of the middle of the mark when it leaves and when it arrives, px. */
+  /** Distance of the mark's center along the path at departure and at arrival, in px. */
   readonly first: number;
   readonly last: number;
-  /** How far the mark reaches beyond its middle in the direction of flight, its point included, px. */
+  /** Distance from the mark's center to its front, including the arrow tip, in px. */
   readonly ahead: number;
 }
 
-/** How far the point that shows the direction sticks out of a mark, px. */
+/** Distance that a pill's arrow tip extends beyond its body, in px. */
 export const POINT = 10;
-/** Samples of a way for what it must not touch, px apart. */
+/** Distance between the points at which a route is checked for obstacles, in px. */
 const STEP = 5;
-/** Room that the middle of a mark must have to move in; less, and it would only flash up, px. */
+/** Minimum length of a route, in px. On a shorter one, the pill would flash rather than move. */
 const LEAST_WAY = 6;
 const ROUNDS = 14;
-/** Ways to run that dodge another message: so much later off the sender, sooner at the receiver, px. */
+/**
+ * Shortened routes for avoiding other messages, as [px removed at the start, px removed at the
+ * end].
+ */
 const LATER = [
   [26, 0],
   [52, 0],
@@ -39,17 +42,17 @@ const LATER = [
   [26, 20],
   [0, 44],
 ] as const;
-/** Of the whole way, how much must be left. */
+/** A shortened route must keep at least this fraction of its length. */
 const LEAST_SHARE = 0.5;
 
-/** Half the size of an upright box across its path, px. */
+/** Returns half the extent of an axis-aligned box perpendicular to a path, in px. */
 export function halfAcross(path: FlightPath, w: number, h: number): number {
   return (Math.abs(path.outX) * w + Math.abs(path.outY) * h) / 2;
 }
 
 /**
- * Where the line of the path leaves the box, seen from beside the middle of the box, px along the flight.
- * A box that leans from its line may lie behind that point: then it is negative.
+ * Returns the distance along the path from a box's center to where the path exits the box, in px.
+ * The result can be negative if the box is shifted off the path.
  */
 export function edgeAhead(path: FlightPath, w: number, h: number, shift: number): number {
   const { ux, uy } = path;
@@ -60,7 +63,7 @@ export function edgeAhead(path: FlightPath, w: number, h: number, shift: number)
   return Math.min(toX, toY);
 }
 
-/** The middle of a mark that is so far along its path, px. */
+/** Returns the center of a mark that is `along` px along its path. */
 export function middleAt({ path, shift }: Pick<Route, 'path' | 'shift'>, along: number): Point {
   const aside = shift + bowAt(path, along);
   return {
@@ -69,7 +72,10 @@ export function middleAt({ path, shift }: Pick<Route, 'path' | 'shift'>, along: 
   };
 }
 
-/** How far along, px, at a share of the flight; `torn`: it stops before a tear at `path.tearAt`. */
+/**
+ * Converts a message's progress (0 to 1) to px along its route. If `isCut` is set, the mark stops
+ * short of the gap at `path.tearAt`.
+ */
 export function alongAt(route: Route, share: number, torn: boolean): number {
   const { path, first, last, ahead } = route;
   if (!torn) return first + share * (last - first);
@@ -78,7 +84,7 @@ export function alongAt(route: Route, share: number, torn: boolean): number {
   return stop + ((share - path.tearAt) / (1 - path.tearAt)) * Math.max(0, last - stop);
 }
 
-/** A mark without words: it runs from rim to rim, on its line. */
+/** Creates the route for a dot or tick, which runs from rim to rim with no sideways shift. */
 export function bareRoute(path: FlightPath, size: number): Route {
   const room = Math.min(size / 2, path.length / 2);
   return {
@@ -92,14 +98,14 @@ export function bareRoute(path: FlightPath, size: number): Route {
   };
 }
 
-/** The same route on a path that lies elsewhere for the moment, while nodes glide. */
+/** Transfers a route to a path that has moved during a layout transition. */
 export function relaid(route: Route, path: FlightPath): Route {
   if (route.path === path) return route;
   const last = Math.max(route.first, route.last + path.length - route.path.length);
   return { ...route, path, last };
 }
 
-/** The same route, farther from the sender when it leaves and from the receiver when it arrives. */
+/** Returns a function that shortens a route at both ends, or discards it if too little remains. */
 function later(late: number, early: number): (route: Route) => readonly Route[] {
   return (route) => {
     const first = route.first + late;
@@ -115,7 +121,7 @@ export class Routes {
   private readonly nodes: readonly Point[];
   private readonly rim: number;
 
-  /** `labels`: the boxes of all that is written beside nodes. */
+  /** `labels` holds the boxes of all node labels, which routes must avoid. */
   constructor(
     readonly paths: FlightPaths,
     private readonly labels: readonly Box[],
@@ -124,7 +130,10 @@ export class Routes {
     this.rim = rimOf(paths.plan);
   }
 
-  /** All ways of a mark of this size that are clear, the best first; none if it does not fit. */
+  /**
+   * Returns all unobstructed routes for a mark of this size, best first. The list is empty if the
+   * mark does not fit.
+   */
   of(path: FlightPath, w: number, h: number): readonly Route[] {
     const key = `${path.from}>${path.to} ${w} ${h}`;
     let routes = this.known.get(key);
@@ -136,7 +145,10 @@ export class Routes {
     return routes;
   }
 
-  /** On the line, else leaning outwards until the box ends at the middle of the link, else inwards. */
+  /**
+   * Tries the path itself, then outward shifts until the box clears the link's center line, then
+   * inward shifts.
+   */
   private find(path: FlightPath, w: number, h: number): readonly Route[] {
     const lean = Math.max(0, halfAcross(path, w, h) - path.side);
     const shifts = lean < 2 ? [lean] : [0, lean, lean / 2, -lean / 2, -lean];
@@ -146,7 +158,7 @@ export class Routes {
     const ways = [...whole, ...LATER.flatMap(([late, early]) => whole.flatMap(later(late, early)))];
     const { plan } = this.paths;
     if (plan.tear === null || !areApart(plan, path.from, path.to)) return ways;
-    // It must be able to stop on its own side.
+    // The pill must be able to stop on the sender's side of the partition.
     const stop = path.tearAt * path.length;
     return ways.filter(({ first, ahead }) => first + ahead - POINT <= stop);
   }
@@ -158,7 +170,7 @@ export class Routes {
     if (a === undefined || b === undefined) return null;
     const edge = edgeAhead(path, w, h, shift);
     const first = this.leaves(path, w, h, shift, a);
-    // The point may reach into the ring around the receiver, never over its disc.
+    // The arrow tip may overlap the receiver's ring, but never its disc.
     const slack = (rimOf(plan) - plan.nodeRadius) * 0.6;
     const last = Math.min(this.arrives(path, w, h, shift, b), path.length + slack - edge - POINT);
     if (last - first < LEAST_WAY) return null;
@@ -166,7 +178,7 @@ export class Routes {
     return this.isClear(route) ? route : null;
   }
 
-  /** The least way along at which the box is off the sender's ring. */
+  /** Finds the first position along the path at which the box is clear of the sender's ring. */
   private leaves(path: FlightPath, w: number, h: number, shift: number, a: Point): number {
     let low = -this.rim;
     let high = path.length;
@@ -178,7 +190,9 @@ export class Routes {
     return high;
   }
 
-  /** The greatest way along at which the box is still off the receiver's ring. */
+  /**
+   * Finds the last position along the path at which the box is still clear of the receiver's ring.
+   */
   private arrives(path: FlightPath, w: number, h: number, shift: number, b: Point): number {
     let low = 0;
     let high = path.length + this.rim;
@@ -195,10 +209,11 @@ export class Routes {
     return distanceToBox(node, box) < room;
   }
 
-  /** True if nothing lies under the box on its way but its own sender's and receiver's ends. */
+  /** True if the box overlaps no node or label anywhere along the route. */
   private isClear(route: Route): boolean {
     const { path, w, h, first, last } = route;
-    // What flies past may come as near as the ring of a node; only where it ends it keeps off the votes.
+    // A passing pill may come as close as a node's ring. Only at its two ends must it also clear
+    // the vote ring.
     const { clearance } = this.paths.plan;
     const steps = Math.max(1, Math.ceil((last - first) / STEP));
     for (let step = 0; step <= steps; step++) {

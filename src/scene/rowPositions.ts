@@ -1,6 +1,7 @@
 /**
- * Positions in rows: the two tiers of a service and its clients, the columns of callers and resources at the
- * sides, the grid for many. Positions and the largest node that fits; which of them is used is positions.ts's.
+ * Lays out nodes in rows: the tiers of a service and its clients, side columns for callers and
+ * resources, and the grid for large clusters. Each function returns positions and the largest node
+ * radius that fits.
  */
 import type { NodeId } from '../engine/protocol';
 import type { LabelRoom } from './labelDetail';
@@ -9,24 +10,30 @@ import { clearanceOf, nodeRadiusAt } from './roundPositions';
 import type { Box, Detail, Point } from './types';
 
 const EDGE = 6;
-/** Nodes of a row stand at least so far apart, else there are two rows. */
+/** Minimum spacing of nodes in a row, in px. Nodes that would be closer wrap to another row. */
 const PITCH_MIN = 44;
-/** And rows of a tier so far. */
+/** Minimum spacing of the rows in a tier, in px. */
 const ROW_MIN = 30;
-/** How far the middle of a tier stands off the line of its ends: lines between its nodes miss the others. */
+/**
+ * Offset of a tier's middle from the line between its ends. The curve keeps links within the tier
+ * from crossing other nodes.
+ */
 const BOW_MAX = 120;
 const BOW_SHARE = 0.52;
-/** The same where nodes need the room themselves: many of them, or a low stage. */
+/**
+ * Tiers curve less when the nodes need the space: with many nodes, or with less free height than
+ * this, in px.
+ */
 const LOW = 100;
 const BOW_MAX_CLOSE = 64;
 const BOW_SHARE_CLOSE = 0.3;
-/** Of a clearance, how much is node. */
+/** Ratio of a node's radius to its clearance radius. */
 const NODE_OF_CLEARANCE = 1 / 1.36;
 
-/** Smaller nodes cannot be told apart, however little room there is. */
+/** Nodes never shrink below this radius in px, because smaller ones cannot be distinguished. */
 const RADIUS_MIN = 8;
 
-/** A position and the direction in which there is room for words. */
+/** A node's position, and the direction in which there is space for its label. */
 export interface RowPosition extends Point {
   readonly id: NodeId;
   readonly out: Point;
@@ -40,15 +47,15 @@ export interface Rows {
 const UP: Point = { x: 0, y: -1 };
 const DOWN: Point = { x: 0, y: 1 };
 
-/** Half the room a node and its ring have in a cell beside a label. */
+/** Returns the largest node radius that fits the available size and the spacing between nodes. */
 function fitting(room: number, pitch: number, detail: Detail): number {
   const byHeight = Math.max(RADIUS_MIN, (room / 2) * NODE_OF_CLEARANCE);
   return Math.min(nodeRadiusAt(pitch, detail), byHeight);
 }
 
 /**
- * A tier: one bowed row, or more rows where they do not fit side by side. `up`: it bows upwards and its
- * words stand above; else the mirror image.
+ * Lays out a tier as one curved row, or as several rows if the nodes do not fit side by side. With
+ * `up`, the row curves upward and has its labels above. Otherwise it is mirrored.
  */
 export function tierPositions(
   ids: readonly NodeId[],
@@ -83,7 +90,7 @@ export function tierPositions(
   return { positions, nodeRadius };
 }
 
-/** One row with the words beside its nodes, towards the edges: for so few that there is room between them. */
+/** Lays out a few nodes in one row, with their labels beside them facing the stage edges. */
 export function shelfPositions(ids: readonly NodeId[], box: Box, detail: Detail): Rows {
   const pitch = box.w / (ids.length + 1);
   const positions = ids.map((id, index): RowPosition => {
@@ -93,7 +100,7 @@ export function shelfPositions(ids: readonly NodeId[], box: Box, detail: Detail)
   return { positions, nodeRadius: fitting(box.h - EDGE, pitch, detail) };
 }
 
-/** A column at one side, words below its nodes; more columns where one is not enough. */
+/** Lays out a side column with labels below the nodes, adding columns if one is not enough. */
 export function sidePositions(
   ids: readonly NodeId[],
   box: Box,
@@ -119,7 +126,7 @@ export function sidePositions(
   return { positions, nodeRadius };
 }
 
-/** Rows and columns of equal cells, the name below each node. */
+/** Lays out a grid of equal cells with each label below its node. */
 export function gridPositions(
   ids: readonly NodeId[],
   box: Box,

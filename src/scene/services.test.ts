@@ -1,6 +1,7 @@
 /**
- * Belief against authority: of two that believe they lead, the picture tells the one that the service names
- * from the one it does not; and who keeps the store or a lock from both. What is written fits its label.
+ * Tests that the scene distinguishes the leader that a coordination service recognizes from a stale
+ * one, and both from the service's own master or a lock holder. Also checks that label content
+ * fits.
  */
 import { describe, expect, it } from 'vitest';
 import { legendOf } from './legend';
@@ -13,7 +14,7 @@ import { sessionOf, viewOf } from './testing/runs';
 import type { Scene } from './types';
 import { examplesOf } from '../scenario/examples';
 
-/** Its first one, if none is named. */
+/** Creates a session from a preset, defaulting to the algorithm's first one. */
 async function presetOf(algorithm: string, id?: string): Promise<Session> {
   const loaded = await loadAlgorithm(algorithm);
   const preset = examplesOf(loaded!).find((one) => id === undefined || one.id === id);
@@ -27,7 +28,7 @@ function sceneAt(session: Session, ms: number): Scene {
   return buildScene(session, viewOf({ words: (key) => texts[key] ?? key }));
 }
 
-/** An instant at which two believe that they lead, in each service. */
+/** For each service, a preset and a time in ms at which two nodes believe they lead. */
 const RIVALS = [
   ['etcd', 'pause', 10_500],
   ['consul', 'pause', 7400],
@@ -37,9 +38,9 @@ const RIVALS = [
   ['consul', 'drift', 4300],
 ] as const;
 
-describe('two believe that they lead', () => {
+describe("two nodes that believe they lead", () => {
   it.each(RIVALS)(
-    '%s, %s: one is filled, the other hollow with its token struck out',
+    "%s, %s: fills the real leader's crown and strikes through the stale leader's token",
     async (...at) => {
       const [algorithm, preset, ms] = at;
       const scene = sceneAt(await presetOf(algorithm, preset), ms);
@@ -57,11 +58,11 @@ describe('two believe that they lead', () => {
     },
   );
 
-  it('chubby: the cell has a master with a crown, and the lock a holder without one', async () => {
+  it("chubby: shows the lock holder without a crown, and its token as revoked once the lock moves", async () => {
     const session = await presetOf('chubby', 'cut-off');
     const before = sceneAt(session, 1900).nodes.find(({ id }) => id === 'c1');
     expect([before?.glyph, before?.plate?.spent]).toEqual(['keeps', false]);
-    // In jeopardy it trusts a lock that the cell has given to another by now.
+    // In jeopardy, the client still trusts a lock that the Chubby cell has given to another client.
     const after = sceneAt(session, 5900).nodes;
     const old = after.find(({ id }) => id === 'c1');
     expect([old?.plate?.text, old?.plate?.spent]).toEqual(['1', true]);
@@ -71,8 +72,8 @@ describe('two believe that they lead', () => {
   });
 });
 
-describe('labels', () => {
-  it.each(registry)('of $id: badge and flag fit', async ({ id }) => {
+describe("node labels", () => {
+  it.each(registry)("fit the badge and flag for $id", async ({ id }) => {
     const session = await presetOf(id);
     for (const ms of [500, 1500, 3000]) {
       for (const node of sceneAt(session, ms).nodes) {

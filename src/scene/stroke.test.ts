@@ -1,4 +1,7 @@
-/** The knife: a stroke that separates the mesh is a partition, any other one cut. */
+/**
+ * Tests that a partition tool stroke produces a `partition` command if it splits the cluster, and a
+ * `cut` command otherwise.
+ */
 import { describe, expect, it } from 'vitest';
 import { cutOff, deedOf, groupsWithout, strokeMark } from './stroke';
 import type { Point } from './types';
@@ -17,8 +20,8 @@ const across = [
   { x: 50, y: 120 },
 ];
 
-describe('strokeMark', () => {
-  it('counts the links it crosses and the groups it leaves', () => {
+describe("previewPartitionStroke", () => {
+  it("reports the crossed links and the resulting groups", () => {
     const mark = strokeMark(whole, square, across);
     expect(mark.pairs).toHaveLength(4);
     expect(mark.groups).toEqual([
@@ -28,7 +31,7 @@ describe('strokeMark', () => {
     expect(deedOf(whole, mark)).toEqual({ do: 'partition', groups: mark.groups });
   });
 
-  it('is one cut where it separates nobody, of exactly the links it shows', () => {
+  it("cuts exactly the previewed links if the cluster stays connected", () => {
     const mark = strokeMark(whole, square, [
       { x: 50, y: -20 },
       { x: 50, y: 20 },
@@ -41,7 +44,7 @@ describe('strokeMark', () => {
     expect([deed.from, deed.to].flat().sort()).toEqual(['n1', 'n2']);
   });
 
-  it('crosses nothing beside the mesh', () => {
+  it("crosses nothing when drawn outside the cluster", () => {
     const mark = strokeMark(whole, square, [
       { x: -50, y: 0 },
       { x: -50, y: 100 },
@@ -50,7 +53,7 @@ describe('strokeMark', () => {
     expect(deedOf(whole, mark)).toBeNull();
   });
 
-  it('does not count links that are cut already', () => {
+  it("ignores links that are already cut", () => {
     const half = {
       ids,
       linked: (a: string, b: string) => !(a === 'n1' && b === 'n2') && !(a === 'n2' && b === 'n1'),
@@ -58,7 +61,7 @@ describe('strokeMark', () => {
     expect(strokeMark(half, square, across).pairs).toHaveLength(3);
   });
 
-  it('keeps single cuts inside groups: no partition, which would join them again', () => {
+  it("uses a cut instead of a partition to preserve existing cuts within groups", () => {
     const half = { ids, linked: (a: string, b: string) => !(a === 'n1' && b === 'n4') };
     const mark = strokeMark(half, square, across);
     expect(mark.groups).toBeNull();
@@ -66,13 +69,13 @@ describe('strokeMark', () => {
   });
 });
 
-describe('groups', () => {
-  it('are connected both ways', () => {
+describe("node groups", () => {
+  it("require links in both directions", () => {
     const oneWay = { ids, linked: (a: string, _b: string) => a !== 'n1' };
     expect(groupsWithout(oneWay, [])).toEqual([['n1'], ['n2', 'n3', 'n4']]);
   });
 
-  it('cuts a gathered group off from all others', () => {
+  it("isolates the selected nodes from all others", () => {
     expect(cutOff(whole, ['n3', 'n1'])).toEqual({
       do: 'partition',
       groups: [

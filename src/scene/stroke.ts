@@ -1,6 +1,6 @@
 /**
- * The knife: which links a stroke crosses, whether it separates the mesh into groups, and the deed it
- * is recorded as. Pure maths on positions; the pointer and the session are elsewhere.
+ * The partition tool's geometry: which links a stroke crosses, whether it splits the cluster into
+ * groups, and which command it produces. Pointer handling is in the UI.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import type { Deed } from '../scenario/types';
@@ -10,7 +10,10 @@ import type { Point, StrokeMark } from './types';
 type Pair = readonly [NodeId, NodeId];
 type Linked = Pick<WorldView, 'ids' | 'linked'>;
 
-/** Sets of nodes that stay connected both ways when some pairs are cut, in list order. */
+/**
+ * Returns the groups of nodes that stay connected in both directions after the given pairs are cut,
+ * in list order.
+ */
 export function groupsWithout(
   world: Linked,
   without: readonly Pair[],
@@ -44,14 +47,17 @@ function crosses(points: readonly Point[], a: Point, b: Point): boolean {
   return false;
 }
 
-/** True if `p` is left of the stroke taken from its first to its last point. */
+/** True if `p` lies to the left of the line from the stroke's first point to its last. */
 function leftOf(points: readonly Point[], p: Point): boolean {
   const a = points[0] as Point;
   const b = points[points.length - 1] as Point;
   return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x) < 0;
 }
 
-/** What `cut` takes as lists reaches every pair between them: these are the pairs it would cut. */
+/**
+ * Returns the pairs that a `cut` command with these two lists would cut, since the command affects
+ * every pair between them.
+ */
 function between(world: Linked, from: readonly NodeId[], to: readonly NodeId[]): readonly Pair[] {
   return from.flatMap((a) =>
     to
@@ -60,14 +66,14 @@ function between(world: Linked, from: readonly NodeId[], to: readonly NodeId[]):
   );
 }
 
-/** True if links are missing inside a group: a `partition` would join them again. */
+/** True if a group contains cut links, which a `partition` command would restore. */
 function tornInside(world: Linked): boolean {
   return groupsWithout(world, []).some((group) =>
     group.some((a) => group.some((b) => a !== b && !world.linked(a, b))),
   );
 }
 
-/** What a stroke would cut, shown while it is drawn. */
+/** Computes the links that a stroke would cut, for display while the user is drawing. */
 export function strokeMark(
   world: Linked,
   positions: ReadonlyMap<NodeId, Point>,
@@ -97,7 +103,9 @@ export function strokeMark(
   return { points, pairs: between(world, from, to), groups: null };
 }
 
-/** The deed of a finished stroke; null if it crossed nothing. */
+/**
+ * Returns the `partition` or `cut` command for a finished stroke, or null if it crossed no link.
+ */
 export function deedOf(world: Linked, mark: StrokeMark): Deed | null {
   if (mark.groups !== null) return { do: 'partition', groups: mark.groups };
   if (mark.pairs.length === 0) return null;
@@ -108,7 +116,10 @@ export function deedOf(world: Linked, mark: StrokeMark): Deed | null {
   };
 }
 
-/** The deed that cuts a gathered group off from all others; null if nobody or everybody is in it. */
+/**
+ * Returns the command that partitions the selected nodes from the rest, or null if none or all are
+ * selected.
+ */
 export function cutOff(world: Linked, gathered: readonly NodeId[]): Deed | null {
   const inside = world.ids.filter((id) => gathered.includes(id));
   const rest = world.ids.filter((id) => !gathered.includes(id));

@@ -1,13 +1,20 @@
 /**
- * Where a way between two nodes meets the tear. A message cut off stops there, a cut link ends there.
+ * Finds where a line between two nodes crosses the partition gap. Blocked messages stop there, and
+ * cut links end there.
  */
 import { crossing } from './geometry';
 import type { Point, TearMark } from './types';
 
-/** Where a broken link breaks if no tear lies across it (positions that stay, single cuts). */
+/**
+ * A cut link breaks at its midpoint if no partition gap crosses it, as with single cuts or nodes
+ * that stay in place.
+ */
 export const MIDDLE = 0.5;
 
-/** The first crossing of a way with the tear, as a share of the way from `from`; the middle if none. */
+/**
+ * Returns where a line first crosses the partition gap, as a fraction from `from`. Defaults to the
+ * midpoint.
+ */
 export function tearShare(tear: TearMark | null, from: Point, to: Point): number {
   if (tear === null) return MIDDLE;
   let first: number | null = null;
@@ -18,12 +25,12 @@ export function tearShare(tear: TearMark | null, from: Point, to: Point): number
   return first ?? MIDDLE;
 }
 
-/** Half the gap of a single broken link and a little more, px. */
+/** Slightly more than half the width of the gap in a single cut link, in px. */
 const BROKEN_HALF = 13;
-/** How far the jags of a tear reach into its banks, px. */
+/** Distance that the jagged edges extend beyond the partition gap's nominal width, in px. */
 const JAGS = 7;
 
-/** Share of a way at which a message that is cut off stops: where the gap of the tear begins. */
+/** Returns the fraction of a path at which a blocked message stops, just before the gap. */
 export function tearStop(tear: TearMark | null, from: Point, to: Point): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
@@ -41,14 +48,17 @@ export function tearStop(tear: TearMark | null, from: Point, to: Point): number 
   return Math.max(0.04, stop);
 }
 
-/** The last crossing instead of the first, for the other end of a cut link. */
+/**
+ * Returns where a line last crosses the partition gap, which is where the far half of a cut link
+ * ends.
+ */
 export function tearShareFromEnd(tear: TearMark | null, from: Point, to: Point): number {
   return 1 - tearShare(tear, to, from);
 }
 
 /**
- * The jagged middle line of a tear: points along a-b, pushed aside in turn. The pattern is fixed, so
- * that the tear stands still while time passes.
+ * Returns a zigzag line from `a` to `b` for the partition gap. The pattern is fixed, so the gap
+ * does not flicker between frames.
  */
 export function jagged(a: Point, b: Point, depth: number, stepPx: number): readonly Point[] {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;

@@ -1,7 +1,7 @@
 /**
- * The display list of the stage: what stands where at one instant, as plain data. `buildScene` makes
- * it, painters read it. Positions are CSS px inside the stage, angles radians clockwise from the right.
- * Nothing here knows the DOM, and no colour is named: marks carry roles, the style sheet has colours.
+ * Types for the stage's display list, which `buildScene` creates and the painters read. Positions
+ * are CSS px within the stage, and angles are radians clockwise from the positive x axis. Marks
+ * carry color roles, which the style sheet maps to colors.
  */
 import type {
   ColourRole,
@@ -18,7 +18,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** An upright box: left top corner and size. */
+/** An axis-aligned box, given by its top-left corner and size. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -26,98 +26,112 @@ export interface Box {
   readonly h: number;
 }
 
-/** A closer look: how much closer (1 to 6), and which point of the larger picture is at the left top. */
+/**
+ * A zoom factor (1 to 6), and the point of the enlarged scene that is at the stage's top-left
+ * corner.
+ */
 export interface Zoom {
   readonly scale: number;
   readonly x: number;
   readonly y: number;
 }
 
-/** What of the picture depends on the person looking, and nothing of it on the run. */
+/** The view settings that affect a scene, independent of the run. */
 export interface SceneView {
-  /** Size of the stage, CSS px. */
+  /** Stage size, in CSS px. */
   readonly width: number;
   readonly height: number;
-  /** Kept free at the right, so that opening the panel moves no node. */
+  /** Width reserved on the right, so that opening the side panel does not move any node. */
   readonly reserveRight: number;
   readonly messages: 'focus' | 'all';
   /** Messages are labeled in plain words instead of their real names. */
   readonly plainLabels?: boolean;
-  /** Shown large, to a room: words on messages however small the ring is in its own units. */
+  /** True in presentation mode, where messages keep their full labels even on a small circle. */
   readonly present?: boolean;
-  /** Positions given by hand: fractions (0..1) of the stage less the reserve. */
+  /** Manually set node positions, as fractions (0 to 1) of the stage without `reserveRight`. */
   readonly positions: { readonly [node: NodeId]: readonly [number, number] };
-  /** A closer look; absent or null: the whole picture. */
+  /** Null or absent when the whole scene is shown. */
   readonly zoom?: Zoom | null;
   readonly selected: NodeId | null;
   readonly gathered: readonly NodeId[];
-  /** Nodes that the caption speaks of or the pointer is on: their names are written whatever the crowd. */
+  /**
+   * Nodes that the caption mentions or the pointer is over. They get a full label at any cluster
+   * size.
+   */
   readonly named?: readonly NodeId[];
-  /** Index of the send whose card is open. */
+  /** Send index of the message whose card is open, or null. */
   readonly pickedMessage: number | null;
-  /** The pair whose menu is open. */
+  /** The link whose menu is open, or null. */
   readonly pickedLink: readonly [NodeId, NodeId] | null;
-  /** Where nodes come from while they move to new positions, and how far they are (0..1, eased). */
+  /**
+   * A layout transition in progress: the nodes' starting positions and the eased progress (0 to 1).
+   */
   readonly glide: { readonly from: ReadonlyMap<NodeId, Point>; readonly progress: number } | null;
-  /** The knife's stroke so far; null while no cut is being drawn. */
+  /** The points drawn so far with the partition tool, or null if no stroke is in progress. */
   readonly stroke: readonly Point[] | null;
-  /** Turns a key of the face's texts into words. */
+  /** Translates a key from the algorithm's presentation texts. */
   readonly words: (key: string, values?: { readonly [name: string]: string | number }) => string;
 }
 
-/** How much is written: words up to 9 nodes, initials up to 15, dots above. */
+/** The amount of text shown: full labels up to 9 nodes, initials up to 15, and dots above that. */
 export type Detail = 'words' | 'initials' | 'dots';
 
-/** The table the nodes stand around, and how it is torn. */
+/** The circle on which the nodes are arranged. */
 export interface TableMark {
   readonly x: number;
   readonly y: number;
   readonly radius: number;
-  /** How many times as wide as high it is: where words need more room than the height gives. */
+  /**
+   * Width-to-height ratio. The circle is stretched when labels need more space than the stage's
+   * height allows.
+   */
   readonly wide: number;
 }
 
-/** A tear between groups: one jagged gap along each line. */
+/** The jagged gap drawn between the groups of a network partition. */
 export interface TearMark {
-  /** Middle lines, from rim to rim or from the centre to the rim. */
+  /** The gap's center lines, which run from rim to rim or from the center to the rim. */
   readonly lines: readonly (readonly [Point, Point])[];
-  /** Where the lines meet, if there are three or more. */
+  /** The point where the lines meet if there are three or more, otherwise null. */
   readonly centre: Point | null;
-  /** Width of the gap. */
+  /** Width of the gap, in px. */
   readonly width: number;
 }
 
-/** Ground under a node of a torn network whose positions do not move: a tint for each group. */
+/** A tint behind a node that shows its partition group, used when the nodes do not move apart. */
 export interface GroundMark {
   readonly group: number;
-  /** Cut off from the service that the others reach. */
+  /** True if the node is cut off from the majority of the service. */
   readonly apart: boolean;
   readonly x: number;
   readonly y: number;
   readonly radius: number;
 }
 
-/** One pair of nodes. `state`: both ways whole, both ways cut, or open only from `a` to `b`. */
+/**
+ * The link between two nodes. Its `state` is `whole` (up), `cut` (down in both directions) or
+ * `oneWay` (up only from `a` to `b`).
+ */
 export interface LinkMark {
   readonly a: NodeId;
   readonly b: NodeId;
   readonly from: Point;
   readonly to: Point;
   readonly state: 'whole' | 'cut' | 'oneWay';
-  /** Where it is broken, seen from either end, as shares of the way from `from` to `to`. */
+  /** Start and end of the break in the link, as fractions of the distance from `from` to `to`. */
   readonly tearAt: number;
   readonly tearEnd: number;
-  /** The tear itself shows the break; else the link shows it. */
+  /** True if the partition gap shows the break. Otherwise the link draws its own gap. */
   readonly torn: boolean;
-  /** Its rules were changed during the run, either way. */
+  /** True if a command changed the link's settings in either direction during the run. */
   readonly altered: boolean;
   readonly picked: boolean;
 }
 
-/** The glyph of a node: its role's, or what keeps it from having one. */
+/** The icon in a node's disc: its role's glyph, or `crashed` while it is down. */
 export type NodeGlyph = RoleGlyph | 'crashed';
 
-/** One voter's segment of a ring, between two angles. */
+/** One voter's segment of a vote ring, between two angles. */
 export interface SegmentMark {
   readonly node: NodeId;
   readonly from: number;
@@ -125,17 +139,23 @@ export interface SegmentMark {
   readonly vote: 'yes' | 'no' | 'pending';
 }
 
-/** One ring at a time around a node. Shares are what is left of a full turn, 0..1. */
+/**
+ * The ring around a node, of which there is at most one. Remaining times are fractions (0 to 1) of
+ * a full circle.
+ */
 export type RingMark =
   | {
       readonly kind: 'countdown';
-      /** On the scale of all countdowns of that name (so that arcs compare). */
+      /**
+       * Remaining time, on a scale shared by all timers with the same name so that their arcs are
+       * comparable.
+       */
       readonly share: number;
-      /** The race is on: nobody is seated. */
+      /** True while there is no established leader. */
       readonly racing: boolean;
-      /** Of all arcs that race, the one that ends first. */
+      /** True for the countdown that expires first while there is no leader. */
       readonly first: boolean;
-      /** Key of what the node does when it has run out. */
+      /** Text key that describes what the node does when the timer fires. */
       readonly word: string;
     }
   | { readonly kind: 'window'; readonly share: number; readonly word: string }
@@ -147,103 +167,114 @@ export type RingMark =
     }
   | {
       readonly kind: 'lease';
-      /** What the holder believes is left; null: it holds none. */
+      /** Remaining lease time according to the holder, or null if the node holds no lease. */
       readonly holder: number | null;
-      /** What the service will wait; null: it waits for nothing. */
+      /**
+       * Remaining lease time according to the service, or null if the service has no lease running.
+       */
       readonly service: number | null;
-      /** The holder reaches further than the service waits: from which share to which. */
+      /**
+       * The range in which the holder still trusts the lease after the service has let it expire,
+       * or null.
+       */
       readonly danger: readonly [number, number] | null;
       readonly word: string;
     }
   | {
       readonly kind: 'voters';
       readonly segments: readonly SegmentMark[];
-      /** How many win, of how many. */
+      /** Votes needed to win, and votes received so far. */
       readonly need: number;
       readonly have: number;
-      /** Too many voters to tell apart: one gauge stands for the segments. */
+      /** True if there are too many voters for individual segments, so a gauge is drawn instead. */
       readonly crowd: boolean;
-      /** The gauge of a crowd: how far it is filled, and the angle that wins. */
+      /** The gauge's current fill angle, and the angle at which it reaches a quorum. */
       readonly filled: number;
       readonly notch: number;
-      /** Names are written on the segments. */
+      /** True if the voters' names are shown on the segments. */
       readonly named: boolean;
       readonly word: string;
     };
 
-/** A figure, a number or a name beside a node. `swallowed`, `refused`: struck out. */
+/**
+ * A counter, number or node name in a node's label. `swallowed` and `refused` chips are struck
+ * through.
+ */
 export interface ChipMark {
   readonly what: 'count' | 'swallowed' | 'refused' | 'backs';
   readonly text: string;
-  /** Key of what it is, if the algorithm says so. */
+  /** The algorithm's text key for the chip's legend entry, if it has one. */
   readonly word?: string;
   readonly alarm: boolean;
 }
 
-/** The number a node wears inside its disc. */
+/** The number shown inside a node's disc. */
 export interface PlateMark {
   readonly what: 'token' | 'door' | 'queue';
   readonly text: string;
-  /** Taken back by whoever gave it: struck out. */
+  /** True if the issuer has revoked the token. The number is then struck through. */
   readonly spent?: boolean | undefined;
-  /** Key of what it is, if the algorithm says so. */
+  /** The algorithm's text key for the number's legend entry, or an empty string. */
   readonly word: string;
 }
 
-/** What is written beside a node. Its box is fixed by the layout, not by the values. */
+/** The label beside a node. Its box depends on the layout, not on the values shown. */
 export interface LabelMark {
   readonly box: Box;
-  /** Width of the stage: words that take more room than the box do not run off it. */
+  /** The stage's width, used to keep text that overflows the box on the stage. */
   readonly stageWidth: number;
   readonly form: LabelForm;
-  /** Side of the box on which the text is aligned. */
+  /** Horizontal alignment of the text within the box. */
   readonly align: 'start' | 'middle' | 'end';
   readonly badge: string;
   readonly flag: FlagMark | null;
   /**
-   * Votes won of votes needed, where the node wears a ring of voters: `2/3`. Where a crown needs an
-   * explanation: how many in its reach agree, of those its mandate needs. Else empty.
+   * For a candidate, votes received out of votes needed, such as `2/3`. For a leader whose support
+   * is in doubt, the reachable supporters out of those required. Empty otherwise.
    */
   readonly tally: string;
   readonly cells: CellsMark | null;
   readonly chips: readonly ChipMark[];
 }
 
-/** Whom a node believes to lead, null: it knows no leader; `differs`: not what most others believe. */
+/**
+ * The leader that a node believes in, or null if it knows none. `differs` is true if most other
+ * nodes follow a different leader.
+ */
 export interface FlagMark {
   readonly leader: NodeId | null;
   readonly differs: boolean;
 }
 
-/** The last cells of a node's log: the term of each, and how many of these are committed. */
+/** The last entries of a node's log: the term of each, and how many of them are committed. */
 export interface CellsMark {
   readonly terms: readonly (number | null)[];
   readonly committed: number;
-  /** Entries before the first cell shown. */
+  /** Number of log entries before the first one shown. */
   readonly before: number;
 }
 
-/** A line from a node to another that lasts: whom it watches, whom it is connected to. */
+/** A persistent line between two nodes: a watch (`sight`) or a client connection (`tie`). */
 export interface TieMark {
   readonly kind: 'sight' | 'tie';
   readonly from: NodeId;
   readonly to: NodeId;
   readonly start: Point;
-  /** The line bends towards this point. */
+  /** Control point of the quadratic curve. */
   readonly bend: Point;
   readonly end: Point;
-  /** Key of what it is, if the algorithm says so. */
+  /** The algorithm's text key for the line's legend entry, or an empty string. */
   readonly word: string;
 }
 
-/** One step of a ring: who sends to whom next. */
+/** An arrow from a node to its successor in a ring. */
 export interface RingStepMark {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly start: Point;
   readonly end: Point;
   readonly bothWays: boolean;
-  /** It passes over nodes: the ring has closed up. */
+  /** True if the arrow skips nodes, because the ring has closed around them. */
   readonly closed: boolean;
 }
 
@@ -254,52 +285,61 @@ export interface NodeMark {
   readonly radius: number;
   readonly glyph: NodeGlyph;
   readonly kind: KindGlyph;
-  /** Key of the word for its kind; empty where there is only one. */
+  /** Text key for the node's kind. Empty if the algorithm has only one kind of node. */
   readonly kindWord: string;
-  /** Key of the role's word in the face's texts, and the word: another variant may have another one. */
+  /**
+   * Text key for the role's name. `roleSaid` holds the translated name, which can differ between
+   * algorithm variants.
+   */
   readonly roleWord: string;
-  /** Key of what the legend says of its glyph. */
+  /** Text key for the legend entry of the role's glyph. */
   readonly roleDoes: string;
   readonly roleSaid: string;
-  /** Holds its mandate: the amber fill. */
+  /** True if the node is an established leader, which is drawn with an amber fill. */
   readonly seated: boolean;
-  /** Seated, but a majority has gone over to a later leader: it is drawn as one that only thinks it leads. */
+  /**
+   * True if the node is still established but a majority follows a newer leader. The node is drawn
+   * as a stale leader.
+   */
   readonly superseded: boolean;
-  /** It has just won, and the others have yet to hear of it. */
+  /** True if the node has just won the election and the others have not heard yet. */
   readonly elected: boolean;
-  /** Another holds its mandate at the same time: split brain. */
+  /** True if another node is an established leader at the same time (split brain). */
   readonly split: boolean;
   readonly up: boolean;
   readonly paused: boolean;
   readonly writing: boolean;
-  /** Its clock runs off the true rate; null: it runs right. */
+  /** The direction of the node's clock drift, or null if its clock is accurate. */
   readonly clock: 'fast' | 'slow' | null;
-  /** A timer of it is overdue and held back. */
+  /** True if one of the node's timers is overdue and being held. */
   readonly heldTimer: boolean;
-  /** No write to its disk ends. */
+  /** True if writes to the node's disk never complete. */
   readonly diskStuck: boolean;
-  /** Its disk was emptied and it has not restarted since. */
+  /** True if the node's disk was erased and the node has not restarted since. */
   readonly wiped: boolean;
   readonly belief: NodeId | null;
-  /** Term, ballot, epoch in words; empty if it has none. */
+  /** The node's term, ballot or epoch as text. Empty if it has none. */
   readonly badge: string;
-  /** 1 when a round of heartbeats has just gone out, fading to 0. */
+  /** Intensity of the heartbeat pulse: 1 just after heartbeats are sent, fading to 0. */
   readonly pulse: number;
   readonly ring: RingMark | null;
   readonly plate: PlateMark | null;
-  /** Its place in a queue; 0: in none. */
+  /** The node's position in a queue, starting at 1. It is 0 if the node is not queued. */
   readonly place: number;
-  /** Null where names are not written. */
+  /** Null if there is no space for the node's label. */
   readonly label: LabelMark | null;
   readonly selected: boolean;
   readonly gathered: boolean;
 }
 
-/** `tick`: routine in Focus; `dot`: shaped, no word; `pill`: outlined, with a word or initial. */
+/**
+ * A `pill` has a label or an initial, a `dot` is a small unlabeled shape, and a `tick` is a routine
+ * message in Focus mode.
+ */
 export type MessageForm = 'pill' | 'dot' | 'tick';
 
 export interface MessageMark {
-  /** `n1>n2#14`. */
+  /** The message's unique name, such as `n1>n2#14`. */
   readonly name: string;
   readonly sent: number;
   readonly from: NodeId;
@@ -307,35 +347,43 @@ export interface MessageMark {
   readonly form: MessageForm;
   readonly shape: MessageShape;
   readonly colour: ColourRole;
-  /** Word or initial; empty for dots and ticks. */
+  /** The pill's label or initial. Empty for dots and ticks. */
   readonly text: string;
-  /** Middle of the mark. */
+  /** Center of the mark. */
   readonly x: number;
   readonly y: number;
   readonly w: number;
   readonly h: number;
-  /** Direction of flight: from one node's middle to the other's. */
+  /** Direction of travel, from the sender's center to the receiver's. */
   readonly angle: number;
-  /** Where the line of its path leaves the mark: a pill's edge, the middle of a dot. */
+  /** The point where the path meets the mark: a pill's leading edge, or a dot's center. */
   readonly lineX: number;
   readonly lineY: number;
-  /** Where its path leaves the sender's rim, and where it meets the receiver's. */
+  /** The points where the path leaves the sender's rim and meets the receiver's rim. */
   readonly leaves: Point;
   readonly meets: Point;
-  /** How far its way is open as things stand: the receiver's rim, or the tear before it. */
+  /**
+   * The furthest point that the message can currently reach: the receiver's rim, or a partition
+   * before it.
+   */
   readonly aim: Point;
-  /** A duplicate that the network made. */
+  /** True if the network created this message as a duplicate. */
   readonly copy: boolean;
-  /** For the legend, unless its name is written on it: its type, or the text key of its plain label. */
+  /**
+   * The message's type, or the text key of its plain label, for the legend. Empty if the pill
+   * already shows the full label.
+   */
   readonly word: string;
-  /** Stopped at a tear, or waiting at the receiver. */
+  /** True if the message is stopped at a partition or waiting at the receiver. */
   readonly held: boolean;
-  /** Arrived, and held back until someone chooses it. */
+  /** True if the message has arrived and is held until the user releases it. */
   readonly heldBack: boolean;
   readonly picked: boolean;
 }
 
-/** How a message ended unhandled: each has its own mark. */
+/**
+ * The way in which a message was dropped. `tear` is at a partition, and `rim` is at the receiver.
+ */
 export type BreakKind = 'tear' | 'rim' | 'loss' | 'blocked';
 
 export interface BreakMark {
@@ -344,23 +392,26 @@ export interface BreakMark {
   readonly x: number;
   readonly y: number;
   readonly angle: number;
-  /** 0 at the instant it broke, 1 when its mark is gone. */
+  /** Runs from 0 when the message is dropped to 1 when the mark disappears. */
   readonly age: number;
 }
 
-/** Messages on their way: drawn as story, kept quiet, and how many of these leave a tick. */
+/**
+ * Counts of in-flight messages: those shown in full, the routine ones, and the routine ones drawn
+ * as ticks.
+ */
 export interface MessageCounts {
   readonly shown: number;
   readonly quiet: number;
   readonly ticks: number;
 }
 
-/** The stroke being drawn and what it would do. */
+/** A partition tool stroke in progress, and its effect. */
 export interface StrokeMark {
   readonly points: readonly Point[];
-  /** Pairs it would cut. */
+  /** The node pairs whose links the stroke would cut. */
   readonly pairs: readonly (readonly [NodeId, NodeId])[];
-  /** Groups it would leave, if it separates the mesh; else null. */
+  /** The resulting groups if the stroke would partition the cluster, otherwise null. */
   readonly groups: readonly (readonly NodeId[])[] | null;
 }
 

@@ -1,4 +1,7 @@
-/** A closer look: what is under the pointer stays, the bounds hold, words keep their size and get room. */
+/**
+ * Tests that zooming keeps the point under the pointer fixed, stays within bounds, and keeps the
+ * text size.
+ */
 import { describe, expect, it } from 'vitest';
 import { buildScene } from './buildScene';
 import { wholePoint } from './zoom';
@@ -16,8 +19,8 @@ async function look(nodes: number, zoom: Zoom | null) {
   return buildScene(session, viewOf({ ...STAGE, zoom }));
 }
 
-describe('zoomAbout', () => {
-  it('keeps what lies under the pointer there, closer and less close', () => {
+describe("zoomAroundPoint", () => {
+  it("keeps the point under the pointer fixed when zooming in and out", () => {
     const before = wholePoint(POINT, null);
     let zoom = zoomAbout(null, 1.7, POINT, STAGE);
     zoom = zoomAbout(zoom, 1.4, POINT, STAGE);
@@ -27,13 +30,13 @@ describe('zoomAbout', () => {
     expect(wholePoint(POINT, zoom).x).toBeCloseTo(before.x);
   });
 
-  it('goes from the whole picture to six times as close, and no further', () => {
+  it("limits the scale to between 1 and 6", () => {
     expect(zoomAbout(null, 100, POINT, STAGE)?.scale).toBe(ZOOM_MAX);
     expect(zoomAbout({ scale: 2, x: 10, y: 10 }, 0.1, POINT, STAGE)).toBeNull();
     expect(zoomAbout(null, 0.5, POINT, STAGE)).toBeNull();
   });
 
-  it('shows nothing but picture', () => {
+  it("never pans beyond the scene", () => {
     expect(clampedZoom({ scale: 2, x: -50, y: 9999 }, STAGE)).toEqual({ scale: 2, x: 0, y: 520 });
     expect(panned({ scale: 2, x: 900, y: 100 }, -500, 20, STAGE)).toEqual({
       scale: 2,
@@ -43,8 +46,8 @@ describe('zoomAbout', () => {
   });
 });
 
-describe('the picture, closer', () => {
-  it('spreads the positions by the scale exactly, and the tear and the table with them', async () => {
+describe("zoomed scene", () => {
+  it("scales node positions and the cluster circle exactly", async () => {
     const zoom = { scale: 2.5, x: 300, y: 120 };
     const [whole, near] = [await look(5, null), await look(5, zoom)];
     whole.nodes.forEach((node, index) => {
@@ -55,7 +58,7 @@ describe('the picture, closer', () => {
     expect(near.table.x).toBeCloseTo(whole.table.x * 2.5 - 300);
   });
 
-  it('names every node of a crowd, in words of the usual size', async () => {
+  it("labels every node of a large cluster at the normal font size", async () => {
     const near = await look(50, { scale: 4, x: 0, y: 0 });
     expect(near.nodes.every(({ label }) => label !== null)).toBe(true);
     for (const { fontPx, what } of geometryOf(near).boxes) {
@@ -64,7 +67,7 @@ describe('the picture, closer', () => {
     for (const { diameter } of geometryOf(near).hits) expect(diameter).toBeGreaterThan(60);
   });
 
-  it('places labels anew at a few steps only, so that they do not dance', async () => {
+  it("moves labels only at a few zoom steps", async () => {
     const steps = new Set<number>();
     for (let scale = 1; scale <= ZOOM_MAX; scale += 0.01) steps.add(zoomStep(scale));
     expect(steps.size).toBeLessThanOrEqual(11);

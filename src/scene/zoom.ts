@@ -9,30 +9,31 @@ import type { Positions } from './positions';
 import { ROOMY_RADIUS_PX } from './positions';
 import type { Point, SceneView, Zoom } from './types';
 
-/** The closest look. */
 export const ZOOM_MAX = 6;
-/** Labels are placed anew at steps of the scale, so that they do not dance while it changes. */
+/** Labels are placed again only at these scales, so that they do not jump around during a zoom. */
 const STEPS = [1, 1.2, 1.45, 1.75, 2.1, 2.5, 3, 3.6, 4.3, 5.1, ZOOM_MAX, ZOOM_MAX] as const;
 
-/** Below this a node is too small for its glyph to be read; above, it grows more slowly than the positions. */
+/**
+ * A node needs this radius (px) for its glyph to be readable. Larger nodes grow more slowly than
+ * the zoom.
+ */
 const READABLE_RADIUS = 28;
 
 type Stage = Pick<SceneView, 'width' | 'height' | 'reserveRight'>;
 
-/** Where a point of the stage is in the whole picture. */
+/** Converts a stage point to its coordinates in the unzoomed scene. */
 export function wholePoint(point: Point, zoom: Zoom | null): Point {
   if (zoom === null) return point;
   return { x: (point.x + zoom.x) / zoom.scale, y: (point.y + zoom.y) / zoom.scale };
 }
 
-/** Which step a scale stands on: 0 is the whole picture. */
+/** Returns the index of the zoom step for a scale. Step 0 is the unzoomed scene. */
 export function zoomStep(scale: number): number {
   let step = 0;
   while (step < STEPS.length - 2 && scale >= (STEPS[step + 1] as number)) step++;
   return step;
 }
 
-/** The radius of a node, seen closer. */
 function grown(radius: number, scale: number): number {
   const most = Math.max(READABLE_RADIUS, radius) * Math.sqrt(scale);
   return Math.min(radius * scale, most);
@@ -42,12 +43,13 @@ function times(point: Point, scale: number): Point {
   return { x: point.x * scale, y: point.y * scale };
 }
 
-/** The positions at a scale; `nodesAt`: the scale that gives the nodes their size, if it is another one. */
+/** Scales a layout's positions. `nodeScale` sets a different scale for the size of the nodes. */
 function spread(plan: Positions, stage: Stage, scale: number, nodesAt = scale): Positions {
   const nodeRadius = grown(plan.nodeRadius, nodesAt);
   const width = Math.max(1, stage.width - stage.reserveRight);
   const count = plan.positions.size;
-  // Every pair of a crowd would be a tangle of lines at any scale: words stay with nine nodes.
+  // Zooming never raises a large cluster to full detail, because drawing every link would be
+  // unreadable at any scale.
   const step = STEPS[zoomStep(scale)] as number;
   const closer = detailOf(Math.ceil(count / step));
   const detail = plan.detail === 'words' || closer === 'dots' ? plan.detail : 'initials';
@@ -72,18 +74,21 @@ function spread(plan: Positions, stage: Stage, scale: number, nodesAt = scale): 
   };
 }
 
-/** The positions that labels are placed by at a step: as little room as any scale of that step leaves. */
+/**
+ * Returns the layout used to place labels at a zoom step. It has the least free space of any scale
+ * within the step.
+ */
 export function labelPositions(plan: Positions, stage: Stage, step: number): Positions {
   return spread(plan, stage, STEPS[step] as number, STEPS[step + 1] as number);
 }
 
-/** The size of the whole picture that labels of a step have room in. */
+/** Returns the size of the enlarged scene that is available to labels at a zoom step. */
 export function labelRoom(stage: Stage, step: number): { readonly w: number; readonly h: number } {
   const scale = STEPS[step] as number;
   return { w: (stage.width - stage.reserveRight) * scale, h: stage.height * scale };
 }
 
-/** The positions as a closer look shows them, in px of the stage. */
+/** Returns the zoomed and panned layout, in stage px. */
 export function zoomedPlan(plan: Positions, stage: Stage, zoom: Zoom): Positions {
   const near = spread(plan, stage, zoom.scale);
   const off = ({ x, y }: Point): Point => ({ x: x - zoom.x, y: y - zoom.y });
@@ -100,7 +105,10 @@ export function zoomedPlan(plan: Positions, stage: Stage, zoom: Zoom): Positions
   };
 }
 
-/** A look within its bounds: nothing but picture is shown. Null: the whole of it. */
+/**
+ * Clamps a zoom so that the stage shows nothing outside the scene. Returns null when fully zoomed
+ * out.
+ */
 export function clampedZoom({ scale, x, y }: Zoom, stage: Stage): Zoom | null {
   if (!(scale > 1.01)) return null;
   const near = Math.min(ZOOM_MAX, scale);
@@ -113,7 +121,7 @@ export function clampedZoom({ scale, x, y }: Zoom, stage: Stage): Zoom | null {
   };
 }
 
-/** Closer or less close by a factor; what lies under `point` stays there, as far as the bounds let it. */
+/** Zooms by a factor, keeping the content under `point` in place as far as the bounds allow. */
 export function zoomAbout(
   zoom: Zoom | null,
   factor: number,
@@ -124,12 +132,12 @@ export function zoomAbout(
   return zoomAt(wholePoint(point, zoom), scale, point, stage);
 }
 
-/** The look at a scale that shows a point of the whole picture at a point of the stage. */
+/** Returns the zoom at a given scale that shows `unzoomedPoint` at the stage point `at`. */
 export function zoomAt(whole: Point, scale: number, at: Point, stage: Stage): Zoom | null {
   return clampedZoom({ scale, x: whole.x * scale - at.x, y: whole.y * scale - at.y }, stage);
 }
 
-/** The look shifted by a way of the hand. */
+/** Pans the zoomed stage by a drag distance in px. */
 export function panned(zoom: Zoom, dx: number, dy: number, stage: Stage): Zoom | null {
   return clampedZoom({ ...zoom, x: zoom.x - dx, y: zoom.y - dy }, stage);
 }

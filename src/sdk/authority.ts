@@ -1,11 +1,14 @@
 /**
- * Who could still make an operation take effect, where belief is all there is: without terms and votes
- * no node can refuse the orders of a leader that others have replaced, so everyone who thinks it leads
- * could act. Shown is the seated leader whose orders reach most of those who follow it.
+ * Picks the effective leader for algorithms without terms or votes. There, no node can reject a
+ * replaced leader, so every node that believes it leads could act. The one shown is the established
+ * leader that can reach the most followers.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 
-/** The seated leader with most followers in reach, the higher rank on a tie; null if none is seated. */
+/**
+ * Returns the established leader with the most reachable followers, preferring the higher rank on a
+ * tie; null if there is no established leader.
+ */
 export function authority(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
@@ -21,7 +24,10 @@ export function authority(
   return best;
 }
 
-/** Live nodes that follow this leader and are linked with it both ways, itself included. */
+/**
+ * Counts the live nodes that follow this leader and are connected to it in both directions,
+ * including the leader.
+ */
 function followersInReach(world: WorldView, leader: NodeId): number {
   let count = 0;
   for (const id of world.candidates) {

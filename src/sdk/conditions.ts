@@ -12,18 +12,21 @@ export function givenAll(
   return holds;
 }
 
-/** A value as pseudocode writes it: nobody and nothing are `none`. */
+/** Formats a value as in pseudocode. Null, undefined and an empty list become `none`. */
 export function shown(value: Json | undefined): string {
   if (value === null || value === undefined) return 'none';
   return Array.isArray(value) ? value.map(shown).join(', ') || 'none' : String(value);
 }
 
-/** True if a rule was come to and all its conditions hold: exactly then it is applied. */
+/** A rule is applied exactly when the step reaches it and all its conditions hold. */
 export function applies(guards: readonly Guard[] | null): boolean {
   return guards !== null && guards.every(({ holds }) => holds);
 }
 
-/** True if what the step did after `persist` waits for the disk: those rules come when it has written. */
+/**
+ * True if the step started a slow disk write. Rules after `persist` then apply only when the write
+ * completes.
+ */
 export function waitsForDisk(step: Step): boolean {
   return step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
 }

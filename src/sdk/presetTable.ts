@@ -1,12 +1,15 @@
-/** The examples of an algorithm as one table by id: title, what to watch, and the scenario stand together. */
+/**
+ * Defines an algorithm's built-in scenarios in one table by ID, keeping each title, description and
+ * scenario together.
+ */
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the examples is that of the library; it decides no run */
 import type { Json, Preset } from '../engine/protocol';
 
 export interface Example {
   readonly title: string;
-  /** What to look at. A test holds that it happens. */
+  /** Describes what to watch for. A test verifies that it happens. */
   readonly watch: string;
-  /** Named after the title, unless it says otherwise. */
+  /** The scenario's name defaults to the title. */
   readonly scenario: { readonly [field: string]: Json };
 }
 
@@ -21,7 +24,7 @@ export function presetsOf(examples: Examples): readonly Preset[] {
   }));
 }
 
-/** Their titles and what to watch, by key. */
+/** Returns the titles and descriptions by translation key. */
 export function presetTextsOf(examples: Examples): { readonly [key: string]: string } {
   const texts: { [key: string]: string } = {};
   for (const [id, { title, watch }] of Object.entries(examples)) {

@@ -1,7 +1,8 @@
 /**
- * The rules of an algorithm as one table by id: heading, source, conditions, pseudocode and sentence stand
- * together. Handlers decide a rule and note upon what (`ctx.when`, `ctx.given`, `ctx.rule`); from the table and
- * from what was noted come the pseudocode, the conditions with their values, the sentences and their texts.
+ * Defines an algorithm's rules in one table by ID, keeping each heading, source, conditions,
+ * pseudocode and caption together. Handlers decide which rules apply and record why (`ctx.when`,
+ * `ctx.given`, `ctx.rule`). The displayed pseudocode, condition values and captions are derived
+ * from the table and those records.
  */
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the rules is that of their telling; it decides no run */
 import type {
@@ -18,19 +19,19 @@ import type {
 } from '../engine/protocol';
 import { shown } from './conditions';
 
-/** A step in which a rule was applied, for what only the step knows. */
+/** The step in which a rule was applied, passed to functions that compute caption values. */
 export interface Told<S, P> {
   readonly step: Step;
   readonly before: S;
   readonly after: S;
   readonly params: P;
-  /** The message that was handled; empty where none was. */
+  /** The message that was handled; an empty object if there was none. */
   readonly message: Omit<AnyMessage, 'type'>;
-  /** What the handler noted. */
+  /** The values that the handler recorded. */
   readonly values: Values;
 }
 
-/** Several sentences: the value named by `by` chooses, `other` is said where it fits none. */
+/** Alternative captions. The value named by `by` selects one, and `other` is the fallback. */
 export interface Sentences {
   readonly by: string;
   readonly [value: string]: string;
@@ -42,15 +43,16 @@ export interface Sentences {
  */
 export type Condition = string | ((values: Values, step: Step) => Omit<Guard, 'holds'>);
 
-/** One rule. `S`: the state of the part that applies it; `P`: the parameters as handlers read them. */
+/** One rule. `S` is the state of the layer that applies it, and `P` is the resolved parameters. */
 export interface Rule<S = object, P = object> {
-  /** Heading under which it stands: a handler. */
+  /** The heading under which the rule is listed, usually a handler. */
   readonly group: string;
   /** Paper and section. */
   readonly source: string;
   /**
-   * Its conditions in the order in which the handler notes them. One that is written as a comparison
-   * (`its term < currentTerm`) compares the first half of the numbers of its note with the second.
+   * The conditions, in the order in which the handler records them. A condition written as a
+   * comparison (`its term < currentTerm`) compares the first half of its recorded numbers with the
+   * second half.
    */
   readonly if?: Condition | readonly Condition[];
   /**
@@ -63,29 +65,38 @@ export interface Rule<S = object, P = object> {
    * and worded as `if`, so the handler tests each condition only once.
    */
   readonly else?: { readonly of: string; readonly if: Condition };
-  /** What it does. With conditions they are put before it; several lines then stand below them. */
+  /**
+   * The rule's action as pseudocode. It follows the conditions on the same line, or is indented
+   * below them if it is an array.
+   */
   readonly do?: string | readonly string[];
-  /** The whole pseudocode, where conditions and deeds do not make it up. */
+  /** The complete pseudocode, for a rule where it cannot be built from `if` and `do`. */
   readonly lines?: readonly string[];
-  /** Of several rules of a step the one with more news is told; of equals the last. Left out: 0. */
+  /**
+   * If a step applies several rules, the one with the highest priority provides the caption, and
+   * the last one wins a tie. Defaults to 0.
+   */
   readonly news?: number;
   /**
-   * What is said of a step that applied it. A value in braces was noted, here or earlier in the step, or comes
-   * from `tell`. Of several sentences none may fit: then another rule is told.
+   * The caption for a step that applied the rule. Placeholders take values recorded so far in the
+   * step, or values from `getValues`. If no variant matches, another rule provides the caption.
    */
   readonly say?: string | Sentences;
-  /** What the handler cannot note: the state after the step, what a hand did, values in other words. */
+  /**
+   * Computes caption values that the handler cannot record, such as the state after the step, a
+   * manual action or a reformatted value.
+   */
   readonly tell?: { bivariant(told: Told<S, P>): Values }['bivariant'];
 }
 
-/** What a table is checked against where it is written (`satisfies`), so that its ids stay known. */
+/** Use with `satisfies` to check a table while keeping its literal rule IDs. */
 export type Rules<S, P> = { readonly [id: string]: Rule<S, P> };
 export type RuleTable = Rules<never, never>;
 
 const listed = <T extends Condition>(items: T | readonly T[] = []): readonly T[] =>
   typeof items === 'object' ? items : [items];
 
-// --------------------------------------------------------------------------------- pseudocode
+// Pseudocode
 
 function linesOf({ if: conditions, do: deeds = [], lines }: Rule): readonly string[] {
   if (lines !== undefined) return lines;
@@ -95,7 +106,7 @@ function linesOf({ if: conditions, do: deeds = [], lines }: Rule): readonly stri
   return [head, ...deeds.map((line) => `  ${line}`)];
 }
 
-/** The numbered pseudocode. */
+/** Builds the pseudocode of every rule, in table order. */
 export function pseudocodeOf(table: RuleTable): readonly RuleText[] {
   return Object.entries(table).map(([id, rule]) => {
     const { source, group } = rule;
@@ -103,11 +114,11 @@ export function pseudocodeOf(table: RuleTable): readonly RuleText[] {
   });
 }
 
-// --------------------------------------------------------------------------------- conditions
+// Conditions
 
 /**
- * What a step decided of a rule: of several tries the one in which it was applied, else the last. Null: it
- * never came to the rule, or nobody asked for reasons.
+ * Returns the reasons recorded for a rule in a step: from the evaluation that applied it, or else
+ * the last one. Null if the step never reached the rule or reasons were not recorded.
  */
 function decided({ reasons = [] }: Step, id: string): readonly Reason[] | null {
   let last: Reason[] | null = null;
@@ -124,7 +135,7 @@ function decided({ reasons = [] }: Step, id: string): readonly Reason[] | null {
 
 const COMPARISON = / (?:<|<=|=|>=|>) /;
 
-/** How two numbers, or two rows of them, stand to each other. */
+/** Compares two lists of numbers lexicographically. */
 function relation(a: readonly number[], b: readonly number[]): string {
   const place = a.findIndex((one, at) => one !== b[at]);
   if (place < 0) return '=';
@@ -134,13 +145,19 @@ function relation(a: readonly number[], b: readonly number[]): string {
 const isNumbers = (values: readonly Json[]): values is readonly number[] =>
   values.length > 0 && values.length % 2 === 0 && values.every((one) => typeof one === 'number');
 
-/** How a noted value is written; an algorithm may have numbers that say little as they are. */
+/**
+ * Formats a recorded value. An algorithm can supply its own for numbers that are unreadable in raw
+ * form.
+ */
 type Write = (value: Json | undefined) => string;
 
 const row = (values: readonly number[], write: Write): string =>
   values.length === 1 ? write(values[0]) : `(${values.map(write).join(', ')})`;
 
-/** The values of a condition: how two numbers stand where it compares them, else what it found. */
+/**
+ * Formats a condition's recorded values: as a relation if the condition is a comparison, otherwise
+ * as a list.
+ */
 function found(text: string, values: Values, write: Write): string {
   const all = Object.entries(values);
   const found = Object.values(values);
@@ -153,7 +170,9 @@ function found(text: string, values: Values, write: Write): string {
   return all.map(([name, value]) => `${name} ${write(value)}`).join(', ');
 }
 
-/** Why each rule was applied or not, as its handler decided it. */
+/**
+ * Builds, for each rule, a function that explains why the rule was or was not applied in a step.
+ */
 export function guardsOf(table: RuleTable, write: Write = shown): Guards {
   const toGuard = (condition: Condition, { holds, values }: Reason, step: Step): Guard =>
     typeof condition === 'string'
@@ -196,9 +215,9 @@ export function guardsOf(table: RuleTable, write: Write = shown): Guards {
   );
 }
 
-// ---------------------------------------------------------------------------------- sentences
+// Captions
 
-/** All its sentences by their keys. */
+/** Returns all caption templates by translation key. */
 export function textsOf(table: RuleTable): { readonly [key: string]: string } {
   const texts: { [key: string]: string } = {};
   for (const [id, { say }] of Object.entries(table)) {
@@ -211,7 +230,10 @@ export function textsOf(table: RuleTable): { readonly [key: string]: string } {
   return texts;
 }
 
-/** The key of the sentence that a value chooses; one that counts has its plural forms in place of one. */
+/**
+ * Returns the translation key of the matching caption. A variant with a count has plural forms
+ * instead of a single key.
+ */
 function keyOf(id: string, say: string | Sentences, values: Values): string | null {
   if (typeof say === 'string') return `say.${id}`;
   const chosen = String(values[say.by]);
@@ -228,10 +250,12 @@ function spoken(values: Values): NonNullable<Phrase['values']> {
   );
 }
 
-/** What every sentence of an algorithm may name, beside the node and who sent the message. */
+/** Computes values that every caption of an algorithm may use, in addition to `node` and `from`. */
 export type Common = { bivariant(told: Told<never, never>): Values }['bivariant'];
 
-/** The sentence of one rule in a step that applied it; null: none fits, or nobody has told the reasons. */
+/**
+ * Builds one rule's caption for a step. Null if no variant matches or reasons were not recorded.
+ */
 function sentenceOf(table: RuleTable, id: string, step: Step, common?: Common): Phrase | null {
   const rule = table[id] as Rule | undefined;
   const { node, before, after, message, params, reasons = [] } = step;
@@ -253,7 +277,7 @@ function sentenceOf(table: RuleTable, id: string, step: Step, common?: Common): 
   return key === null ? null : { key, values: spoken(values) };
 }
 
-/** The one rule of a step that is told, and its sentence. */
+/** Selects the one applied rule that provides the step's caption. */
 function telling(
   table: RuleTable,
   step: Step,
@@ -269,7 +293,7 @@ function telling(
   return null;
 }
 
-/** What is said of a step: by one of its rules, and by the others nothing. */
+/** Builds a caption function for each rule. For any step, at most one of them returns a caption. */
 export function sentencesOf(table: RuleTable, common?: Common): Face['sentences'] {
   const say = (id: string) => (step: Step) => {
     const told = telling(table, step, common);

@@ -1,7 +1,4 @@
-/**
- * The commands of a run as a person sees them: those of the scenario and those done by hand, with
- * their drawn times and what became of them.
- */
+/** The log of a run's scripted and manual commands, with their sampled times and outcomes. */
 import type { Fact, Micros } from '../engine/protocol';
 import { usOf } from '../scenario/assemble';
 import type { Command, Deed } from '../scenario/types';
@@ -9,13 +6,13 @@ import type { CommandRecord } from './types';
 
 type Outcome = NonNullable<CommandRecord['outcome']>;
 
-/** The command log with what became of each command, kept as the facts grow. */
+/** Tracks the outcome of each command as facts are added. */
 export class CommandLog {
-  /** Replaced, never changed, when a command fires. */
+  /** Replaced rather than mutated when a command is executed. */
   records: readonly CommandRecord[];
   private walked = 0;
 
-  /** `times`: the drawn instant of each command, by its place in the list. */
+  /** `times` holds the sampled time of each command, in list order. */
   constructor(
     readonly commands: readonly Command[],
     times: readonly Micros[],
@@ -29,7 +26,7 @@ export class CommandLog {
     }));
   }
 
-  /** Takes in the facts added since the last call. */
+  /** Processes the facts added since the last call. */
   upTo(facts: readonly Fact[]): this {
     for (; this.walked < facts.length; this.walked++) {
       const fact = facts[this.walked];
@@ -43,7 +40,7 @@ export class CommandLog {
     return this;
   }
 
-  /** As with other commands, one that names several nodes is missed only if none of them carries it out. */
+  /** A command with several targets counts as skipped only if none of them carries it out. */
   private takeRefusal({ index, node, why }: Extract<Fact, { fact: 'refused' }>): void {
     const record = this.records[index];
     if (record === undefined || record.outcome === null) return;
@@ -56,15 +53,18 @@ export class CommandLog {
   }
 }
 
-/** A deed as a command of a person at an instant; `after`: events of that instant before it. */
+/**
+ * Creates a user command at time `us`. `after` is the number of events at that time that precede
+ * it.
+ */
 export function byHand(deed: Deed, us: Micros, after: number): Command {
   return { atMs: us / 1000, ...(after > 0 && { after }), ...deed, origin: 'hand' };
 }
 
 /**
- * Splits the log at an event: what stays, and the later hand commands that a fork drops. Only the end
- * of the log is ever dropped, because a command is known by its place in it: a hand command that a
- * document lists before others is part of its script.
+ * Splits the log at an event into the commands to keep and the later manual commands that a fork
+ * drops. Commands are identified by index, so only the end of the log is dropped; a manual command
+ * listed before scripted ones counts as scripted.
  */
 export function splitAt(
   records: readonly CommandRecord[],
@@ -79,12 +79,17 @@ export function splitAt(
   return { kept: records.slice(0, end).map(({ command }) => command), dropped: records.slice(end) };
 }
 
-/** How many commands at the start of the log are the scenario's own: what a person did in the run stands after them. */
+/**
+ * Returns the number of scripted commands at the start of the log. The user's commands follow them.
+ */
 export function scriptLength(records: readonly Pick<CommandRecord, 'origin'>[]): number {
   return records.findLastIndex(({ origin }) => origin !== 'hand') + 1;
 }
 
-/** No command of either list that is not in the other, at the same place, fires before this. Null: they are equal. */
+/**
+ * Returns the earliest time at which a command that differs between the lists can run, or null if
+ * the lists are equal.
+ */
 export function firstChangeUs(
   before: readonly Command[],
   after: readonly Command[],

@@ -1,4 +1,4 @@
-/** Commands at 0 ms run before the nodes start, and must still mean what they say. */
+/** Tests that commands at 0 ms, which run before the nodes start, still have their usual effect. */
 import { describe, expect, it } from 'vitest';
 import { canSeat, canServe } from '../scenario/fitting';
 import { exitCodeOf, summarise } from './summary';
@@ -12,7 +12,7 @@ const RAFT = { algorithm: 'raft', nodes: 5, initial: { leader: 'n1' }, untilMs: 
 const listBugs = ({ properties }: Summary) => properties.filter(({ verdict }) => verdict === 'bug');
 
 describe('a command at 0 ms', () => {
-  it.each(seatable)('opens an election by crashing the initial leader: $name', async ({ base }) => {
+  it.each(seatable)("starts an election by crashing the initial leader: $name", async ({ base }) => {
     for (const writeMs of [0, 2]) {
       const commands = [{ atMs: 0, do: 'crash', node: 'leader' }];
       const setup = { nodes: 3, initial: { leader: 'n3' }, disk: { writeMs }, untilMs: 100 };
@@ -38,7 +38,7 @@ describe('a command at 0 ms', () => {
     expect(elections).toMatchObject([{ winner: reigns.at(-1)?.leader }]);
   });
 
-  it('opens no election by crashing a follower, which is never the initial leader', async () => {
+  it("starts no election by crashing a follower, and never picks the initial leader as one", async () => {
     for (const seed of ['1', '2', '3', '4', '5', '6', '7', '8']) {
       const commands = [{ atMs: 0, do: 'crash', node: 'follower' }];
       const summary = summarise(await runDocument({ ...RAFT, nodes: 3, seed, commands }));
@@ -108,7 +108,7 @@ describe('a command at 0 ms', () => {
   });
 });
 
-it('fires a timeout that is given in the instant of a restart', async () => {
+it("fires a timeout issued at the same time as a restart", async () => {
   const commands = ['crash', 'restart', 'timeout'].map((word) => ({
     atMs: 90,
     do: word,

@@ -17,7 +17,7 @@ export interface Cluster {
 
 /** Cold starts to try before concluding that a node cannot win. */
 const COLD_STARTS = 30;
-/** The limit for one cold start, which may never elect anyone. */
+/** Event limit for one cold start, which may never elect a leader. */
 const COLD_START_EVENTS = 100_000;
 
 function startWithoutFaults({ scenario, algorithm }: Cluster): Kernel {

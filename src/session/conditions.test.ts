@@ -1,4 +1,4 @@
-/** Shows that each condition is met by the event it means and by no earlier one, for any algorithm. */
+/** Tests that each event condition matches the intended event and no earlier one. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import { loadProperties } from '../properties/registry';
@@ -36,7 +36,7 @@ describe('raft', () => {
   const met = (one: Condition, from = 0): number =>
     firstMet(run, [one], from, run.trace.length)?.event ?? -1;
 
-  it('stops when a leader is seated, and at the next one from there', () => {
+  it("matches each time a leader is established or loses leadership", () => {
     const [first, second] = run.reigns;
     expect(met({ when: 'seated' })).toBe(first?.fromEvent);
     expect(met({ when: 'seated' }, first!.fromEvent + 1)).toBe(second?.fromEvent);
@@ -44,14 +44,14 @@ describe('raft', () => {
     expect(met({ when: 'unseated' })).toBe(first?.toEvent);
   });
 
-  it('stops when an election opens', () => {
+  it("matches the start of an election", () => {
     const { startEvent } = run.elections[1]!;
     expect(met({ when: 'election' })).toBe(run.elections[0]?.startEvent);
     expect(met({ when: 'election' }, run.elections[0]!.startEvent + 1)).toBe(startEvent);
     expect(met({ when: 'election' }, startEvent + 1)).toBe(-1);
   });
 
-  it('stops when a node votes: at the very event that sent its first Yes', () => {
+  it("matches the event in which a node first grants a vote", () => {
     const byNode = new Map<string, number>();
     for (let sent = 0; sent < run.trace.sends; sent++) {
       const { from, type, sentBy } = run.trace.sent(sent);
@@ -64,7 +64,7 @@ describe('raft', () => {
     expect(met({ when: 'grants' })).toBe(Math.min(...byNode.values()));
   });
 
-  it('stops when a node crashes, when it wants to lead, when anything happens to it', () => {
+  it("matches a crash, a candidacy, or any event on a node", () => {
     const crash = run.facts.find(({ fact }) => fact === 'crashed')!;
     const { leader } = run.reigns[0]!;
     expect(met({ when: 'crashes' })).toBe(crash.event);
@@ -72,14 +72,15 @@ describe('raft', () => {
     const other = run.world.ids.find((id) => id !== leader)!;
     expect(met({ when: 'crashes', node: other })).toBe(-1);
     expect(met({ when: 'stands', node: leader })).toBeLessThan(run.reigns[0]!.fromEvent);
-    // What is done to a node counts; between its crash and its restart nothing else does.
+    // Commands on a node count as its events, and nothing else happens on it between its crash and
+    // restart.
     expect(met({ when: 'acts', node: leader }, crash.event)).toBe(crash.event);
     const restart = met({ when: 'acts', node: leader }, crash.event + 1);
     expect(run.trace.kind(restart)).toBe('command');
     expect(run.trace.timeUs(restart)).toBe(2_200_000);
   });
 
-  it('stops when a message of a type is delivered, to anyone or to one', () => {
+  it("matches the delivery of a message type to any node or a specific node", () => {
     const first = met({ when: 'delivered', type: 'AppendEntries' });
     const sent = run.trace.event(first).message!;
     expect(run.trace.kind(first)).toBe('deliver');
@@ -92,7 +93,7 @@ describe('raft', () => {
     }
   });
 
-  it('stops when a message to a node is lost, and when a rule is applied', () => {
+  it("matches a lost message and an applied rule", () => {
     const { leader } = run.reigns[0]!;
     const crash = met({ when: 'crashes' });
     const lost = met({ when: 'lost', node: leader }, crash);
@@ -101,7 +102,7 @@ describe('raft', () => {
     const { type } = run.trace.sent(run.trace.messageOf(lost));
     expect(met({ when: 'lost', node: leader, type }, crash)).toBe(lost);
     expect(met({ when: 'lost', type: 'TimeoutNow' })).toBe(-1);
-    // Becoming a candidate, and then the leader.
+    // Rule E1 makes a node a candidate, and L1 makes it the leader.
     const stood = met({ when: 'applies', rule: 'E1' });
     const won = met({ when: 'applies', rule: 'L1' });
     expect([stood, won]).toEqual(
@@ -116,7 +117,7 @@ describe('raft', () => {
     );
   });
 
-  it('can begin at an instant, and counts from there', () => {
+  it("ignores events before afterMs and counts from that time", () => {
     const [first, second] = run.reigns;
     expect(met({ when: 'seated', afterMs: 1200 })).toBe(second?.fromEvent);
     expect(met({ when: 'seated', afterMs: 1200, nth: 1 })).toBe(second?.fromEvent);
@@ -125,7 +126,7 @@ describe('raft', () => {
     expect(met({ when: 'seated', afterMs: firstMs + 0.001 })).toBe(second?.fromEvent);
   });
 
-  it('takes the first event of several stops, and of one event the first stop', () => {
+  it("returns the earliest match, and the first listed condition on a tie", () => {
     const crash = met({ when: 'crashes' });
     const both: readonly Condition[] = [{ when: 'election' }, { when: 'crashes' }];
     expect(firstMet(run, both, crash, run.trace.length)).toEqual({
@@ -136,7 +137,7 @@ describe('raft', () => {
     expect(firstMet(run, both, crash, crash)).toBeNull();
   });
 
-  it('means any of several nodes', () => {
+  it("matches any of several nodes", () => {
     const [first, second] = run.reigns;
     const others = run.world.ids.filter((id) => id !== first!.leader);
     expect(met({ when: 'seated', node: others })).toBe(second?.fromEvent);
@@ -146,7 +147,7 @@ describe('raft', () => {
     );
   });
 
-  it('counts from where it is told to, however the run is looked at', () => {
+  it("counts nth from the given event, regardless of the search range", () => {
     const [first, second] = run.reigns;
     const { length } = run.trace;
     const twice: Condition = { when: 'seated', nth: 2 };
@@ -164,7 +165,7 @@ describe('raft', () => {
     expect(met({ when: 'seated', nth: 1 }, after)).toBe(-1);
   });
 
-  it('knows what the run has: nodes, messages, votes', () => {
+  it("checks that the run has the named nodes, message types, rules and votes", () => {
     expect(fits(run, { when: 'grants' })).toBe(true);
     expect(fits(run, { when: 'crashes', node: 'n9' })).toBe(false);
     expect(fits(run, { when: 'delivered', type: 'ELECTION' })).toBe(false);
@@ -174,7 +175,7 @@ describe('raft', () => {
   });
 });
 
-it('takes no answer of a bank for a vote', async () => {
+it("does not treat a bank's reply as a vote", async () => {
   const loaded = (await findEntry('payments/no-election'))!.load();
   if (!loaded.ok) throw new Error('The scenario is refused');
   const { scenario, algorithm } = loaded.value;
@@ -187,7 +188,7 @@ it('takes no answer of a bank for a vote', async () => {
 });
 
 describe('bully', () => {
-  it('has two that claim to lead, and no votes to wait for', async () => {
+  it("matches split brain and has no vote condition", async () => {
     const run = await runOf({
       v: 2,
       algorithm: 'bully',
@@ -211,7 +212,7 @@ describe('bully', () => {
     }
   });
 
-  it('stops where a property breaks', async () => {
+  it("matches a property violation", async () => {
     const run = await runOf({
       v: 2,
       algorithm: 'bully',

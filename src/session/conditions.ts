@@ -1,7 +1,7 @@
 /**
- * Conditions over a run, as plain JSON: `{ "when": "seated", "node": ["n1", "n2"], "nth": 2 }`. Whoever waits for
- * something in a run, or judges what it came to, asks here. What can be waited for, with its words, is in
- * `instants.ts`.
+ * Finds the events of a run that match a JSON condition such as `{ "when": "seated", "node": ["n1",
+ * "n2"], "nth": 2 }`. Used to wait for events and to evaluate runs. `EVENT_CONDITIONS` lists the
+ * supported kinds.
  */
 import type { NodeId } from '../engine/protocol';
 import { usOf } from '../scenario/assemble';
@@ -12,15 +12,15 @@ import type { RunView } from './types';
 
 export type { Condition };
 
-/** Which condition was met, and by which event. */
+/** A condition and the event that matched it. */
 export interface Met {
   readonly condition: Condition;
   readonly event: number;
 }
 
 /**
- * The first event in [from, to) that meets one of the conditions; of those met by one event the first. `since`:
- * the event from which `nth` counts.
+ * Returns the first event in [from, to) that matches any condition; ties go to the first condition
+ * listed. `nth` counts from event `since`.
  */
 export function firstMet(
   run: Looked,
@@ -37,7 +37,7 @@ export function firstMet(
   return best;
 }
 
-/** The nodes a condition names; null: whichever. */
+/** Returns the nodes that a condition names, or null if it matches any node. */
 export function nodesOf({ node }: Pick<Condition, 'node'>): readonly NodeId[] | null {
   if (node === undefined) return null;
   return typeof node === 'string' ? [node] : node;
@@ -65,7 +65,10 @@ function eventOf(
   return count === nth ? event : -1;
 }
 
-/** True if a run can meet it: it has the nodes, messages and rules that are named, and such things happen in it. */
+/**
+ * True if the condition can match in this run: the named nodes, message type and rule exist, and
+ * the algorithm has such events.
+ */
 export function fits(run: Pick<RunView, 'algorithm' | 'world'>, condition: Condition): boolean {
   const { when, type, rule } = condition;
   if (nodesOf(condition)?.some((id) => !run.world.ids.includes(id)) === true) return false;

@@ -1,6 +1,6 @@
 /**
- * The player against a naive oracle: whatever a person does, the world at the playhead is that of a
- * run computed from zero with the same commands. Runs on the toy algorithm and needs no page.
+ * Tests the session against a naive oracle: after any user action, the world at the playhead must
+ * equal a fresh run with the same commands. Uses the toy algorithm.
  */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
@@ -30,7 +30,7 @@ function open(scenario: Scenario = SCENARIO): Session {
   return createSession(scenario, toy, undefined, () => []);
 }
 
-/** The hash after `events` events of the session's own scenario, from zero. */
+/** Returns the hash after `events` events of a fresh run of the session's scenario. */
 function oracle(session: Session, events = session.playhead.event): string {
   const kernel = new Kernel(assemble(session.toScenario(), toy));
   while (kernel.events < events) kernel.step();
@@ -38,7 +38,7 @@ function oracle(session: Session, events = session.playhead.event): string {
 }
 
 describe('the playhead', () => {
-  it('stands, after any seek, where a run from zero would', () => {
+  it("matches a fresh run after any seek", () => {
     const session = open();
     session.seekUs(3_000_000);
     const end = session.playhead.event;
@@ -51,7 +51,7 @@ describe('the playhead', () => {
     }
   });
 
-  it('steps back exactly what it stepped forward', () => {
+  it("steps back through exactly the states it stepped forward through", () => {
     const session = open();
     const hashes: string[] = [];
     for (let i = 0; i < 320; i++) {
@@ -65,7 +65,7 @@ describe('the playhead', () => {
     expect(session.stepBack()).toBe(false);
   });
 
-  it('finds all events of an instant, however much of it was known before', () => {
+  it("reaches all events at a timestamp, however many were already computed", () => {
     const atStart = SCENARIO.nodes as number;
     for (const known of [0, 1, atStart]) {
       const sought = open();
@@ -79,7 +79,7 @@ describe('the playhead', () => {
     }
   });
 
-  it('advances by time within a budget and says when it is behind', () => {
+  it("advances within an event budget and reports when the budget runs out", () => {
     const session = open();
     expect(session.advanceTo(1_000_000, 10)).toBe(false);
     expect(session.playhead.event).toBe(10);
@@ -88,7 +88,7 @@ describe('the playhead', () => {
     expect(session.trace.timeUs(session.playhead.event - 1)).toBeLessThanOrEqual(1_000_000);
   });
 
-  it('gives the same future after rewinding; only a command forks', () => {
+  it("replays the same events after rewinding", () => {
     const session = open();
     session.seekUs(2_500_000);
     const hash = session.hashAt();
@@ -97,7 +97,7 @@ describe('the playhead', () => {
     expect(session.hashAt()).toBe(hash);
   });
 
-  it('stops at the end that the scenario names, with the reason', () => {
+  it("stops at the scenario's end time and reports the reason", () => {
     const session = open({ ...SCENARIO, untilMs: 700 });
     expect(session.advanceTo(5_000_000, Infinity)).toBe(true);
     expect(session.playhead.us).toBe(700_000);
@@ -107,7 +107,7 @@ describe('the playhead', () => {
 });
 
 describe('details', () => {
-  it('makes every step again: before, after, effects, and the message', () => {
+  it("recomputes a step's states, effects and message", () => {
     const session = open();
     session.seekUs(1_200_000);
     const delivery = Array.from({ length: session.trace.length }, (_, event) => event).find(
@@ -123,8 +123,8 @@ describe('details', () => {
   });
 });
 
-describe('acting', () => {
-  it('does it at once, and a link of it replays bit for bit', () => {
+describe("user actions", () => {
+  it("applies an action immediately, and the exported scenario replays identically", () => {
     const session = open();
     session.seekUs(1_100_000);
     const { index, dropped } = session.act({ do: 'crash', node: 'n2' });
@@ -137,7 +137,7 @@ describe('acting', () => {
     expect(copy.hashAt()).toBe(session.hashAt());
   });
 
-  it('in the past drops later deeds of the hand, keeps the script, and undo brings them back', () => {
+  it("drops later manual commands when acting in the past, keeps scripted ones, and restores them on undo", () => {
     const session = open();
     session.seekUs(1_100_000);
     session.act({ do: 'crash', node: 'n2' });
@@ -166,7 +166,7 @@ describe('acting', () => {
     expect(session.hashAt()).toBe(forked);
   });
 
-  it('undoes the opening of another scenario', () => {
+  it("undoes opening another scenario", () => {
     const session = open();
     session.seekUs(1_000_000);
     const hash = session.hashAt();
@@ -179,7 +179,7 @@ describe('acting', () => {
   });
 });
 
-describe('documents with deeds of a hand', () => {
+describe("documents with manual commands", () => {
   const listed: Scenario = {
     ...SCENARIO,
     commands: [
@@ -189,7 +189,7 @@ describe('documents with deeds of a hand', () => {
     ],
   };
 
-  it('keep those that stand before others: places in the list never change', () => {
+  it("keep manual commands listed before scripted ones, so indices never change", () => {
     const session = open(listed);
     session.seekUs(1_000_000);
     const past = session.hashAt();
@@ -207,7 +207,7 @@ describe('documents with deeds of a hand', () => {
     expect(session.hashAt()).toBe(oracle(session));
   });
 
-  it('give back the document that was opened, without how it was looked at', () => {
+  it("are exported unchanged except for their view settings", () => {
     const session = open({ ...listed, view: { at: 12, pace: 'auto' } });
     session.seekUs(2_500_000);
     expect(session.toScenario()).toEqual(listed);
@@ -218,8 +218,8 @@ describe('documents with deeds of a hand', () => {
   });
 });
 
-describe('several deeds at one instant', () => {
-  it('come in the order of doing, the script first', () => {
+describe("several actions at the same time", () => {
+  it("run in the order in which they were issued", () => {
     const session = open({ ...SCENARIO, commands: [{ atMs: 800, do: 'crash', node: 'n5' }] });
     session.seekUs(700_000);
     session.advanceTo(799_999, Infinity);
@@ -241,8 +241,8 @@ describe('several deeds at one instant', () => {
   });
 });
 
-describe('opening', () => {
-  it('can stand at an event from the first, and is one undo away', () => {
+describe("opening a scenario", () => {
+  it("can start at a given event and can be undone", () => {
     const session = open();
     session.open({ ...SCENARIO, seed: '9' }, toy, 123);
     expect(session.playhead.event).toBe(123);
@@ -254,7 +254,7 @@ describe('opening', () => {
     expect(session.redo()).toBe(null);
   });
 
-  it('raises the revision with every change of the run, and moving raises none', () => {
+  it("increments the revision on every change to the run, but not on seeks", () => {
     const session = open();
     const seen = [session.revision];
     const changed = (): boolean => {

@@ -1,6 +1,6 @@
 /**
- * The session: one run with a playhead, and what a person can do with it. Owns the truth, outside
- * React; knows no wall clock. Start reading at `act`.
+ * Implements `Session`: a run with a playhead, user actions and undo. It holds the authoritative
+ * state outside React and never reads real time. Start reading at `act`.
  */
 import type {
   Algorithm,
@@ -36,16 +36,15 @@ import type {
   TraceView,
 } from './types';
 
-/** Changes that can be taken back, at most. */
 const UNDO_MAX = 100;
 
-/** Undo and redo compute at most so many events of the future that was known before. */
+/** Undo and redo recompute at most this many of the previously computed events. */
 const REACH_AGAIN_EVENTS = 100_000;
 
-/** The properties to check, by algorithm. */
+/** Returns the properties to check for an algorithm and workload. */
 export type PropertiesOf = (algorithmId: string, workload?: string) => readonly Property[];
 
-/** A state of the run that undo and redo go between. */
+/** A state of the run that undo and redo can restore. */
 interface Version {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
@@ -58,11 +57,11 @@ interface Done {
   readonly change: Change;
   readonly before: Version;
   readonly after: Version;
-  /** Both versions are the same run up to here; -1: different runs. */
+  /** The event up to which both versions are identical; -1 if they are different runs. */
   readonly forkEvent: number;
 }
 
-/** No fraction, nothing below 0, and 0 for what is no number. */
+/** Rounds down, and maps negative numbers and NaN to 0. */
 function whole(value: number): number {
   return value > 0 ? Math.floor(value) : 0;
 }
@@ -93,7 +92,6 @@ class Player implements Session {
     if (at !== undefined) this.seekEvent(at);
   }
 
-  // ------------------------------------------------------------------------------- the run
 
   private start(scenario: Scenario, algorithm: Algorithm, commands: readonly Command[]): void {
     this.document = scenario;
@@ -114,7 +112,7 @@ class Player implements Session {
     this.revision++;
   }
 
-  /** Takes other commands from `event` on; the past stays as it is. */
+  /** Switches to a new command list from `event` onward. Earlier events are unchanged. */
   private fork(event: number, us: Micros, commands: readonly Command[]): void {
     const specs = assembleCommands(commands, shiftUsOf(this.document));
     this.recorder.fork(event, us, specs);
@@ -199,7 +197,6 @@ class Player implements Session {
     throw new Error(`Message ${sent} is not among the sends of event ${sentBy}`);
   }
 
-  // --------------------------------------------------------------------------- the playhead
 
   forgetFrom(place: Playhead): void {
     const { event, us } = this.head;
@@ -209,7 +206,8 @@ class Player implements Session {
 
   advanceTo(us: Micros, eventsMax: number): boolean {
     const goal = Math.max(this.head.us, this.recorder.clamp(whole(us)));
-    // Behind the frontier the events are there already; going over them is cheap but not free.
+    // Events before the frontier are already computed. Replaying them is cheap, but still counts
+    // toward the budget.
     const known = this.recorder.trace.countAt(goal) - this.head.event;
     if (goal < this.recorder.reachedUs && known <= eventsMax) {
       this.moveHead(this.head.event + known, goal);
@@ -253,13 +251,12 @@ class Player implements Session {
 
   seekUs(us: Micros): void {
     const wanted = whole(us);
-    // At the instant that was reached, more may be left to happen.
+    // More events may be left at exactly the frontier's timestamp.
     if (wanted >= this.recorder.reachedUs) this.recorder.reach(wanted, Infinity);
     const goal = this.recorder.clamp(wanted);
     this.moveHead(this.recorder.trace.countAt(goal), goal);
   }
 
-  // ---------------------------------------------------------------------------------- doing
 
   act(deed: Deed): Acted {
     const { event, us } = this.head;
@@ -270,9 +267,9 @@ class Player implements Session {
     this.fork(event, us, [...kept, command]);
     this.dropped = dropped.map((one) => one.command);
     const index = kept.length;
-    // A command of the script that stands at the same place comes first.
+    // A scripted command at the same position runs first.
     while (this.commands[index]?.outcome === null && this.stepForward());
-    // The node accepts or refuses in an event of its own, and the caller wants to know which.
+    // The node accepts or refuses in a separate event, and the caller needs that outcome.
     if (deed.do === 'request' || deed.do === 'act') this.recorder.reach(us, Infinity);
     this.remember({ kind: 'act', deed }, before, event);
     return { index, dropped };
@@ -325,7 +322,7 @@ class Player implements Session {
   undo(): Change | null {
     const last = this.done.pop();
     if (last === undefined) return null;
-    // Where the run had got to meanwhile: redo returns there.
+    // Save the current position, so that redo returns to it.
     this.undone.push({ ...last, after: this.version() });
     this.goTo(last.before, last.forkEvent);
     return last.change;
@@ -342,7 +339,7 @@ class Player implements Session {
   private goTo(version: Version, forkEvent: number): void {
     if (forkEvent < 0) this.start(version.scenario, version.algorithm, version.commands);
     else this.fork(forkEvent, this.timeAt(forkEvent), version.commands);
-    // A long future comes back when somebody goes there: nobody waits a second for an undo.
+    // Limit the recomputation to keep undo fast. Later events are recomputed on demand.
     this.recorder.reach(version.frontierUs, REACH_AGAIN_EVENTS);
     this.recorder.reachEvent(version.playhead.event);
     this.moveHead(version.playhead.event, version.playhead.us);
@@ -352,14 +349,13 @@ class Player implements Session {
     return events === 0 ? 0 : this.recorder.trace.timeUs(events - 1);
   }
 
-  // -------------------------------------------------------------------------------- sharing
 
   hashAt(event = this.head.event): string {
     if (event === this.head.event) return this.viewer.kernel.hash();
     return this.details.hashAt(event);
   }
 
-  /** How somebody looked at it when it was opened is not repeated: that has changed since. */
+  /** Omits the document's `view` settings, which are out of date by now. */
   toScenario(): Scenario {
     const { commands: _commands, view: _view, ...rest } = this.document;
     const { commands } = this.log;
@@ -377,8 +373,8 @@ class Player implements Session {
 }
 
 /**
- * A session on a scenario that the schema has accepted, at event `at` (default: the start). The
- * properties of the algorithm must have been loaded.
+ * Creates a session for a validated scenario, with the playhead at event `at` (default: the start).
+ * The algorithm's properties must already be loaded.
  */
 export function createSession(
   scenario: Scenario,

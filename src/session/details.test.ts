@@ -1,4 +1,7 @@
-/** Details of events, in any order: each step is what it was, and its world stays put. */
+/**
+ * Tests that step details are correct in any access order, and that each step's world view stays
+ * fixed.
+ */
 import { describe, expect, it } from 'vitest';
 import { toy } from '../engine/testing/toy';
 import type { Scenario } from '../scenario/types';
@@ -27,13 +30,13 @@ function opened(): Session {
   return session;
 }
 
-/** Numbers that jump about, always the same. */
+/** Returns a deterministic, scattered sequence of indices. */
 function places(count: number, below: number): number[] {
   return Array.from({ length: count }, (_, i) => (i * 7919 + 13) % below);
 }
 
 describe('a step', () => {
-  it('is the same in whatever order steps are asked for', () => {
+  it("is the same regardless of the order in which steps are requested", () => {
     const session = opened();
     const { steps } = fromZero(session, session.frontier.event);
     const whole = steps.map((_, event) => event);
@@ -47,7 +50,7 @@ describe('a step', () => {
     }
   });
 
-  it('stands in a world of its own, whatever is asked for in between', () => {
+  it("keeps its own world state while other steps are requested", () => {
     const session = opened();
     const numbers = places(12, session.frontier.event);
     const held = numbers.map((event) => session.step(event));
@@ -62,7 +65,7 @@ describe('a step', () => {
     expect(session.world.events).toBe(1);
   });
 
-  it('is asked for within the run, or refused by name', () => {
+  it("throws RangeError for an event outside the run", () => {
     const session = opened();
     for (const event of [-1, session.frontier.event, NaN]) {
       expect(() => session.step(event)).toThrow(RangeError);
@@ -71,7 +74,7 @@ describe('a step', () => {
     expect(session.hashAt(session.frontier.event)).toBe(session.hashAt());
   });
 
-  it('belongs to the present future after a fork', () => {
+  it("reflects the new timeline after a fork", () => {
     const session = opened();
     const event = session.trace.countAt(500_000) + 20;
     const before = session.step(event);
@@ -85,7 +88,7 @@ describe('a step', () => {
 });
 
 describe('a message', () => {
-  it('has its fields, also where a write put its sending off', () => {
+  it("has its fields even if a disk write deferred its sending", () => {
     const session = opened();
     const { steps } = fromZero(session, session.frontier.event);
     let seen = 0;

@@ -1,6 +1,6 @@
 /**
- * Details of single events, made again by replay: the trace keeps times and kinds only. Steps are kept
- * a window at a time, because whoever asks for one mostly asks for its neighbours next.
+ * Recomputes the details of individual events by replay, since the trace stores only times and
+ * kinds. Steps are cached in batches, because callers usually ask for neighboring steps next.
  */
 import type {
   NodeId,
@@ -15,12 +15,11 @@ import type { CommandSpec } from '../engine/spec';
 import type { Recorder } from './recorder';
 import { Replay } from './replay';
 
-/** Steps before the one asked for that are kept with it. */
+/** Number of preceding steps that are cached along with a requested step. */
 const WINDOW = 128;
-/** Steps kept at most. */
 const KEPT_MAX = 2048;
 
-/** A node as it was, whatever the kernel does afterwards. */
+/** Copies a live node view, so that later kernel steps do not change it. */
 function copyOf(node: NodeView): NodeView {
   return {
     id: node.id,
@@ -43,7 +42,7 @@ function copyOf(node: NodeView): NodeView {
   };
 }
 
-/** The world just after one event. It costs a replay to look into, and nothing to hold. */
+/** The world just after a given event. It stores nothing, and replays to that event when read. */
 class WorldAfter implements WorldView {
   constructor(
     private readonly replay: Replay,
@@ -81,7 +80,7 @@ class WorldAfter implements WorldView {
 
 export class Details {
   private readonly replay: Replay;
-  /** As the kernel told them: their worlds are not to be trusted. */
+  /** Steps as the kernel reported them. Their `world` is a live view and may be out of date. */
   private readonly told = new Map<number, Step>();
   private readonly whole = new Map<number, Step>();
 
@@ -95,7 +94,7 @@ export class Details {
     this.replay.setCommands(commands);
   }
 
-  /** The step of one event, whole. Throws RangeError if the run has no such event. */
+  /** Returns the full step for an event. Throws RangeError if the run has no such event. */
   step(event: number): Step {
     const known = this.whole.get(event);
     if (known !== undefined) return known;

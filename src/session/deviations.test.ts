@@ -1,4 +1,4 @@
-/** A documented deviation is reported in the runs that it affects, and only there. */
+/** Tests that a documented deviation is reported only in the runs that it affects. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Command, Scenario } from '../scenario/types';
@@ -68,7 +68,7 @@ const CASES: readonly (readonly [string, Setup, readonly Command[], readonly str
 
 describe('a deviation', () => {
   it.each(CASES)(
-    'is reported with its fault and not without: %s',
+    "is reported only when its fault occurs: %s",
     async (_, setup, commands, keys) => {
       expect(listKeys(await play({ ...setup, commands }))).toEqual(keys);
       expect(summarise(await play(setup))).not.toHaveProperty('deviations');

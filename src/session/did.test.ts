@@ -1,4 +1,4 @@
-/** What the summary says of each command: done or not, to whom, and in which words. */
+/** Tests how the summary reports each command: its outcome, targets and description. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { loadProperties } from '../properties/registry';
@@ -117,19 +117,19 @@ const MESSAGES: readonly (readonly [Given, string])[] = [
   [{ atMs: 910, do: 'hold' }, 'messages, timers, writes put on hold on all nodes'],
 ];
 
-describe('what a command did', () => {
+describe("command descriptions", () => {
   it.each([
     ['to nodes', NODES],
     ['to links', LINKS],
     ['to messages and what is held', MESSAGES],
-  ])('%s', async (_, list) => {
+  ])("describes commands applied %s", async (_, list) => {
     const commands = await said(list.map(([given]) => given));
     expect(commands.map(({ effect, did, why }) => [effect, did, why])).toEqual(
       list.map(([, did]) => ['done', did, '']),
     );
   });
 
-  it('is nothing where it was missed, and nothing yet where it has not fired', async () => {
+  it("are empty for skipped and pending commands", async () => {
     const commands = await said(
       [
         { atMs: 1, do: 'drop', message: 'n1>n2#9' },

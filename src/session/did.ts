@@ -1,6 +1,6 @@
 /**
- * What a command of the log did, in plain English for the summary: the words of the headless command, not
- * of the page. Says what was done and to whom, and nothing of what followed.
+ * Describes executed commands in plain English for the CLI summary. Each description covers the
+ * action and its targets, but not its consequences.
  */
 import type { Fact, Json, NodeId } from '../engine/protocol';
 import type { Command, Deed, LinkRules, Targets } from '../scenario/types';
@@ -17,7 +17,7 @@ const percent = (ratio: number): string => `${Math.round(ratio * 1e6) / 1e4}%`;
 const targetNames = (targets: Targets): string =>
   typeof targets === 'string' ? targets : names(targets);
 
-/** `n1>n2#14 (RequestVote)`. */
+/** Formats a message as in `n1>n2#14 (RequestVote)`. */
 function messageName(session: Session, message: string, sent: number | undefined): string {
   return sent === undefined ? message : `${message} (${session.trace.sent(sent).type})`;
 }
@@ -95,7 +95,7 @@ function choice(deed: DeedOf<'choose'>, nodes: string, message: string): string 
   return `${deed.timer} timer on ${nodes} released`;
 }
 
-/** The groups into which the command of this event split the network. */
+/** Formats the groups into which the command at this event partitioned the network. */
 function groupsAt(session: Session, event: number): string {
   const fact = session.facts.find(
     (one): one is Fact & { readonly fact: 'links' } => one.fact === 'links' && one.event === event,
@@ -105,7 +105,7 @@ function groupsAt(session: Session, event: number): string {
   return between.length === 0 ? groups : `${groups} (every side can still reach ${names(between)})`;
 }
 
-/** Whom or what an action is about, where it says that in a word or a list of them. */
+/** Formats an action's arguments if they are a string or a list of strings. */
 function about(args: Json = null): string {
   const words = [args].flat().filter((one) => typeof one === 'string');
   return words.length === 0 ? '' : ` ${words.join(', ')}`;
@@ -169,7 +169,7 @@ function done(
   }
 }
 
-/** What this command did in the run; empty if it did nothing or has not fired. */
+/** Describes what a command did. Returns an empty string if it was skipped or has not run yet. */
 export function didOf(session: Session, { command, outcome }: CommandRecord): string {
   if (outcome === null || outcome.effect === 'missed') return '';
   return done(session, command, outcome);

@@ -1,4 +1,7 @@
-/** Shows that the first event in which two runs differ is found and told, and that equal runs have none. */
+/**
+ * Tests that the first differing event of two runs is found and described, and that identical runs
+ * have none.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -29,7 +32,7 @@ const SCENARIO: Scenario = {
   untilMs: 2500,
 };
 
-/** Does something with an engine whose draw number `wrong` is off by one 2^32th. */
+/** Runs `work` with the random draw numbered `wrong` shifted by 0.5. */
 function withWrongDraw<T>(wrong: number, work: () => T): T {
   const sound = Object.getOwnPropertyDescriptor(Stream.prototype, 'draw');
   if (sound === undefined) throw new Error('A stream draws by another name now');
@@ -46,17 +49,21 @@ function withWrongDraw<T>(wrong: number, work: () => T): T {
   }
 }
 
-/** The first event that differs, by comparing from the start: the slow truth. -2: there is none. */
+/**
+ * A reference implementation that finds the first differing event by linear search. Returns -2 if
+ * there is none.
+ */
 function slowFirst(a: RunRecord, b: RunRecord): number {
   return a.hashes.findIndex((hash, events) => hash !== b.hashes[events]) - 1;
 }
 
-describe('a broken engine', () => {
-  it('is caught at the first event that a wrong draw changes', () => {
+describe("an engine with a corrupted random draw", () => {
+  it("is detected at the first event that the draw changes", () => {
     const spec = assemble(SCENARIO, raft);
     const sound = recordRun(spec);
     const found = new Set<number>();
-    // Most draws decide nothing (whether a message is lost, when it is not): many are tried.
+    // Try many draws, because most have no effect (such as a loss draw for a message that is not
+    // lost).
     for (let wrong = 1; wrong < 400; wrong += 13) {
       const broken = withWrongDraw(wrong, () => recordRun(spec));
       const divergence = firstDivergence(comparedRecord(sound), comparedRecord(broken));
@@ -68,9 +75,9 @@ describe('a broken engine', () => {
     expect(found.size).toBeGreaterThan(3);
   });
 
-  it('is told with what each run did there', () => {
+  it("is reported with each run's description of the event", () => {
     const spec = assemble(SCENARIO, raft);
-    // The very first draw is that of n1's first election timeout.
+    // The first draw sets n1's first election timeout.
     const broken = withWrongDraw(1, () => recordRun(spec));
     const divergence = firstDivergence(comparedRecord(recordRun(spec)), comparedRecord(broken));
     expect(divergence?.event).toBe(0);
@@ -83,7 +90,7 @@ describe('a broken engine', () => {
 });
 
 describe('two runs', () => {
-  it('that are one have no divergence', () => {
+  it("do not diverge if they are identical", () => {
     for (const algorithm of [raft, bully]) {
       const spec = assemble({ ...SCENARIO, algorithm: algorithm.id }, algorithm);
       const [a, b] = [recordRun(spec), recordRun(spec)];
@@ -93,7 +100,7 @@ describe('two runs', () => {
     }
   });
 
-  it('of which one ends early part at its end', () => {
+  it("diverge where the shorter one ends", () => {
     const spec = assemble(SCENARIO, raft);
     const whole = recordRun(spec);
     const part = recordRun(spec, 200);
@@ -104,13 +111,13 @@ describe('two runs', () => {
     });
   });
 
-  it('that nothing joins part at the first event', () => {
+  it("diverge at the start if their scenarios differ", () => {
     const [a, b] = [assemble(SCENARIO, raft), assemble({ ...SCENARIO, nodes: 4 }, raft)];
     const divergence = firstDivergence(comparedRecord(recordRun(a)), comparedRecord(recordRun(b)));
     expect(divergence?.event).toBeLessThanOrEqual(4);
   });
 
-  it('played by hand part where a hand did something else', () => {
+  it("diverge where their manual commands differ", () => {
     const sessions = (['crash', 'pause'] as const).map((word) => {
       const session = createSession(SCENARIO, raft, undefined, () => []);
       session.seekUs(600_000);
@@ -125,7 +132,7 @@ describe('two runs', () => {
       comparedSession(one.session),
       comparedSession(other.session),
     );
-    // The command itself reads the same (its index); what comes of it does not.
+    // A command is hashed only by its index, so the runs may not differ until its effects appear.
     expect(divergence?.event).toBeGreaterThanOrEqual(one.at);
     const a = recordRun(assemble(one.session.toScenario(), raft), one.session.trace.length);
     const b = recordRun(assemble(other.session.toScenario(), raft), other.session.trace.length);

@@ -1,6 +1,6 @@
 /**
- * Where two runs that should be one part ways: the first event that differs, and what each did there.
- * Works on hashes, so it finds whatever the hash covers. Decides nothing about who is right.
+ * Finds the first event at which two supposedly identical runs differ, and describes it in both. It
+ * compares trace hashes, so it detects any difference that the hash covers.
  */
 import { Kernel } from '../engine/kernel';
 import type { Effect, Step, Micros } from '../engine/protocol';
@@ -10,27 +10,30 @@ import type { Session, TraceView } from './types';
 
 /** A run that can be compared with another. */
 export interface ComparedRun {
-  /** Events it has (or has been computed to). */
+  /** Number of events computed so far. */
   readonly events: number;
-  /** Hash after so many events. */
+  /** Returns the trace hash after the given number of events. */
   hashAt(events: number): string;
-  /** One event and what it did, in one line. */
+  /** Describes an event and its effects in one line. */
   tell(event: number): string;
 }
 
 /** The first event that differs. */
 export interface Divergence {
   readonly event: number;
-  /** What each run did there; null for the one that had ended. */
+  /** Each run's description of the event; null if that run had already ended. */
   readonly a: string | null;
   readonly b: string | null;
 }
 
-/** A whole run, event by event: plain data, so that it can come from another engine. */
+/**
+ * An event-by-event record of a run. Plain data, so that it can come from another JavaScript
+ * engine.
+ */
 export interface RunRecord {
   /** Hash after 0, 1, 2 ... events. */
   readonly hashes: readonly string[];
-  /** Each event in one line. */
+  /** A one-line description of each event. */
   readonly lines: readonly string[];
 }
 
@@ -40,7 +43,10 @@ function keyed(name: string, key: string): string {
   return key === '' ? name : `${name} ${key}`;
 }
 
-/** What an effect adds to the hash, in words; rules, notes and whatever else is not hashed: null. */
+/**
+ * Describes an effect that contributes to the hash. Returns null for rules, notes and other
+ * unhashed effects.
+ */
 function effectText(effect: Effect): string | null {
   switch (effect.do) {
     case 'send': {
@@ -70,7 +76,7 @@ function whatText({ event }: Step, trace: TraceView): string {
   return command === null ? kind : `${kind} ${command}`;
 }
 
-/** One step in one line: when, who, what, and what came of it. */
+/** Formats a step as one line: time, node, event and effects. */
 function stepText(step: Step, trace: TraceView): string {
   const effects = step.effects.map(effectText).filter((text) => text !== null);
   const who = step.node === null ? '' : `${step.node} `;
@@ -78,20 +84,19 @@ function stepText(step: Step, trace: TraceView): string {
   return `${msText(step.event.us)} ${who}${whatText(step, trace)}: ${did}`;
 }
 
-/** Runs to the end, or for so many events, and writes everything down. */
+/** Runs to the end, or for at most `eventsMax` events, and records each hash and step. */
 export function recordRun(spec: RunSpec, eventsMax = Infinity): RunRecord {
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const lines: string[] = [];
   const hashes = [kernel.hash()];
-  // Told at once: afterwards the step's world has moved on.
+  // Format each step immediately, because its world view changes with the next event.
   const onStep = (step: Step): void => void lines.push(stepText(step, trace));
   kernel.observe({ trace, facts: null, onStep });
   while (kernel.events < eventsMax && kernel.step()) hashes.push(kernel.hash());
   return { hashes, lines };
 }
 
-/** A recorded run, for comparing. */
 export function comparedRecord({ hashes, lines }: RunRecord): ComparedRun {
   return {
     events: lines.length,
@@ -100,7 +105,7 @@ export function comparedRecord({ hashes, lines }: RunRecord): ComparedRun {
   };
 }
 
-/** A session as far as it has been computed, for comparing. */
+/** Adapts the computed part of a session for comparison. */
 export function comparedSession(session: Session): ComparedRun {
   return {
     events: session.trace.length,
@@ -109,7 +114,9 @@ export function comparedSession(session: Session): ComparedRun {
   };
 }
 
-/** The first event in which two runs differ; null if they are the same, the end included. */
+/**
+ * Returns the first event at which two runs differ, or null if they are identical and equally long.
+ */
 export function firstDivergence(a: ComparedRun, b: ComparedRun): Divergence | null {
   const shared = Math.min(a.events, b.events);
   const isSame = (events: number): boolean => a.hashAt(events) === b.hashAt(events);
@@ -117,7 +124,7 @@ export function firstDivergence(a: ComparedRun, b: ComparedRun): Divergence | nu
   if (isSame(shared)) {
     if (a.events === b.events) return null;
   } else {
-    // A rolling hash that differs once differs for ever: so halves can be thrown away.
+    // Once two rolling hashes differ they stay different, so binary search works.
     let same = -1;
     let differs = shared;
     while (differs - same > 1) {
@@ -131,7 +138,6 @@ export function firstDivergence(a: ComparedRun, b: ComparedRun): Divergence | nu
   return { event, a: told(a), b: told(b) };
 }
 
-/** The divergence as a sentence of two lines. */
 export function divergenceText({ event, a, b }: Divergence): string {
   return `The runs first differ at event ${event}.\n  first:  ${a ?? 'already ended'}\n  second: ${b ?? 'already ended'}`;
 }

@@ -1,6 +1,6 @@
 /**
- * An election in figures, as `sim run` and `sim lab` both print them: times in milliseconds, null while
- * the election is open.
+ * The metrics of one election, as printed by the `run` and `lab` subcommands. Times are in
+ * milliseconds, and null while the election is in progress.
  */
 import type { NodeId } from '../engine/protocol';
 import { sharedUs } from './leaderless';
@@ -9,18 +9,18 @@ import type { Election } from './types';
 
 export interface ElectionFigures {
   readonly startMs: number;
-  /** From the start until the winner itself began to lead. */
+  /** Time from the start of the election until the winner considered itself the leader. */
   readonly electedMs: number | null;
   readonly endMs: number | null;
-  /** The part of it in which nobody was seated. */
+  /** Time during the election with no established leader. */
   readonly downtimeMs: number | null;
-  /** From its start to its end, with or without a leader. */
+  /** Total duration of the election, with or without a leader. */
   readonly doubtMs: number | null;
   readonly rounds: number;
   readonly winner: NodeId | null;
 }
 
-/** `leaderless`: the spans of the run in which nobody is seated. */
+/** `leaderless` lists the time ranges of the run that have no established leader. */
 export function electionFigures(
   { startUs, electedUs, endUs, rounds, winner }: Election,
   leaderless: readonly Span[],

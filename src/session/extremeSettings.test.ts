@@ -1,4 +1,7 @@
-/** Extreme but valid settings: every run ends, or stops at a documented limit, after a bounded number of events. */
+/**
+ * Tests extreme but valid settings: every run must end, or stop at a documented limit, after a
+ * bounded number of events.
+ */
 import { describe, expect, it } from 'vitest';
 import { otherNodesOf } from '../scenario/assemble';
 import { NODES_MAX, TIME_MS_MIN } from '../scenario/limits';

@@ -1,13 +1,13 @@
 /**
- * The figures of a run by name, as they stand at any place of it: those that every run has, and those of its
- * workload. Over a stretch a figure is what was added to it, except the few that say how things stand now.
+ * Named metrics of a run at any playhead position, both built-in and workload-specific. Over a time
+ * range, a counter reports its increase and a gauge reports its final value.
  */
 import type { Micros } from '../engine/protocol';
 import { leaderlessSpans, sharedUs } from './leaderless';
 import { splitAuthorityUs, splitBrainUs } from './summary';
 import type { Playhead, RunView, TraceView } from './types';
 
-/** What reading a figure needs of a run. */
+/** The run data needed to compute metrics. */
 export type Counted = Pick<
   RunView,
   | 'algorithm'
@@ -22,15 +22,15 @@ export type Counted = Pick<
 >;
 
 interface RunFigure {
-  /** What it counts, for people. */
+  /** A user-facing description of the metric. */
   readonly words: string;
-  /** The same after an amount: `20 messages`, `500 ms without a leader`. */
+  /** The text that follows a value, as in `20 messages` or `500 ms without a leader`. */
   readonly amount: string;
-  /** From the start of the run to this place. */
+  /** Computes the metric from the start of the run to the given position. */
   readonly at: (run: Counted, place: Playhead) => number;
 }
 
-/** Records of before `us`, none of them longer than that. */
+/** Returns the records that start before `us`, with their ends clamped to `us`. */
 function before<R extends { readonly fromUs: Micros; readonly toUs: Micros | null }>(
   records: readonly R[],
   us: Micros,
@@ -45,7 +45,7 @@ function factsOf(kind: 'crashed' | 'seated'): RunFigure['at'] {
     facts.reduce((count, one) => count + (one.fact === kind && one.event < event ? 1 : 0), 0);
 }
 
-/** Which sends were the network's own duplicates, as far as somebody has looked. */
+/** Indices of the sends that are network duplicates, among the first `seen` sends. */
 interface Copies {
   readonly revision: number;
   readonly sent: number[];
@@ -64,13 +64,13 @@ function copiesBefore({ trace, revision }: Counted, end: number): number {
   return later < 0 ? known.sent.length : later;
 }
 
-/** What nodes sent; a duplicate is no send, because the network made it. */
+/** Counts the messages that nodes sent, excluding duplicates made by the network. */
 function sendsBefore(run: Counted, { event }: Playhead): number {
   const end = event === 0 ? 0 : run.trace.event(event - 1).sends[1];
   return end - copiesBefore(run, end);
 }
 
-/** The figures that every run has. */
+/** The built-in metrics, available for every run. */
 export const RUN_FIGURES = {
   leaderlessMs: {
     words: 'time without a leader',
@@ -107,7 +107,7 @@ export type RunFigureName = keyof typeof RUN_FIGURES;
 
 const isOfRun = (name: string): name is RunFigureName => Object.hasOwn(RUN_FIGURES, name);
 
-/** All figures of the workload at a place; none where there is no workload. */
+/** Returns all workload metrics at a position, or an empty object if there is no workload. */
 function workloadAt(run: Counted, { event, us }: Playhead): { readonly [name: string]: number } {
   const { workload } = run.algorithm;
   if (workload === undefined) return {};
@@ -119,24 +119,26 @@ function workloadAt(run: Counted, { event, us }: Playhead): { readonly [name: st
   );
 }
 
-/** The names of all figures of this run, those of every run first. */
+/** Returns the names of all the run's metrics, built-in metrics first. */
 export function figureNames(run: Counted): readonly string[] {
   return [...Object.keys(RUN_FIGURES), ...Object.keys(workloadAt(run, { event: 0, us: 0 }))];
 }
 
-/** A figure from the start of the run to a place; null if the run has none of that name. */
+/**
+ * Returns a metric's value from the start of the run to a position, or null for an unknown name.
+ */
 export function figureAt(run: Counted, name: string, place: Playhead): number | null {
   if (isOfRun(name)) return RUN_FIGURES[name].at(run, place);
   const figures = workloadAt(run, place);
   return Object.hasOwn(figures, name) ? (figures[name] ?? null) : null;
 }
 
-/** True for a figure that only ever grows, so that a stretch has a share of it. */
+/** True if the metric is a counter that only increases, rather than a gauge. */
 export function countsUp(run: Pick<RunView, 'algorithm'>, name: string): boolean {
   return run.algorithm.workload?.levels?.includes(name) !== true;
 }
 
-/** A figure over a stretch: what it grew by, or how it stands at the end if it does not only grow. */
+/** Returns a counter's increase over the range, or a gauge's value at its end. */
 export function figureOver(
   run: Counted,
   name: string,

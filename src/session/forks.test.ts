@@ -1,7 +1,7 @@
 /**
- * Fork, undo and redo against a model: over hundreds of sequences of what a person can do, after each of
- * which the session stands where a plain list of commands and a position say, with the hash and the
- * records that a fresh run of that list has.
+ * Model-based tests of fork, undo and redo. After each of hundreds of random action sequences, the
+ * session must match a plain command list and position, with the hash and records of a fresh run of
+ * that list.
  */
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -18,12 +18,15 @@ import { ListModel } from './testing/listModel';
 import type { Session } from './types';
 import { isWhole } from '../lib/testing/amount';
 
-/** Sequences in all, over both algorithms. */
+/** Total number of sequences across both algorithms. */
 const SEQUENCES = isWhole ? 1500 : 500;
 const UNTIL_MS = 240;
 const MOVES_MAX = 12;
 
-/** Short and full of things: an election, a crash, a slow disk, lost and doubled messages. */
+/**
+ * A short but eventful run, with an election, a crash, a slow disk, and lost and duplicated
+ * messages.
+ */
 const SMALL: Omit<Scenario, 'algorithm'> = {
   v: 2,
   nodes: 3,
@@ -56,7 +59,7 @@ const deeds = fc.constantFrom<Deed>(
 
 type Move = fc.Command<ListModel, Session>;
 
-/** Where the session stands, by its own words and by the model's. */
+/** Asserts that the session's position, hash, commands and undo state match the model's. */
 function compare(model: ListModel, session: Session): void {
   const { commands, event, us } = model.place;
   const found = {
@@ -74,11 +77,12 @@ function compare(model: ListModel, session: Session): void {
     canUndo: model.done.length > 0,
     canRedo: model.undone.length > 0,
   };
-  // Matchers cost more than the runs themselves, and this is asked a hundred thousand times.
+  // Compare strings first, because this runs about 100,000 times and matchers cost more than the
+  // runs.
   if (JSON.stringify(found) !== JSON.stringify(wanted)) expect(found).toEqual(wanted);
 }
 
-/** What has been recorded up to the frontier is that of the fresh run. */
+/** Asserts that the records up to the frontier match those of a fresh run. */
 function compareRecords(model: ListModel, session: Session): void {
   const { hashes, times, facts } = model.truth;
   const { event } = session.frontier;
@@ -100,7 +104,9 @@ function compareRecords(model: ListModel, session: Session): void {
   expect(recorded.sort(byIndex)).toEqual(fired.sort(byIndex));
 }
 
-/** One thing a person does, to both; `can`: whether it makes sense at the moment. */
+/**
+ * Creates a user action that is applied to both model and session. `canRun` is its precondition.
+ */
 function move(
   name: string,
   onModel: (model: ListModel) => void,
@@ -118,7 +124,7 @@ function move(
   };
 }
 
-/** Looking at things on the way must change nothing. */
+/** Creates an action that only reads from the session, which must not change it. */
 function read(share: number): Move {
   const name = `read at ${share}`;
   return {
@@ -136,7 +142,7 @@ function read(share: number): Move {
 }
 
 function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
-  /** What the model has taken, for the session to take as well. */
+  /** The command list last applied to the model, so that the session receives the same one. */
   let list: readonly Command[] = [];
   const scenario: Scenario = { ...SMALL, algorithm: algorithm.id };
   const act = deeds.map((deed) =>
@@ -146,7 +152,7 @@ function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
       (s) => void s.act(deed),
     ),
   );
-  /** One act of a person is moved or taken away, or one is added: by its place among them, and an instant. */
+  /** Moves, removes or adds one manual command, chosen by index and time. */
   const amend = fc
     .tuple(fc.constantFrom('move', 'remove', 'add'), fc.nat(5), fc.nat(UNTIL_MS), deeds)
     .map(([how, place, atMs, deed]) => {
@@ -239,7 +245,10 @@ function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
   );
 }
 
-/** Whether session and model agree over so many sequences; what a failure looks like otherwise. */
+/**
+ * Checks `numRuns` random sequences. Returns the number of changes made and the failure report, if
+ * any.
+ */
 function sequences(algorithm: Algorithm, numRuns: number): { made: number; failed: string } {
   const scenario: Scenario = { ...SMALL, algorithm: algorithm.id };
   let made = 0;
@@ -257,29 +266,29 @@ function sequences(algorithm: Algorithm, numRuns: number): { made: number; faile
 }
 
 describe.each([raft, bully])('$id', (algorithm) => {
-  it('forks, undoes and redoes as a list of commands does', { timeout: 60_000 }, () => {
+  it("forks, undoes and redoes like the list model", { timeout: 60_000 }, () => {
     const { made, failed } = sequences(algorithm, SEQUENCES / 2);
     expect(failed).toBe('');
-    // Most sequences do change something.
+    // Verify that the sequences actually change the run.
     expect(made).toBeGreaterThan(SEQUENCES / 2);
   });
 });
 
-describe('the comparison notices', () => {
+describe("the model comparison detects", () => {
   afterEach(() => vi.restoreAllMocks());
 
-  it('keyframes of a future that was cut off', () => {
+  it("keyframes that are not discarded after a fork", () => {
     vi.spyOn(Keyframes.prototype, 'truncate').mockImplementation(() => undefined);
     vi.spyOn(Keyframes.prototype, 'wants').mockReturnValue(true);
     expect(sequences(raft, 100).failed).not.toBe('');
   });
 
-  it('a trace that is not cut off', () => {
+  it("a trace that is not truncated after a fork", () => {
     vi.spyOn(Trace.prototype, 'truncate').mockImplementation(() => undefined);
     expect(sequences(raft, 100).failed).not.toBe('');
   });
 
-  it('a replay that goes on under the old commands', () => {
+  it("a replay that keeps the old commands", () => {
     vi.spyOn(Replay.prototype, 'setCommands').mockImplementation(() => undefined);
     expect(sequences(raft, 100).failed).not.toBe('');
   });

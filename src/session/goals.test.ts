@@ -1,6 +1,6 @@
 /**
- * Goals over a stretch: each is met where the run's own records say so, at no earlier place, and at the same place
- * however often one asks while the run grows. What only the end can tell is told at the end.
+ * Tests that each goal is met exactly where the run's records say, however often it is queried as
+ * the run grows. Goals that can be decided only at the end are reported at the end.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadDocument } from '../scenario/load';
@@ -28,7 +28,7 @@ async function runOf(source: string | object, ms: number): Promise<Session> {
   return session;
 }
 
-/** Cut from 1000 to 3000 ms, with n5 alone; a crash of n1 at 4000 ms. */
+/** n5 is partitioned from 1000 to 3000 ms, n1 and n2 crash at 4000 ms, and n3 pauses at 4500 ms. */
 const BULLY = {
   v: 2,
   algorithm: 'bully',
@@ -50,8 +50,8 @@ beforeAll(async () => {
 });
 const inBully = (goal: Goal, from = START) => judgeGoal(bully, goal, from, bully.playhead);
 
-describe('a state that lasts', () => {
-  it('is met once it has lasted, counted from the start of the stretch', () => {
+describe("a lasting state", () => {
+  it("is met after its duration, counted from the start of the range", () => {
     const since = bully.selfBeliefs.find(({ fromUs }) => fromUs > 1_000_000)!.fromUs;
     expect(inBully({ when: 'rivals', forMs: 500 }).at?.us).toBe(since + 500_000);
     expect(inBully({ when: 'rivals', forMs: 500, node: 'n5' }).at?.us).toBe(since + 500_000);
@@ -61,18 +61,18 @@ describe('a state that lasts', () => {
     expect(inBully({ when: 'rivals', forMs: 60_000 }).met).toBe(false);
   });
 
-  it('knows who led, that nobody did, and that no majority was left', () => {
+  it("detects having a leader, having no leader and losing the majority", () => {
     const [first] = bully.reigns;
     expect(inBully({ when: 'led', forMs: 100 }).at?.us).toBe(first!.fromUs + 100_000);
     expect(inBully({ when: 'led', node: 'n1', forMs: 1 }).met).toBe(false);
     expect(inBully({ when: 'leaderless', forMs: 1 }).at?.us).toBe(1000);
-    // Two are down and one sleeps: two of five are left, from 4500 to 4700 ms.
+    // From 4500 to 4700 ms, two nodes are down and one is paused, which leaves two of five.
     expect(inBully({ when: 'majorityLost', forMs: 200 }).at?.us).toBe(4_700_000);
     expect(inBully({ when: 'majorityLost', forMs: 201 }).met).toBe(false);
   });
 });
 
-it('a majority is one of the replicas where a store stands behind the candidates', async () => {
+it("counts the majority among the replicas if the algorithm uses a store", async () => {
   const crash = (node: readonly string[]) => ({
     v: 2,
     algorithm: 'etcd',
@@ -89,8 +89,8 @@ it('a majority is one of the replicas where a store stands behind the candidates
   expect(judgeGoal(candidates, lost, START, candidates.playhead).met).toBe(false);
 });
 
-describe('a figure', () => {
-  it('is the one of the summary over a whole run', async () => {
+describe("a metric", () => {
+  it("matches the summary over a whole run", async () => {
     const network = { duplicate: 0.3, loss: 0.1 };
     const copied = await runOf({ v: 2, algorithm: 'raft', nodes: 5, network }, 1000);
     for (const run of [bully, payments, copied]) {
@@ -112,7 +112,7 @@ describe('a figure', () => {
     ]);
   });
 
-  it('is met at the first place at which it has grown by so much', () => {
+  it("is met at the first position where it has increased by the given amount", () => {
     const { at } = judgeGoal(
       payments,
       { figure: 'doubleCharges', atLeast: 1 },
@@ -122,13 +122,13 @@ describe('a figure', () => {
     const charged = (event: number) =>
       figureAt(payments, 'doubleCharges', { event, us: payments.trace.timeUs(event - 1) });
     expect([charged(at!.event - 1), charged(at!.event)]).toEqual([0, 1]);
-    // Time passes between events too.
+    // A time metric can reach its threshold between two events.
     const since = bully.selfBeliefs.find(({ fromUs }) => fromUs > 1_000_000)!.fromUs;
     expect(inBully({ figure: 'splitBrainMs', atLeast: 123.456 }).at?.us).toBe(since + 123_456);
     expect(inBully({ figure: 'crashes', atLeast: 3 }).met).toBe(false);
   });
 
-  it('counts in the stretch alone', () => {
+  it("counts only within the range", () => {
     const half = { event: bully.trace.countAt(2_000_000), us: 2_000_000 };
     const [whole, first, second] = [
       figureOver(bully, 'messages', START, bully.frontier)!,
@@ -140,7 +140,7 @@ describe('a figure', () => {
     expect(inBully({ figure: 'messages', atLeast: second + 1 }, half).met).toBe(false);
   });
 
-  it('is told at the end where it has an upper bound or goes up and down', async () => {
+  it("is decided at the end if it has an upper bound or is a gauge", async () => {
     expect(inBully({ figure: 'crashes', atMost: 2 })).toEqual({ met: true, at: null });
     expect(inBully({ figure: 'crashes', atMost: 1 })).toEqual({ met: false, at: null });
     const apis = await runOf(
@@ -160,11 +160,11 @@ describe('a figure', () => {
   });
 });
 
-describe('several together', () => {
+describe("combined goals", () => {
   const LED = { when: 'seated' } as const;
   const FELL = { when: 'crashes' } as const;
 
-  it('all: at the last, any: at the first, not: at the end', () => {
+  it("meets all at the last goal, any at the first, and not at the end", () => {
     const [led, fell] = [inBully(LED).at!, inBully(FELL).at!];
     expect(inBully({ all: [FELL, LED] })).toEqual({ met: true, at: fell });
     expect(inBully({ any: [FELL, LED] })).toEqual({ met: true, at: led });
@@ -177,7 +177,7 @@ describe('several together', () => {
     expect(inBully({ any: [{ when: 'crashes', nth: 3 }, { not: LED }] }).met).toBe(false);
   });
 
-  it('then: each after the one before, the last over what is left', () => {
+  it("meets the goals of then in order, evaluating the last over the remaining range", () => {
     const fell = inBully(FELL).at!;
     const again = inBully({ then: [FELL, FELL] }).at!;
     // Both nodes crash by one command.
@@ -190,7 +190,7 @@ describe('several together', () => {
   });
 });
 
-describe('asked again and again while the run grows', () => {
+describe("a watcher queried repeatedly as the run grows", () => {
   const GOALS: readonly Goal[] = [
     { when: 'seated', nth: 2 },
     { when: 'crashes', node: 'n2' },
@@ -203,7 +203,7 @@ describe('asked again and again while the run grows', () => {
     { when: 'crashes', nth: 9 },
   ];
 
-  it.each(GOALS)('%j is met at one and the same place, and not before', (goal) => {
+  it.each(GOALS)("%j is always met at the same position and never earlier", (goal) => {
     const whole = judgeGoal(bully, goal, START, bully.playhead).at;
     const watch = watchGoal(goal, START);
     let found: Playhead | null = null;

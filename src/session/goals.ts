@@ -1,7 +1,7 @@
 /**
- * Whether a stretch of a run meets a goal, and from which place on. `watchGoal` keeps what it has looked at, so that
- * it can be asked again and again while a run goes on; `judgeGoal` asks once. Most goals are met at a place and stay
- * so; what is said with `not` or `atMost` can only be known when the stretch is over.
+ * Evaluates whether and where a time range of a run meets a goal. `watchGoal` is incremental and
+ * can be queried repeatedly as the run grows; `evaluateGoal` evaluates once. Most goals stay met
+ * once reached, but `not` and `atMost` can be decided only at the end of the range.
  */
 import type { Micros } from '../engine/protocol';
 import { usOf } from '../scenario/assemble';
@@ -13,30 +13,42 @@ import type { Looked } from './instants';
 import { spansOf } from './lasting';
 import type { Playhead, RunView } from './types';
 
-/** What judging a run needs of it. */
+/** The run data needed to evaluate goals. */
 export type Judged = Looked & Counted;
 
-/** What came of a goal over a stretch. */
+/** The result of evaluating a goal over a time range. */
 export interface Judgement {
   readonly met: boolean;
-  /** Where it was met, as the playhead stands just after; null: not at all, or known only at the end. */
+  /**
+   * The playhead position just after the goal was met. Null if it was not met, or can be decided
+   * only at the end.
+   */
   readonly at: Playhead | null;
 }
 
-/** A goal that is looked for while the run grows. A fork makes it void: then watch anew. */
+/**
+ * Tracks a goal incrementally as the run grows. A fork invalidates the watcher, so create a new
+ * one.
+ */
 export interface GoalWatch {
-  /** Where it is met, no later than `to`; null: not up to there, or that is known only at the end. */
+  /**
+   * Returns the position, up to `to`, at which the goal was met. Null if it is not met by then, or
+   * can be decided only at the end.
+   */
   metBy(run: Judged, to: Playhead): Playhead | null;
-  /** True if it holds of the stretch that ends at `to`. */
+  /** True if the goal holds for the range that ends at `to`. */
   holds(run: Judged, to: Playhead): boolean;
 }
 
-/** True for a lasting state; the instants have other names. */
+/** True if the goal is a state that must last for a duration, rather than a single event. */
 export function isLasting(goal: Condition | Lasting): goal is Lasting {
   return 'forMs' in goal;
 }
 
-/** True if it happens at an instant, so that one can wait for it; false if only the end of a stretch tells. */
+/**
+ * True if the goal is met at a specific time and can be waited for; false if it can be decided only
+ * at the end of a range.
+ */
 export function isAwaited(run: Pick<RunView, 'algorithm'>, goal: Goal): boolean {
   const isOf = (one: Goal): boolean => isAwaited(run, one);
   if ('all' in goal) return goal.all.every(isOf);
@@ -49,7 +61,10 @@ export function isAwaited(run: Pick<RunView, 'algorithm'>, goal: Goal): boolean 
 const isBefore = (a: Playhead, b: Playhead): boolean =>
   a.event < b.event || (a.event === b.event && a.us < b.us);
 
-/** `look` answers for good once it has found a place; before that it is asked again with more of the run. */
+/**
+ * Creates a watcher that calls `search` as the run grows, and keeps the first position that it
+ * finds.
+ */
 function awaited(look: (run: Judged, to: Playhead) => Playhead | null): GoalWatch {
   let found: Playhead | null = null;
   const metBy: GoalWatch['metBy'] = (run, to) => {
@@ -82,7 +97,10 @@ function watchLasting(goal: Lasting, from: Playhead): GoalWatch {
   });
 }
 
-/** The least whole number in (low, high] of which `isMet` is true; it must be of `high`, and stay so once it is. */
+/**
+ * Binary search for the lowest integer in (low, high] that satisfies `isMet`, which must be
+ * monotonic and true for `high`.
+ */
 function leastOf(low: number, high: number, isMet: (value: number) => boolean): number {
   let [no, yes] = [low, high];
   while (yes - no > 1) {
@@ -93,7 +111,10 @@ function leastOf(low: number, high: number, isMet: (value: number) => boolean): 
   return yes;
 }
 
-/** The first place after `from` at which a figure that only grows is `wanted`. It may come to that between two events. */
+/**
+ * Returns the first position after `from` at which a cumulative metric reaches `wanted`. The
+ * position may lie between two events.
+ */
 function whereGrown(
   run: Judged,
   figure: string,
@@ -133,10 +154,12 @@ function watchFigure(goal: FigureGoal, from: Playhead): GoalWatch {
   };
 }
 
-/** One after the other: each is looked for from where the one before it was met. */
+/** Watches goals in order, searching for each from the position where the previous one was met. */
 function watchThen(goals: readonly Goal[], from: Playhead): GoalWatch {
   const watches: GoalWatch[] = [];
-  /** Where the first `count` of them were met; null: not yet. */
+  /**
+   * Returns the position at which the first `count` goals had been met, or null if they have not.
+   */
   const past = (count: number, run: Judged, to: Playhead): Playhead | null => {
     let place: Playhead | null = from;
     for (let at = 0; at < count; at++) {
@@ -188,7 +211,7 @@ function watchAny(goals: readonly Goal[], from: Playhead): GoalWatch {
   };
 }
 
-/** Looks for a goal from `from` on. */
+/** Creates a watcher for a goal, starting at `from`. */
 export function watchGoal(goal: Goal, from: Playhead): GoalWatch {
   if ('all' in goal) return watchAll(goal.all, from);
   if ('any' in goal) return watchAny(goal.any, from);
@@ -201,13 +224,15 @@ export function watchGoal(goal: Goal, from: Playhead): GoalWatch {
   return isLasting(goal) ? watchLasting(goal, from) : watchCondition(goal, from);
 }
 
-/** What a watch says of the stretch that ends at `to`. */
+/** Returns a watcher's result for the range that ends at `to`. */
 export function judgedBy(watch: GoalWatch, run: Judged, to: Playhead): Judgement {
   const at = watch.metBy(run, to);
   return { met: at !== null || watch.holds(run, to), at };
 }
 
-/** Whether the stretch from `from` to `to` meets the goal. The run must have been computed that far. */
+/**
+ * Evaluates a goal over the range from `from` to `to`. The run must already be computed that far.
+ */
 export function judgeGoal(run: Judged, goal: Goal, from: Playhead, to: Playhead): Judgement {
   return judgedBy(watchGoal(goal, from), run, to);
 }

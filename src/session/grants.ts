@@ -1,14 +1,14 @@
 /**
- * Messages that grant somebody something, a vote or a promise: those that the face of an algorithm gives the
- * outline of a grant.
+ * Detects messages that grant a vote or a promise, which are those that the algorithm's
+ * presentation draws with the `grant` shape.
  */
 import type { AnyMessage } from '../engine/protocol';
 import type { RunView } from './types';
 
 interface Looks {
-  /** A message of the type may be a grant: its fields decide, or it always is. */
+  /** True if messages of this type are always grants, or may be depending on their fields. */
   readonly maybe: boolean;
-  /** One with every field true or false is a grant. */
+  /** True if a probe message with all fields true, or all false, is a grant. */
   readonly grants: boolean;
 }
 
@@ -20,7 +20,7 @@ function looksOf(
   { algorithm: { face, workload } }: Pick<RunView, 'algorithm'>,
   type: string,
 ): Looks {
-  // A bank that accepts a charge looks like one that grants something, but elects nobody.
+  // A bank's acceptance of a charge is drawn like a grant, but is not part of an election.
   if (workload?.messages.includes(type) === true) return NEVER;
   let types = known.get(face.messages);
   if (types === undefined) known.set(face.messages, (types = new Map()));
@@ -29,7 +29,10 @@ function looksOf(
   return looks;
 }
 
-/** Asked of the face with made-up fields: whether fields decide at all, and if a grant can come of it. */
+/**
+ * Calls the style function with fake messages to learn whether it reads any fields and whether it
+ * can return a grant.
+ */
 function asked(
   look: ((message: AnyMessage) => { shape: string }) | undefined,
   type: string,
@@ -48,14 +51,14 @@ function asked(
     try {
       grants ||= look(made).shape === 'grant';
     } catch {
-      // Its fields are of other kinds; only real messages will tell.
+      // The style function needs non-boolean fields, so only real messages can be classified.
       byFields = true;
     }
   }
   return { maybe: byFields || grants, grants };
 }
 
-/** True if this send grants something. */
+/** True if the send with this index grants a vote or a promise. */
 export function isGrant(
   run: Pick<RunView, 'algorithm' | 'trace' | 'message'>,
   sent: number,
@@ -67,7 +70,7 @@ export function isGrant(
   );
 }
 
-/** True if some message of this algorithm can grant something. */
+/** True if the algorithm has any message that can grant a vote or a promise. */
 export function canGrant(run: Pick<RunView, 'algorithm'>): boolean {
   return Object.keys(run.algorithm.face.messages).some((type) => looksOf(run, type).grants);
 }

@@ -1,6 +1,6 @@
 /**
- * A run that would never end stops at its limit of events, says which, and stays usable. The limit is
- * lowered for the time of each test; all else is real.
+ * Tests that an endless run stops at a run limit, reports which one, and remains usable. Each test
+ * lowers the limit temporarily; nothing else is mocked.
  */
 import { afterEach, describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -19,7 +19,7 @@ const LIMIT = { ...GUARD };
 const HOUR_US = 3_600_000_000;
 const SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', untilMs: 3_600_000 };
 
-/** A session whose run may have 5,000 events: half a minute. */
+/** Creates a session limited to 5,000 events, which is about half a minute of virtual time. */
 async function limited(): Promise<Session> {
   await loadProperties('raft');
   Object.assign(GUARD, { runEvents: 5000 });
@@ -30,7 +30,7 @@ afterEach(() => {
   Object.assign(GUARD, LIMIT);
 });
 
-it('is what the texts of the page and of the command say it is', () => {
+it("uses the limits stated in the UI and CLI texts", () => {
   expect(LIMIT).toEqual({ instantEvents: 10_000, runEvents: 5_000_000, messagesInFlight: 50_000 });
   expect(texts.endGuardMessages).toContain(GUARD_TEXT.guardMessages);
   expect(GUARD_TEXT.guardMessages).toBe('50,000 messages in flight');
@@ -48,10 +48,10 @@ it.each([
     ],
   ],
 ] as const)(
-  'does not count the backlog of a %s toward the limit per instant',
+  "does not count the backlog of a %s toward the limit per timestamp",
   async (_, commands) => {
     await loadProperties('raft');
-    // Ten seconds of heartbeats are 200 messages.
+    // Ten seconds of heartbeats produce 200 messages.
     Object.assign(GUARD, { instantEvents: 50 });
     const session = createSession(
       {
@@ -68,8 +68,8 @@ it.each([
   },
 );
 
-describe('the limit of events in one run', () => {
-  it('ends the run by name, just after the event that reached it', async () => {
+describe("the event limit", () => {
+  it("ends the run right after the last allowed event and reports the reason", async () => {
     const session = await limited();
     session.seekUs(HOUR_US);
     const lastUs = session.trace.timeUs(4999);
@@ -82,19 +82,19 @@ describe('the limit of events in one run', () => {
     expect(exitCodeOf(summarise(session))).toBe(15);
   });
 
-  it('is met in slices as at one go', async () => {
+  it("gives the same result whether the run is computed in slices or at once", async () => {
     const [whole, sliced] = [await limited(), await limited()];
     whole.seekUs(HOUR_US);
     let slices = 1;
     while (!sliced.computeTo(HOUR_US, 300)) slices += 1;
     expect(slices).toBe(17);
-    // The playhead waited.
+    // `computeTo` does not move the playhead.
     expect([sliced.playhead.event, sliced.frontier.event]).toEqual([0, 5000]);
     sliced.seekUs(HOUR_US);
     expect([sliced.playhead, sliced.hashAt()]).toEqual([whole.playhead, whole.hashAt()]);
   });
 
-  it('leaves the run usable: back, a fork, and on to the limit again', async () => {
+  it("still allows rewinding, forking and running to the limit again", async () => {
     const session = await limited();
     session.seekUs(HOUR_US);
     session.seekEvent(2500);
@@ -108,7 +108,7 @@ describe('the limit of events in one run', () => {
   });
 });
 
-describe('the limit of messages in flight', () => {
+describe("the limit on messages in flight", () => {
   const RAFT = { algorithm: 'raft', nodes: 3, initial: { leader: 'n1' }, untilMs: 20_000 };
   const STORM = { algorithm: 'ring', nodes: 14, network: { duplicate: 1 }, untilMs: 2000 };
 

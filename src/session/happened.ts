@@ -1,14 +1,17 @@
-/** What an event was, in the words of conditions: `n5 becomes the leader`. For whoever reads a run without a page. */
+/**
+ * Describes an event for CLI output using the wording of event conditions, such as `n5 becomes the
+ * leader`.
+ */
 import { INSTANTS, INSTANT_NAMES } from './instants';
 import type { Looked } from './instants';
 
-/** Everything that conditions know of the event; of one that they do not know, what it was and where. */
+/** Lists every condition that the event matches, or else gives its kind and node. */
 export function happenedAt(run: Looked, event: number): string {
   const { trace, world } = run;
   const said: string[] = [];
   for (const name of INSTANT_NAMES) {
     const { does, find, typed } = INSTANTS[name];
-    // That anything happened says nothing; a type would have to be named first.
+    // Skip `acts`, which matches nearly everything, and conditions that need a message type.
     if (does === undefined || name === 'acts' || typed) continue;
     for (const node of world.ids) {
       const wanted = { nodes: [node], type: '', rule: '' };

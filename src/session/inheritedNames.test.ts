@@ -19,7 +19,9 @@ const variants = await loadVariants();
 const NAMES = ['toString', 'valueOf', 'hasOwnProperty', 'isPrototypeOf', 'toLocaleString'];
 const KEYS = [...NAMES, 'constructor', '__proto__'];
 
-/** Reads the first events of a run as the page does: captions, node variables and the cluster view. */
+/**
+ * Reads the first events of a run as the UI does: captions, node variables and the cluster view.
+ */
 function inspect(session: Session): void {
   for (let count = 0; count < 80 && session.stepForward(); count++) {
     stepSentence(session, count);
@@ -58,7 +60,7 @@ function findInheritedReads(names: readonly string[], work: () => void): readonl
 }
 
 describe('a node name', () => {
-  it.each(variants)('may be that of an inherited member: $name', async ({ base, algorithm }) => {
+  it.each(variants)("may equal the name of an inherited member: $name", async ({ base, algorithm }) => {
     const document = {
       ...base,
       nodes: NAMES.map((id) => ({ id })),
@@ -121,7 +123,7 @@ describe('a key in a request', () => {
   });
 });
 
-it.each(KEYS)('%s is no algorithm, variant, parameter, action or library ID', async (name) => {
+it.each(KEYS)("rejects %s as an algorithm, variant, parameter, action or library ID", async (name) => {
   const RAFT = { v: 2, algorithm: 'raft', nodes: 3 };
   for (const document of [
     { ...RAFT, algorithm: name },

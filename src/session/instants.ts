@@ -1,13 +1,14 @@
 /**
- * The kinds of instants that conditions know, each with its words and how it is found in what a run recorded,
- * for any algorithm: from facts, elections, findings and the trace. A new kind is one entry of the table.
+ * The kinds of event condition, each with its labels and a search function that works for any
+ * algorithm using facts, elections, property results and the trace. To add a kind, add one entry to
+ * the table.
  */
 import type { EventKind, Fact, NodeId } from '../engine/protocol';
 import type { InstantName } from '../scenario/types';
 import { canGrant, isGrant } from './grants';
 import type { RunView } from './types';
 
-/** What looking for an instant needs of a run. */
+/** The run data needed to search for event conditions. */
 export type Looked = Pick<
   RunView,
   | 'trace'
@@ -21,42 +22,50 @@ export type Looked = Pick<
   | 'world'
 >;
 
-/** Whom and what a condition means. */
+/** The nodes, message type and rule that a condition is restricted to. */
 interface Wanted {
-  /** Null: whichever. */
+  /** Null matches any node. */
   readonly nodes: readonly NodeId[] | null;
-  /** Wire name of a message; empty: none was named. */
+  /** Wire name of a message type; empty if not specified. */
   readonly type: string;
-  /** Id of a rule; empty: none was named. */
+  /** Rule ID; empty if not specified. */
   readonly rule: string;
 }
 
-/** The first event in [from, to) of this kind; -1 if there is none. */
+/** Returns the first matching event in [from, to), or -1 if there is none. */
 type Find = (run: Looked, wanted: Wanted, from: number, to: number) => number;
 
 interface InstantKind {
-  /** That it happens, anywhere. */
+  /** Label for the condition on any node. */
   readonly any: string;
-  /** What a node does, after its name. Left out: it is no matter of one node. */
+  /**
+   * Verb phrase that follows a node's name. Omitted if the condition is not about a single node.
+   */
   readonly does?: string;
-  /** Who and what, where it takes more than one node. */
+  /** Subject and verb phrase, for conditions that involve several nodes. */
   readonly all?: readonly [string, string];
-  /** That it happens to `{{node}}`, where its name and `does` do not say it. */
+  /**
+   * Label template with `{{node}}`, used when the node's name followed by `does` would not read
+   * well.
+   */
   readonly at?: string;
   readonly find: Find;
-  /** False where no run of this algorithm has it. Left out: all may. */
+  /**
+   * Returns false if the condition can never occur under the run's algorithm. If omitted, it can
+   * always occur.
+   */
   readonly happens?: (run: Pick<RunView, 'algorithm'>) => boolean;
-  /** One of each type of message. */
+  /** The condition requires a message type. */
   readonly typed?: true;
-  /** Offered to everybody, without being made first. */
+  /** The condition is listed by default, without the user having to create it. */
   readonly ready?: true;
-  /** Asking costs so much that several events are better looked at together. */
+  /** Searching is expensive, so callers should check several events at once. */
   readonly dear?: true;
 }
 
 const isMeant = ({ nodes }: Wanted, node: NodeId): boolean => nodes?.includes(node) ?? true;
 
-/** Place of the first fact of `event` or later; facts are in the order of their events. */
+/** Binary search for the index of the first fact at or after `event`. Facts are sorted by event. */
 function firstFact(facts: readonly Fact[], event: number): number {
   let low = 0;
   let high = facts.length;
@@ -84,7 +93,7 @@ function factIn(
 
 type NodeFact = Extract<Fact, { readonly node: NodeId }>;
 
-/** Something that a fact says of a node. */
+/** Creates a finder for facts about a single node. */
 function ofNode(isMet: (fact: NodeFact, run: Looked) => boolean): Find {
   return (run, wanted, from, to) =>
     factIn(
@@ -95,10 +104,10 @@ function ofNode(isMet: (fact: NodeFact, run: Looked) => boolean): Find {
     );
 }
 
-/** Roles whose glyph says that a node would like to lead. */
+/** Glyphs of the roles in which a node is running for leader. */
 const STANDING: ReadonlySet<string> = new Set(['hand', 'electing']);
 
-/** True if another live node began to think that it leads before this one did, and still does. */
+/** True if another running node believed it was the leader before this node did, and still does. */
 function hasRival({ selfBeliefs }: Looked, { node, us }: NodeFact): boolean {
   const own = selfBeliefs.findLastIndex((one) => one.node === node && one.fromUs <= us);
   return selfBeliefs.some(
@@ -125,7 +134,7 @@ const breachIn: Find = (run, _wanted, from, to) => {
   return found;
 };
 
-/** What a node does itself; a message that ends or waits at its door is none of it. */
+/** Events that a node handles itself. Dropped and queued messages do not count. */
 const STEPS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['start', 'deliver', 'timer', 'written', 'restart', 'request', 'act'] as const),
 ]);
@@ -179,7 +188,7 @@ const lossIn: Find = ({ trace }, wanted, from, to) => {
   return -1;
 };
 
-/** Every step in question is made again by replay. */
+/** Expensive, because each step has to be recomputed by replay. */
 const ruleIn: Find = (run, wanted, from, to) => {
   const { trace, world } = run;
   for (let event = from; event < to; event++) {
@@ -191,23 +200,21 @@ const ruleIn: Find = (run, wanted, from, to) => {
   return -1;
 };
 
-/** More than one would lead: it happens, and it lasts. */
+/** Labels shared by the split-brain event condition and the split-brain lasting state. */
 export const RIVALS = {
   any: 'two nodes both claim to be the leader',
   does: 'claims to be the leader while another node does too',
   all: ['two nodes', 'claim to be the leader'],
 } as const;
 
-/** In the order in which a person is offered them. */
+/** Listed in the order in which the UI offers them. */
 const KINDS = {
-  /** A node sends a message that grants somebody something. */
   grants: {
     any: 'a node grants a vote or a promise',
     does: 'grants a vote or a promise',
     find: grantIn,
     happens: canGrant,
   },
-  /** A node takes a role that stands for leadership. */
   stands: {
     any: 'a node becomes a candidate',
     does: 'becomes a candidate',
@@ -228,9 +235,9 @@ const KINDS = {
     find: ofNode(({ fact }) => fact === 'unseated'),
     ready: true,
   },
-  /** By the run's own record. */
+  /** Based on the run's election records. */
   election: { any: 'an election starts', find: electionIn, ready: true },
-  /** A node begins to think that it leads while another still does. */
+  /** A node starts to believe that it is the leader while another node still does. */
   rivals: {
     ...RIVALS,
     find: ofNode(
@@ -238,7 +245,7 @@ const KINDS = {
     ),
     ready: true,
   },
-  /** A lesson counts too. */
+  /** Includes expected violations. */
   broken: { any: 'a property is violated', find: breachIn, ready: true, dear: true },
   crashes: {
     any: 'a node crashes',
@@ -246,7 +253,7 @@ const KINDS = {
     find: ofNode(({ fact }) => fact === 'crashed'),
     ready: true,
   },
-  /** A node handles anything, or a command is done to it. */
+  /** A node handles any event, or is the target of a command. */
   acts: {
     any: 'any event occurs on a node',
     at: 'any event occurs on {{node}}',
@@ -266,7 +273,7 @@ const KINDS = {
     does: 'fails to receive a message',
     find: lossIn,
   },
-  /** By the id of the rule; whoever names one knows the algorithm's table. */
+  /** The rule is identified by its ID in the algorithm's pseudocode. */
   applies: { any: 'a rule is applied', find: ruleIn, dear: true },
 } as const satisfies Readonly<Record<InstantName, InstantKind>>;
 

@@ -1,6 +1,7 @@
 /**
- * Keyframes of a run: snapshots from which any earlier event is reached by re-running a little. At
- * most 512, fewer if many messages are in flight; when full, every second one goes and the spacing doubles.
+ * Keyframes are snapshots from which any past event can be reached with a short replay. At most 512
+ * are kept, fewer if many messages are in flight. When the store is full, every other keyframe is
+ * dropped and the spacing doubles.
  */
 import type { Snapshot } from '../engine/kernel';
 import type { MonitorMark } from '../properties/monitor';
@@ -10,7 +11,7 @@ export const SPACING_FIRST = 256;
 /** Each keyframe retains the messages in flight at its event. All keyframes together retain about this many at most. */
 const RETAINED_MESSAGES_MAX = 200_000;
 
-/** A snapshot after `events` events, with what the checkers need to go back there. */
+/** A snapshot after `events` events, with the mark that the checkers need to rewind to it. */
 export interface Keyframe {
   readonly events: number;
   readonly snapshot: Snapshot;
@@ -42,7 +43,7 @@ export class Keyframes {
     this.spacing *= 2;
   }
 
-  /** The last keyframe at or before `events`. The first one, at 0, is always there. */
+  /** Returns the last keyframe at or before `events`. The keyframe at event 0 always exists. */
   before(events: number): Keyframe {
     let low = 0;
     let high = this.frames.length;
@@ -56,7 +57,7 @@ export class Keyframes {
     return frame;
   }
 
-  /** Forgets the keyframes after `events`. */
+  /** Discards the keyframes after `events`. */
   truncate(events: number): void {
     this.keep((frame) => frame.events <= events);
   }

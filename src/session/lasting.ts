@@ -1,6 +1,6 @@
 /**
- * States of a run that last: who leads, how many believe they do, whether a majority is left. Each is a list of
- * spans of time, from the same records that the summary reads.
+ * States of a run that last for a duration: having a leader, having none, split brain and loss of a
+ * majority. Each yields a list of time ranges, computed from the same records as the summary.
  */
 import type { Fact, LinkName, Micros, NodeId } from '../engine/protocol';
 import type { Lasting } from '../scenario/types';
@@ -9,7 +9,7 @@ import { leaderlessSpans } from './leaderless';
 import type { Span } from './leaderless';
 import type { RunView } from './types';
 
-/** What looking for a state needs of a run. */
+/** The run data needed to find lasting states. */
 export type Held = Pick<RunView, 'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'>;
 
 interface OneOf {
@@ -19,8 +19,8 @@ interface OneOf {
 }
 
 /**
- * The spans in which at least `least` different nodes hold something, one of `named` among them (null: whoever).
- * A node that gives it up and takes it again at one instant never let go.
+ * Returns the time ranges covered by at least `minNodes` distinct nodes, including one of `named`
+ * unless that is null. Adjacent ranges of the same node count as continuous.
  */
 function heldBy(
   all: readonly OneOf[],
@@ -55,7 +55,10 @@ function heldBy(
   return spans;
 }
 
-/** The largest number of these nodes that are linked with one another, both ways. */
+/**
+ * Returns the largest number of these nodes that have two-way links to a single one of them,
+ * including that node.
+ */
 function connected(nodes: readonly NodeId[], cuts: ReadonlySet<LinkName>): number {
   let most = 0;
   for (const middle of nodes) {
@@ -68,17 +71,23 @@ function connected(nodes: readonly NodeId[], cuts: ReadonlySet<LinkName>): numbe
   return most;
 }
 
-/** Who makes up the majority: the candidates, or the replicas of the store where one stands behind them. */
+/**
+ * Returns the nodes that form a quorum: the candidates, or the store's replicas if the algorithm
+ * uses a store.
+ */
 function votersOf({ algorithm, world }: Held): readonly NodeId[] {
   if (algorithm.storeLeader === undefined) return world.candidates;
-  // What a workload brings along hosts its part `app` and nothing else.
+  // A workload's own nodes host only the `app` layer.
   const isReplica = (kind: string): boolean =>
     kind !== algorithm.candidates &&
     algorithm.kinds[kind]?.order.some((part) => part !== 'app') === true;
   return world.ids.filter((id) => isReplica(world.node(id).kind));
 }
 
-/** The spans in which no majority of the voters is up, awake and within reach of one of them. */
+/**
+ * Returns the time ranges in which no voter can reach a majority of voters that are up and not
+ * paused.
+ */
 function withoutMajority(run: Held, endUs: Micros): readonly Span[] {
   const { facts } = run;
   const voters = votersOf(run);
@@ -110,17 +119,20 @@ function withoutMajority(run: Held, endUs: Micros): readonly Span[] {
 }
 
 interface LastingState {
-  /** That it lasts, whoever it is about. */
+  /** Label for the state on any node. */
   readonly any: string;
-  /** What a node does while it lasts, after its name. Left out: it is no matter of one node. */
+  /** Verb phrase that follows a node's name. Omitted if the state is not about a single node. */
   readonly does?: string;
-  /** Who and what, where it takes more than one node. */
+  /** Subject and verb phrase, for states that involve several nodes. */
   readonly all?: readonly [string, string];
-  /** Its spans before `endUs`. `named`: one of these takes part; null: whoever. */
+  /**
+   * Returns the state's time ranges before `endUs`. Unless `named` is null, one of those nodes must
+   * be involved.
+   */
   readonly spans: (run: Held, named: readonly NodeId[] | null, endUs: Micros) => readonly Span[];
 }
 
-/** The states that conditions know, in the order in which a person is offered them. */
+/** The lasting states that goals can use, in the order in which the UI offers them. */
 export const LASTING: Readonly<Record<Lasting['when'], LastingState>> = {
   rivals: {
     ...RIVALS,
@@ -155,7 +167,7 @@ export const LASTING: Readonly<Record<Lasting['when'], LastingState>> = {
 
 export const LASTING_NAMES = Object.keys(LASTING) as readonly Lasting['when'][];
 
-/** The spans before `endUs` in which the state holds, in order and apart. */
+/** Returns the sorted, disjoint time ranges before `endUs` in which the state holds. */
 export function spansOf(
   run: Held,
   when: Lasting['when'],

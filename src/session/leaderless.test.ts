@@ -1,6 +1,6 @@
 /**
- * Downtime is the time in which nobody is seated, and nothing else: a node that doubts its leader takes
- * nothing from it.
+ * Tests that downtime counts only time with no established leader. A node merely suspecting its
+ * leader adds no downtime.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -17,7 +17,7 @@ import type { Summary } from './summary';
 const summaryOf = (scenario: Scenario, algorithm: Algorithm): Summary =>
   summarise(runToEnd(scenario, algorithm, () => []));
 
-describe('the spans without a leader', () => {
+describe("leaderless time ranges", () => {
   const reigns = [
     { fromUs: 10, toUs: 40 },
     { fromUs: 20, toUs: 30 },
@@ -25,7 +25,7 @@ describe('the spans without a leader', () => {
     { fromUs: 70, toUs: 80 },
   ];
 
-  it('are what no reign covers, to the end', () => {
+  it("cover all time outside leadership periods, up to the end", () => {
     expect(leaderlessSpans(reigns, 100)).toEqual([
       { fromUs: 0, toUs: 10 },
       { fromUs: 50, toUs: 70 },
@@ -35,7 +35,7 @@ describe('the spans without a leader', () => {
     expect(leaderlessSpans([], 100)).toEqual([{ fromUs: 0, toUs: 100 }]);
   });
 
-  it('are shared out exactly: as counted microsecond by microsecond', () => {
+  it("sum to the same total as a microsecond-by-microsecond count", () => {
     const spans = leaderlessSpans(reigns, 100);
     const isIn = (us: number): boolean => spans.some((one) => one.fromUs <= us && us < one.toUs);
     for (let from = 0; from <= 100; from += 5) {
@@ -47,7 +47,7 @@ describe('the spans without a leader', () => {
   });
 });
 
-describe('a follower is cut off for eight seconds', () => {
+describe("a follower isolated for eight seconds", () => {
   const cutOff = (preVote: boolean): Scenario => ({
     v: 2,
     algorithm: 'raft',
@@ -61,14 +61,14 @@ describe('a follower is cut off for eight seconds', () => {
     untilMs: 10_000,
   });
 
-  it('with PreVote n1 reigns throughout: much doubt, no downtime', () => {
+  it("causes a long election but no downtime with PreVote", () => {
     const { reigns, elections, leaderlessMs } = summaryOf(cutOff(true), raft);
     expect(reigns).toMatchObject([{ leader: 'n1', fromMs: 0, toMs: null }]);
     expect(elections).toMatchObject([{ downtimeMs: 0, doubtMs: 8009.195, winner: 'n1' }]);
     expect(leaderlessMs).toBe(0);
   });
 
-  it('without it the follower comes back with a newer term, and its election costs a leader', () => {
+  it("rejoins with a higher term and deposes the leader without PreVote", () => {
     const { reigns, elections, leaderlessMs } = summaryOf(cutOff(false), raft);
     const [lost, next] = reigns;
     const withoutMs = (next?.fromMs ?? 0) - (lost?.toMs ?? 0);
@@ -79,8 +79,10 @@ describe('a follower is cut off for eight seconds', () => {
   });
 });
 
-describe('a run that begins with a seated leader', () => {
-  /** Services refuse it: who leads is in their store. */
+describe("a run with an initial leader", () => {
+  /**
+   * Service-based algorithms reject an initial leader, because their store determines the leader.
+   */
   async function seatedRuns(): Promise<readonly Loaded[]> {
     const opened: Loaded[] = [];
     for (const { id } of registry) {
@@ -102,7 +104,7 @@ describe('a run that begins with a seated leader', () => {
     return opened;
   }
 
-  it('has no downtime before that one is lost, whatever the algorithm', async () => {
+  it("has no downtime until that leader crashes, for every algorithm", async () => {
     const opened = await seatedRuns();
     expect(new Set(opened.map(({ algorithm }) => algorithm.id)).size).toBeGreaterThan(3);
     for (const { scenario, algorithm } of opened) {

@@ -1,23 +1,26 @@
 /**
- * The time in which nobody is seated. The downtime of an election is its share of it, and so is what a
- * whole run has.
+ * Computes the time with no established leader, from which the downtime of each election and of the
+ * whole run is derived.
  */
 import type { Micros } from '../engine/protocol';
 import type { Reign } from './types';
 
-/** A stretch of time: `toUs` itself is no longer in it. */
+/** A time range that includes `fromUs` and excludes `toUs`. */
 export interface Span {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** The spans before `endUs` in which nobody is seated, in order. Expects reigns in the order they began. */
+/**
+ * Returns the sorted time ranges before `endUs` with no established leader. Leadership periods must
+ * be sorted by start time.
+ */
 export function leaderlessSpans(
   reigns: readonly Pick<Reign, 'fromUs' | 'toUs'>[],
   endUs: Micros,
 ): readonly Span[] {
   const spans: Span[] = [];
-  /** Up to here somebody was seated, or nobody and it is in the list. */
+  /** All time before this either had a leader or is already in `spans`. */
   let knownUs = 0;
   for (const { fromUs, toUs } of reigns) {
     if (fromUs > knownUs) spans.push({ fromUs: knownUs, toUs: fromUs });
@@ -27,7 +30,10 @@ export function leaderlessSpans(
   return spans;
 }
 
-/** How much of these spans, which are in order and apart, lies between two instants. */
+/**
+ * Returns the total duration of `spans` between `fromUs` and `toUs`. The spans must be sorted and
+ * disjoint.
+ */
 export function sharedUs(spans: readonly Span[], fromUs: Micros, toUs: Micros): Micros {
   let low = 0;
   let high = spans.length;

@@ -1,6 +1,6 @@
 /**
- * What a long run holds: nothing may grow with every event but the packed trace. Counted in entries and
- * not in bytes, so that it is the same on every machine; bytes are measured by `npm run bench`.
+ * Tests that only the packed trace grows with every event in a long run. Counts entries rather than
+ * bytes, so that results are machine-independent; `npm run bench` measures bytes.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
@@ -23,7 +23,7 @@ function recorderOf(algorithm: Algorithm): Recorder {
   return new Recorder(assemble(scenario, algorithm), propertiesOf(algorithm.id));
 }
 
-/** Numbers in what the checkers marked: places in what they keep to undo. */
+/** Collects the numbers in the checkers' marks, which are positions in their undo logs. */
 function places(mark: unknown): number[] {
   if (typeof mark === 'number') return [mark];
   return Array.isArray(mark) ? (mark as readonly unknown[]).flatMap(places) : [];
@@ -32,13 +32,13 @@ function places(mark: unknown): number[] {
 describe.each([
   ['raft', raft],
   ['bully', bully],
-])('five quiet minutes of %s', (_, algorithm) => {
-  it('hold few facts, and little to undo for each keyframe', () => {
+])("five fault-free minutes of %s", (_, algorithm) => {
+  it("add no facts and few undo entries per keyframe", () => {
     const recorder = recorderOf(algorithm);
     recorder.reach(MINUTE_US, Infinity);
     const facts = recorder.facts.length;
     recorder.reach(5 * MINUTE_US, Infinity);
-    // Heartbeats and pings are no news.
+    // Heartbeats and pings produce no facts.
     expect(recorder.facts.length).toBe(facts);
     const { keyframes, events } = recorder;
     expect(keyframes.size).toBeLessThanOrEqual(KEYFRAMES_MAX);

@@ -1,4 +1,4 @@
-/** A command that had no effect is reported as missed, with the reason. */
+/** Tests that a command with no effect is reported as skipped, with the reason. */
 import { describe, expect, it } from 'vitest';
 import { MISSED } from '../engine/missed';
 import type { Missed } from '../engine/missed';
@@ -29,7 +29,7 @@ describe('a refused request or action', () => {
     ['noVotersLeft', act('n1', 'remove', ['n1', 'n2', 'n3', 'n4'])],
     ['changePending', act('n1', 'remove', 'n4'), act('n1', 'remove', 'n3')],
     ['transferPending', act('n1', 'transfer', 'n2'), { ...PUT, node: 'n1' }],
-  ])('is missed in Raft: %s', async (why, ...commands) => {
+  ])("is skipped in Raft: %s", async (why, ...commands) => {
     const session = await runDocument({ ...RAFT, commands: at100(commands) });
     const reported = summarise(session).commands;
     expect(reported.at(-1)).toMatchObject({ effect: 'missed', did: '', why: MISSED[why].brief });
@@ -53,7 +53,7 @@ describe('a refused request or action', () => {
   );
 
   it.each(variants.filter(({ algorithm }) => actionNames(algorithm).length > 0))(
-    'is missed for every action right after the start: $name',
+    "is skipped for every action right after the start: $name",
     async ({ base, algorithm }) => {
       const commands = actionNames(algorithm).map((action) => ({
         atMs: 0,
@@ -68,7 +68,7 @@ describe('a refused request or action', () => {
     },
   );
 
-  it('is missed if the node crashes before handling it', async () => {
+  it("is skipped if the node crashes before handling it", async () => {
     const commands = [
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 20, ...PUT, node: 'n1' },
@@ -78,7 +78,7 @@ describe('a refused request or action', () => {
     expect(summary.commands[1]).toMatchObject({ effect: 'missed', why: MISSED.crashedFirst.brief });
   });
 
-  it('is known to be missed as soon as the user has issued it', async () => {
+  it("is reported as skipped as soon as the user issues it", async () => {
     const session = await runDocument(RAFT);
     session.seekUs(100_000);
     const { index } = session.act({ do: 'request', node: 'n2', op: { get: 'color' } });
@@ -86,7 +86,7 @@ describe('a refused request or action', () => {
   });
 });
 
-describe('a command that a file limits with an unsupported key', () => {
+describe("a command with an unsupported target key", () => {
   const params = { electionTimeoutMs: [10, 12] };
 
   it.each([
@@ -100,7 +100,7 @@ describe('a command that a file limits with an unsupported key', () => {
     { do: 'hold', node: 'n3' },
     { do: 'unhold', node: 'n3' },
     { do: 'heal', from: 'n1', to: 'n2' },
-  ])('is missed, also after saving: %j', async (command) => {
+  ])("is skipped, even after saving and reloading: %j", async (command) => {
     const document = { v: 2, ...RAFT, commands: at100([command]) };
     const { scenario, commands, traceHash } = summarise(await runDocument(document));
     expect(commands).toMatchObject([{ effect: 'missed', why: MISSED.unsupportedTarget.brief }]);
@@ -110,7 +110,7 @@ describe('a command that a file limits with an unsupported key', () => {
     expect(summarise(await runDocument(scenario)).traceHash).toBe(traceHash);
   });
 
-  it('still runs if the unknown key is only a remark', async () => {
+  it("still runs if the unknown key is only a comment", async () => {
     const commands = at100([{ do: 'set', params, comment: 'n3', reason: 'faster failover' }]);
     expect(summarise(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe('done');
   });

@@ -1,21 +1,27 @@
-/** Where a run comes to what its scenario is there to show. */
+/**
+ * Finds a run's highlight: the event that its scenario is meant to demonstrate (the scenario's
+ * `point`).
+ */
 import { shiftUsOf } from '../scenario/shift';
 import { firstMet, fits } from './conditions';
 import type { RunView } from './types';
 
 interface Sought {
   readonly revision: number;
-  /** Events that have been looked at. */
+  /** Number of events searched so far. */
   seen: number;
-  /** The event that met it; -1: none so far. */
+  /** The matching event; -1 if none has been found yet. */
   event: number;
-  /** The run has what the point names. */
+  /** True if the highlight's condition can match in this run. */
   readonly fits: boolean;
 }
 
 const sought = new WeakMap<RunView, Sought>();
 
-/** The first event that meets the point of the run's scenario; -1 if none has, or there is no point. */
+/**
+ * Returns the first event that matches the scenario's highlight, or -1 if none has yet or the
+ * scenario has no highlight.
+ */
 export function pointEvent(run: RunView): number {
   const { scenario, revision, trace } = run;
   const { point } = scenario;

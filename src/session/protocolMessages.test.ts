@@ -1,4 +1,6 @@
-/** `protocolMessages` agrees with the textbooks' counts, and every algorithm has it. */
+/**
+ * Tests that `protocolMessages` matches the textbook counts and is available for every algorithm.
+ */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm, registry } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
@@ -33,7 +35,7 @@ function createFailover(algorithm: string, detector: string, ...more: Command[])
   };
 }
 
-describe('rings', () => {
+describe("ring algorithms", () => {
   it('Chang-Roberts: 2n - 1 at best and n(n + 1)/2 at worst, plus n to announce', async () => {
     expect(await count({ algorithm: 'ring', nodes: 6 })).toEqual([{ ELECTED: 6, ELECTION: 11 }]);
     const nodes = [6, 5, 4, 3, 2, 1].map((priority) => ({ id: `p${priority}`, priority }));
@@ -62,7 +64,7 @@ describe('Bully', () => {
     ]);
   });
 
-  it('gives the announcement of a restarted node to the election that it causes', async () => {
+  it("attributes a restarted node's announcement to the election that it causes", async () => {
     const setup = createFailover('bully', 'n4', { atMs: 500, do: 'restart', node: 'n5' });
     expect(await count(setup)).toEqual([{ COORDINATOR: 3, ELECTION: 1 }, { COORDINATOR: 4 }]);
   });
@@ -85,7 +87,7 @@ it('Raft: counts the votes that are sent after the majority, and no heartbeats',
   expect(await count(setup)).toEqual([{ RequestVote: 4, RequestVoteReply: 3 }]);
 });
 
-it('Raft: gives each TimeoutNow to the election that it starts', async () => {
+it("Raft: attributes each TimeoutNow to the election that it starts", async () => {
   const commands: Command[] = [
     { atMs: 500, do: 'act', node: 'n1', action: 'transfer', args: { to: 'n2' } },
     { atMs: 1500, do: 'act', node: 'n2', action: 'transfer', args: { to: 'n3' } },
@@ -96,7 +98,7 @@ it('Raft: gives each TimeoutNow to the election that it starts', async () => {
 });
 
 describe.each(registry.map(({ id }) => id))('%s', (id) => {
-  it('counts some messages, and no more while the leader stays', async () => {
+  it("counts election messages, and adds none while the leader is stable", async () => {
     const { variantNames } = (await loadAlgorithm(id)) as Algorithm;
     const allParams = variantNames.map((variant) => ({ variant }));
     for (const params of allParams.length > 0 ? allParams : [{}]) {

@@ -1,6 +1,6 @@
 /**
- * Counts the messages of each election as a textbook does: election and announcement messages only, up to the
- * last one. Which types those are is data of the algorithm (`electionMessages`).
+ * Counts the messages of each election as textbooks do: only election and announcement messages, up
+ * to the last one. The algorithm's `electionMessages` defines which types count.
  */
 import type { Algorithm, Fact, NodeId, Sent, Step } from '../engine/protocol';
 import type { Trace } from '../engine/trace';
@@ -44,12 +44,15 @@ function moveCounts(from: Tally, to: Tally): void {
 
 /** Assigns election messages, in sending order, to the elections they belong to. */
 class MessageCounter {
-  /** One for each election. */
+  /** One tally per election. */
   private readonly tallies: readonly Tally[];
   private readonly tallyOfSend = new Map<number, Tally>();
   /** The latest event at which each node restarted or began an attempt, and the tally of what it sent then. */
   private readonly attempts = new Map<NodeId, { readonly event: number; readonly tally: Tally }>();
-  /** By event: what was sent unprompted after an election. It counts for that one, unless it opens the next. */
+  /**
+   * Unprompted sends after an election, by event. They count toward that election unless they start
+   * the next one.
+   */
   private readonly trailing = new Map<number, { readonly tally: Tally; readonly owner: Tally }>();
   private factsSeen = 0;
   private current = -1;

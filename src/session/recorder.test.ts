@@ -1,4 +1,4 @@
-/** What the recorder promises beside the right events: failures that end, keyframes that stay few. */
+/** Tests the recorder's error handling, its independence from observers, and its keyframe limit. */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Part } from '../engine/protocol';
@@ -15,7 +15,7 @@ import { KEYFRAMES_MAX, Keyframes, SPACING_FIRST } from './keyframes';
 import { Recorder, runFactsOf } from './recorder';
 import { fromZero, portrait, shown } from './testing/oracle';
 
-/** The toy with a bug: whoever has heard `limit` messages breaks an invariant. */
+/** Creates a toy algorithm whose nodes throw after receiving `limit` messages. */
 function faulty(limit: number): Algorithm {
   const part = toy.kinds['node']?.parts['toy'] as Part<ToyState>;
   const broken: Part<ToyState> = {
@@ -33,8 +33,8 @@ function faulty(limit: number): Algorithm {
 
 const PLAIN: Scenario = { v: 2, algorithm: 'toy', nodes: 5, seed: '7', untilMs: 4000 };
 
-describe('an invariant that fails in a handler', () => {
-  it('ends the run just before that event, by name, and throws nowhere', () => {
+describe("an error in a handler", () => {
+  it("ends the run just before that event and is reported instead of thrown", () => {
     const session = createSession(PLAIN, faulty(30), undefined, () => []);
     session.seekUs(4_000_000);
     const { ended, frontier, playhead } = session;
@@ -52,7 +52,7 @@ describe('an invariant that fails in a handler', () => {
     expect(session.hashAt()).toBe(fromZero(session, frontier.event - 1).kernel.hash());
   });
 
-  it('is gone when a command before it prevents it', () => {
+  it("disappears if an earlier command prevents it", () => {
     const session = createSession(PLAIN, faulty(30), undefined, () => []);
     session.seekUs(4_000_000);
     const failedUs = session.ended?.us ?? 0;
@@ -65,7 +65,7 @@ describe('an invariant that fails in a handler', () => {
     expect(session.ended).toMatchObject({ reason: 'error', us: failedUs });
   });
 
-  it('may be one of a checker too', () => {
+  it("is handled the same way when a checker throws it", () => {
     const property: Property = {
       id: 'X1',
       kind: 'MUST',
@@ -88,8 +88,8 @@ describe('an invariant that fails in a handler', () => {
   });
 });
 
-describe('who watches', () => {
-  it('changes no hash: nobody, a trace, a checker, a whole recorder (E9)', () => {
+describe("observers", () => {
+  it("do not change the hash, whether absent, a trace, a checker or a recorder (E9)", () => {
     const hashes = new Set<string>();
     const run = (kernel: Kernel): void => {
       while (kernel.step());
@@ -108,7 +108,7 @@ describe('who watches', () => {
     expect([...hashes]).toHaveLength(1);
   });
 
-  it('may come and go in the middle', () => {
+  it("can be attached and detached during a run", () => {
     const plain = new Kernel(spec());
     while (plain.step());
     const kernel = new Kernel(spec());
@@ -121,7 +121,7 @@ describe('who watches', () => {
 });
 
 describe('keyframes', () => {
-  it('stay at most so many: the spacing doubles, and the first one stays', () => {
+  it("stay within the limit by doubling the spacing, and keep the first keyframe", () => {
     const frames = new Keyframes();
     const snapshot = new Kernel(specOf(toy, { nodes: 1 })).snapshot();
     const run = runFactsOf(specOf(toy, { nodes: 1 }));
@@ -141,7 +141,7 @@ describe('keyframes', () => {
     expect(frames.before(999_999).events).toBeLessThanOrEqual(5000);
   });
 
-  it('double in a real run, and every seek still lands exactly', () => {
+  it("still give exact seeks after the spacing doubles in a real run", () => {
     const busy = { ...PLAIN, nodes: 25, params: { beatMs: 1 }, untilMs: 6400 };
     const session = createSession(busy, toy, undefined, () => []);
     session.seekUs(6_400_000);

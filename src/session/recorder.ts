@@ -1,6 +1,6 @@
 /**
- * The frontier of a run: how far it has been computed, with everything that is recorded on the way -
- * trace, facts, findings, keyframes. It only goes forward, except when the future is cut off.
+ * Computes a run and records its trace, facts, property results and keyframes. The frontier, which
+ * is how far the run has been computed, only moves forward, except at a fork.
  */
 import { Kernel } from '../engine/kernel';
 import type { Fact, Micros, Step } from '../engine/protocol';
@@ -13,7 +13,7 @@ import { Keyframes } from './keyframes';
 import { markElectionMessages } from './protocolMessages';
 import type { ReachedDeviation, RunEnd } from './types';
 
-/** Shortest, mean and longest one-way delay the links of a run can draw. */
+/** Returns the minimum, typical and maximum one-way delay over a run's links. */
 export function delaysOf({ link, links }: RunSpec): { min: Micros; mean: Micros; max: Micros } {
   const bounds = [link, ...links.values()].map((rules) => delayBounds(rules.delay));
   return {
@@ -23,7 +23,7 @@ export function delaysOf({ link, links }: RunSpec): { min: Micros; mean: Micros;
   };
 }
 
-/** What the checkers may know of a run. */
+/** Returns the static information about a run that checkers may use. */
 export function runFactsOf(spec: RunSpec): RunFacts {
   const { link, links } = spec;
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
@@ -38,13 +38,13 @@ export function runFactsOf(spec: RunSpec): RunFacts {
   };
 }
 
-/** All checkers of a run, ready to see its steps; `trace` is the one that the run is written to. */
+/** Creates the monitor that runs all checkers. `trace` must be the trace that the run writes to. */
 export function monitorOf(spec: RunSpec, properties: readonly Property[], trace: Trace): Monitor {
   const clockPpm = [...spec.clocks.values()].map((clock) => clock.ppm);
   return new Monitor(runFactsOf(spec), clockPpm, properties, trace);
 }
 
-/** The error that ended a run: the event it happened in is not part of the run. */
+/** An error that ended the run. The event in which it occurred is discarded. */
 interface Failure {
   readonly us: Micros;
   readonly detail: string;
@@ -56,7 +56,7 @@ export class Recorder {
   readonly facts: Fact[] = [];
   deviations: readonly ReachedDeviation[] = [];
   readonly keyframes = new Keyframes();
-  /** Virtual time up to which nothing more can happen before the next event. */
+  /** The virtual time up to which the run has been computed. It can lie between two events. */
   reachedUs: Micros = 0;
   private failed: Failure | null = null;
   private readonly monitor: Monitor;
@@ -84,14 +84,14 @@ export class Recorder {
     return this.kernel.events;
   }
 
-  /** Why the run goes no further; null while it does. */
+  /** The reason the run has ended; null while it can continue. */
   get ended(): RunEnd | null {
     if (this.failed !== null) return { reason: 'error', ...this.failed };
     const ended = this.kernel.ended;
     return ended === null ? null : { ...ended, detail: '' };
   }
 
-  /** What every property says of the run as far as it has been computed. */
+  /** Returns the result of every property at the frontier. */
   findings(): readonly Finding[] {
     const { kernel, reachedUs } = this;
     return this.monitor.findings(kernel.view, reachedUs, kernel.oldestFlightUs());
@@ -106,19 +106,22 @@ export class Recorder {
     } catch (error) {
       const detail = error instanceof Error ? error.message : String(error);
       const failed = { us: this.kernel.us, detail };
-      // The event was left half done: the run ends just before it.
+      // The event was only partly applied, so end the run just before it.
       this.rewindTo(events);
       this.failed = failed;
       this.reachedUs = failed.us;
       return false;
     }
     this.reachedUs = Math.max(this.reachedUs, this.kernel.us);
-    // At once, before anybody looks ahead.
+    // Take the keyframe now, before a lookahead can change the kernel's state.
     if (this.keyframes.wants(this.kernel.events)) this.takeKeyframe();
     return true;
   }
 
-  /** Computes all events up to and including `us`, at most `eventsMax`; true if it got there. */
+  /**
+   * Computes all events up to and including time `us`, but at most `eventsMax`. Returns true if it
+   * reached `us`.
+   */
   reach(us: Micros, eventsMax: number): boolean {
     let left = eventsMax;
     while (left > 0 && this.step(us)) left--;
@@ -128,30 +131,33 @@ export class Recorder {
     return true;
   }
 
-  /** Computes up to `events` events in all; true if there were so many. */
+  /** Computes the run up to a total of `events` events. Returns false if the run ends earlier. */
   reachEvent(events: number): boolean {
     while (this.kernel.events < events) if (!this.step()) return false;
     return true;
   }
 
-  /** No later than the end of the run. Where nothing is left to happen one can still wait. */
+  /**
+   * Clamps a time to the end of the run. Time can still advance in a run that is merely idle or on
+   * hold.
+   */
   clamp(us: Micros): Micros {
     const ended = this.ended;
     const waits = ended?.reason === 'quiet' || ended?.reason === 'held';
     return ended === null || waits ? us : Math.min(us, ended.us);
   }
 
-  /** Cuts off everything after `events` events, and takes these commands from there on. */
+  /** Discards everything after `events` events, and continues with a new command list. */
   fork(events: number, us: Micros, commands: readonly CommandSpec[]): void {
-    // The commands that fired up to here are the same in the old list and in the new one. Always from
-    // a keyframe, even at the frontier: whoever looked ahead did so under the old commands.
+    // Commands executed so far are the same in both lists. Restore from a keyframe even at the
+    // frontier, because any lookahead used the old commands.
     this.failed = null;
     this.kernel.setCommands(commands);
     this.rewindTo(events);
     this.reachedUs = Math.max(us, this.kernel.us);
   }
 
-  /** Goes back to the state after `events` events, through the nearest keyframe. */
+  /** Restores the state after `events` events by replaying from the nearest keyframe. */
   private rewindTo(events: number): void {
     const frame = this.keyframes.before(events);
     this.kernel.restore(frame.snapshot);

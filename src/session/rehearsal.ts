@@ -1,13 +1,16 @@
 /**
- * What a node would do if one of its timers rang: its handler runs on copies of the states, with a context that
- * does nothing but listen for the rules that are applied. The run never hears of it.
+ * Predicts what a node would do if a timer fired. The handler runs on copies of the states with a
+ * context that only records applied rules, so the run is unaffected.
  */
 import type { Context, NodeView, Part, PartState, TimerView } from '../engine/protocol';
 import type { RunView } from './types';
 
 const nothing = (): void => undefined;
 
-/** Ids of the rules that the timer would apply when it is due, as things stand now, in order. */
+/**
+ * Returns the IDs of the rules that the timer would apply at its due time, in order, given the
+ * current state.
+ */
 export function rulesAtRing(
   run: Pick<RunView, 'algorithm' | 'world' | 'params' | 'playhead'>,
   node: NodeView,

@@ -1,6 +1,6 @@
 /**
- * A second kernel that can stand anywhere in what the recorder has computed, silently. The player
- * shows the world through one of these; details of single events come from another (`details.ts`).
+ * A second kernel that can seek to any computed event without recording anything. The session uses
+ * one for the playhead and another for step details.
  */
 import { Kernel } from '../engine/kernel';
 import type { Snapshot } from '../engine/kernel';
@@ -8,9 +8,15 @@ import type { Step } from '../engine/protocol';
 import type { CommandSpec } from '../engine/spec';
 import type { Recorder } from './recorder';
 
-/** Someone watches: so handlers work on copies, and a state that was shown never changes again. */
+/**
+ * A no-op observer. It makes handlers work on copies, so a state that has been displayed is never
+ * mutated.
+ */
 const COPYING = { trace: null, facts: null, onStep: () => undefined } as const;
-/** While going back, a snapshot is kept every so many events, so that the next step back is short. */
+/**
+ * While rewinding, checkpoints are saved at least this many events apart, so that the next step
+ * back is fast.
+ */
 const FINE_SPACING_LEAST = 64;
 const FINE_PER_INTERVAL = 32;
 
@@ -21,9 +27,9 @@ interface Fine {
 
 export class Replay {
   readonly kernel: Kernel;
-  /** Snapshots between one keyframe and the next, ascending. */
+  /** Snapshots between one keyframe and the next, in ascending order. */
   private fine: Fine[] = [];
-  /** The keyframe that they follow. */
+  /** Event number of the keyframe that `checkpoints` follow. */
   private fineFrom = -1;
 
   constructor(private readonly recorder: Recorder) {
@@ -31,7 +37,7 @@ export class Replay {
     this.kernel.observe(COPYING);
   }
 
-  /** Takes another list of commands: what it knew of the future is void. */
+  /** Switches to a new command list, discards all checkpoints and returns to the start. */
   setCommands(commands: readonly CommandSpec[]): void {
     this.fine = [];
     this.fineFrom = -1;
@@ -39,12 +45,12 @@ export class Replay {
     this.kernel.restore(this.recorder.keyframes.before(0).snapshot);
   }
 
-  /** Stands after `events` events, which the recorder must have reached. */
+  /** Seeks to the state after `events` events, which the recorder must already have computed. */
   moveTo(events: number, onStep: ((step: Step) => void) | null = null): void {
     const { kernel } = this;
     const frame = this.nearest(events);
     const isBack = kernel.events > events;
-    // Who wants to see the steps must not be carried past them by a snapshot.
+    // Do not skip ahead to a snapshot if the caller wants to see every step.
     const mayJump = onStep === null && kernel.events < frame.events;
     if (isBack || mayJump) kernel.restore(frame.snapshot);
     if (kernel.events === events) return;
@@ -58,7 +64,7 @@ export class Replay {
     if (onStep !== null) kernel.observe(COPYING);
   }
 
-  /** The last snapshot at or before `events`, of the recorder or of its own. */
+  /** Returns the last keyframe or checkpoint at or before `events`. */
   private nearest(events: number): Fine {
     const frame = this.recorder.keyframes.before(events);
     if (frame.events !== this.fineFrom) return frame;

@@ -1,16 +1,19 @@
 /**
- * Whether the run of a link comes out here as it did where the link was made: the same hash after the
- * same number of events. Runs without page, properties and trace.
+ * Checks that a share link reproduces its original run, with the same hash after the same number of
+ * events. Runs without the UI, property checks or a trace.
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm } from '../engine/protocol';
 import { assemble } from '../scenario/assemble';
 import type { LinkContent, Scenario } from '../scenario/types';
 
-/** `ended`: the run here has not so many events. */
+/** `ended` means that the local run has fewer events than the link expects. */
 export type Reproduction = 'reproduced' | 'diverged' | 'ended';
 
-/** Runs a link's scenario up to the event it was copied at. An error in a handler ends the run. */
+/**
+ * Runs a share link's scenario up to the event at which the link was copied. An error in a handler
+ * ends the run.
+ */
 export function reproduce(
   scenario: Scenario,
   algorithm: Algorithm,

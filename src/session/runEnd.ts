@@ -1,14 +1,10 @@
-/**
- * What the end of a run means: up to which instant its figures count, and why it goes no further, in
- * words.
- */
+/** Describes why a run ended, and determines the time up to which its metrics are computed. */
 import type { Micros } from '../engine/protocol';
 import { untilUsOf } from '../scenario/shift';
 import type { RunEnd, RunView } from './types';
 
 export { GUARD_TEXT, isGuardReason } from '../engine/guards';
 
-/** Why a run ended, in plain words. */
 const WHY: Readonly<Record<RunEnd['reason'], string>> = {
   until: 'the scenario reached its end time',
   quiet: 'no events were left to process',
@@ -24,9 +20,9 @@ export function whyEnded(reason: RunEnd['reason']): string {
 }
 
 /**
- * Up to where the figures of an ended run count. If no event is left before the scenario's end, two
- * leaders are two leaders until then. `reachedUs`: how far somebody has waited, for a scenario without
- * an end.
+ * Returns the time up to which an ended run's metrics count. If the run goes idle before the
+ * scenario's end time, its final state (such as split brain) counts until then. `reachedUs` is used
+ * if the scenario has no end time.
  */
 export function countedUs(
   ended: Pick<RunEnd, 'reason' | 'us'>,
@@ -37,7 +33,10 @@ export function countedUs(
   return staysAsItIs ? (untilUs ?? reachedUs) : ended.us;
 }
 
-/** The same of a run that may still go on: then as far as it has been computed. */
+/**
+ * Returns the time up to which a run's metrics count, which is the frontier if the run has not
+ * ended.
+ */
 export function countedUsOf({ ended, frontier, scenario }: RunView): Micros {
   if (ended === null) return frontier.us;
   return countedUs(ended, untilUsOf(scenario), frontier.us);

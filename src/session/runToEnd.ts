@@ -1,5 +1,5 @@
 /**
- * A whole run without a page: up to the scenario's end, or 10 simulated seconds where it names none.
+ * Runs a scenario without the UI until its end time, or for 10 simulated seconds if it has none.
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
@@ -8,10 +8,10 @@ import { createSession } from './createSession';
 import type { PropertiesOf } from './createSession';
 import type { Session } from './types';
 
-/** Where a scenario without `untilMs` ends when nobody watches. */
+/** The end time of a headless run whose scenario has no `untilMs`. */
 export const UNTIL_MS_HEADLESS = 10_000;
 
-/** Computes the run to its end; the playhead stands there. */
+/** Computes the whole run and leaves the playhead at its end. */
 export function runToEnd(
   scenario: Scenario,
   algorithm: Algorithm,

@@ -1,6 +1,7 @@
 /**
- * To seek is to replay: at random instants of the golden scenarios, sought in any order, a
- * session shows the world, the hash, the flights and the facts of a run that was played up to there.
+ * Tests that seeking equals replaying. At random times in the golden scenarios, visited in any
+ * order, a session must show the same world, hash, in-flight messages and facts as a run played up
+ * to that time.
  */
 import { expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
@@ -20,7 +21,7 @@ import { isWhole } from '../lib/testing/amount';
 const PAIRS = isWhole ? 1000 : 200;
 const TIMES_EACH = Math.ceil(PAIRS / GOLDEN.length);
 
-/** All that is to be seen at an instant. */
+/** Everything observable at one time. */
 interface Sight {
   readonly us: number;
   readonly events: number;
@@ -31,7 +32,7 @@ interface Sight {
   readonly facts: readonly Fact[];
 }
 
-/** How many events there are up to each of these instants. */
+/** Returns the number of events up to each of the given times. */
 function eventsUpTo(spec: RunSpec, times: readonly number[]): number[] {
   const kernel = new Kernel(spec);
   return times.map((us) => {
@@ -42,18 +43,18 @@ function eventsUpTo(spec: RunSpec, times: readonly number[]): number[] {
   });
 }
 
-/** What the kernel shows at each of these instants, on one way from the start to the end. */
+/** Returns the kernel's state at each of the given times, in a single pass from start to end. */
 function played(scenario: Scenario, session: Session, times: readonly number[]): Sight[] {
   const spec = assemble(scenario, session.algorithm);
   const counts = eventsUpTo(spec, times);
-  // Another one, because looking ahead settles what only waits.
+  // Use a separate kernel, because the lookahead for counting events has side effects.
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map(({ id }) => id));
   kernel.observe({ trace, facts, onStep: () => undefined });
   return times.map((us, place) => {
     while (kernel.events < (counts[place] ?? 0)) kernel.step();
-    // Cloned: it must be what was there then, not what became of it.
+    // Clone the state, so that later steps cannot change it.
     return structuredClone({
       us,
       events: kernel.events,
@@ -66,7 +67,7 @@ function played(scenario: Scenario, session: Session, times: readonly number[]):
   });
 }
 
-/** The same of a session's playhead. */
+/** Seeks the session to `us` and returns the state at its playhead. */
 function sought(session: Session, us: number): Sight {
   session.seekUs(us);
   const { event } = session.playhead;
@@ -81,13 +82,13 @@ function sought(session: Session, us: number): Sight {
   };
 }
 
-/** In another order, but the same each time. */
+/** Shuffles a list deterministically. */
 function shuffled<T>(list: readonly T[], draws: Stream): T[] {
   const rest = [...list];
   return list.map(() => rest.splice(draws.between(0, rest.length - 1), 1)[0] as T);
 }
 
-it('a seek is a replay, at any instant', { timeout: 60_000 }, async () => {
+it("gives the same state by seeking as by replaying, at any time", { timeout: 60_000 }, async () => {
   const draws = new Stream('seek');
   let pairs = 0;
   for (const { name, scenario } of GOLDEN) {
@@ -99,7 +100,7 @@ it('a seek is a replay, at any instant', { timeout: 60_000 }, async () => {
       undefined,
       () => [],
     );
-    // One in ten instants lies past the end.
+    // About one in ten times lies past the end of the run.
     const lastUs = Math.floor((scenario.untilMs ?? 0) * 1100);
     const times = Array.from({ length: TIMES_EACH }, () => draws.between(0, lastUs));
     const truth = played(

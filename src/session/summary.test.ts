@@ -1,4 +1,7 @@
-/** The summary of whole runs: two published shapes of trouble, the exit codes, and its own sums. */
+/**
+ * Tests the summaries of whole runs: two well-known failure scenarios, exit codes and internal
+ * consistency.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
@@ -18,14 +21,14 @@ async function summaryOf(scenario: Scenario, algorithm: Algorithm): Promise<Summ
   return summarise(runToEnd(scenario, algorithm));
 }
 
-describe('five Raft nodes, the leader crashes', () => {
+describe("a leader crash in a five-node Raft cluster", () => {
   const scenario: Scenario = {
     ...BASE,
     algorithm: 'raft',
     commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
   };
 
-  it('two reigns, nothing broken, the same twice', async () => {
+  it("gives two leadership periods, no violations and a deterministic summary", async () => {
     const summary = await summaryOf(scenario, raft);
     expect(summary.reigns).toHaveLength(2);
     expect(summary.reigns[0]?.toMs).toBe(1000);
@@ -40,7 +43,7 @@ describe('five Raft nodes, the leader crashes', () => {
     );
   });
 
-  it('its elections start at 0 and at the crash, and their parts fit together', async () => {
+  it("reports consistent elections that start at 0 ms and at the crash", async () => {
     const { elections, reigns, commands } = await summaryOf(scenario, raft);
     expect(elections.map(({ startMs }) => startMs)).toEqual([0, 1000]);
     for (const [i, election] of elections.entries()) {
@@ -65,8 +68,8 @@ describe('five Raft nodes, the leader crashes', () => {
   });
 });
 
-describe('Bully in two halves', () => {
-  it('two leaders at once, each in its own half: a lesson and no bug', async () => {
+describe("Bully under a network partition", () => {
+  it("reports one leader per side as an expected violation, not a bug", async () => {
     const summary = await summaryOf(
       {
         ...BASE,
@@ -89,7 +92,7 @@ describe('Bully in two halves', () => {
   });
 });
 
-describe('a run in which no event is left', () => {
+describe("a run that runs out of events", () => {
   const torn: Scenario = {
     v: 2,
     algorithm: 'bully',
@@ -101,7 +104,7 @@ describe('a run in which no event is left', () => {
     untilMs: 20_000,
   };
 
-  it('goes on to its end in all figures: two leaders stay two leaders', async () => {
+  it("counts split-brain time up to the scenario's end time", async () => {
     const summary = await summaryOf(torn, bully);
     const { reigns } = summary;
     expect(reigns.map(({ leader, toMs }) => [leader, toMs])).toEqual([
@@ -116,7 +119,7 @@ describe('a run in which no event is left', () => {
     expect(summary.endedWhy).toMatch(/no events were left/);
   });
 
-  it('counts the time without a leader to its end too', async () => {
+  it("counts leaderless time up to the scenario's end time", async () => {
     const commands = [{ atMs: 2000, do: 'crash', node: ['n1', 'n2'] }] as const;
     const summary = await summaryOf({ ...torn, commands }, bully);
     expect(summary.ended).toBe('quiet');
@@ -126,7 +129,7 @@ describe('a run in which no event is left', () => {
 });
 
 describe('a paused Raft leader', () => {
-  it('believes on beside its successor, but only one of them can still commit', async () => {
+  it("causes split brain, but only one leader can commit", async () => {
     const summary = await summaryOf(
       {
         ...BASE,
@@ -143,7 +146,7 @@ describe('a paused Raft leader', () => {
 });
 
 describe('messages', () => {
-  it('add up: what was sent or copied was delivered or dropped, or is under way', () => {
+  it("are all accounted for as delivered, dropped or in flight", () => {
     const session = runToEnd(
       {
         ...BASE,
@@ -167,7 +170,7 @@ describe('messages', () => {
 });
 
 describe('commands', () => {
-  it('say whom they met, why not, or that the run ended before', () => {
+  it("report why they were skipped or that the run ended first", () => {
     const session = runToEnd(
       {
         ...BASE,
@@ -200,22 +203,22 @@ describe('the exit code', () => {
   const saying = (...verdicts: readonly string[]): Summary =>
     ({ ...fine, properties: verdicts.map((verdict) => ({ verdict })) }) as unknown as Summary;
 
-  it('is 0 for lessons, 11 for bugs, 12 for stalls; the worse one counts', () => {
+  it("is 0 for expected violations, 11 for bugs and 12 for stalls, with bugs taking priority", () => {
     expect(exitCodeOf(fine)).toBe(0);
     expect(exitCodeOf(saying('holds', 'lesson'))).toBe(0);
     expect(exitCodeOf(saying('lesson', 'stalled'))).toBe(12);
     expect(exitCodeOf(saying('stalled', 'bug'))).toBe(11);
   });
 
-  it('is 10 when the simulator failed and 15 when it stopped at a guard', () => {
+  it("is 10 for an internal error and 15 for a run limit", () => {
     expect(exitCodeOf({ ...saying('bug'), ended: 'error' })).toBe(10);
     expect(exitCodeOf({ ...fine, ended: 'guardInstant' })).toBe(15);
     expect(exitCodeOf({ ...fine, ended: 'guardEvents' })).toBe(15);
   });
 });
 
-describe('time with two at once', () => {
-  it('is where at least two spans lie over each other', () => {
+describe("overlap time", () => {
+  it("is the time covered by at least two spans", () => {
     const spans = [
       { fromUs: 0, toUs: 10 },
       { fromUs: 5, toUs: 20 },
@@ -227,7 +230,7 @@ describe('time with two at once', () => {
     expect(overlapUs([], 40)).toBe(0);
   });
 
-  it('counts no node against itself, and no majority against another', () => {
+  it("ignores a node overlapping itself, and counts no split authority under the majority rule", () => {
     const belief = (node: string, attempt: number, fromUs: number, toUs: number | null) => ({
       node,
       attempt,

@@ -1,6 +1,6 @@
 /**
- * The summary of a run: what `sim run` prints. Times in milliseconds, everything derived from the
- * records that the page shows too.
+ * Builds the run summary that the `run` subcommand prints. Times are in milliseconds, and all
+ * values come from the same records that the UI shows.
  */
 import type { Mandate, NodeId, Micros } from '../engine/protocol';
 import type { Verdict } from '../properties/types';
@@ -17,7 +17,7 @@ import { leaderlessSpans, sharedUs } from './leaderless';
 import { countProtocolMessages } from './protocolMessages';
 import { countedUsOf, whyEnded } from './runEnd';
 
-/** Sends by wire name. */
+/** Number of sends, by wire name. */
 export type Counts = { readonly [type: string]: number };
 
 export interface Summary {
@@ -26,13 +26,16 @@ export interface Summary {
   readonly made: Versions;
   readonly algorithm: string;
   readonly seed: string;
-  /** Up to here all figures count: the end of the scenario, unless a limit or an error came before. */
+  /**
+   * The time up to which all metrics count: the scenario's end time, unless a limit or an error
+   * stopped the run earlier.
+   */
   readonly endMs: number;
-  /** Why it went no further. */
+  /** The reason the run ended. */
   readonly ended: RunEnd['reason'];
-  /** The same in plain words. */
+  /** The end reason in plain English. */
   readonly endedWhy: string;
-  /** When something happened for the last time; 0 if nothing did. */
+  /** Time of the last event; 0 if there were no events. */
   readonly lastEventMs: number;
   readonly events: number;
   readonly traceHash: string;
@@ -46,9 +49,9 @@ export interface Summary {
     readonly toMs: number | null;
   }[];
   readonly elections: readonly (ElectionFigures & {
-    /** Everything sent from its start until a leader is established. */
+    /** All messages sent from the start of the election until a leader is established. */
     readonly messages: Counts;
-    /** Only its election and announcement messages, up to the last one. */
+    /** Only the election and announcement messages, up to the last one. */
     readonly protocolMessages: Counts;
   })[];
   readonly messages: {
@@ -57,7 +60,7 @@ export interface Summary {
     readonly dropped: number;
     readonly byType: Counts;
   };
-  /** Time with nobody seated, in elections that ended and in others. */
+  /** Total time with no established leader, including unfinished elections. */
   readonly leaderlessMs: number;
   /** Time with two or more live nodes that each believe they lead. */
   readonly splitBrainMs: number;
@@ -68,9 +71,9 @@ export interface Summary {
     readonly atMs: number;
     readonly target: readonly NodeId[];
     readonly effect: 'done' | 'missed' | 'pending';
-    /** What it did, in plain words; empty if nothing. */
+    /** A description of what the command did; empty if it had no effect. */
     readonly did: string;
-    /** Why it did nothing; empty if it did something. */
+    /** The reason the command had no effect; empty if it took effect. */
     readonly why: string;
   }[];
   readonly properties: readonly {
@@ -83,14 +86,14 @@ export interface Summary {
   }[];
   /** Documented differences from the source or the real system that affected this run; absent if none did. */
   readonly deviations?: readonly { readonly atMs: number; readonly text: string }[];
-  /** The figures of the workload, by name; absent where there is none. */
+  /** The workload's metrics by name; absent if there is no workload. */
   readonly workload?: { readonly [name: string]: number };
 }
 
 const ms = (us: Micros): number => us / 1000;
 const msOrNull = (us: Micros | null): number | null => (us === null ? null : us / 1000);
 
-/** Spans as they overlap: total time in which at least two last. */
+/** Returns the total time covered by at least two spans. */
 export function overlapUs(
   spans: readonly { readonly fromUs: Micros; readonly toUs: Micros | null }[],
   endUs: Micros,
@@ -111,7 +114,10 @@ export function overlapUs(
   return total;
 }
 
-/** Spans of one node that touch or overlap are one: a new attempt of the same leader is no rival. */
+/**
+ * Merges each node's touching or overlapping spans, so that a leader's new attempt does not count
+ * as a second leader.
+ */
 function byNode(
   spans: readonly {
     readonly node: NodeId;
@@ -130,7 +136,7 @@ function byNode(
   return merged;
 }
 
-/** True if one of these spans, which are in the order they began, begins before all earlier ones have ended. */
+/** True if any two spans overlap. The spans must be sorted by start time. */
 function anyOverlap(spans: readonly SelfBelief[]): boolean {
   let lastUs = 0;
   for (const { fromUs, toUs } of spans) {
@@ -146,9 +152,9 @@ export function splitBrainUs(selfBeliefs: readonly SelfBelief[], endUs: Micros):
 }
 
 /**
- * Time in which two or more leaders could make an operation take effect. Where a majority or a grant
- * makes the leader only one can, even while an older one is still seated; where each component makes
- * its own, every seated leader can.
+ * Returns the time during which two or more leaders could make operations take effect. Under the
+ * `majority` and `granted` rules only one can, even while a stale leader is still established.
+ * Under the `component` rule, every established leader can.
  */
 export function splitAuthorityUs(
   reigns: readonly Reign[],
@@ -160,14 +166,14 @@ export function splitAuthorityUs(
   return overlapUs(byNode(spans, endUs), endUs);
 }
 
-/** A duplicate is no send: the network made it. */
+/** Duplicates are made by the network and do not count as sends. */
 const isCopy = (name: string): boolean => name.endsWith('b');
 
 function toCounts(counts: Iterable<readonly [string, number]>): Counts {
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Sends by type made by the events in [from, to]; `to` null: to the end. */
+/** Counts the sends by type for the events in [from, to]. If `to` is null, counts to the end. */
 export function sendsBetween(trace: TraceView, from: number, to: number | null): Counts {
   const counts = new Map<string, number>();
   if (trace.length === 0) return {};
@@ -194,13 +200,13 @@ function messagesOf(trace: TraceView): Summary['messages'] {
   return { sent, delivered, dropped, byType: sendsBetween(trace, 0, null) };
 }
 
-/** Why a command did nothing, in few words; empty if it did something. */
+/** Returns a short reason why a command had no effect, or an empty string if it took effect. */
 export function whyNot(outcome: CommandRecord['outcome']): string {
   if (outcome === null) return 'the run ended first';
   return outcome.why === '' ? '' : MISSED[outcome.why].brief;
 }
 
-/** What a run came to, as far as it has been computed. */
+/** Summarizes the computed part of a run. */
 export function summarise(session: Session): Summary {
   const { trace, reigns, elections, selfBeliefs } = session;
   const endUs = countedUsOf(session);
@@ -263,7 +269,10 @@ export function summarise(session: Session): Summary {
   };
 }
 
-/** How the headless command ends: 0 fine (lessons included), 10, 11, 12 or 15. */
+/**
+ * Returns the CLI exit code: 0 for success (including expected violations), 10 for an internal
+ * error, 11 for a bug, 12 for a stall, or 15 for a run limit.
+ */
 export function exitCodeOf(summary: Summary): 0 | 10 | 11 | 12 | 15 {
   if (summary.ended === 'error') return 10;
   if (summary.properties.some(({ verdict }) => verdict === 'bug')) return 11;

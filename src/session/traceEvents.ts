@@ -1,6 +1,6 @@
 /**
- * A run as lines of JSON, one event a line: who stepped and why, what it read, what it did. Times
- * in ms. Names only what a viewer may know at that instant.
+ * Converts a run to JSON Lines records, one per event, with its node, cause and effects. Times are
+ * in milliseconds. A record contains only information known at that time.
  */
 import type { AnyMessage, Effect, EventKind, Micros, NodeId } from '../engine/protocol';
 import type { RunView } from './types';
@@ -9,7 +9,7 @@ function ms(us: Micros): number {
   return us / 1000;
 }
 
-/** Type and fields of a message under its name. */
+/** Returns a message's name, endpoints, type and fields. */
 function messageJson(run: RunView, sent: number, message: AnyMessage | null): object {
   const { name, from, to, type } = run.trace.sent(sent);
   const { type: _, ...fields } = message ?? { type };
@@ -19,7 +19,7 @@ function messageJson(run: RunView, sent: number, message: AnyMessage | null): ob
 function effectJson(run: RunView, effect: Effect): object {
   switch (effect.do) {
     case 'send':
-      // A message to itself travels no link and has no name.
+      // A node's message to itself uses no link and has no name.
       return effect.sent < 0
         ? { do: 'send', to: effect.to, message: effect.message }
         : { do: 'send', message: messageJson(run, effect.sent, effect.message) };
@@ -32,7 +32,7 @@ function effectJson(run: RunView, effect: Effect): object {
   }
 }
 
-/** One event: who stepped and why, and what came of it. */
+/** One event of an exported trace, with its node, cause and effects. */
 export interface TraceEvent {
   readonly event: number;
   readonly atMs: number;
@@ -44,7 +44,6 @@ export interface TraceEvent {
   readonly effects: readonly object[];
 }
 
-/** One event as it stands in the file. */
 function eventJson(run: RunView, event: number): TraceEvent {
   const { record, step } = { record: run.trace.event(event), step: run.step(event) };
   return {
@@ -59,7 +58,7 @@ function eventJson(run: RunView, event: number): TraceEvent {
   };
 }
 
-/** The events of the run in order: all, or those from one up to, not with, another. */
+/** Yields the events in [from, to) in order; by default, all events. */
 export function* eventsOf(run: RunView, from = 0, to = run.trace.length): Generator<TraceEvent> {
   for (let event = from; event < to; event++) yield eventJson(run, event);
 }

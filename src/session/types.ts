@@ -1,8 +1,8 @@
 /**
- * What the player shows to those who draw, speak and control: types only.
+ * The session types used by rendering, narration and controls.
  *
- * `RunView` is the read-only face of a run with a playhead; scene, narration and page read nothing
- * else. `Session` adds what a person can do. Virtual time only: no wall clock in here.
+ * `RunView` is the read-only view of a run with a playhead, and is all that the scene, narration
+ * and UI read. `Session` adds user actions. All times are virtual.
  */
 import type {
   Algorithm,
@@ -26,7 +26,7 @@ import type { Missed } from '../engine/missed';
 import type { Finding } from '../properties/types';
 import type { Command, Deed, LinkContent, Scenario } from '../scenario/types';
 
-/** Where the picture stands: events handled, and the instant (at or after the last of them). */
+/** A position in a run: the number of events handled, and a time at or after the last of them. */
 export interface Playhead {
   readonly event: number;
   readonly us: Micros;
@@ -46,29 +46,31 @@ export interface TraceView {
   isElectionMessage(sent: number): boolean;
   /** Number of events whose time is <= us. */
   countAt(us: Micros): number;
-  /** For deliver, drop, arrive: index of the send; else -1. */
+  /** Returns the send index for `deliver`, `drop` and `arrive` events; otherwise -1. */
   messageOf(event: number): number;
   /** Index of the acting node among all actors; -1 for commands. */
   actorOf(event: number): number;
 }
 
-/** The span in which one leader was seated. */
+/** A period during which one node was the established leader. */
 export interface Reign {
   readonly leader: NodeId;
   readonly attempt: Attempt;
   readonly fromEvent: number;
   readonly fromUs: Micros;
-  /** Null while it lasts. */
+  /** Null while the period is ongoing. */
   readonly toEvent: number | null;
   readonly toUs: Micros | null;
   readonly why: UnseatReason | null;
 }
 
-/** An election record. */
 export interface Election {
   readonly startEvent: number;
   readonly startUs: Micros;
-  /** The node whose loss opened it; null at the run's start and at a reign's end. */
+  /**
+   * The node that started the election by losing its leader; null if it began with the run or with
+   * the end of a leadership period.
+   */
   readonly opener: NodeId | null;
   readonly electedUs: Micros | null;
   readonly endEvent: number | null;
@@ -77,7 +79,7 @@ export interface Election {
   readonly rounds: number;
 }
 
-/** A span in which a live node believed itself leader. */
+/** A period during which a running node believed that it was the leader. */
 export interface SelfBelief {
   readonly node: NodeId;
   readonly attempt: Attempt;
@@ -85,7 +87,7 @@ export interface SelfBelief {
   readonly toUs: Micros | null;
 }
 
-/** A command as it stands in the log, with what became of it (null: not fired yet). */
+/** An entry in the command log. `outcome` is null until the command is executed. */
 export interface CommandRecord {
   readonly index: number;
   readonly command: Command;
@@ -97,7 +99,7 @@ export interface CommandRecord {
     readonly targets: readonly NodeId[];
     readonly effect: 'done' | 'missed';
     readonly why: Missed | '';
-    /** Index of the send that a command on one message meant. */
+    /** For a command on a single message, the index of that message's send. */
     readonly message?: number;
   } | null;
 }
@@ -111,7 +113,9 @@ export interface RunView {
   /** The world at the playhead. */
   readonly world: WorldView;
   readonly playhead: Playhead;
-  /** How far the run has been computed. Everything listed below reaches to here. */
+  /**
+   * The position up to which the run has been computed. All the records below extend to this point.
+   */
   readonly frontier: Playhead;
   readonly trace: TraceView;
   readonly facts: readonly Fact[];
@@ -119,27 +123,30 @@ export interface RunView {
   readonly elections: readonly Election[];
   readonly selfBeliefs: readonly SelfBelief[];
   readonly commands: readonly CommandRecord[];
-  /** Findings at the frontier; recomputed on call. */
+  /** Returns the property results at the frontier, recomputed on each call. */
   findings(): readonly Finding[];
-  /** Messages on their way at the playhead, in sending order. */
+  /** Returns the messages in flight at the playhead, in sending order. */
   flights(): readonly Flight[];
-  /** What is about to happen at the playhead, soonest first: what can be held and chosen. */
+  /** Returns the upcoming events at the playhead that can be held and released, soonest first. */
   pending(): readonly Pending[];
-  /** Detail of one event, by replay. Throws RangeError outside [0, trace.length). */
+  /** Recomputes the details of one event by replay. Throws RangeError outside [0, trace.length). */
   step(event: number): Step;
-  /** The message with its fields, by replay. */
+  /** Recomputes a message with its fields by replay. */
   message(sent: number): AnyMessage;
-  /** Shortest and mean one-way delay the scenario's network draws, for pace. */
+  /** Minimum, typical and maximum one-way network delay, used to set the playback pace. */
   readonly delayUs: { readonly min: Micros; readonly mean: Micros; readonly max: Micros };
-  /** Raised whenever a fork, undo or open replaced part of the run. */
+  /** Incremented whenever a fork, an undo or `open` replaces part of the run. */
   readonly revision: number;
-  /** The run can go no further: `until`, a guard, a broken property the run stops at, or an error. */
+  /**
+   * Set once the run cannot continue, for example at its end time, at a run limit or after an
+   * error.
+   */
   readonly ended: RunEnd | null;
 }
 
-/** Why a run goes no further. */
+/** The reason and time at which a run ended. */
 export interface RunEnd {
-  /** `held`: nothing happens by itself; what is held waits to be chosen. */
+  /** `quiet` means that no events are left. `held` means that all remaining events are on hold. */
   readonly reason: 'until' | GuardReason | 'quiet' | 'held' | 'error';
   readonly us: Micros;
   /** For `error`: the message of the invariant that failed. */
@@ -155,56 +162,61 @@ export interface ReachedDeviation {
   readonly us: Micros;
 }
 
-/** What acting did. */
+/** The result of `Session.act`. */
 export interface Acted {
   /** Index in the command log. */
   readonly index: number;
-  /** Later hand commands that the fork dropped. */
+  /** Later manual commands that the fork dropped. */
   readonly dropped: readonly CommandRecord[];
 }
 
-/** What one change of the run was, for undo's label. */
+/** Describes one change to the run, for the undo and redo labels. */
 export interface Change {
   readonly kind: 'act' | 'edit';
   readonly deed: Deed | null;
 }
 
-/** What a person can do with a run. All times virtual. */
+/** A run that the user can play, seek and modify. All times are virtual. */
 export interface Session extends RunView {
-  /** Up to the frontier, in order of their events. */
+  /** Deviations triggered up to the frontier, in event order. */
   readonly deviations: readonly ReachedDeviation[];
-  /** Replaces the run. The old one is one undo away. */
+  /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**
-   * Moves the playhead forward to `us`, or to the end of the run, over at most `eventsMax` events;
-   * false if there are more of them before it.
+   * Advances the playhead to `us` or the end of the run, handling at most `eventsMax` events.
+   * Returns false if that budget runs out first.
    */
   advanceTo(us: Micros, eventsMax: number): boolean;
   /**
-   * Computes the run on to `us`, or to its end, without moving the playhead, over at most `eventsMax`
-   * events; false if there are more of them before it.
+   * Computes the run up to `us` or its end without moving the playhead, handling at most
+   * `eventsMax` events. Returns false if that budget runs out first.
    */
   computeTo(us: Micros, eventsMax: number): boolean;
   /**
-   * Forgets what was computed beyond `place`, an earlier frontier not before the playhead: it is made again,
-   * the same, when somebody goes there.
+   * Discards everything computed after `position`, an earlier frontier at or after the playhead.
+   * The same events are recomputed on demand.
    */
   forgetFrom(place: Playhead): void;
   /** Handles exactly one event; false if there is none. */
   stepForward(): boolean;
-  /** Takes back exactly one event; false at the start. */
+  /** Steps back exactly one event; false at the start. */
   stepBack(): boolean;
   seekEvent(event: number): void;
-  /** Past the frontier it computes as far as needed, within the guards. */
+  /** Moves the playhead to `us`, computing past the frontier as needed, within the run limits. */
   seekUs(us: Micros): void;
-  /** Acts at the playhead: later hand commands are dropped, script commands stay. */
+  /**
+   * Executes a command at the playhead. Later manual commands are dropped, and scripted commands
+   * are kept.
+   */
   act(deed: Deed): Acted;
-  /** What a person had done later and the last act dropped; empty once the run was changed otherwise. */
+  /**
+   * The later manual commands that the last `act` dropped. Cleared by any other change to the run.
+   */
   readonly dropped: readonly Command[];
   /**
-   * Replaces all that a person did in this run, in the order of time; the scenario's own commands stay. From the first
-   * difference on the run is made anew, up to the playhead's instant, or nearer where that is far. One change to undo.
-   * False if nothing is different.
+   * Replaces all manual commands with a new list, sorted by time; scripted commands are kept.
+   * Recomputes the run from the first difference up to the playhead's time, or less if that is too
+   * far. Counts as one undo step. Returns false if nothing changed.
    */
   amend(byPerson: readonly Command[]): boolean;
   undo(): Change | null;
@@ -213,7 +225,7 @@ export interface Session extends RunView {
   readonly canRedo: boolean;
   /** Hash after `event` events (default: the playhead's), 32 hexadecimal digits. */
   hashAt(event?: number): string;
-  /** The scenario with every command up to now in it, as a link or a file holds it. */
+  /** Returns the scenario including all commands so far, as stored in a share link or file. */
   toScenario(): Scenario;
   toLink(): LinkContent;
 }

@@ -1,6 +1,6 @@
 /**
- * Any walk of a person through any algorithm, against a run from zero with the same commands: world,
- * flights, trace, facts, records, findings and hash are the same, whatever was done in between.
+ * Tests random sequences of user actions against a fresh run with the same commands. The world,
+ * in-flight messages, trace, facts, records, property results and hash must all match.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -83,7 +83,10 @@ function compare(session: Session): void {
   if (next !== null) expect(next).toBeGreaterThanOrEqual(playhead.us);
 }
 
-/** All that reaches to the frontier, whose instant may be known in part only: both see it through. */
+/**
+ * Compares all records up to the frontier. Both sessions first finish the frontier's timestamp,
+ * which may be only partly computed.
+ */
 function compareRecords(session: Session): void {
   session.seekUs(session.frontier.us);
   const { event } = session.frontier;
@@ -120,8 +123,8 @@ const ALGORITHMS: readonly Walked[] = [
   { id: 'bully', algorithm: bully, numRuns: 25 },
 ];
 
-describe.each(ALGORITHMS)('walks through $id', ({ algorithm, numRuns }) => {
-  it('leave everything as a run from zero has it', async () => {
+describe.each(ALGORITHMS)("random user actions on $id", ({ algorithm, numRuns }) => {
+  it("leave the session identical to a fresh run", async () => {
     if (algorithm !== toy) await loadProperties(algorithm.id);
     fc.assert(
       fc.property(fc.array(move, { minLength: 3, maxLength: 12 }), (moves) => {

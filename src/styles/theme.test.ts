@@ -1,6 +1,6 @@
 /**
- * Shows that every pair of colours the page uses can be told apart: text 4.5:1, marks and borders of
- * controls 3:1, in both themes. Reads the stylesheet itself, so a changed token is judged at once.
+ * Checks the contrast of every color pair in both themes: 4.5:1 for text, and 3:1 for marks and
+ * control borders. Reads the stylesheet itself, so any change to a token is tested.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 
 const css = readFileSync(join(import.meta.dirname, 'theme.css'), 'utf8');
 
-/** The tokens of one theme that are plain hex colours. */
+/** Returns the theme's tokens whose values are hex colors. */
 function tokensOf(theme: string): Map<string, string> {
   const start = css.indexOf(`:root[data-theme='${theme}']`);
   const block = css.slice(css.indexOf('{', start) + 1, css.indexOf('}', start));
@@ -37,7 +37,7 @@ function ratio(one: string, other: string): number {
 const GROUNDS = ['ground', 'surface'];
 const TINTS = [1, 2, 3, 4, 5, 6].map((n) => `tint-${n}`);
 
-/** foreground, background, least ratio. */
+/** Foreground, background and minimum contrast ratio. */
 const PAIRS: readonly (readonly [string, string, number])[] = [
   ...GROUNDS.flatMap((ground) => [
     ...['ink', 'muted', 'blue-text', 'green-text', 'alarm-text'].map(
@@ -58,7 +58,7 @@ const PAIRS: readonly (readonly [string, string, number])[] = [
   ['ground', 'muted', 4.5],
   ...TINTS.map((tint) => ['tint-ink', tint, 4.5] as const),
   ['on-strong', 'blue', 4.5],
-  // Pills and rings of the stage.
+  // Pills and rings in the cluster view.
   ['on-strong', 'green-text', 4.5],
   ['alarm', 'alarm-soft', 3],
   ['blue', 'blue-soft', 3],
@@ -83,11 +83,11 @@ describe.each(['paper', 'night'])('the %s theme', (theme) => {
   });
 });
 
-it('parts amber from blue at night by 1.5:1', () => {
+it("keeps a 1.5:1 contrast between amber and blue in the dark theme", () => {
   const night = tokensOf('night');
   expect(ratio(night.get('lead')!, night.get('blue')!)).toBeGreaterThanOrEqual(1.5);
 });
 
-it('would notice a colour that is too pale', () => {
+it("computes a failing ratio for a color that is too pale", () => {
   expect(ratio('#c0c0c0', '#faf7f2')).toBeLessThan(3);
 });

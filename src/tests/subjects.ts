@@ -1,7 +1,4 @@
-/**
- * What the lab tries: every algorithm, then every workload, each with a folder of its own in `subjects/`.
- * Whatever is listed there is listed in this order.
- */
+/** The IDs of all algorithms, followed by all workloads. Test data is collected in this order. */
 import { registry } from '../algorithms/registry';
 import { COMPLETE_ALGORITHMS } from '../algorithms/testing/complete';
 import { workloadKinds } from '../workloads/registry';

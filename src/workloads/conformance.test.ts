@@ -1,6 +1,6 @@
 /**
- * What every workload owes the rest of the house, on every algorithm there is: a run that is the same with
- * and without anybody who looks, words for all it shows, names that nobody else uses.
+ * Conformance tests for every workload on every algorithm: observing a run does not change it,
+ * everything displayed has text, and no names collide.
  */
 import { describe, expect, it } from 'vitest';
 import { registry } from '../algorithms/registry';
@@ -69,12 +69,11 @@ function play(spec: RunSpec, see: (kernel: Kernel, phrases: readonly Phrase[]) =
   return kernel;
 }
 
-/** What a template asks for. */
 const namesIn = (text: string): readonly string[] =>
   [...text.matchAll(/\{\{(\w+)\}\}/g)].map(([, name]) => name ?? '');
 
 describe.each(workloadKinds)('%s', (kind) => {
-  it.each(registry.map(({ id }) => id))('runs on %s, looked at or not', async (id) => {
+  it.each(registry.map(({ id }) => id))("gives the same run on %s with or without an observer", async (id) => {
     const spec = await specOf(id, kind);
     const bare = new Kernel(spec);
     while (bare.step());
@@ -97,7 +96,7 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect(watched.ended?.reason).toBe('until');
   });
 
-  it.each(registry.map(({ id }) => id))('has names of its own on %s', async (id) => {
+  it.each(registry.map(({ id }) => id))("has no name collisions with %s", async (id) => {
     const workload = await loadWorkload(kind);
     const entry = registry.find((line) => line.id === id);
     const algorithm = (await entry?.load())?.algorithm as Algorithm;
@@ -124,7 +123,7 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect(withWorkload(algorithm, workload)).toBe(withWorkload(algorithm, workload));
   });
 
-  it('has its wire names told to the claims beneath it', async () => {
+  it("lists all its message types for hiding from the algorithm’s checkers", async () => {
     const { messages } = (await import(`./${kind}/properties/index.ts`)) as { messages: string[] };
     const { app, kinds } = await loadWorkload(kind);
     const parts = [app, ...Object.values(kinds).map((one) => one.parts['app'])];
@@ -132,7 +131,7 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect([...messages].sort()).toEqual([...own].sort());
   });
 
-  it('has words for kinds, roles, timers, parameters and variables', async () => {
+  it("has text for its node kinds, roles, timers and parameters", async () => {
     const { face, kinds, params, app } = await loadWorkload(kind);
     const { en } = face.texts;
     const timers = [app, ...Object.values(kinds).map(({ parts }) => parts['app'])].flatMap(
@@ -149,7 +148,7 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect(app.plain).toBe(true);
   });
 
-  it('is refused by name and by value where it cannot be', async () => {
+  it("rejects an unknown workload name or parameter", async () => {
     await expect(specOf('raft', `${kind}s`)).rejects.toThrow('Unknown workload');
     await expect(specOf('raft', kind, { workload: { kind, nothing: 1 } })).rejects.toThrow(
       'has no parameter',

@@ -1,4 +1,7 @@
-/** What the engine does for workloads: a part that stands last, is told who leads, and may start nodes. */
+/**
+ * Engine support for workloads: a node's last protocol layer is notified of leader changes and can
+ * restart other nodes.
+ */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Leads, Part } from '../engine/protocol';
@@ -82,21 +85,21 @@ async function played(): Promise<{ kernel: Kernel; facts: readonly Fact[]; types
 const heardBy = (kernel: Kernel, node: string): Heard =>
   kernel.view.part(node, 'app') as unknown as Heard;
 
-describe('the last part of a node', () => {
-  it('is told of each change of belief, with its number', async () => {
+describe("a workload layer", () => {
+  it("is notified of each leader change, with the fencing token", async () => {
     const { kernel } = await played();
     expect(heardBy(kernel, 'n1').heard[0]).toEqual({ leader: 'n1', mine: true, token: 1 });
     expect(heardBy(kernel, 'n3').heard[0]).toEqual({ leader: 'n1', mine: false, token: 1 });
   });
 
-  it('starts with its node, and anew with each restart', async () => {
+  it("starts with its node, and again on each restart", async () => {
     const { kernel } = await played();
     expect(heardBy(kernel, 'n1').started).toBe(1);
     expect(heardBy(kernel, 'n2').started).toBe(10);
     expect(heardBy(kernel, 'g1').started).toBe(1);
   });
 
-  it('talks with parts of its name, wherever they stand, under plain wire names', async () => {
+  it("exchanges unprefixed messages with layers of the same name on any node", async () => {
     const { kernel, types } = await played();
     expect(heardBy(kernel, 'n1').pings).toEqual(['g1']);
     expect(types.filter((type) => type === 'Knock' || type === 'Answer')).toEqual([
@@ -105,7 +108,7 @@ describe('the last part of a node', () => {
     ]);
   });
 
-  it('starts who is down, once and after its time; who is up stays as it is', async () => {
+  it("restarts a crashed node once, after the delay, and leaves running nodes alone", async () => {
     const { kernel, facts } = await played();
     const up = facts.filter(({ fact }) => fact === 'up');
     expect(up.map((fact) => [fact.us, 'node' in fact ? fact.node : ''])).toEqual([

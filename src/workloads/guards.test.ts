@@ -1,6 +1,6 @@
 /**
- * Why a rule of a workload was applied or not: over runs with faults, slow disks and every way to fence and
- * to read, all conditions of a rule hold exactly where it was applied.
+ * A workload rule's conditions all hold exactly when the rule is applied, across faults, slow
+ * disks, and every fencing and read mode.
  */
 import { describe, expect, it } from 'vitest';
 import type { Guards, Step } from '../engine/protocol';
@@ -32,7 +32,7 @@ const GIVEN: { readonly [kind: string]: readonly Some[] } = {
   ],
 };
 
-/** Guards of all rules against what the step applied; notes which rules held. */
+/** Throws unless each rule's conditions agree with the step. Adds the applied rules to `held`. */
 function agree(guards: Guards, step: Step, held: Set<string>): void {
   const applied = new Set<string>();
   for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
@@ -50,8 +50,8 @@ function agree(guards: Guards, step: Step, held: Set<string>): void {
   }
 }
 
-describe('the guards of a workload', () => {
-  it.each(workloadKinds)('%s: hold exactly where the rule was applied', async (kind) => {
+describe("workload rule conditions", () => {
+  it.each(workloadKinds)("%s: hold exactly when the rule is applied", async (kind) => {
     const { rules } = await loadWorkload(kind);
     const held = new Set<string>();
     for (const algorithm of ['raft', 'bully']) {
@@ -77,7 +77,7 @@ describe('the guards of a workload', () => {
     expect(rules.map(({ id }) => id).filter((id) => !held.has(id))).toEqual([]);
   });
 
-  it.each(workloadKinds)('%s: stand for every rule, each with its source', async (kind) => {
+  it.each(workloadKinds)("%s: exist for every rule, and every rule has a source", async (kind) => {
     const { rules, face } = await loadWorkload(kind);
     const guards = (await loadWithWorkload('kubernetes', kind))?.guards ?? {};
     for (const { id, source, lines, group } of rules) {

@@ -1,19 +1,19 @@
-/** Every workload there is: one line each, loaded when a scenario asks for it. */
+/** The registry of all workloads. Each is loaded when a scenario uses it. */
 import type { Workload } from './types';
 
-/** What the index of a workload's folder gives. */
+/** The exports of a workload's index file. */
 export interface LoadedWorkload {
   readonly workload: Workload;
 }
 
-/** One line: what may stand as `workload.kind`, and its name as the page shows it. */
+/** `kind` is the value of `workload.kind` in a scenario, and `name` is the display name. */
 export interface WorkloadEntry {
   readonly kind: string;
   readonly name: string;
   readonly load: () => Promise<LoadedWorkload>;
 }
 
-/** In the order in which they are offered. */
+/** In display order. */
 export const workloads: readonly WorkloadEntry[] = [
   { kind: 'payments', name: 'Payments', load: () => import('./payments/index') },
   { kind: 'orchestrator', name: 'Orchestrator', load: () => import('./orchestrator/index') },
@@ -22,7 +22,7 @@ export const workloads: readonly WorkloadEntry[] = [
 
 export const workloadKinds: readonly string[] = workloads.map(({ kind }) => kind);
 
-/** A workload by its kind. Throws for a kind that is not there. */
+/** Throws if the kind is unknown. */
 export async function loadWorkload(kind: string): Promise<Workload> {
   const entry = workloads.find((line) => line.kind === kind);
   if (entry === undefined) throw new Error(`There is no workload ${kind}`);

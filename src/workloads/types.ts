@@ -1,6 +1,6 @@
 /**
- * What a workload is: a part `app` on every candidate, kinds of node of its own, and how both look. Types
- * only. `withWorkload.ts` puts one on an algorithm; a workload never asks which algorithm that is.
+ * Types that define a workload: an `app` layer on every candidate, its own node kinds, and their
+ * presentation. A workload can run on any algorithm and never checks which one it is.
  */
 import type {
   OtherNode,
@@ -20,50 +20,61 @@ import type {
   WorldView,
 } from '../engine/protocol';
 
-/** Parameters as a scenario gives them, defaults filled in. Times in ms. */
+/** Parameters as written in a scenario, with defaults filled in. Times are in milliseconds. */
 export type Given = { readonly [name: string]: Json };
 
-/** What a workload may know of the algorithm below it. */
+/** The information that a workload may use about the underlying algorithm. */
 export interface Below {
   readonly mandate: Mandate;
-  /** The kind of its candidates. */
+  /** The node kind of the algorithm's candidates. */
   readonly candidates: string;
 }
 
-/** How it looks: what of a face is its own. Texts are in English, by key; no key may be the algorithm's. */
+/**
+ * The workload's additions to the algorithm's presentation. Texts are in English, and their keys
+ * must not collide with the algorithm's.
+ */
 export interface WorkloadFace {
   readonly roles: Face['roles'];
-  /** By name of the kind: every kind of the workload, each with its variables. */
+  /** The style and variables of each of the workload's node kinds, by kind name. */
   readonly kinds: NonNullable<Face['kinds']>;
   readonly messages: Face['messages'];
   readonly routine: Face['routine'];
   readonly waits: Face['waits'];
-  /** By rule as the engine names it: `app:PY1` on candidates, `PB1` on the workload's own nodes. */
+  /** Captions by engine rule ID: `app:PY1` on candidates, `PB1` on the workload's own nodes. */
   readonly sentences: Face['sentences'];
-  /** What a candidate wears beside the algorithm's marks. */
+  /** Returns the decorations shown on a candidate in addition to the algorithm's. */
   readonly onCandidate: (app: PartState, world: WorldView, node: NodeId) => readonly Ornament[];
-  /** What is out of the ordinary under the leader; it goes before what the algorithm has to say. */
+  /**
+   * Describes an unusual situation under the current leader. Takes precedence over the algorithm's
+   * caption.
+   */
   readonly underLeader?: (app: PartState, world: WorldView, leader: NodeId) => Phrase | null;
-  /** Key of what a paused candidate will do when it wakes up; null: nothing. */
+  /**
+   * Returns the text key for what a paused candidate will do when it resumes, or null if nothing.
+   */
   readonly onWaking?: (app: PartState, world: WorldView) => string | null;
-  /** What the workload's own nodes wear. */
+  /** Returns the decorations of the workload's own nodes. */
   readonly ornaments: Face['ornaments'];
   readonly texts: { readonly en: { readonly [key: string]: string } };
 }
 
-/** One workload: what a registry line loads. */
+/** A workload definition, as loaded from the registry. */
 export interface Workload extends RunningWorkload {
-  /** What it is good for in one sentence. */
+  /** The purpose of the workload, in one sentence. */
   readonly idea: string;
-  /** The part of every candidate. It is `plain` and the last of its node. */
+  /** The protocol layer added to every candidate. It is `plain`, and is the node's last layer. */
   readonly app: Part;
-  /** Its own kinds of node; the part of each is called `app` too. */
+  /** The workload's own node kinds. Their protocol layer is also named `app`. */
   readonly kinds: { readonly [kind: string]: NodeKind };
-  /** Its own nodes, after all others in list order. Values may be unchecked. */
+  /**
+   * Creates the workload's own nodes, which are listed after all others. The parameters may not
+   * have been validated yet.
+   */
   readonly otherNodes: (given: Given) => readonly OtherNode[];
-  /** What its handlers read under `params.workload`; times in us. */
+  /** Computes the values that handlers read from `params.workload`. Times are in microseconds. */
   readonly resolveParams: (given: Given, below: Below) => object;
-  /** By id as the engine names it, like `sentences`. They stand below those of the algorithm. */
+  /** Pseudocode by engine rule ID, like `sentences`. Listed after the algorithm's rules. */
   readonly rules: readonly RuleText[];
   /** The conditions of its rules, for the Why panel. */
   readonly guards: Guards;
@@ -71,7 +82,7 @@ export interface Workload extends RunningWorkload {
   readonly presets: readonly Preset[];
 }
 
-/** The parameters as every handler of a workload finds them. */
+/** The shape of `params` in a workload's handlers. */
 export interface Over<P> {
   readonly workload: P;
 }

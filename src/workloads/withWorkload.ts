@@ -1,14 +1,14 @@
 /**
- * Puts a workload on top of an algorithm: the result is an algorithm like any other, whose candidates host
- * one part more, and with the workload's nodes beside the rest. Nothing of the algorithm is changed.
+ * Combines a workload with an algorithm. The result is an ordinary algorithm whose candidates have
+ * one more protocol layer, plus the workload's own nodes. The original algorithm is not modified.
  */
 import type { Algorithm, Face, Guards, Variant, Json, NodeKind } from '../engine/protocol';
 import type { Given, Workload } from './types';
 
-/** The part of a workload, on candidates and on its own nodes alike. */
+/** The name of the workload's protocol layer, on candidates and on the workload's own nodes. */
 export const APP = 'app';
 
-/** The workload's parameters, each with a value: the scenario's, or the default. */
+/** Returns a value for every workload parameter: the scenario's value, or the default. */
 export function filled({ params }: Workload, given: Json | undefined): Given {
   const chosen = (typeof given === 'object' && given !== null ? given : {}) as Given;
   return Object.fromEntries(
@@ -19,7 +19,10 @@ export function filled({ params }: Workload, given: Json | undefined): Given {
   );
 }
 
-/** The face of both: on the workload's nodes and messages its own, on all others the algorithm's. */
+/**
+ * Uses the workload's presentation for its own nodes and messages, and the algorithm's for the
+ * rest.
+ */
 function joined(face: Face, { face: own, kinds }: Workload): Face {
   const isOwnKind = (kind: string): boolean => Object.hasOwn(kinds, kind);
   return {
@@ -46,7 +49,7 @@ function joined(face: Face, { face: own, kinds }: Workload): Face {
   };
 }
 
-/** What of one variant of the algorithm the workload changes. */
+/** Returns the fields of one algorithm variant that the workload changes. */
 function over(algorithm: Algorithm, workload: Workload): Variant {
   const { candidates, kinds, otherNodes, mandate } = algorithm;
   const kind = kinds[candidates];
@@ -89,7 +92,10 @@ function mergeGuards({ guards = {} }: Algorithm, workload: Workload): Guards {
 
 const known = new WeakMap<Algorithm, Map<Workload, Algorithm>>();
 
-/** The algorithm with the workload on top, in all its variants; the same object for the same two. */
+/**
+ * Adds the workload to every variant of the algorithm. Cached, so the same pair always gives the
+ * same object.
+ */
 export function withWorkload(algorithm: Algorithm, workload: Workload): Algorithm {
   let of = known.get(algorithm);
   if (of === undefined) known.set(algorithm, (of = new Map()));
@@ -116,7 +122,7 @@ function composed(algorithm: Algorithm, workload: Workload): Algorithm {
     },
     ...(variants && {
       variants: Object.fromEntries(
-        // By name, for look-up only: their order decides nothing.
+        // The variants are only looked up by name, so their order does not affect a run.
         Object.entries(variants).map(([name, variant]) => [
           name,
           { ...variant, ...over({ ...algorithm, ...variant }, workload) },

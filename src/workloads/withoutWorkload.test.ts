@@ -1,8 +1,12 @@
-/** What the claims of an algorithm must not take for a step of their own: what a workload does on its nodes. */
+/**
+ * An algorithm's checkers must not mistake a workload's steps on the same node for the algorithm's.
+ */
 import { describe, expect, it } from 'vitest';
 import { outcomeOfDocument } from './testing/outcome';
 
-/** A holder whose disk is writing for the register when it stops, for longer than it may lead. */
+/**
+ * The leaseholder is writing to disk for the register when it pauses for longer than it may lead.
+ */
 function stopped(seed: string): object {
   return {
     v: 2,
@@ -17,8 +21,8 @@ function stopped(seed: string): object {
   };
 }
 
-describe('the claims beneath a workload', () => {
-  it('do not see the end of a write that the workload began', async () => {
+describe("an algorithm’s checkers under a workload", () => {
+  it("ignore the completion of a disk write that the workload started", async () => {
     for (const seed of ['1', '2']) {
       const { properties } = await outcomeOfDocument(stopped(seed));
       expect(properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);

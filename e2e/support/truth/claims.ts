@@ -1,12 +1,12 @@
 /**
- * What a surface of the page says, as claims that can be true or false of the run: one small vocabulary
- * for all surfaces, so that each is held against the same truth. Types and their words only.
+ * A claim is a statement about the run, read from one area of the page. All areas share these claim
+ * types, so they can be checked against the same expected state.
  */
 
 import type { LeadClaim } from './leadClaims';
 import { leadInWords } from './leadClaims';
 
-/** The parts of the page that say how the run stands. */
+/** The areas of the page that show the run's state. */
 export type Surface =
   | 'stage'
   | 'names of the nodes'
@@ -22,42 +22,51 @@ export type Surface =
   | 'clock'
   | 'counts';
 
-/** How a lane is drawn at an instant. */
+/** How a timeline lane is drawn at a given time. */
 export type Look = 'leads' | 'claims' | 'stands' | 'down' | 'plain';
 
-/** One thing that a surface says. Only what can be read off it is claimed. */
+/** One statement that can be read from a UI area. */
 export type Claim = { readonly by: Surface } & (
   | LeadClaim
   | { readonly on: 'nodes'; readonly ids: readonly string[] }
   | { readonly on: 'up'; readonly node: string; readonly is: boolean }
   | { readonly on: 'paused'; readonly node: string; readonly is: boolean }
-  /** The word for its role; empty: none yet. */
+  /** The role's label, or an empty string if the node has no role yet. */
   | { readonly on: 'role'; readonly node: string; readonly is: string }
   | { readonly on: 'glyph'; readonly node: string; readonly is: string }
-  /** Its term or what the algorithm counts, as written: `term 2`. */
+  /** The node's term or equivalent counter as displayed, such as `term 2`. */
   | { readonly on: 'badge'; readonly node: string; readonly is: string }
   | { readonly on: 'seated'; readonly node: string; readonly is: boolean }
   | { readonly on: 'believes'; readonly node: string; readonly is: string | null }
-  /** It, or a part inside it, takes this one for the leader: a server of a store, for the store's. */
+  /**
+   * The node or one of its protocol layers considers `is` the leader. For a service's server, this
+   * can be the service's leader.
+   */
   | { readonly on: 'knows'; readonly node: string; readonly is: string }
-  /** `n over c`: the nodes of one letter stand above those of another; empty: all stand among each other. */
+  /**
+   * `n over c` means that nodes starting with n are drawn above those starting with c. Empty if
+   * there are no tiers.
+   */
   | { readonly on: 'tiers'; readonly is: string }
-  /** Exactly these lead, as far as can be told; `maybe`: an edge too near to tell. */
+  /** The complete set of leaders. `maybe` lists those too close to an edge to be certain. */
   | { readonly on: 'leaders'; readonly sure: readonly string[]; readonly maybe: readonly string[] }
-  /** These believe that they lead and are not seated. */
+  /** The nodes that believe they are the leader but are not established. */
   | {
       readonly on: 'pretenders';
       readonly sure: readonly string[];
       readonly maybe: readonly string[];
     }
-  /** One of these looks, where an edge is too near to tell. */
+  /** The lane has one of these styles. There are several if the playhead is close to an edge. */
   | { readonly on: 'look'; readonly node: string; readonly among: readonly Look[] }
-  /** So many events have been handled. */
+  /** The number of events handled so far. */
   | { readonly on: 'events'; readonly count: number }
   | { readonly on: 'instant'; readonly ms: number; readonly within: number }
-  /** The words on all messages under way, or their short forms; `some`: what recurs may be left out. */
+  /**
+   * The full or short labels of all messages in flight. With `some`, routine messages may be
+   * omitted.
+   */
   | { readonly on: 'messages'; readonly words: readonly string[]; readonly some: boolean }
-  /** So many messages of these words are on their way from one node to another. */
+  /** The number of messages with this label in flight from one node to another. */
   | {
       readonly on: 'sending';
       readonly from: string;
@@ -65,33 +74,32 @@ export type Claim = { readonly by: Surface } & (
       readonly word: string;
       readonly count: number;
     }
-  /** A message of these words is drawn on the way between one of these pairs. */
+  /** A message with this label is drawn between one of these pairs of nodes. */
   | { readonly on: 'flight'; readonly word: string; readonly ways: readonly string[] }
   | { readonly on: 'count'; readonly of: number }
-  /** So many messages of this node are under way, between these two numbers. */
+  /** The number of this node's messages in flight is between `least` and `most`. */
   | { readonly on: 'sent'; readonly node: string; readonly least: number; readonly most: number }
-  /** What stands in its disc; empty: nothing. */
+  /** The number in the node's disc, or an empty string. */
   | { readonly on: 'number'; readonly node: string; readonly is: string }
-  /** `2 of 3` votes; empty: it asks for none. */
+  /** The vote count, such as `2 of 3`. Empty if the node is not requesting votes. */
   | { readonly on: 'votes'; readonly node: string; readonly is: string }
-  /** A variable of its state by name, as written. */
+  /** A state variable and its displayed value. */
   | { readonly on: 'variable'; readonly node: string; readonly name: string; readonly is: string }
   | { readonly on: 'timers'; readonly node: string; readonly count: number }
   | { readonly on: 'inbox'; readonly node: string; readonly count: number }
-  /** Who did what has just happened is among these. */
+  /** The node that handled the last event is one of these. */
   | { readonly on: 'actor'; readonly among: readonly string[] }
-  /** Somebody is, or has just spoken of, each of these tries. */
+  /** Each of these attempt numbers appears in a node's state or a recent message. */
   | { readonly on: 'tries'; readonly word: string; readonly are: readonly number[] }
-  /** So many are up. */
+  /** The number of running nodes. */
   | { readonly on: 'live'; readonly count: number }
-  /** What stands there cannot be understood. */
+  /** The content could not be parsed. */
   | { readonly on: 'unreadable'; readonly text: string }
 );
 
 const listed = (ids: readonly (string | number)[]): string =>
   ids.length === 0 ? 'none' : ids.join(', ');
 
-/** A claim in plain words. */
 export function inWords(claim: Claim): string {
   switch (claim.on) {
     case 'nodes':

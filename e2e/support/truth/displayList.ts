@@ -1,17 +1,17 @@
 /**
- * Remembers what is drawn on canvases: the calls of the last picture of each, with their colours. Put
- * into the page before it loads; changes nothing of what is drawn.
+ * Records the drawing calls and colors of each canvas's latest frame, without changing what is
+ * drawn.
  */
 import type { Page } from 'playwright/test';
 
-/** One call that left something on the canvas, in CSS px. */
+/** One drawing call, in CSS px. */
 export type Drawn =
   | {
       readonly call: 'stroke';
       readonly style: string;
       readonly dash: readonly number[];
       readonly alpha: number;
-      /** Lines from `move` to `line`, each one list of x, y, x, y ... */
+      /** Each polyline is a flat list of x and y coordinates. */
       readonly lines: readonly (readonly number[])[];
     }
   | {
@@ -29,7 +29,7 @@ export type Drawn =
       readonly align: string;
     };
 
-/** To be called before the page is opened. */
+/** Call before opening the page. */
 export async function rememberDrawing(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const drawn = new WeakMap<HTMLCanvasElement, Drawn[]>();
@@ -53,7 +53,7 @@ export async function rememberDrawing(page: Page): Promise<void> {
         },
       });
     };
-    // A picture begins with its transform.
+    // Every frame starts with `setTransform`.
     before('setTransform', ({ canvas }) => drawn.set(canvas, []));
     before('beginPath', (context) => paths.set(context, []));
     before('moveTo', (context, [x = 0, y = 0]) => paths.get(context)?.push([x, y]));

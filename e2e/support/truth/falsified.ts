@@ -1,6 +1,6 @@
 /**
- * The same page telling a lie on one surface: what a reader is given, changed by hand. Proves that the
- * comparison would see it; each lie is one that a page has told somewhere.
+ * Injects errors into one area of a page snapshot, to prove that the consistency check detects
+ * them. Each one is modeled on a real bug.
  */
 import type { Surface } from './claims';
 import type { Painted } from './painted';
@@ -11,7 +11,7 @@ export interface Falsified {
   readonly painted: Painted;
 }
 
-/** A picture must have a leader that is seated, a node that follows, a message and an open timeline. */
+/** The snapshot must show an established leader, a follower, a message and an open timeline. */
 export function falsified(painted: Painted): readonly Falsified[] {
   const { nodes, strip, timeline, panel, caption, counts } = painted;
   const seated = nodes.find(({ classes }) => classes.includes('is-seated'));
@@ -137,12 +137,10 @@ export function falsified(painted: Painted): readonly Falsified[] {
   ];
 }
 
-/** A node that a sentence does not name. */
 function strangerTo(text: string, nodes: Painted['nodes']): string {
   return nodes.find(({ id }) => !new RegExp(`\\b${id}\\b`).test(text))?.id ?? '';
 }
 
-/** The other tense. */
 function tense(said: string): string {
   return said === 'is' ? 'was' : said === 'was' ? 'is' : said;
 }

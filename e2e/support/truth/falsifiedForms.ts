@@ -1,6 +1,6 @@
 /**
- * Lies about what only some algorithms show: ids that messages carry and nodes bear, nodes of several
- * kinds in two tiers, the words of another variant. As in `falsified.ts`, changed by hand.
+ * Injects errors into features that only some algorithms have: IDs on messages and nodes, tiers of
+ * node kinds and variant-specific labels.
  */
 import type { Surface } from './claims';
 import type { Falsified } from './falsified';
@@ -9,7 +9,7 @@ import type { Painted } from './painted';
 const NUMBER = /\d+/;
 const another = (text: string): string => String((Number(text) % 9) + 1);
 
-/** A picture of a ring in mid-election. */
+/** The snapshot must show a ring in mid-election. */
 export function falsifiedIds(painted: Painted): readonly Falsified[] {
   const { nodes, pills, twin, twinMessages, caption } = painted;
   const [pill, ...others] = pills;
@@ -50,7 +50,7 @@ export function falsifiedIds(painted: Painted): readonly Falsified[] {
   ];
 }
 
-/** A picture of a service with its clients, the panel open at one of them. */
+/** The snapshot must show a service and its clients, with the Node panel open for a client. */
 export function falsifiedKinds(painted: Painted): readonly Falsified[] {
   const { nodes, panel, twin } = painted;
   const client = nodes.find(({ id }) => id === panel?.node);

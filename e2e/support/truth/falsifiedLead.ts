@@ -1,7 +1,4 @@
-/**
- * Lies about who leads, who votes and why: one surface says something else than the others. As in
- * `falsified.ts`, changed by hand.
- */
+/** Injects errors about leaders, votes and reasons, so that one UI area contradicts the others. */
 import type { Surface } from './claims';
 import type { Falsified } from './falsified';
 import type { PaintedMarks } from './marks';
@@ -21,14 +18,14 @@ const saying = (painted: Painted, lie: string, text: string): Falsified => ({
   painted: { ...painted, caption: { ...painted.caption, text } },
 });
 
-/** A picture of two that believe they lead, cut off from each other. */
+/** The snapshot must show two nodes that claim leadership on opposite sides of a partition. */
 export function falsifiedLeaders(painted: Painted): readonly Falsified[] {
   const { nodes, marks } = painted;
   const { links, flags, tallies, legend } = marks;
   const crowned = nodes.filter(({ glyph }) => glyph === 'crown');
   const old = crowned.find(({ classes }) => !classes.includes('is-seated'));
   const leader = crowned.find(({ classes }) => classes.includes('is-seated'));
-  // Who knows no leader has a look of its own.
+  // Skip the `?` flag of a node with no known leader, which has its own style.
   const flagged = Object.keys(flags).find((id) => flags[id]?.word !== '?');
   const [counted] = Object.keys(tallies);
   const { stub = '', cut = '', whole = '' } = links;
@@ -88,7 +85,7 @@ export function falsifiedLeaders(painted: Painted): readonly Falsified[] {
   ];
 }
 
-/** A picture in which a vote has just been refused while somebody counts his. */
+/** The snapshot must show a rejected vote while a candidate is counting votes. */
 export function falsifiedVotes(painted: Painted): readonly Falsified[] {
   const { marks, caption, nodes } = painted;
   const { votes, outlines } = marks;

@@ -1,6 +1,6 @@
 /**
- * Reads the page while the run plays. The picture is of the last frame, all that is in words of the last tick:
- * each is held against its own instant, and so is a sentence that tells of a moment ago.
+ * Checks the page during playback. The cluster view shows the last frame, text shows the last tick,
+ * and a caption may describe an earlier event, so each is checked against its own time.
  */
 import { paintedOf } from './painted';
 import type { Painted } from './painted';
@@ -15,7 +15,7 @@ import { readTwin, readTwinNow } from './texts';
 import { readTold } from './told';
 import type { TrueRun, Truth } from './truth';
 
-/** Wall ms played before one looks. */
+/** Wall-clock playback time before the snapshot is taken. */
 const PLAYED_MS = 700;
 
 export async function playOn(page: Page): Promise<Painted> {
@@ -26,7 +26,7 @@ export async function playOn(page: Page): Promise<Painted> {
   return painted;
 }
 
-/** What is said while the run plays and is not so; null if it has come to its end meanwhile. */
+/** Returns null if playback has already stopped. */
 export function liesInPlay(painted: Painted, run: TrueRun, sworn: Sworn): readonly string[] | null {
   if (!painted.playing) return null;
   const [, ms = '', count = ''] =

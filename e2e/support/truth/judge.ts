@@ -1,18 +1,17 @@
-/** Holds claims against the truth; says in plain words which are false. Decides nothing by itself. */
+/** Compares claims with the expected state and describes each mismatch. */
 import type { Claim, Look } from './claims';
 import { inWords } from './claims';
 import type { LeadClaim, Scene } from './leadClaims';
 import { isOfLead, leadDenied } from './leadClaims';
 import type { TrueFlight, TrueNode, Truth } from './truth';
 
-/** A surface that says something else than what is. */
+/** A claim that contradicts the expected state. */
 export interface Lie {
   readonly claim: Claim;
-  /** `strip: n3 leads. In truth: nobody leads` */
+  /** The failure message, with the UI area, the claim and the actual value. */
   readonly said: string;
 }
 
-/** The false ones among these claims. */
 export function liesIn(claims: readonly Claim[], truth: Truth): readonly Lie[] {
   return claims.flatMap((claim) => {
     const instead = denied(claim, truth);
@@ -21,13 +20,14 @@ export function liesIn(claims: readonly Claim[], truth: Truth): readonly Lie[] {
   });
 }
 
-/** What is so instead; null if the claim is true. */
+/** Returns the actual value, or null if the claim is true. */
 function denied(claim: Claim, truth: Truth): string | null {
   if (isOfLead(claim)) return leadDenied(claim, sceneOf(truth));
   if ('node' in claim) {
     const node = truth.nodes.get(claim.node);
     if (node === undefined) return 'there is no such node';
-    // A lane shows time: what began at this very instant has no length on it yet.
+    // A state that began at this exact time has no width on the lane yet, so the previous state is
+    // also accepted.
     const before = claim.by === 'timeline' ? truth.before.get(claim.node) : undefined;
     const instead = ofNode(claim, node, truth);
     return before !== undefined && ofNode(claim, before, truth) === null ? null : instead;
@@ -57,7 +57,8 @@ function denied(claim: Claim, truth: Truth): string | null {
       const same = truth.flights.filter(
         (one) => one.from === from && one.to === to && one.told === word,
       );
-      // What is routine may be told by number alone, though another of the same words is named.
+      // Routine messages may only be counted, even if another message with the same label is
+      // listed.
       const least = same.filter(({ routine }) => !routine).length;
       return unless(claim.count >= least && claim.count <= same.length, same.length);
     }
@@ -135,7 +136,7 @@ function ofNode(claim: OfNode, node: TrueNode, { flights, us }: Truth): string |
     case 'variable': {
       const value = node.variables.get(claim.name);
       const is = bare(claim.is);
-      // What a state has no longer is told as nothing.
+      // A variable that no longer exists is shown as empty.
       if (value === undefined) return is === '' ? null : 'it has no such variable';
       return unless(is === bare(JSON.stringify(value)), JSON.stringify(value));
     }
@@ -146,7 +147,7 @@ function ofNode(claim: OfNode, node: TrueNode, { flights, us }: Truth): string |
   }
 }
 
-/** Letters and figures alone: how a list is set is nobody's claim. What is long is cut short. */
+/** Strips punctuation and truncates, so that formatting differences are ignored. */
 function bare(written: string): string {
   return written
     .replaceAll(/\bnull\b/g, '')
@@ -164,7 +165,7 @@ function those(truth: Truth, are: (node: TrueNode, id: string) => boolean): read
   return [...truth.nodes].flatMap(([id, node]) => (are(node, id) ? [id] : []));
 }
 
-/** Thinks that it leads, and is up, and is not seated. */
+/** True for a running node that believes it is the leader but is not established. */
 function pretends({ up, seated, believes }: TrueNode, id: string): boolean {
   return up && !seated && believes === id;
 }
@@ -176,7 +177,9 @@ function lookOf({ up, seated, glyph, believes }: TrueNode, id: string): Look {
   return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';
 }
 
-/** All that are sure are so, and none is so that is not at least possible. */
+/**
+ * Every `sure` node must be in the actual set, and every actual node must be in `sure` or `maybe`.
+ */
 function oneOf(
   { sure, maybe }: { readonly sure: readonly string[]; readonly maybe: readonly string[] },
   really: readonly string[],
@@ -190,20 +193,20 @@ function oneOf(
 const wears = ({ written, short }: TrueFlight, text: string): boolean =>
   text === written || text === short;
 
-/** Each word on the stage is that of a message under way, and none that must be told is missing. */
+/** Checks that each label matches a message in flight, and that no required message is missing. */
 function messages(
   words: readonly string[],
   some: boolean,
   flights: readonly TrueFlight[],
 ): string | null {
-  // What must be told first, so that it is not left over for what need not be.
+  // Match non-routine messages first, so that only optional ones are left over.
   const left = [...flights].sort((a, b) => Number(a.routine) - Number(b.routine));
   const take = (isIt: (flight: TrueFlight) => boolean): boolean => {
     const at = left.findIndex(isIt);
     if (at >= 0) left.splice(at, 1);
     return at >= 0;
   };
-  // Whole words first: many messages may have the same short form.
+  // Match full labels first, because many messages can share a short form.
   const shorts = words.filter((word) => !take(({ written }) => written === word));
   if (!shorts.every((word) => take(({ short }) => short === word))) return all(flights);
   return left.every(({ routine }) => some && routine) ? null : all(flights);

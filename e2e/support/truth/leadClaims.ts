@@ -1,49 +1,58 @@
 /**
- * What a surface says of who leads, wins and refuses, as claims; and what is so instead. The same crown must
- * come out of a sentence, a mark and the line that explains the marks.
+ * Claims about leaders, votes, rejections and links, and their checks. The caption, the cluster
+ * view and the legend must all imply the same leader status.
  */
 import type { Crown, Standing } from './standing';
 
-/** A link as it is drawn: whole, cut both ways, or open from the first to the second only. */
+/**
+ * How a link is drawn: up (`whole`), down in both directions (`cut`) or up in one direction
+ * (`open`).
+ */
 export type LinkLook = 'whole' | 'cut' | 'open';
 
 export type LeadClaim =
-  /** It thinks that it leads, and its crown is one of these. */
+  /** The node believes it is the leader, and its status is one of these. */
   | { readonly on: 'crown'; readonly node: string; readonly among: readonly Crown[] }
-  /** Exactly these kinds of crown are explained. */
+  /** The legend explains exactly these leader statuses. */
   | { readonly on: 'crowns'; readonly are: readonly Crown[] }
-  /** `n1 yes, n2 pending`, or `yes pending` where there is no room for names. */
+  /** The votes, such as `n1 yes, n2 pending`, or `yes pending` if there is no space for names. */
   | { readonly on: 'ballot'; readonly node: string; readonly is: readonly string[] }
-  /** So much of a whole ring is filled, and so much wins. */
+  /** The filled fraction of the vote gauge, and the fraction needed to win. */
   | {
       readonly on: 'gauge';
       readonly node: string;
       readonly filled: number;
       readonly wins: number;
     }
-  /** `1/3`: with it, and needed. */
+  /** Supporters and the number needed, such as `1/3`. */
   | { readonly on: 'backers'; readonly node: string; readonly is: string }
-  /** It believes something else than most. */
+  /** Whether the node follows a different leader than most nodes do. */
   | { readonly on: 'odd'; readonly node: string; readonly is: boolean }
-  /** A message of these words on one of these ways refuses, or does not. */
+  /** Whether a message with this label on one of these links is a rejection. */
   | {
       readonly on: 'refusal';
       readonly word: string;
       readonly ways: readonly string[];
       readonly is: boolean;
-      /** How many messages are drawn this way. A grant and a rejection share a name and may be side by side. */
+      /**
+       * The number of messages drawn with this label and shape. A grant and a rejection share a
+       * label and may be side by side.
+       */
       readonly count: number;
     }
   | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: LinkLook }
-  /** Some link is drawn as cut. */
+  /** Whether any link is drawn as cut. */
   | { readonly on: 'torn'; readonly is: boolean }
-  /** These links are cut, `n1>n2`, or either way, `n1|n2`; `all`: and no others. */
+  /**
+   * The cut links: `n1>n2` for one direction, or `n1|n2` for either. With `all`, no other link is
+   * cut.
+   */
   | { readonly on: 'cuts'; readonly are: readonly string[]; readonly all: boolean }
-  /** In a ring it sends to that one; `skips`: not the next in order. */
+  /** In a ring, `from` sends to `to`. `skips` means that `to` is not its direct successor. */
   | { readonly on: 'step'; readonly from: string; readonly to: string; readonly skips: boolean }
-  /** Somebody asks for the lead. */
+  /** Whether any node is seeking leadership. */
   | { readonly on: 'asked'; readonly is: boolean }
-  /** What runs, as the title row has it. */
+  /** The algorithm, node count and seed shown in the header. */
   | { readonly on: 'setup'; readonly is: readonly string[] };
 
 const ON: ReadonlySet<string> = new Set<LeadClaim['on']>([
@@ -57,7 +66,6 @@ export function isOfLead<T extends { readonly on: string }>(claim: T): claim is 
 
 const listed = (all: readonly string[]): string => all.join(', ') || 'none';
 
-/** A claim in plain words. */
 export function leadInWords(claim: LeadClaim): string {
   switch (claim.on) {
     case 'crown':
@@ -89,25 +97,25 @@ export function leadInWords(claim: LeadClaim): string {
   }
 }
 
-/** What more the judge knows of the instant. */
+/** The expected state needed to check leadership claims. */
 export interface Scene {
   readonly standing: Standing;
-  /** Messages under way, as written on them, and whether they refuse. */
+  /** The messages in flight, with their labels and whether each is a rejection or a request. */
   readonly flights: readonly {
     readonly way: string;
     readonly words: readonly string[];
     readonly refuses: boolean;
     readonly asks: boolean;
   }[];
-  /** It has had this answer since it began to ask. */
+  /** True if `node` has received this reply since it started its current attempt. */
   readonly heard: (voter: string, node: string, says: 'yes' | 'no') => boolean;
   readonly setup: readonly string[];
 }
 
-/** A tenth of a px at the rim of the smallest gauge. */
+/** A tenth of a pixel on the rim of the smallest gauge. */
 const ROUNDED = 0.008;
 
-/** What is so instead; null if the claim is true. */
+/** Returns the actual value, or null if the claim is true. */
 export function leadDenied(claim: LeadClaim, scene: Scene): string | null {
   const { standing, flights, setup } = scene;
   switch (claim.on) {
@@ -179,14 +187,16 @@ export function leadDenied(claim: LeadClaim, scene: Scene): string | null {
   }
 }
 
-/** Who stands between two nodes of a ring, in its order. */
+/** Returns the nodes between `from` and `to` in ring order. */
 function between(order: readonly string[], from: string, to: string): readonly string[] {
   const start = order.indexOf(from);
   const turned = [...order.slice(start + 1), ...order.slice(0, start + 1)];
   return turned.slice(0, turned.indexOf(to));
 }
 
-/** Votes as the node counts them; and each that another gave must have reached it. */
+/**
+ * Checks that the drawn votes match the node's count, and that the node has received each of them.
+ */
 function ballot(
   node: string,
   painted: readonly string[],
@@ -199,7 +209,7 @@ function ballot(
   const unheard = votes.filter((vote) => {
     const [voter = '', says] = vote.split(' ');
     if (voter === node || says === 'pending') return false;
-    // Bully's callers count silence as a no.
+    // Bully counts a missing reply as a no.
     const isSilence = says === 'no' && standing.algorithm === 'bully';
     return !isSilence && !heard(voter, node, says === 'yes' ? 'yes' : 'no');
   });

@@ -1,6 +1,6 @@
 /**
- * Reads the marks of who leads, who votes and who refuses, and the line that explains them: off the geometry
- * of what is painted where there are no words for it.
+ * Extracts claims about leaders, votes, rejections and links from the cluster view and the legend.
+ * Marks without text are read from their geometry.
  */
 import type { Claim } from './claims';
 import type { LinkLook } from './leadClaims';
@@ -28,7 +28,7 @@ export function readLeading(painted: Painted): readonly Claim[] {
         : { by, on: 'backers', node, is },
     ),
     ...Object.entries(flags).flatMap(([node, { word, full }]): readonly Claim[] => [
-      // Who knows no leader looks the same, whatever the others believe.
+      // The flag for an unknown leader looks the same regardless of what other nodes believe.
       ...(word === '?' ? [] : [{ by, on: 'odd', node, is: full } as const]),
       { by, on: 'believes', node, is: word === '?' ? null : word },
     ]),
@@ -49,7 +49,7 @@ function crownOf(classes: readonly string[]): Crown {
   return classes.includes('is-elected') ? 'elected' : 'claims';
 }
 
-/** The parts of a path, each a list of x, y, x, y ... without its curves. */
+/** Splits SVG path data into subpaths, each a flat list of its numbers. */
 function partsOf(d: string): readonly (readonly number[])[] {
   return d
     .split('M')
@@ -57,13 +57,13 @@ function partsOf(d: string): readonly (readonly number[])[] {
     .map((part) => (part.replaceAll(/[A-Z]/g, ' ').match(/-?[\d.]+/g) ?? []).map(Number));
 }
 
-/** Clockwise from the top, as a share of a whole turn. */
+/** Returns a point's clockwise angle from the top, as a fraction of a full circle. */
 function turnedTo([x = 0, y = 0]: readonly number[]): number {
   const share = Math.atan2(y, x) / TURN + 0.25;
   return (share + 1) % 1;
 }
 
-/** Votes by the names on the ring, or by the places of its segments; of a crowd the gauge. */
+/** Reads the votes from the ring's segments and names, or from the gauge in a large cluster. */
 function ballotOf(node: string, ring: PaintedVotes): readonly Claim[] {
   const by = 'stage';
   const { names, gauge, notch } = ring;
@@ -74,7 +74,7 @@ function ballotOf(node: string, ring: PaintedVotes): readonly Claim[] {
       const at = wedge.filter((_, index) => index % 2 === axis);
       return at.reduce((sum, one) => sum + one, 0) / at.length;
     });
-    // A whole ring is drawn as two halves.
+    // A full ring is drawn as two arcs.
     const isWhole = gauge.split('A').length > 2;
     const end = isWhole ? 1 : gauge === '' ? 0 : turnedTo(filled.slice(-2));
     return [{ by, on: 'gauge', node, filled: end, wins: turnedTo(middle) }];
@@ -82,7 +82,7 @@ function ballotOf(node: string, ring: PaintedVotes): readonly Claim[] {
   const segments = (['yes', 'no', 'pending'] as const).flatMap((vote) =>
     partsOf(ring[vote]).map((part) => ({ vote, from: turnedTo(part) })),
   );
-  // The first segment lies across the top.
+  // The first segment is centered at the top.
   const half = 0.5 / segments.length;
   const votes = segments
     .map(({ vote, from }) => ({ vote, place: (from + half) % 1 }))
@@ -92,7 +92,7 @@ function ballotOf(node: string, ring: PaintedVotes): readonly Claim[] {
   return names.length === 0 ? claims : [...claims, { by, on: 'ballot', node, is: names }];
 }
 
-/** Links by the pairs of nodes between which they are drawn. */
+/** Matches each drawn link to the pair of nodes that it connects. */
 function linksOf({ nodes, marks }: Painted): readonly Claim[] {
   const by = 'stage';
   const { whole = '', cut = '', stub = '', open = '', step = '', closed = '' } = marks.links;
@@ -101,7 +101,7 @@ function linksOf({ nodes, marks }: Painted): readonly Claim[] {
     const parts = partsOf(d);
     for (let at = 0; at < parts.length; at += every) {
       const start = (parts[at] ?? []).slice(0, 2);
-      // Of a broken link the last part but its bar ends at the other node.
+      // A cut link is drawn in pieces, and its second half ends at the other node.
       const end = (parts[is === 'cut' ? at + every / 2 : at] ?? []).slice(2, 4);
       const pair = pairAt(nodes, start, end);
       if (pair === null) claims.push({ by, on: 'unreadable', text: `a ${is} link` });
@@ -112,7 +112,7 @@ function linksOf({ nodes, marks }: Painted): readonly Claim[] {
   add(stub, 2, 'cut');
   add(cut, 4, 'cut');
   add(open, 4, 'open');
-  // The closed direction of a link that is open the other way is drawn as broken too.
+  // A one-way link also draws its closed direction as cut.
   const opened = claims.flatMap((one) => (one.on === 'link' && one.is === 'open' ? [one] : []));
   const kept = claims.filter(
     (one) => one.on !== 'link' || one.is !== 'cut' || !opened.some((link) => isSame(link, one)),
@@ -145,18 +145,18 @@ interface Link {
 const isSame = (a: Link, b: Link): boolean =>
   (a.from === b.from && a.to === b.to) || (a.from === b.to && a.to === b.from);
 
-/** How far beside the line between its nodes a link may begin, px: each direction has its own path. */
+/** Each direction has its own path, which is offset from the line between the node centers. */
 const ASIDE_PX = 6.5;
 
-/** The two nodes from whose rims a line runs from one to the other; null: it does not. */
+/** Returns the two nodes that a line connects, or null if there are none. */
 function pairAt(
   nodes: readonly PaintedNode[],
   [x1 = 0, y1 = 0]: readonly number[],
   [x2 = 0, y2 = 0]: readonly number[],
 ): readonly [string, string] | null {
   const long = Math.hypot(x2 - x1, y2 - y1);
-  // Of several in one line the two that are nearest to its ends.
-  // A short line fits both ways: then the way that fits better.
+  // Among collinear nodes, prefer the pair closest to the line's ends. A short line matches both
+  // directions, so take the better fit.
   let best: { readonly fit: number; readonly pair: readonly [string, string] } | null = null;
   for (const a of nodes) {
     for (const b of nodes) {
@@ -177,10 +177,10 @@ function pairAt(
   return best?.pair ?? null;
 }
 
-/** The line under the stage: which crowns it explains, and what else must be so for its words to be true. */
+/** Extracts the leader statuses that the legend explains, and what its other entries imply. */
 export function readLegend({ marks, playing }: Painted): readonly Claim[] {
   const by = 'legend';
-  // While the run plays, what has gone keeps its place for a while.
+  // During playback, obsolete legend entries remain for a while.
   if (playing || marks.legend.length === 0) return [];
   const crowns = marks.legend.filter(({ look }) => /\bglyph-crown\b/.test(look));
   const are = crowns.map(({ look }) => crownOf(look.split(' ')));
@@ -196,7 +196,7 @@ export function readLegend({ marks, playing }: Painted): readonly Claim[] {
   ];
 }
 
-/** The links as the text twin tells them. */
+/** Extracts the cut links from the text alternative. */
 export function readLinkWords({ marks }: Painted): readonly Claim[] {
   const by = 'text twin';
   const cuts: string[] = [];
@@ -211,7 +211,7 @@ export function readLinkWords({ marks }: Painted): readonly Claim[] {
       [];
     const groups = /^Partitioned into \d+ groups: (.*)$/.exec(line)?.[1]?.split(' | ');
     if (groups !== undefined) {
-      // Within a group not every link need be whole.
+      // Links within a group may also be cut, so the list is not complete.
       all = false;
       for (const group of groups) {
         for (const from of group.split(' ')) {

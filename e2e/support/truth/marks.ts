@@ -1,44 +1,43 @@
 /**
- * The marks of leading, voting, refusing and cutting, as they stand in the document: crowns, rings of
- * voters, flags, outlines, links, and the line that explains them. Read here, understood in `leading.ts`.
+ * Captures the raw DOM data for vote rings, flags, message outlines, links and the legend.
+ * `readLeadershipMarks` interprets it.
  */
 
-/** The ring of voters of one node: path data by what it means, and the names on it where there is room. */
+/** One node's vote ring, as SVG path data for each kind of vote. */
 export interface PaintedVotes {
   readonly yes: string;
   readonly no: string;
   readonly pending: string;
-  /** In a crowd: one gauge, and the wedge at which it wins. */
+  /** A large cluster has a single gauge instead, with a wedge (`notch`) at the winning count. */
   readonly gauge: string;
   readonly notch: string;
-  /** `n1 yes`, in their order. */
+  /** The voters in order, such as `n1 yes`. Empty if there is no space for names. */
   readonly names: readonly string[];
 }
 
 export interface PaintedMarks {
-  /** By node. */
   readonly votes: { readonly [node: string]: PaintedVotes };
-  /** What stands in the box beside a node, `1/3`, by node. */
+  /** The count shown next to each node, such as `1/3`. */
   readonly tallies: { readonly [node: string]: string };
-  /** Whom the flag of a node names; `full`: it stands out. */
+  /** The leader named on each node's flag. `full` means that the flag is highlighted. */
   readonly flags: { readonly [node: string]: { readonly word: string; readonly full: boolean } };
-  /** Outlines of messages with a word, where they are. */
+  /** The shape and position of each labeled message. */
   readonly outlines: readonly {
     readonly shape: string;
-    /** It bears a tick or a cross. */
+    /** Whether the message has a check mark or a cross. */
     readonly signed: boolean;
     readonly text: string;
     readonly x: number;
     readonly y: number;
   }[];
-  /** Path data of links by their look: `whole`, `cut`, `stub`, `open`; and of the steps of a ring. */
+  /** SVG path data by link style (`whole`, `cut`, `stub`, `open`), and for ring successors. */
   readonly links: { readonly [look: string]: string };
-  /** What each drawing in the line under the stage shows, by its classes, and its words. */
+  /** The CSS classes of each legend entry's icon, and its label. */
   readonly legend: readonly { readonly look: string; readonly words: string }[];
   readonly linksInWords: readonly string[];
-  /** The title row: algorithm, number of nodes, seed. */
+  /** The algorithm, node count and seed in the header. */
   readonly title: readonly string[];
-  /** What the Why panel says of the event; empty while it is closed. */
+  /** The Why panel's description of the event, or an empty string if the panel is closed. */
   readonly why: string;
 }
 
@@ -112,7 +111,7 @@ export function readMarks(): PaintedMarks {
       stub: path('.stage-link--stub', stage),
       open: path('.stage-link--open', stage),
       tear: path('.stage-tear', stage),
-      // What is cut off stands on tinted ground where there is no room for a tear.
+      // An isolated group gets a tinted background when there is no space to draw the partition.
       ground: all('.stage-ground', stage)
         .filter((one) => shown(one))
         .map((one) => one.getAttribute('class'))

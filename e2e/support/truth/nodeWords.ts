@@ -1,4 +1,4 @@
-/** What a line of words about one node says: `n1: follower, term 1, follows n3, paused`. */
+/** Extracts claims from a node description such as `n1: follower, term 1, follows n3, paused`. */
 import type { Claim, Surface } from './claims';
 
 type Phrases = readonly (readonly [
@@ -31,8 +31,8 @@ const VOTES = /^has (\d+ of \d+)\b/;
 const BADGE = /^[a-z]+ \d+$/;
 
 /**
- * Claims of the parts of such a line, its name taken off. A node that is down is nothing but down; what
- * stands before the badge and the belief is else its role, and one part says in whom it believes.
+ * `description` excludes the node's name. A crashed node yields only that claim. Otherwise, the
+ * text before the badge and the belief is the role.
  */
 export function claimsOfWords(by: Surface, node: string, words: string): readonly Claim[] {
   const parts = words.split(', ');
@@ -42,12 +42,12 @@ export function claimsOfWords(by: Surface, node: string, words: string): readonl
     { by, on: 'paused', node, is: parts.includes('paused') },
   ];
   const believes = parts.flatMap((part) => belief(by, node, part));
-  // Servers that only hand out the lead follow nobody, nor does a client without a session; a workload's own nodes
-  // (its bank, its customers) ask every server.
+  // A service's servers, clients without a session and workload nodes (bank, customers) may follow
+  // no leader.
   const mayFollowNobody = /^[abcdsu]\d+$/.test(node);
   if (believes.length === 0 && !mayFollowNobody)
     claims.push({ by, on: 'unreadable', text: `${node}: ${words}` });
-  // A role may itself be told in two parts.
+  // A role can itself contain a comma.
   const told = parts.findIndex((part) => BADGE.test(part) || belief(by, node, part).length > 0);
   const role = parts.slice(0, Math.max(0, told)).join(', ');
   if (role === '') return [...claims, ...believes];
@@ -55,7 +55,7 @@ export function claimsOfWords(by: Surface, node: string, words: string): readonl
   const votes = parts.map((part) => VOTES.exec(part)?.[1]).find(Boolean);
   claims.push({ by, on: 'role', node, is: role === 'starting' ? '' : role });
   claims.push({ by, on: 'badge', node, is: badge ?? '' });
-  // The panel does not count them.
+  // The Node panel does not show the vote count.
   if (by !== 'panel') claims.push({ by, on: 'votes', node, is: votes ?? '' });
   return [...claims, ...believes];
 }

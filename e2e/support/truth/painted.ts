@@ -1,6 +1,6 @@
 /**
- * Everything the page shows at one moment, as it stands in the document and on the canvas: texts,
- * classes, geometry. Read in one go, so that all of it is of the same frame; understood elsewhere.
+ * Captures the text, classes and geometry of the page and the timeline canvas in a single call, so
+ * that all of it comes from the same frame.
  */
 import type { Page } from 'playwright/test';
 import type { Drawn } from './displayList';
@@ -15,12 +15,12 @@ export interface Box {
 export interface PaintedNode {
   readonly id: string;
   readonly classes: readonly string[];
-  /** Class of the mark in its middle, without its prefix. */
+  /** The class of the node's icon, without the `glyph-` prefix. */
   readonly glyph: string;
-  /** The colour its disc is filled with. */
+  /** The disc's fill color. */
   readonly fill: string;
   readonly name: string;
-  /** The number in its disc. */
+  /** The number shown in the disc. */
   readonly plate: string;
   readonly x: number;
   readonly y: number;
@@ -33,7 +33,7 @@ export interface PaintedPill {
 }
 
 export interface Painted {
-  /** Instant of the painted stage, us. */
+  /** The simulated time that the cluster view shows. */
   readonly us: number;
   readonly playing: boolean;
   readonly nodes: readonly PaintedNode[];
@@ -44,14 +44,14 @@ export interface Painted {
     readonly flag: string;
   }[];
   readonly pills: readonly PaintedPill[];
-  /** Paths that hold many small marks at once. */
+  /** Paths that draw many small messages at once. */
   readonly small: readonly { readonly look: string; readonly d: string }[];
   readonly messages: 'focus' | 'all';
   readonly counts: string;
   readonly clock: string;
   readonly event: string;
   readonly twin: readonly string[];
-  /** The sentence above the twin, and its list of messages. */
+  /** The summary sentence of the text alternative. */
   readonly twinNow: string;
   readonly twinMessages: readonly string[];
   readonly caption: { readonly when: string; readonly text: string };
@@ -63,7 +63,7 @@ export interface Painted {
       readonly tint: number;
       readonly pattern: number;
       readonly label: string;
-      /** `is`, `was`, or nothing where there is no room for it. */
+      /** `is` or `was`, or an empty string if there is no space for it. */
       readonly said: string;
     })[];
     /** Periods without a leader. */
@@ -85,12 +85,12 @@ export interface Painted {
   readonly marks: PaintedMarks;
 }
 
-/** Reads the page. It must stand still, or the frame loop be stopped. */
+/** The run must be paused, or the frame loop stopped. */
 export async function paintedOf(page: Page): Promise<Painted> {
   return page.evaluate<Painted>(`({ ...(${readAll})(), marks: (${readMarks})() })`);
 }
 
-/** Runs in the page; knows what a person sees there and nothing of what made it. */
+/** Runs in the page and reads only what is rendered. */
 function readAll(): Omit<Painted, 'marks'> {
   const all = (selector: string, within: ParentNode = document): Element[] => [
     ...within.querySelectorAll(selector),
@@ -108,7 +108,7 @@ function readAll(): Omit<Painted, 'marks'> {
     const found = within.querySelector(selector);
     return shown(found) ? text(found) : '';
   };
-  /** Without what is struck out, and without what only a screen reader hears beside it. */
+  /** Excludes struck-out text and screen-reader-only text. */
   const plain = (element: Element | null): string => {
     const copy = element?.cloneNode(true) as Element | undefined;
     for (const aside of copy?.querySelectorAll('del, .visually-hidden') ?? []) aside.remove();
@@ -125,7 +125,7 @@ function readAll(): Omit<Painted, 'marks'> {
   const probe = document.createElement('canvas').getContext('2d');
   const normal = (colour: string): string => {
     if (probe === null) return colour;
-    // What is no colour (`none`) leaves the last one standing.
+    // An invalid color such as `none` leaves `fillStyle` unchanged, so set a known value first.
     probe.fillStyle = '#010203';
     probe.fillStyle = colour.trim();
     return String(probe.fillStyle);

@@ -1,11 +1,12 @@
 /**
- * The caption of a paused run tells an event and how things stand, in either order. Here the two are told apart by the
- * words with which the second begins, so that each is held against what it is about.
+ * Splits a paused run's caption into sentences about the event and sentences about the current
+ * status, so that each can be checked separately. Status sentences are recognized by how they
+ * begin.
  */
 
 const NODE = String.raw`[a-z]+\d+`;
 
-/** Sentences about how things stand, and those that go on with them. */
+/** Matches status sentences and their continuations. */
 const STANDS = new RegExp(
   [
     String.raw`^There is no (?:leader|master)\b|^No leader can be elected|^No side of the partition`,
@@ -19,7 +20,7 @@ const STANDS = new RegExp(
     String.raw`^No live client can reach a server|^A network partition (?:separates|prevents)`,
     String.raw`^${NODE} does not know that it is no longer a voter`,
     String.raw`^Nothing new is happening`,
-    // What it takes to win, and what is out of the ordinary under a leader.
+    // How an election is won, and unusual conditions while there is a leader.
     String.raw`^A (?:node|replica) (?:wins|becomes the) |^The winner is known|^A quorum must vote for the same|^The most recent log wins|^Votes are ranked by|^The outcome has not been decided|^The service decides which`,
     String.raw`^The membership is changing|^${NODE}'s log is \d+ entries behind|^Its log is missing an entry|^${NODE} is (?:a learner,|not a member of the)`,
     String.raw`^${NODE} has a stalled disk|^${NODE} has not noticed that its lease has expired and its key is gone`,
@@ -27,7 +28,7 @@ const STANDS = new RegExp(
     String.raw`^It will step down once the remaining|^Remove ${NODE} and add it again|^It is waiting for a write`,
     String.raw`^A quorum requires|^Unlike Multi-Paxos|^A majority has accepted ${NODE}, but|^Ballot \d+ needs|^After a restart, `,
     String.raw`^The ring is broken at|^${NODE} is down, and the other nodes do not retry|^There will be no leader until`,
-    // Beside a cut: who leads, and what the others can do without it.
+    // During a partition: which node leads, and what the other side can do.
     String.raw`^A minority \(`,
     String.raw`^Until (?:that node restarts|it heals and)|^(?:Its|Their) election has stalled`,
     String.raw`^The network is partitioned, but ${NODE} remains|^Although .* the decision is final`,

@@ -1,6 +1,6 @@
 /**
- * The picture as it is painted, to be compared with itself: every attribute of what is shown of the stage
- * and of the strip, and every call that drew the timeline.
+ * Serializes a rendered frame for exact comparison: every attribute in the cluster view and the
+ * leader bar, and every canvas call of the timeline.
  */
 import type { Page } from 'playwright/test';
 import type { Drawn } from './displayList';
@@ -15,14 +15,14 @@ export async function pictureOf(page: Page): Promise<Picture> {
   return page.evaluate(readPicture);
 }
 
-/** Runs in the page. What is hidden, or holds nothing, is a place kept for later and not seen. */
+/** Runs in the page. Skips hidden and empty elements, which are only placeholders for reuse. */
 function readPicture(): Picture {
   const lines = (element: Element, depth: number, found: string[]): readonly string[] => {
     const { attributes, children } = element;
     if (element.getAttribute('display') === 'none' || element.getAttribute('d') === '')
       return found;
     const told = [...attributes]
-      // Where the keyboard stands is no part of the picture.
+      // Keyboard focus order is not part of the rendering.
       .filter(({ name }) => name !== 'tabindex')
       .map(({ name, value }) => `${name}=${value}`)
       .sort();

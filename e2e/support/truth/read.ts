@@ -1,4 +1,4 @@
-/** All that the page says at one moment, surface by surface; and what of it is not so. */
+/** Collects the claims from every area of the page and finds the false ones. */
 import type { Claim } from './claims';
 import type { Lie } from './judge';
 import { liesIn } from './judge';
@@ -36,8 +36,8 @@ export function claimsOf(painted: Painted): readonly Claim[] {
 }
 
 /**
- * What the page says that is not so. Where several events share the instant the page may stand between
- * any two of them, but all its surfaces between the same two.
+ * If several events share a timestamp, the page may show the state after any of them, but all areas
+ * must show the same one.
  */
 export function lies(painted: Painted, truths: readonly Truth[]): readonly Lie[] {
   const claims = claimsOf(painted);

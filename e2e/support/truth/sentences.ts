@@ -1,6 +1,6 @@
 /**
- * Reads the caption: who acts in it, which tries it names, and what it says outright of who is up, who is
- * paused and who leads. A sentence in other words claims less, never something else.
+ * Extracts claims from the caption: the acting node, attempt numbers, and which nodes are up,
+ * paused or leading. An unrecognized sentence yields fewer claims, never wrong ones.
  */
 import type { Claim } from './claims';
 import type { Painted } from './painted';
@@ -13,19 +13,19 @@ const NODE = String.raw`\b([a-z]+\d+)`;
 
 const pattern = (text: string): RegExp => new RegExp(text.replaceAll('NODE', NODE));
 
-/** The node named first is the leader it knows itself. */
+/** The sentence says that the first node considers itself the leader. */
 const leads = (text: string): Sentence => [
   pattern(text),
   ([, node = '']) => [{ on: 'knows', node, is: node }],
 ];
 
-/** The node named first believes in the one named second. */
+/** The sentence says that the first node follows the second. */
 const follows = (text: string): Sentence => [
   pattern(text),
   ([, node = '', is = '']) => [{ on: 'knows', node, is }],
 ];
 
-/** What a sentence claims of the instant just after the event it tells. */
+/** Each rule gives the claims that hold just after the event described. */
 const SENTENCES: readonly Sentence[] = [
   [
     pattern('^NODE(?:, [^,]+,)? (?:crashes|loses power)\\b'),
@@ -65,14 +65,17 @@ const SENTENCES: readonly Sentence[] = [
   ],
 ];
 
-/** Sentences about how things stand name nobody who has just done something. */
+/** A status sentence does not name the node that just acted. */
 const STANDING = /^(No (leader|events)|The action)/;
 
-/** Two leaders are told in place of an event that changed nothing: nobody has done that just now. */
+/**
+ * A caption about two leaders replaces one about an event that changed nothing, so it names no
+ * actor.
+ */
 const RIVALS =
   /^(Split brain|\w+ (believes it )?is the leader( for \w+ \d+)?, (but|and) (\w+ (now|believes)|now so)|[^.]* (both|all) believe)/;
 
-/** The algorithms' own words for a try, and for what stands for a node. */
+/** Matches a term, ballot, epoch, round or ID with its number. */
 const TRIES = /\b(term|ballot|epoch|round|id) (\d+)\b(?![.:]\w)/gi;
 
 /** The ID or ballot in a message's name. A dropped message ("The … message") may carry one that no node remembers. */

@@ -1,14 +1,17 @@
-/** Reads the painted stage: marks, classes, labels, pills and where they are; and the nodes' names. */
+/**
+ * Extracts claims from the cluster view's nodes, labels and messages, and from the nodes'
+ * accessible names.
+ */
 import type { Claim } from './claims';
 import { claimsOfWords } from './nodeWords';
 import type { Painted, PaintedNode, PaintedPill } from './painted';
 
 type Point = Pick<PaintedPill, 'x' | 'y'>;
 
-/** How far beside the straight line between its two nodes a pill may be drawn, px. */
+/** The farthest that a pill may be drawn from the line between its two nodes. */
 const BESIDE_PX = 70;
 
-/** Half a node, roughly, px. */
+/** Approximate. */
 const NODE_PX = 30;
 
 export function readStage(painted: Painted): readonly Claim[] {
@@ -38,17 +41,17 @@ function marksOf(
 ): readonly Claim[] {
   const by = 'stage';
   const seated = classes.includes('is-seated');
-  // Who keeps a store wears the picture of its kind, on a solid disc.
+  // A service's leader shows its kind's icon on a solid disc.
   const unmarked = classes.includes('is-keeping') ? 'keeps' : 'plain';
   const claims: Claim[] = [
     { by, on: 'up', node, is: !classes.includes('is-down') },
     { by, on: 'seated', node, is: seated || classes.includes('is-superseded') },
     { by, on: 'paused', node, is: classes.includes('is-paused') },
-    // Without a role to tell, a node wears the mark of its kind.
+    // A node whose role has no icon shows its kind's icon.
     { by, on: 'glyph', node, is: glyph === 'kind' ? unmarked : glyph },
   ];
   if (plate !== '') claims.push({ by, on: 'number', node, is: plate });
-  // The fill alone tells it too: no other disc is painted in the colour of leadership.
+  // The fill must agree too, because only an established leader has the leader color.
   if ((fill === lead) !== seated) claims.push({ by, on: 'seated', node, is: fill === lead });
   return claims;
 }
@@ -66,7 +69,10 @@ function labelClaims(
   return claims;
 }
 
-/** Nodes of one letter wholly above those of another: the letter is the kind. Who stands at a side is in neither. */
+/**
+ * Detects whether one kind of node (identified by its first letter) is entirely above another.
+ * Nodes off to the side are ignored.
+ */
 function tiersOf(nodes: readonly PaintedNode[]): string {
   const reach = (letter: string): readonly [number, number] => {
     const xs = nodes.filter(({ id }) => id[0] === letter).map(({ x }) => x);
@@ -86,12 +92,12 @@ function tiersOf(nodes: readonly PaintedNode[]): string {
   return `${upper.letter} over ${lower.letter}`;
 }
 
-/** All pills by their words; each near a line between the two nodes it flies between. */
+/** Claims each pill's label, and that the pill lies between its sender and receiver. */
 function messages(painted: Painted): readonly Claim[] {
   const by = 'stage';
   const { pills, small, nodes } = painted;
   const some = painted.messages === 'focus';
-  // Shaped dots have no words.
+  // Messages drawn as dots have no labels.
   if (small.some(({ look }) => look.startsWith('dot'))) return [];
   const words = pills.map(({ text }) => text);
   return [
@@ -105,7 +111,7 @@ function messages(painted: Painted): readonly Claim[] {
   ];
 }
 
-/** The pairs of nodes between which a pill may be: `n1>n2`. */
+/** Returns the directed links, such as `n1>n2`, that a pill at this point could be on. */
 export function waysOf({ x, y }: Point, nodes: readonly PaintedNode[]): readonly string[] {
   const ways: string[] = [];
   for (const from of nodes) {

@@ -1,6 +1,6 @@
 /**
- * Who really leads, with whose votes, and what keeps them apart: counted from beliefs, links and messages of
- * the replayed run. What the picture calls a crown, a vote or a refusal is held against this.
+ * Computes the expected leaders, votes and cut links from the beliefs, links and messages of the
+ * replayed run. The page's crowns, votes and rejections are checked against these.
  */
 import type {
   Algorithm,
@@ -12,36 +12,49 @@ import type {
 } from '../../../src/engine/protocol';
 
 /**
- * What a crown means. `leads`: seated. `split`: seated beside another who can decide as well. `elected`: it has
- * won, and those who can hear it know of nothing newer. `claims`: it thinks so.
+ * `leads`: established. `split`: established, alongside another leader that can also decide.
+ * `elected`: has won, and no reachable node knows of a newer attempt. `claims`: only believes it
+ * leads.
  */
 export type Crown = 'leads' | 'split' | 'elected' | 'claims';
 
 export interface Standing {
   readonly mandate: Algorithm['mandate'];
   readonly algorithm: string;
-  /** Of every node that is up and believes that it leads. */
+  /** The status of every running node that believes it is the leader. */
   readonly crowns: ReadonlyMap<NodeId, Crown>;
-  /** Whose role is that of a leader: in Consul one may read its own old name in the key and stand by. */
+  /**
+   * The nodes in a leader role. In Consul, a node can read its own old name from the key while only
+   * standing by.
+   */
   readonly leading: ReadonlySet<NodeId>;
-  /** Who asks for the lead now, or has asked and waits for an answer. Includes a service's servers. */
+  /**
+   * The nodes that are seeking leadership or waiting for replies, including a service's servers.
+   */
   readonly asking: readonly NodeId[];
-  /** `3/5`: believers in its reach, and how many it needs; for each that believes that it leads. */
+  /**
+   * For each self-declared leader, its reachable supporters and the number it needs, such as `3/5`.
+   */
   readonly backers: ReadonlyMap<NodeId, string>;
-  /** Answers counted by a node that asks: `n1 yes`, in the order of the voters; and how many win. */
+  /**
+   * Each candidate's counted votes in voter order, such as `n1 yes`, and the number needed to win.
+   */
   readonly ballots: ReadonlyMap<
     NodeId,
     { readonly votes: readonly string[]; readonly wins: number }
   >;
-  /** Live candidates that believe something else than more than half of those on their side of a cut do. */
+  /**
+   * The running candidates that follow a different leader than the majority on their side of a
+   * partition.
+   */
   readonly odd: ReadonlySet<NodeId>;
   /** Directed links that are cut: `n1>n2`. */
   readonly cuts: ReadonlySet<string>;
-  /** Of a ring: whom each node sends to. */
+  /** The order of the nodes in a ring. */
   readonly order: readonly NodeId[];
 }
 
-/** `hasLed`: true of a node that has been seated in this attempt before. */
+/** `hasLed` is true if the node was already an established leader in this attempt. */
 export function standingOf(
   algorithm: Algorithm,
   world: WorldView,
@@ -103,7 +116,7 @@ export function standingOf(
   };
 }
 
-/** Whoever of these can still be reached from a node, through others that may be down. */
+/** Returns the running nodes that are connected to `id`, possibly through crashed nodes. */
 function sideOf(
   { candidates, linked }: WorldView,
   live: readonly NodeView[],
@@ -137,8 +150,8 @@ function cutsOf({ ids, linked }: WorldView): ReadonlySet<string> {
 }
 
 /**
- * What an answer comes to, by its content alone; null: it is no answer. Whoever is told a vote may find that it is like
- * its own, or not.
+ * Classifies a reply by its content, or returns null if the message is not a reply. A vote
+ * notification is `either`, because it may or may not match the receiver's own vote.
  */
 export function answerOf(message: AnyMessage): 'yes' | 'no' | 'either' | null {
   const type = bare(message);
@@ -148,15 +161,18 @@ export function answerOf(message: AnyMessage): 'yes' | 'no' | 'either' | null {
   return said === true || AGREEING.has(type) ? 'yes' : null;
 }
 
-/** What a protocol inside another says bears its name: `fle/CLOSE`. */
+/** Strips the prefix of an embedded protocol, as in `fle/CLOSE`. */
 const bare = ({ type }: AnyMessage): string => type.slice(type.indexOf('/') + 1);
 
-/** True if it turns down what was asked, or ends a connection: by its content, not by how it is drawn. */
+/**
+ * True if the message rejects a request or closes a connection, judged by its content rather than
+ * its style.
+ */
 export function refuses(message: AnyMessage): boolean {
   const type = bare(message);
   if ([message['granted'], message['success'], message['done']].includes(false)) return true;
   if (type === 'PrepareReply') {
-    // An acceptor whose lease runs for somebody else is not open.
+    // An acceptor rejects the request while it holds a lease for another proposer.
     const isOwn = Number(message['accepted']) % PLACES === Number(message['b']) % PLACES;
     return message['owner'] !== null && !isOwn;
   }
@@ -164,7 +180,7 @@ export function refuses(message: AnyMessage): boolean {
   return REFUSING.has(type) || (field !== undefined && !message[field]);
 }
 
-/** A ballot of PaxosLease ends in the place of its proposer, a number below this. */
+/** A PaxosLease ballot modulo this number is its proposer's index. */
 const PLACES = 64;
 const REFUSING: ReadonlySet<string> = new Set([
   'Nack',
@@ -176,7 +192,7 @@ const REFUSING: ReadonlySet<string> = new Set([
   'Gone',
   'CLOSE',
 ]);
-/** Answers that refuse by leaving out what was asked for: null, 0 or false. */
+/** These replies are rejections if the given field is null, 0 or false. */
 const EMPTY: { readonly [type: string]: string } = {
   MASTER: 'master',
   LOCK: 'generation',
@@ -197,9 +213,11 @@ const AGREEING: ReadonlySet<string> = new Set([
   'ACK',
 ]);
 
-/** Answers as they came in: whoever paints a vote must have heard it. */
+/**
+ * Records the replies that each node received, to check that every drawn vote has actually arrived.
+ */
 export class Answers {
-  /** Event, sender and receiver of each; and each event in which a node began to ask. */
+  /** The event, link and verdict of each reply. */
   private readonly heard: {
     readonly event: number;
     readonly way: string;
@@ -218,7 +236,10 @@ export class Answers {
     }
   }
 
-  /** True if this node had such an answer after so many events, since it last began to ask. */
+  /**
+   * True if `node` received this reply between the start of its latest attempt and event number
+   * `events`.
+   */
   has(events: number, voter: NodeId, node: NodeId, says: 'yes' | 'no'): boolean {
     const began = this.asked.findLast((one) => one.node === node && one.event < events);
     const way = `${voter}>${node}`;

@@ -1,10 +1,14 @@
-/** Reads the reign strip: what is drawn under its playhead, and what it says in words. */
+/**
+ * Extracts claims from the leader bar: what is drawn under the playhead, and its accessible text.
+ */
 import type { Claim } from './claims';
 import type { Box, Painted } from './painted';
 
-/** Nearer than this to an edge nothing can be told: reigns are drawn at least 3 px wide. */
+/**
+ * Closer than this to an edge, the state is uncertain, because bands are drawn at least 3 px wide.
+ */
 const EDGE_PX = 3.6;
-/** Leaders are told apart by six tints and four patterns, in the order of the nodes. */
+/** Each leader gets one of six tints and four patterns, based on its node index. */
 const TINTS = 6;
 const PATTERNS = 4;
 
@@ -26,7 +30,7 @@ export function readStrip({ strip, nodes }: Painted): readonly Claim[] {
     else if (touches(band, headX)) maybe.push(band.label || leader);
   }
   claims.push({ by, on: 'leaders', sure: unique(sure), maybe: unique(maybe) });
-  // Beside a second reign the first goes on in a band of half the height, without its name.
+  // When a second leader appears, the first continues in an unlabeled half-height band.
   const goesOn = ({ tint, pattern }: (typeof bands)[number]): boolean =>
     bands.some(
       (one) => one.tint === tint && one.pattern === pattern && one.x + one.width > headX - EDGE_PX,
@@ -58,14 +62,17 @@ export function readStrip({ strip, nodes }: Painted): readonly Claim[] {
   return claims;
 }
 
-/** `612 ms, ` and `n3 is the leader`, `n1, n3 are leaders`, `n3 is the leader (stale: n1)` or `no leader`. */
+/**
+ * Parses a time such as `612 ms, ` followed by `n3 is the leader`, `n1, n3 are leaders`, `n3 is the
+ * leader (stale: n1)` or `no leader`.
+ */
 export function readStripWords({ strip }: Painted): readonly Claim[] {
   const by = 'strip in words';
   const [, ms, who = ''] = /^([\d,.]+) ms, (.*)$/.exec(strip.words) ?? [];
   if (ms === undefined) return [{ by, on: 'unreadable', text: strip.words }];
   const instant: Claim = { by, on: 'instant', ms: Number(ms.replaceAll(',', '')), within: 0.051 };
   if (who === 'no leader') return [instant, { by, on: 'leaders', sure: [], maybe: [] }];
-  // Who is outdated is still seated.
+  // A stale leader still counts as established.
   const seated = who.replace(/ is the leader \(stale: (.*)\)$/, ', $1 are leaders');
   const told = /^(.*) (?:is the leader|are leaders)$/.exec(seated)?.[1];
   if (told === undefined) return [instant, { by, on: 'unreadable', text: strip.words }];

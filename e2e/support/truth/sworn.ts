@@ -1,7 +1,7 @@
 /**
- * Holds whole sentences against a witness: reasons, counts and waits, as the tests of the sentences look them up
- * (src/narration/testing, which shares nothing with what tells a run). Here it is the text as it stands on the
- * page, put together from several and at instants deep into a run.
+ * Verifies the reasons, counts and durations in rendered captions against an independent record of
+ * the run. It reuses the narration tests' checks, but applies them to the combined text on the page
+ * and deep into a run.
  */
 import { existsSync } from 'node:fs';
 import { isComplete } from '../../../src/algorithms/testing/complete';
@@ -20,7 +20,7 @@ import { loadWithWorkload } from '../../../src/scenario/withWorkload';
 import type { Painted } from './painted';
 import { partsOf } from './parts';
 
-/** What the sentences of this form of an algorithm claim. */
+/** Loads the caption checks for an algorithm's variant, or else for the algorithm. */
 async function claimsOfFace(id: string, form: string): Promise<readonly Claim[]> {
   for (const folder of [`captions/${form}`, 'captions']) {
     const file = `../../../src/algorithms/${id}/tests/${folder}/claims`;
@@ -32,16 +32,16 @@ async function claimsOfFace(id: string, form: string): Promise<readonly Claim[]>
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
-/** Where the sentence about two leaders begins that may stand behind another. */
+/** Finds a sentence about two leaders that follows another sentence. */
 const RIVALS =
   /(?<=\. )\S[^.]*(?:(?:both|all) believe they are|, but \w+ believes it is still the leader\.)/;
 
-/** Instants are written to a tenth of a millisecond. */
+/** Times are displayed to a tenth of a millisecond. */
 const ROUNDED_MS = 0.051;
-/** More events are not told as one. */
+/** One caption never summarizes more events than this. */
 const LONGEST = 40;
 
-/** A run told from its start, as far as somebody asks. */
+/** Replays a run from its start, as far as needed, to verify captions. */
 export class Sworn {
   private events = 0;
   private witness = new Witness();
@@ -86,7 +86,7 @@ export class Sworn {
     return [this.kernel, this.trace];
   }
 
-  /** What is not so in a text about the event that was the last of so many. */
+  /** Returns the errors in a caption about the last of `events` events. */
   lies(text: string, events: number): readonly string[] {
     this.runTo(events);
     const step = this.last;
@@ -104,7 +104,9 @@ export class Sworn {
     ];
   }
 
-  /** What is not so in a text about how things stand, or (`ms`) about something that had then just happened. */
+  /**
+   * Returns the errors in a caption about the current status, or about an event at `ms` if given.
+   */
   liesInPlay(text: string, events: number, ms: number | null): readonly string[] {
     this.runTo(events);
     if (ms === null) return this.denied(text, events, Math.max(0, events - 1), null);
@@ -131,8 +133,8 @@ export class Sworn {
   }
 
   /**
-   * The same words may be those of a face or general ones: they are wrong if none of those who know of them bears
-   * them out.
+   * A sentence may match both general and algorithm-specific checks. It is wrong only if none of
+   * the matching checks confirms it.
    */
   private denied(
     text: string,
@@ -163,10 +165,12 @@ export class Sworn {
   }
 }
 
-/** Further into a run nobody is heard: all of it would have to be written down again. */
+/**
+ * Captions past this point are not verified, because the whole run would have to be recorded again.
+ */
 export const HEARD_EVENTS = 3000;
 
-/** What is not so in the sentences about the event at which the page stands. */
+/** Returns the errors in the caption and the Why panel for the current event. */
 export function falseWords({ event, caption, marks }: Painted, sworn: Sworn): readonly string[] {
   const events = Number(event.replaceAll(/\D/g, ''));
   if (events === 0 || events > HEARD_EVENTS) return [];

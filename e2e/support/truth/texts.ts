@@ -1,4 +1,4 @@
-/** Reads what the page says in words: the text twin, the Node panel, the clock, the counts. */
+/** Extracts claims from the text alternative, the Node panel, the clock and the message counts. */
 import type { Claim } from './claims';
 import { claimsOfWords } from './nodeWords';
 import type { Painted } from './painted';
@@ -18,7 +18,10 @@ export function readTwin({ twin }: Painted): readonly Claim[] {
   ];
 }
 
-/** `At 812.4 ms, after event 209. The run is paused. Leader: n3.`, and what is on its way. */
+/**
+ * Parses a summary such as `At 812.4 ms, after event 209. The run is paused. Leader: n3.` and the
+ * list of messages in flight.
+ */
 export function readTwinNow({ twinNow, twinMessages }: Painted): readonly Claim[] {
   const by = 'text twin';
   const [, ms, count] = /^At ([\d,.]+) ms, after event ([\d,]+)\./.exec(twinNow) ?? [];
@@ -35,10 +38,13 @@ export function readTwinNow({ twinNow, twinMessages }: Painted): readonly Claim[
   ];
 }
 
-/** `RequestVote from n3 to n1 (2 times)`; what recurs may be a number only. */
+/**
+ * Parses lines such as `RequestVote from n3 to n1 (2 times)`. Routine messages may appear only as a
+ * count.
+ */
 function sendings(lines: readonly string[]): readonly Claim[] {
   const by = 'text twin';
-  // Held back and flying, equal messages stand in two lines.
+  // Identical messages appear on two lines if some of them are on hold.
   const counts = new Map<string, { from: string; to: string; word: string; count: number }>();
   let more = 0;
   for (const line of lines) {
@@ -91,7 +97,10 @@ export function readClock({ clock, event }: Painted): readonly Claim[] {
   ];
 }
 
-/** `in flight: 3 large, 5 small, 2 hidden`: together all that are under way; and so many dashes are drawn. */
+/**
+ * Parses `in flight: 3 large, 5 small, 2 hidden`. The sum is the number in flight, and `small` must
+ * equal the number of dashes drawn.
+ */
 export function readCounts({ counts, small }: Painted): readonly Claim[] {
   const by = 'counts';
   const [large, little, hidden] = ['large', 'small', 'hidden'].map((kind) =>

@@ -1,16 +1,19 @@
 /**
- * Reads the timeline off the canvas: the calls that drew them. A row is where a name is written at the left;
- * what its bar looks like at the playhead is how the node stands there.
+ * Extracts claims from the timeline's recorded canvas calls. Rows are found by their labels, and a
+ * row's style at the playhead gives the node's state.
  */
 import type { Claim, Look } from './claims';
 import type { Drawn } from './displayList';
 import type { Painted } from './painted';
 
-/** Nearer than this to an edge nothing can be told: a short reign is drawn at least 3 px wide. */
+/**
+ * Closer than this to an edge, the state is uncertain, because a leadership period is drawn at
+ * least 3 px wide.
+ */
 const EDGE_PX = 3.4;
-/** How far above its lane a name may stand. */
+/** How far above its lane a label may be drawn. */
 const NAME_PX = 10;
-/** Two px of the same height. */
+/** Two y coordinates this close count as equal. */
 const SAME_PX = 1.5;
 
 type Stroke = Extract<Drawn, { call: 'stroke' }>;
@@ -22,7 +25,7 @@ interface Row {
 }
 
 export function readTimeline({ timeline, nodes, us }: Painted): readonly Claim[] {
-  // At the start no time has passed that could be drawn.
+  // Nothing is drawn at time zero.
   if (timeline === null || timeline.drawn.length === 0 || us === 0) return [];
   const by = 'timeline';
   const ids = new Set(nodes.map(({ id }) => id));
@@ -32,12 +35,12 @@ export function readTimeline({ timeline, nodes, us }: Painted): readonly Claim[]
   if (headX === null) return [{ by, on: 'unreadable', text: 'no playhead' }];
   const claims: Claim[] = [];
   for (const { id, y } of rows) claims.push(...lookOf(timeline.drawn, timeline.lead, id, y, headX));
-  // Where rows are too low for all names, whose message it is cannot be read.
+  // If the rows are too short to all have labels, a message's sender cannot be identified.
   if (rows.length === ids.size) claims.push(...flightsOf(timeline.drawn, rows, headX));
   return claims;
 }
 
-/** A lane is where its line or its bar is drawn; its name stands beside it, or a little above. */
+/** Finds each lane by its line or bar, and matches it to the label next to or just above it. */
 function rowsOf(drawn: readonly Drawn[], ids: ReadonlySet<string>): readonly Row[] {
   const lanes = drawn.flatMap((one): readonly number[] => {
     if (one.call === 'strokeRect') return [one.box[1] + one.box[3] / 2];
@@ -52,7 +55,7 @@ function rowsOf(drawn: readonly Drawn[], ids: ReadonlySet<string>): readonly Row
   });
 }
 
-/** The last upright line over the whole height. */
+/** The playhead is the last full-height vertical line. */
 function playheadOf(drawn: readonly Drawn[]): number | null {
   const heads = drawn.flatMap((one) => {
     const [line] = one.call === 'stroke' && one.dash.length === 0 ? one.lines : [];
@@ -88,14 +91,17 @@ function lookOf(
   return claims;
 }
 
-/** Boxes around a lane: filled in the colour of leadership, hatched, or in the ground's own. */
+/**
+ * Finds the boxes on a lane: the leader color for a leader, hatching for a candidate and anything
+ * else for a claim.
+ */
 function rectSpans(drawn: readonly Drawn[], lead: string, y: number): readonly Span[] {
   const rects = drawn.filter((one): one is Rect => {
     if (one.call !== 'fillRect') return false;
     const [, top, , height] = one.box;
     return height < 40 && Math.abs(top + height / 2 - y) < SAME_PX;
   });
-  // Each box is cleared in the ground's colour before it is filled.
+  // Each box is first cleared with the background color, so only every second rectangle is a fill.
   return rects.flatMap(({ style, box: [x, , width] }, index): readonly Span[] => {
     const [before] = rects[index - 1]?.box ?? [];
     const isFill = index % 2 === 1 && before === x;
@@ -105,7 +111,7 @@ function rectSpans(drawn: readonly Drawn[], lead: string, y: number): readonly S
   });
 }
 
-/** Plain and dashed lines along a lane, and the bars across it. */
+/** Finds the solid and dashed lines along a lane, including pause markers. */
 function lineSpans(drawn: readonly Drawn[], y: number): readonly Span[] {
   return drawn.flatMap((one): readonly Span[] => {
     if (one.call !== 'stroke' || one.lines.length !== 1) return [];
@@ -116,7 +122,7 @@ function lineSpans(drawn: readonly Drawn[], y: number): readonly Span[] {
   });
 }
 
-/** Lines from lane to lane that cross the playhead: messages under way, by who sent them. */
+/** Counts each node's messages in flight from the lines that cross the playhead. */
 function flightsOf(drawn: readonly Drawn[], rows: readonly Row[], headX: number): readonly Claim[] {
   const isLine = (line: readonly number[]): boolean => {
     const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = line;
@@ -124,7 +130,7 @@ function flightsOf(drawn: readonly Drawn[], rows: readonly Row[], headX: number)
   };
   const strokes = drawn.filter((one): one is Stroke => one.call === 'stroke');
   const lines = strokes.flatMap((one) => one.lines.filter(isLine));
-  // So many are drawn as bars instead.
+  // In a dense range, messages are drawn as bars instead of lines.
   if (lines.length === 0) return [];
   const tails = strokes
     .filter(({ dash }) => dash[0] === 1 && dash[1] === 4)

@@ -1,6 +1,6 @@
 /**
- * What a sentence says of who leads, as the crowns that must stand beside it. `sworn.ts` holds the same sentence
- * against what happened; here it is held against the picture's own words.
+ * Extracts the leader statuses that a caption implies, so that they can be checked like the crowns
+ * in the cluster view. `CaptionVerifier` checks the same sentences against the run's history.
  */
 import type { Claim } from './claims';
 import type { Painted } from './painted';
@@ -35,7 +35,7 @@ const CROWNS: readonly Told[] = [
   told('Split brain: [a-z]+\\d+ and NODE are both leaders', 'split'),
 ];
 
-/** Claims of a sentence about the instant of which it is told. */
+/** The claims apply to the time that the caption describes. */
 export function readTold({ caption }: Painted): readonly Claim[] {
   const by = 'caption';
   const { text } = caption;

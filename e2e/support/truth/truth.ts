@@ -1,6 +1,6 @@
 /**
- * How a run really stands, computed by the kernel in Node: the scenario played again to the same instant.
- * Shares nothing with the page but the kernel, the algorithm and the words of its face.
+ * Computes the expected state by replaying the scenario in Node. It shares only the kernel, the
+ * algorithm and its presentation texts with the page.
  */
 import { variantFor } from '../../../src/engine/variants';
 import { Kernel } from '../../../src/engine/kernel';
@@ -11,70 +11,70 @@ import type { Scenario } from '../../../src/scenario/types';
 import type { Standing } from './standing';
 import { Answers, refuses as saysNo, standingOf } from './standing';
 
-/** One node as it really is. */
 export interface TrueNode {
   readonly up: boolean;
   readonly paused: boolean;
   readonly role: string;
-  /** The word for the role; empty before its first step. */
+  /** The role's label, or an empty string before the node's first step. */
   readonly roleWord: string;
   readonly glyph: string;
   readonly badge: string;
   readonly believes: string | null;
-  /** Whom the parts inside it take for their leader. */
+  /** The leaders that the node's protocol layers believe in. */
   readonly knows: readonly string[];
   readonly seated: boolean;
   readonly inbox: number;
   readonly timers: number;
-  /** What its kind of node keeps, by the names of the paper. */
+  /** The node's variables, under the names that the paper uses. */
   readonly variables: ReadonlyMap<string, Json>;
-  /** The number in its disc; empty: none. */
+  /** The number in the node's disc, or an empty string. */
   readonly number: string;
-  /** Votes it has and needs while it asks for them; empty: it does not. */
+  /** The votes received and needed, or an empty string if the node is not requesting votes. */
   readonly votes: string;
 }
 
-/** A message that is really under way. */
 export interface TrueFlight {
   readonly from: string;
   readonly to: string;
-  /** Its word and what it carries. */
+  /** The message's label in the text alternative. */
   readonly told: string;
-  /** What stands on it: the same, as far as there is room; where there is no room, one of the two. */
+  /** The full label on the pill. `short` is used when there is no space for it. */
   readonly written: string;
   readonly short: string;
   readonly routine: boolean;
   readonly sentUs: Micros;
-  /** It says no; it asks for something. */
+  /** Whether the message is a rejection. `asks` is true for a non-routine request. */
   readonly refuses: boolean;
   readonly asks: boolean;
 }
 
-/** The run after so many events. */
+/** The state of the run after a given number of events. */
 export interface Truth {
   readonly us: Micros;
   readonly events: number;
   readonly nodes: ReadonlyMap<string, TrueNode>;
-  /** `n over c`: who stands in the upper and who in the lower tier; empty: there are no tiers. */
+  /** The upper and lower tier, such as `n over c`. Empty if there are no tiers. */
   readonly tiers: string;
   readonly flights: readonly TrueFlight[];
-  /** The node that stepped last; null before the first event, after a command or a message that ended. */
+  /**
+   * The node that handled the last event. Null before the first event, and after a command or a
+   * dropped message.
+   */
   readonly actor: string | null;
-  /** The nodes just before the first event of this instant. */
+  /** The nodes just before the first event at this timestamp. */
   readonly before: ReadonlyMap<string, TrueNode>;
-  /** Every number that some state or some message holds: what a sentence may call a try. */
+  /** Every number in any state or message. An attempt number in a caption must be one of these. */
   readonly numbers: ReadonlySet<number>;
-  /** Who leads, with whose votes. */
   readonly standing: Standing;
-  /** This node has had such an answer since it last began to ask. */
+  /** True if `node` has received this reply since it started its current attempt. */
   readonly heard: (voter: string, node: string, says: 'yes' | 'no') => boolean;
-  /** Algorithm, number of candidates, seed. */
+  /** The algorithm, the number of candidates and the seed. */
   readonly setup: readonly string[];
 }
 
-/** Events between two snapshots. */
+/** The number of events between two snapshots. */
 const SPACING = 400;
-/** So much of what a message carries, or of a node's number, is drawn. */
+/** Numbers on messages and nodes are truncated to this length. */
 const CHARACTERS = 4;
 
 interface Frame {
@@ -89,7 +89,7 @@ export class TrueRun {
   private last: Step | null = null;
   private readonly answers = new Answers();
 
-  /** The event by which a node was first seated in an attempt, by `node attempt`. */
+  /** The event at which each node first became an established leader, keyed by `node attempt`. */
   private readonly seatedBy = new Map<string, number>();
 
   private constructor(
@@ -108,14 +108,14 @@ export class TrueRun {
     return new TrueRun(scenario, form, new Kernel(assemble(scenario, whole)));
   }
 
-  /** The last instant of the run that is known, and the hash there, after so many events or at the end. */
+  /** Runs for `events` events or until the run ends, and returns the position. */
   runTo(events: number): { readonly event: number; readonly hash: string; readonly us: Micros } {
     this.rewind(0);
     while (this.kernel.events < events && this.kernel.step());
     return { event: this.kernel.events, hash: this.kernel.hash(), us: this.kernel.us };
   }
 
-  /** True if at most so many events happen until this instant: no storm that nobody could look at. */
+  /** True if at most `maxEvents` events happen by this time. Used to exclude message storms. */
   isCalm(us: Micros, most: number): boolean {
     this.rewind(0);
     const { kernel } = this;
@@ -124,8 +124,8 @@ export class TrueRun {
   }
 
   /**
-   * How the run stands at this instant. More than one answer where several events share it: whoever
-   * steps through them stands between two of them.
+   * Returns the possible states at this time. There are several if events share the timestamp,
+   * because the user can stop between them.
    */
   at(us: Micros): readonly Truth[] {
     this.rewind(us);
@@ -143,7 +143,7 @@ export class TrueRun {
     }
   }
 
-  /** How it stands after so many events, a little later than the last of them. */
+  /** Returns the state after `events` events, at the time `ms`. */
   after(events: number, ms: number): Truth {
     const frame = this.frames.findLast((one) => one.events <= events) ?? this.frames[0];
     this.restore(frame);
@@ -265,7 +265,7 @@ export class TrueRun {
 
   private numberOf(node: NodeView): string {
     const worn = this.algorithm.face.ornaments(node.state, this.kernel.view, node.id);
-    // A door before a token before a place in a queue.
+    // A fence's number takes precedence over a token, and a token over a queue position.
     const door = worn.find((one) => one.kind === 'door')?.number ?? null;
     const token = worn.find((one) => one.kind === 'token')?.value ?? null;
     const queue = worn.find((one) => one.kind === 'queue')?.number ?? null;

@@ -1,6 +1,6 @@
 /**
- * Random runs and random instants of them: scenarios of the lab's own schedules, opened through their
- * links on one page, and sought with the strip and the keys.
+ * Generates random runs from the fuzzer's fault schedules, opens them by link, and seeks to random
+ * times with the leader bar and the keyboard.
  */
 import { loadAlgorithm, registry } from '../../../src/algorithms/registry';
 import { Draws } from '../../../src/fuzz/draws';
@@ -18,32 +18,33 @@ import { paintedOf } from './painted';
 import { Sworn } from './sworn';
 import { TrueRun } from './truth';
 
-/** Instants looked at in one run: one through its link, the others by seeking. */
+/** The first sample comes from the link, and the others from seeking. */
 export const INSTANTS = 5;
 const NODES_MOST = 25;
-/** What repeats and doubles its messages can come to hundreds of thousands: another test's matter. */
+/**
+ * Retries and duplicates can cause hundreds of thousands of events. Other tests cover those runs.
+ */
 const MOST_EVENTS = 60_000;
-/** Wall ms after which everything on the page has been told of where it stands. */
+/** Wall-clock time after which every part of the page has updated. */
 export const SETTLED_MS = 300;
 /** Long enough for a long run of many nodes on a busy machine. */
 const OPENED_MS = 40_000;
-/** A key with which to go on from where one is, of events and of beats. */
+/** The keys that step by event or by key event. */
 const KEYS = ['.', '.', ',', ',', 'ArrowRight', 'ArrowLeft', 'Shift+ArrowRight', 'Shift+ArrowLeft'];
 
-/** A run to be looked at. */
 export interface Walk {
   readonly name: string;
-  /** Its algorithm and variant. */
+  /** The algorithm and variant. */
   readonly form: string;
   readonly run: TrueRun;
   readonly sworn: Sworn;
   readonly fragment: string;
-  /** The instant at which its link opens, us. */
+  /** The time at which the link opens. */
   readonly us: number;
   readonly draws: Draws;
 }
 
-/** One way to elect: an algorithm, or one of its variants. */
+/** An algorithm, or one of its variants. */
 interface Kind {
   readonly name: string;
   readonly algorithm: Algorithm;
@@ -51,8 +52,8 @@ interface Kind {
 }
 
 /**
- * Every algorithm there is in each of its variants, and every workload; `ONE_TRUTH_ONLY=ring,paxos/lease,
- * payments` leaves the others out.
+ * Lists every algorithm variant and workload. Set `ONE_TRUTH_ONLY=ring,paxos/lease,payments` to
+ * test only some of them.
  */
 async function kindsOf(): Promise<readonly Kind[]> {
   const only = process.env['ONE_TRUTH_ONLY']?.split(',') ?? [];
@@ -76,7 +77,7 @@ async function kindsOf(): Promise<readonly Kind[]> {
   return kinds.filter(isMeant);
 }
 
-/** A trial of this variant: the lab draws which one each seed is of. */
+/** The fuzzer picks the variant at random, so retry until it picks the requested one. */
 function trialOf({ algorithm, variant }: Kind, number: number, nodes: number): Trial {
   for (let again = 0; ; again += 1) {
     const trial = drawTrial(algorithm, again === 0 ? `${number}` : `${number}/${again}`, { nodes });
@@ -86,22 +87,22 @@ function trialOf({ algorithm, variant }: Kind, number: number, nodes: number): T
 }
 
 /**
- * The run of this number; null if its link would be too long, or if it is a storm of messages. All there
- * is takes turns.
+ * Run numbers cycle through all algorithm cases. Returns null if the link would be too long or the
+ * run is a message storm.
  */
 export async function drawWalk(number: number): Promise<Walk | null> {
   const kinds = await kindsOf();
   const kind = kinds[number % kinds.length];
   if (kind === undefined) throw new Error('nothing to look at');
   const draws = new Draws(`one truth/${number}`);
-  // Few nodes have all their words; many are drawn otherwise.
+  // Small clusters show all labels, and large ones are drawn differently.
   const nodes = draws.chance(2, 3) ? draws.whole(1, 9) : draws.whole(10, NODES_MOST);
   const trial = trialOf(kind, number, nodes);
   const messages = draws.pick(['all', 'focus'] as const);
   const scenario: Scenario = { ...trial.scenario, view: { messages } };
   const run = await TrueRun.of(scenario);
   const atUs = draws.whole(0, trial.calmUs);
-  // The strip reaches as far again.
+  // The leader bar allows seeking to twice this time.
   if (!run.isCalm(2 * atUs, MOST_EVENTS)) return null;
   const [first] = run.at(atUs);
   const { us, ...at } = run.runTo(first?.events ?? 0);
@@ -116,7 +117,7 @@ export async function drawWalk(number: number): Promise<Walk | null> {
   }
 }
 
-/** Opens the run through its link, on the page that stands open. */
+/** Opens the run's link without reloading the page. */
 export async function openWalk(
   { page }: Conclave,
   { name, fragment, us, run, draws }: Walk,
@@ -136,7 +137,7 @@ export async function openWalk(
   if (draws.chance(1, 2)) await page.keyboard.press(String(draws.whole(1, Math.min(9, nodes))));
 }
 
-/** Goes to another instant of the run: anywhere on the strip, or on or back from where it stands. */
+/** Clicks a random point on the leader bar, or steps forward or back. */
 export async function seekSomewhere(
   { page }: Conclave,
   { strip }: Painted,
@@ -146,7 +147,7 @@ export async function seekSomewhere(
   if (draws.chance(1, 3)) {
     await page.keyboard.press(draws.pick(KEYS));
   } else {
-    // Now and then to the very end, where the run is computed on and the span doubles.
+    // Occasionally click the very end, which simulates further and doubles the bar's span.
     const share = draws.chance(1, 8) ? 0.995 : draws.whole(0, 1000) / 1000;
     await page.mouse.click(x + share * (width - 1), y + 12);
   }

@@ -1,8 +1,8 @@
 /**
  * The Bully algorithm (H. Garcia-Molina, "Elections in a Distributed Computing System", IEEE Trans.
- * Computers C-31(1), 1982) in two variants: that of the textbooks (Coulouris et al., "Distributed Systems"),
- * which starts at `part.ts` and `election.ts`, and the paper's own, in `original/`. What they promise and
- * what not is in README.md.
+ * Computers C-31(1), 1982) in two variants: the textbook version (Coulouris et al., "Distributed
+ * Systems") and the paper's original. Start reading at `bullyLayer` or `garciaMolinaLayer`.
+ * README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { authority } from '../../sdk/authority';

@@ -1,6 +1,6 @@
 /**
- * Examples of Bully at work. What each `watch` text promises is what `presets.test.ts` checks; a
- * change of defaults or of behaviour that breaks a promise fails there.
+ * The built-in Bully scenarios. Tests verify each scenario's description (its `watch` text), so
+ * they fail if a change to defaults or behavior makes a description wrong.
  */
 import type { Preset } from '../../engine/protocol';
 
@@ -10,10 +10,9 @@ function preset(id: string, scenario: Preset['scenario']): Preset {
   return { id, title: `preset.${id}.title`, watch: `preset.${id}.watch`, scenario };
 }
 
-/** Five nodes that already follow n5. */
+/** Five nodes with n5 as the initial leader. */
 const FIVE = { v: 2, algorithm: 'bully', nodes: 5, seed: '1', initial: { leader: 'n5' } } as const;
 
-/** The same in the paper's own variant. */
 const ORIGINAL = { ...FIVE, params: { variant: 'garcia-molina' } } as const;
 
 export const presets: readonly Preset[] = [
@@ -45,7 +44,7 @@ export const presets: readonly Preset[] = [
     ...FIVE,
     name: 'Late OK message',
     network: { delayMs: 10, links: { 'n4>n3': { delayMs: 60 } } },
-    // Long enough for the slow link: what is shown is the answer window alone.
+    // The ping timeout is long enough for the slow link, so that only the OK timeout expires.
     params: { pingWaitMs: 200 },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -56,7 +55,7 @@ export const presets: readonly Preset[] = [
     ...FIVE,
     name: 'Timeout shorter than a round trip',
     network: { delayMs: 30 },
-    // Less than the 60 ms of a question and its answer; the pings have all the time they need.
+    // The OK timeout is shorter than the 60 ms round trip. The ping timeout is long enough.
     params: { okWaitMs: 40, pingWaitMs: 200 },
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },

@@ -1,4 +1,6 @@
-/** What each example is there to show, written from its description: when it happens, and how it is said. */
+/**
+ * The highlight of each Chubby scenario: the event that the scenario demonstrates, and its caption.
+ */
 import type { Points } from '../../scenario/types';
 
 export const points: Points = {

@@ -1,7 +1,7 @@
 /**
- * Chubby: replicas that vote for at most one master at a time, whose lease they renew; clients with
- * sessions, a lock, and the election of a primary among them. Start reading at `parts.ts`, then `voting.ts`
- * and `client.ts`; what it promises and what not is in README.md.
+ * Chubby: replicas elect at most one master at a time and renew its lease. Clients hold sessions
+ * and elect a primary by acquiring a lock. Start reading at the protocol layers, then the voting
+ * and client handlers. README.md lists the guarantees and their limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { authority } from './protocol/authority';

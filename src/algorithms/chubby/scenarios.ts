@@ -1,10 +1,10 @@
 /**
- * Examples with what to watch: the typical fail-over, the best and the worst case, and how leases and
- * sessions fail.
+ * Built-in Chubby scenarios: typical failover, best and worst cases, and lease and session
+ * failures.
  */
 import type { Json, Preset } from '../../engine/protocol';
 
-/** Sessions at a tenth of the paper's times, so that one sees them run out. */
+/** Session timings at one tenth of the paper's values, so that expiry is quick enough to watch. */
 const QUICK = {
   leaseMs: 600,
   renewEveryMs: 200,
@@ -33,7 +33,9 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
   };
 }
 
-/** The whole cell is down for a while; about 0.75 s after it is back there is a master again. */
+/**
+ * Crashes the whole cell until `untilMs`. A new master is elected about 0.75 s after the restart.
+ */
 function gone(untilMs: number): Json {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
   return [
@@ -77,7 +79,7 @@ export const presets: readonly Preset[] = [
   preset('stale-answer', {
     network: { delayMs: 10 },
     commands: [
-      // A copy of the answer that gives c1 the lock, three seconds late.
+      // Duplicate the reply that grants c1 the lock, and deliver the copy three seconds late.
       { atMs: 95, do: 'duplicate', message: 'n1>c1#3', type: 'LOCK' },
       { atMs: 96, do: 'delay', message: 'n1>c1#3b', type: 'LOCK', byMs: 3000 },
       { atMs: 1000, do: 'act', node: 'c1', action: 'release' },

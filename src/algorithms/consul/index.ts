@@ -1,6 +1,7 @@
 /**
- * Consul: a store replicated by Raft, sessions with a time to live, and a lock whose holder leads. Start
- * reading at `parts.ts`, then `server.ts` and `client.ts`; what it promises and what not is in README.md.
+ * Consul: a Raft-replicated store with sessions that have a TTL, and a lock whose holder is the
+ * leader. Start with the protocol layers, then the server and client handlers. The README lists the
+ * guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';

@@ -1,9 +1,9 @@
-/** Examples with what to watch: the typical hand-over, the best and the worst case, and how it fails. */
+/** Built-in Consul scenarios: a typical failover, the best and worst cases, and failure modes. */
 import type { Json, Preset } from '../../engine/protocol';
 
 export { presetTexts } from './presentation/scenarioTexts';
 
-/** Sessions of one second, a fifteenth of the usual times, so that one sees them run out. */
+/** Session timing is one fifteenth of the defaults, so that expiry is quick enough to watch. */
 const QUICK = {
   ttlMs: 1000,
   lockDelayMs: 1000,

@@ -1,7 +1,7 @@
 /**
- * etcd: a store replicated by Raft, leases, and an election among its clients by the order in which their
- * keys were created. Start reading at `parts.ts`, then `store.ts` and `client.ts`; what it promises and what
- * not is in README.md.
+ * etcd: a Raft-replicated store with leases, whose clients elect a leader by the creation order of
+ * their keys. Start with the protocol layers, then the server and client handlers. The README lists
+ * the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { embeddedGuards, embeddedRaft } from '../raft/embedded';
@@ -18,7 +18,7 @@ export const algorithm: Algorithm = {
   version: 2,
   idea: 'Each candidate creates a key with a lease and watches its predecessor. The oldest key wins. Based on etcd 3.5 and later.',
   mandate: 'granted',
-  // Who does not watch `session.Done()` goes on without a session for ever.
+  // An application that does not watch `session.Done()` gets a new session only by restarting.
   rejoinsBy: ({ careful }) => (careful === true ? null : 'restart'),
   variantNames: [],
   params,

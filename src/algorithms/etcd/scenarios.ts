@@ -1,9 +1,9 @@
-/** Examples with what to watch: the typical hand-over, the best and the worst case, and how it fails. */
+/** Built-in etcd scenarios: a typical failover, the best and worst cases, and failure modes. */
 import type { Json, Preset } from '../../engine/protocol';
 
 export { presetTexts } from './presentation/scenarioTexts';
 
-/** Leases of 3 s, so that one sees them run out; Raft's times are etcd's own. */
+/** Leases last 3 s, so that expiry is quick enough to watch. Raft timing uses etcd's defaults. */
 const QUICK = { ttlMs: 3000, keepAliveMs: 1000 } as const;
 
 function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {

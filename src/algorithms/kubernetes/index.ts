@@ -1,7 +1,7 @@
 /**
- * The leader election of Kubernetes as its client library has it: one record, written by compare-and-swap,
- * and candidates that look only at their own clocks. Start reading at `parts.ts`, then `electing.ts`; what
- * it promises and what not is in README.md.
+ * Kubernetes leader election as implemented in client-go: one Lease object updated by
+ * compare-and-swap, and candidates that rely only on their own clocks. Start reading at the
+ * protocol layers, then the candidate's handlers. README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { authority } from './protocol/authority';

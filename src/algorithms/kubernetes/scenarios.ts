@@ -1,4 +1,7 @@
-/** Examples with what to watch, with short times, so that one sees leases run out. A record holds whole seconds. */
+/**
+ * Preset scenarios for Kubernetes. They use short timings so that leases expire quickly; the lease
+ * duration must still be whole seconds.
+ */
 import type { Json, Preset } from '../../engine/protocol';
 
 const QUICK = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;

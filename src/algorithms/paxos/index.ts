@@ -1,7 +1,7 @@
 /**
- * Paxos: agreement by ballots and majorities. Three variants: the single decree, where the value is the node
- * that leads, Multi-Paxos with a distinguished leader, and PaxosLease. Start reading at `single/part.ts`; what they
- * promise and what not is in README.md.
+ * Paxos: consensus through ballots and majorities. The variants are single-decree Paxos (the chosen
+ * value is the leader), Multi-Paxos with a distinguished leader, and PaxosLease. Start with the
+ * single-decree protocol layer. The README lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { guardsOf } from '../../sdk/ruleTable';
@@ -12,7 +12,9 @@ import { leaseVariant } from './variants/lease';
 import { multiVariant } from './variants/multi';
 import { singleVariant } from './variants/single';
 
-/** That it does not recover is the single decree's alone. */
+/**
+ * `recovers: false` applies only to single-decree Paxos, so the other variants must not inherit it.
+ */
 const { recovers: _, ...shared } = singleVariant;
 
 export const algorithm: Algorithm = {

@@ -1,4 +1,4 @@
-/** The examples of all variants. */
+/** The built-in scenarios of all Paxos variants. */
 import type { Preset } from '../../engine/protocol';
 import { leasePresets } from './scenarios/lease';
 import { multiPresets } from './scenarios/multi';

@@ -1,7 +1,8 @@
 /**
- * Raft as a part of another node: the very part of `part.ts`, which here also tells the part above what
- * it would otherwise only know itself. Down: `start`, `restart`, `propose`. Up: `role` (who leads, in which
- * term) and `apply` (one committed entry). What else a host needs to draw and explain it is here, too.
+ * Raft as a protocol layer inside another algorithm's node (the host). It wraps the standalone Raft
+ * layer and reports state changes to the layer above. Downcalls: `start`, `restart`, `propose`.
+ * Upcalls: `role` (the leader and term) and `apply` (one committed entry). Also provides the rules
+ * and presentation that a host needs.
  */
 /* oxlint-disable conclave/no-restricted-syntax -- tables are made from tables: the order of their keys decides no run */
 import { inside, worldInside } from '../../engine/inside';
@@ -30,7 +31,10 @@ import { snapshotMessages, snapshotRules } from './presentation/snapshotRules';
 import { transferMessages, transferRules } from './presentation/transferRules';
 import type { RaftContext, RaftState } from './protocol/types';
 
-/** Told upward when role, term or known leader changed. `leader` null: it knows of none. */
+/**
+ * Sent to the host when the role, term or known leader changes. `leader` is null if no leader is
+ * known.
+ */
 export interface RoleNews {
   readonly call: 'role';
   readonly role: RaftState['role'];
@@ -38,7 +42,10 @@ export interface RoleNews {
   readonly term: number;
 }
 
-/** Told upward for each entry, once, in order. `command` null: an empty entry. */
+/**
+ * Sent to the host once for each committed entry, in log order. `command` is null for a no-op
+ * entry.
+ */
 export interface Applied {
   readonly call: 'apply';
   readonly index: number;
@@ -46,7 +53,7 @@ export interface Applied {
   readonly command: string | null;
 }
 
-/** Runs a handler and tells the part above what it changed. */
+/** Runs a handler, then reports newly applied entries and role changes to the layer above. */
 function telling<R>(s: RaftState, ctx: RaftContext, handle: () => R): R {
   const { role, leaderHint, lastApplied } = s;
   const { currentTerm } = s.stable;
@@ -85,7 +92,10 @@ function tellingTimeouts(timeouts: Timeouts): Timeouts {
   ) as Timeouts;
 }
 
-/** A host asks nobody to take over and keeps its log whole: what belongs to that, and to leader leases, stays away. */
+/**
+ * Hosts do not use leadership transfer, snapshots or leader leases, so their messages and timers
+ * are left out.
+ */
 const messages = Object.fromEntries(
   Object.entries(raft.messages).filter(
     ([type]) => !(type in transferMessages || type in snapshotMessages),
@@ -94,7 +104,7 @@ const messages = Object.fromEntries(
 const timers = raft.timers.filter((name) => name !== 'transfer' && name !== 'lease');
 const { onSeat: _seat, onRequest: _request, actions: _actions, ...plain } = raft as Part;
 
-/** What a host calls by `ctx.down`. */
+/** Downcalls that a host makes with `ctx.down`. */
 const calls: { readonly [name: string]: Call } = {
   start: (s: RaftState, _call: object, ctx: RaftContext) => {
     telling(s, ctx, () => raft.onStart(s, ctx));
@@ -104,17 +114,17 @@ const calls: { readonly [name: string]: Call } = {
     telling(s, ctx, () => raft.onRestart(s, ctx));
     return null;
   },
-  /** Appends a command where this server leads; its index, or null where it does not. */
+  /** Appends a command and returns its log index, or null if this server is not the leader. */
   propose: (s: RaftState, { command }: { command: object }, ctx: RaftContext) => {
     if (s.role !== 'leader') return null;
     const index = s.stable.log.length + 1;
-    // The log holds any request as JSON; Raft's own table knows only of `put`.
+    // The log can store any JSON command, but Raft's request type does not cover a host's commands.
     telling(s, ctx, () => onRequest(s, command as never, ctx));
     return index;
   },
 };
 
-/** The part to list among those of a kind, under the name `raft`, innermost. */
+/** The layer that a host lists as the innermost layer of a node kind, under the name `raft`. */
 export const embeddedRaft: Part = {
   ...plain,
   messages,
@@ -124,10 +134,13 @@ export const embeddedRaft: Part = {
   calls: calls as NonNullable<Part['calls']>,
 };
 
-/** Raft's own parameters from those of a host, by Raft's names: `electionTimeoutMs` and so on. */
+/**
+ * Resolves Raft's parameters from a host's, which must use Raft's names, such as
+ * `electionTimeoutMs`.
+ */
 export const resolveRaft = resolveParams;
 
-/** Where Raft is embedded in nodes of a kind, as its second part. */
+/** Describes Raft as the second protocol layer of the given node kind. */
 export function embeddingIn(kind: string): Embedding {
   return {
     kind,
@@ -142,7 +155,9 @@ export function embeddingIn(kind: string): Embedding {
   };
 }
 
-/** The replica that leads the others; null if none is followed by more than half of them. */
+/**
+ * Returns the leader of the embedded Raft cluster, or null if no replica is followed by a majority.
+ */
 export function leaderAmong(world: WorldView, embedding: Embedding): NodeId | null {
   let best: { readonly node: NodeId; readonly attempt: number } | null = null;
   for (const seat of worldInside(world, embedding).seats) {
@@ -154,8 +169,8 @@ export function leaderAmong(world: WorldView, embedding: Embedding): NodeId | nu
 const PREFIX = 'raft:';
 
 /**
- * Rules that no host comes to: its scenario lays nothing down, nobody transfers leadership or changes the members,
- * no log is shortened, reads do not go through Raft, nothing rests on a leader lease.
+ * Rules that never apply in a host, which uses no initial state, leadership transfer, membership
+ * changes, log compaction, Raft reads or leader leases.
  */
 const UNUSED: ReadonlySet<string> = new Set([
   ...Object.keys({ ...transferRules, ...readsRules, ...changingRules, ...snapshotRules }),
@@ -167,14 +182,14 @@ const UNUSED: ReadonlySet<string> = new Set([
   'PV4',
 ]);
 
-/** The rules of Raft under their part path. */
+/** Returns Raft's rules with their IDs prefixed by the layer path. */
 export function embeddedRules(): readonly RuleText[] {
   return rules
     .filter(({ id }) => !UNUSED.has(id))
     .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Raft: ${rule.group}` }));
 }
 
-/** Why Raft's rules were applied or not in the steps of a host. */
+/** Returns the conditions that explain why each Raft rule did or did not apply in a host's step. */
 export function embeddedGuards(embedding: Embedding): Guards {
   return Object.fromEntries(
     Object.entries(guardsOf(table))
@@ -186,7 +201,10 @@ export function embeddedGuards(embedding: Embedding): Guards {
   );
 }
 
-/** Of Raft's face: what a host adds to its own. Texts keep their keys, after `raft.`. */
+/**
+ * Returns the pieces of Raft's presentation that a host merges into its own. Text keys get the
+ * prefix `raft.`.
+ */
 export function embeddedFace(embedding: Embedding) {
   const key = (text: string): string => `raft.${text}`;
   const sentences: { [rule: string]: Face['sentences'][string] } = {};

@@ -1,7 +1,7 @@
 /**
  * Raft (D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC
- * 2014): election, log replication and the commit rule of Figure 2. Start reading at `part.ts`, then
- * `election.ts`; what it promises and what it leaves out is in README.md.
+ * 2014): leader election, log replication and the commit rule of Figure 2. Start reading at the
+ * protocol layer, then the election handlers. README.md lists the guarantees and omissions.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { authority, voters } from './protocol/authority';

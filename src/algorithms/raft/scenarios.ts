@@ -1,6 +1,7 @@
 /**
- * Examples of Raft at work: those of Figure 2 here, those of its features in `presets/`. What each `watch` text
- * promises is what `presets.test.ts` checks; a change of defaults or of behaviour that breaks a promise fails there.
+ * Preset scenarios for Raft. Those for Figure 2 are defined here, and those for optional features
+ * are imported. The scenario tests check every statement in a `watch` text, so they fail if a
+ * change of defaults or behavior makes one false.
  */
 import { presetTextsOf, presetsOf } from '../../sdk/presetTable';
 import type { Examples } from '../../sdk/presetTable';
@@ -12,10 +13,9 @@ import { readsExamples } from './scenarios/reads';
 import { ticksExamples } from './scenarios/ticks';
 import { transferExamples } from './scenarios/transfer';
 
-/** All five go down. */
 const EVERYBODY = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** The requests of n1 reach n3 first and n4 late, those of n2 the other way round. */
+/** n1's requests reach n3 before n4, and n2's requests reach n4 before n3. */
 const CROSSED = {
   'n1>n3': { delayMs: 5 },
   'n1>n4': { delayMs: 15 },
@@ -23,7 +23,10 @@ const CROSSED = {
   'n2>n4': { delayMs: 5 },
 };
 
-/** Five logs of five lengths: only the two longest of the other four can win a majority. */
+/**
+ * Five logs of different lengths. Once n1 crashes, only the two longest remaining logs can win a
+ * majority.
+ */
 const STAIRS = {
   n1: [1, 1, 1, 1, 1],
   n2: [1, 1, 1, 1],

@@ -1,7 +1,7 @@
 /**
- * Elections on a ring, where everybody talks to its neighbour only: Chang-Roberts in two variants, the
- * circulating list, Hirschberg-Sinclair, Peterson. Start reading at `parts.ts`, then `changRoberts.ts`;
- * what they promise and what not is in README.md.
+ * Leader election on a ring, where each node sends only to its neighbors: two variants of
+ * Chang-Roberts, the circulating list, Hirschberg-Sinclair and Peterson. Start reading at
+ * `changRobertsLayer`. README.md lists the guarantees and limits.
  */
 import type { Algorithm, Variant, Part } from '../../engine/protocol';
 import { authority } from '../../sdk/authority';
@@ -51,7 +51,8 @@ export const algorithm: Algorithm = {
   version: 1,
   idea: 'Nodes pass IDs around a ring. The node whose ID travels all the way around becomes the coordinator (leader).',
   mandate: 'component',
-  // A message that is lost, or that nobody is left to stop, can keep them from electing for ever.
+  // A lost message, or one that no node is left to stop, can prevent an election from ever
+  // finishing.
   recovers: false,
   forwardsDuplicates: true,
   variantNames: ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'],

@@ -1,7 +1,10 @@
-/** Examples with what to watch: the typical course, the best and the worst case, and how rings fail. */
+/**
+ * The built-in ring scenarios: a typical election, the best and worst cases, and the ways in which
+ * a ring fails.
+ */
 import type { Json, Preset } from '../../engine/protocol';
 
-/** Nodes of these ids in the order of the ring. */
+/** Creates nodes with the given IDs, in ring order. */
 function ringOf(ids: readonly number[]): Json {
   return ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));
 }

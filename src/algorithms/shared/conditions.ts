@@ -3,12 +3,18 @@ import type { Json, Values } from '../../engine/protocol';
 import { shown } from '../../sdk/conditions';
 import type { Condition } from '../../sdk/ruleTable';
 
-/** A condition with a fixed text, and a function that formats the values recorded for it. */
+/**
+ * Creates a rule condition from a fixed text and a function that formats the values recorded for
+ * it.
+ */
 export function describe(text: string, format: (values: Values) => string): Condition {
   return (values) => ({ text, value: format(values) });
 }
 
-/** `name = wanted`. The recorded value is shown unless it would only repeat the text. */
+/**
+ * Creates the condition `name = expected`. The recorded value is shown unless it would only repeat
+ * the text.
+ */
 export function expectValue(
   name: string,
   wanted: Json,

@@ -1,4 +1,4 @@
-/** Conditions for `Deviation.appliesTo` that several algorithms share. */
+/** Predicates on a step that several algorithms share, mainly for `Deviation.appliesTo`. */
 import type { Fact, Micros, Step } from '../../engine/protocol';
 
 export function appliesRule({ effects }: Step, id: string): boolean {
@@ -14,7 +14,7 @@ export function blocksOnDisk({ effects, node, world }: Step, us: Micros): boolea
   );
 }
 
-/** The facts that the step has added to those of the run. */
+/** Returns the facts at the end of `facts` that this step emitted. */
 export function findNewFacts({ event }: Step, facts: readonly Fact[]): readonly Fact[] {
   let first = facts.length;
   while (facts[first - 1]?.event === event.number) first--;

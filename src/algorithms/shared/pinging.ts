@@ -1,22 +1,22 @@
 /**
- * How a silent leader is noticed where an algorithm leaves it open: every follower asks its leader for a
- * sign of life once a period, and takes one unanswered question for proof. Outside of the elections
- * themselves: the textbooks assume that somebody notices and do not say how.
+ * A ping-based failure detector for algorithms that do not specify one. Each follower pings its
+ * leader periodically and suspects it after one missed reply. The textbooks assume that a leader
+ * failure is detected but do not say how.
  */
 import type { Context, MessageContext, NodeId, Micros } from '../../engine/protocol';
 
-/** What of a node's state it needs. */
+/** The fields of a node's state that the failure detector uses. */
 export interface Pinging {
-  /** Whom the node takes for the leader; null: it knows none. */
+  /** The leader according to this node, or null if it knows of none. */
   leader: NodeId | null;
-  /** A PING was sent that the leader has not answered yet. */
+  /** True while the node is waiting for the leader to reply to a PING. */
   awaitingPong: boolean;
 }
 
 export interface PingParams {
-  /** From one PING of a follower to the next, us on the local clock. */
+  /** The interval between a follower's pings, on its local clock. */
   readonly pingEveryUs: Micros;
-  /** How long a PING may stay unanswered, us. */
+  /** How long a follower waits for a PONG. */
   readonly pingWaitUs: Micros;
 }
 
@@ -24,12 +24,11 @@ type Messages = { PING: object; PONG: object };
 type Timers = 'ping' | 'pingWait';
 type Ctx = Context<Messages, Timers, PingParams>;
 
-/** Begins to watch a leader. */
 export function watch(ctx: Ctx): void {
   ctx.setTimer('ping', ctx.params.pingEveryUs);
 }
 
-/** Whatever was asked, no answer is waited for any more. */
+/** Cancels the ping timer and stops waiting for any pending PONG. */
 export function unwatch(s: Pinging, ctx: Ctx): void {
   s.awaitingPong = false;
   ctx.cancelTimer('ping');
@@ -40,18 +39,21 @@ function followsAnother({ leader }: Pinging, ctx: Ctx): boolean {
   return leader !== null && leader !== ctx.self;
 }
 
-/** PI1: a period is over, ask the leader for a sign of life. */
+/** Rule PI1: pings the leader when the ping interval elapses. */
 export function onPingDue(s: Pinging, ctx: Ctx): void {
   const { leader } = s;
   if (!ctx.when('PI1', followsAnother(s, ctx), { leader })) return; // The timer was fired manually.
   ctx.send(leader as NodeId, { type: 'PING' });
-  // An unanswered PING keeps its own deadline, however soon the next one is due.
+  // An unanswered PING keeps its original deadline, however soon the next PING is due.
   if (!s.awaitingPong) ctx.setTimer('pingWait', ctx.params.pingWaitUs);
   s.awaitingPong = true;
   ctx.setTimer('ping', ctx.params.pingEveryUs);
 }
 
-/** PI2, PI3: who follows another is not the leader that was asked. */
+/**
+ * Rules PI2 and PI3: replies with PONG, unless this node follows another node and so is not the
+ * leader.
+ */
 export function onPing(
   s: Pinging,
   _m: object,
@@ -62,7 +64,7 @@ export function onPing(
   ctx.reply({ type: 'PONG' });
 }
 
-/** PO1, PO2: the sign of life, or one that nobody waits for any more. */
+/** Rules PO1 and PO2: accepts the expected PONG and ignores any other. */
 export function onPong(
   s: Pinging,
   _m: object,

@@ -1,4 +1,7 @@
-/** The rule table of `pinging.ts`. Each algorithm adds the pseudocode and the sentence of PI1. */
+/**
+ * The rule table of the ping-based failure detector. Each algorithm supplies the pseudocode and
+ * caption of PI1.
+ */
 import { shown } from '../../sdk/conditions';
 import type { Condition, Rule } from '../../sdk/ruleTable';
 import { describe } from './conditions';

@@ -1,4 +1,7 @@
-/** Majorities against a table, and against naive counting over every small ballot. */
+/**
+ * Tests the quorum helpers against a table of known results and against brute-force counting for
+ * all small clusters.
+ */
 import { describe, expect, it } from 'vitest';
 import { majority, majorityReached, tolerated, voteOutcome } from './quorum';
 import type { VoteOutcome } from './quorum';
@@ -16,7 +19,7 @@ describe('B6 quorum arithmetic', () => {
     expect(tolerated(voters)).toBe(crashes);
   });
 
-  it('never lets both sides of a split elect, for any split of 1 to 50 voters', () => {
+  it("never gives both sides of a partition a majority, for 1 to 50 voters", () => {
     for (let voters = 1; voters <= 50; voters++) {
       for (let left = 0; left <= voters; left++) {
         const both = left >= majority(voters) && voters - left >= majority(voters);
@@ -25,13 +28,13 @@ describe('B6 quorum arithmetic', () => {
     }
   });
 
-  it('stops service in an even split of 2 and of 4', () => {
+  it("gives neither side a majority in an even split of 2 or 4 voters", () => {
     expect(1 >= majority(2)).toBe(false);
     expect(2 >= majority(4)).toBe(false);
   });
 });
 
-describe('C-E3 counting rule', () => {
+describe("C-E3 vote counting", () => {
   it.each<[string, number, VoteOutcome]>([
     ['y', 1, 'won'],
     ['_', 1, 'pending'],
@@ -61,7 +64,7 @@ describe('C-E3 counting rule', () => {
     expect(voteOutcome(count('y'), count('n'), voters)).toBe(outcome);
   });
 
-  it('agrees with trying every way in which the silent voters could answer', () => {
+  it("matches a brute-force search over the outstanding votes", () => {
     for (let voters = 1; voters <= 12; voters++) {
       for (let yes = 0; yes <= voters; yes++) {
         for (let no = 0; yes + no <= voters; no++) {
@@ -77,8 +80,8 @@ describe('C-E3 counting rule', () => {
   });
 });
 
-describe('majorityReached', () => {
-  it('agrees with naive counting for every list of up to 5 numbers from 0 to 3', () => {
+describe("getHighestReachedByMajority", () => {
+  it("matches brute-force counting for every list of up to 5 numbers from 0 to 3", () => {
     for (let size = 1; size <= 5; size++) {
       let lists = 1;
       for (let i = 0; i < size; i++) lists *= 4;
@@ -98,7 +101,7 @@ describe('majorityReached', () => {
     }
   });
 
-  it('is 0 without voters and leaves its argument as it was', () => {
+  it("returns 0 without voters and does not mutate its argument", () => {
     const reached = [1, 3, 2];
 
     expect(majorityReached([])).toBe(0);

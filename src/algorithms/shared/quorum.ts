@@ -1,25 +1,25 @@
 /**
- * Majorities: what every voting algorithm shares, the arithmetic and who has one behind it in ground truth.
- * No message in it. Everything here has one right answer, which is why it is shared.
+ * Quorum helpers shared by all voting algorithms: majority arithmetic, and finding the leader that
+ * actually has a quorum. Nothing here depends on a protocol's messages.
  */
 import type { NodeId, PartState, VoterGroups, WorldView } from '../../engine/protocol';
 
-/** What a candidate knows of a ballot: it is decided for it, decided against it, or still open. */
+/** The result of a vote so far, from the candidate's point of view. */
 export type VoteOutcome = 'won' | 'lost' | 'pending';
 
-/** The smallest number of voters of which any two sets share a voter. `voters` is at least 1. */
+/** The smallest quorum size at which any two quorums overlap. `voters` must be at least 1. */
 export function majority(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** How many of `voters` may be missing while a majority is still there. */
+/** The number of voters that can fail while a majority remains. */
 export function tolerated(voters: number): number {
   return voters - majority(voters);
 }
 
 /**
- * The state of a ballot of `voters` with `yes` grants and `no` refusals so far; the rest is silent.
- * Lost means that even if all the silent ones granted, there would be no majority.
+ * Returns the outcome of a vote with `yes` grants and `no` rejections so far. The vote is lost if
+ * there would be no majority even with all outstanding votes.
  */
 export function voteOutcome(yes: number, no: number, voters: number): VoteOutcome {
   const needed = majority(voters);
@@ -28,8 +28,8 @@ export function voteOutcome(yes: number, no: number, voters: number): VoteOutcom
 }
 
 /**
- * The largest number that a majority has reached: with one `reached` per voter, the largest N such
- * that at least a majority of them are >= N. 0 if there are no voters.
+ * Given one value per voter, returns the largest N such that a majority of the values are >= N.
+ * Returns 0 if there are no voters.
  */
 export function majorityReached(reached: readonly number[]): number {
   if (reached.length === 0) return 0;
@@ -37,19 +37,23 @@ export function majorityReached(reached: readonly number[]): number {
   return descending[majority(reached.length) - 1] ?? 0;
 }
 
-/** How a state says what its node can still do: the number it leads under, and the newest it has agreed to. */
+/**
+ * Reads term numbers (or epochs or ballots) from a node's state, to determine whether a leader
+ * still has a quorum.
+ */
 export interface Numbered {
-  /** The term, epoch or ballot under which it leads; null if it does not. */
+  /** The term, epoch or ballot in which the node is the leader, or null if it is not the leader. */
   leads(state: PartState): number | null;
-  /** The newest number it has agreed to: it takes nothing of an older one. */
+  /** The highest term that the node has accepted. It rejects requests from earlier terms. */
   agreedTo(state: PartState): number;
-  /** See `Algorithm.voters`. Left out: a majority of all candidates decides. */
+  /** See `Algorithm.voters`. Defaults to a majority of all candidates. */
   voters?(world: WorldView, node: NodeId): VoterGroups | null;
 }
 
 /**
- * Who can still make an operation take effect, from ground truth: belief does not count. A leader can as long
- * as a majority, itself included, is up, linked with it both ways and has agreed to nothing newer.
+ * Returns a function that finds the leader that can still commit operations, whatever the nodes
+ * believe. A leader can commit while a majority, including itself, is up, is connected to it in
+ * both directions and has not accepted a later term.
  */
 export function authorityByNumber({
   leads,

@@ -1,42 +1,49 @@
 /**
- * A replica of a store over a replicated log (`raft/embedded.ts`): who leads it, requests that become
- * commands, and which of them wait for their answer. What commands do is the store's own; no message here.
+ * Shared logic for a store replica on top of an embedded Raft log: it tracks the leader, proposes
+ * requests as commands and remembers which requests await a reply. Each store defines its own
+ * commands and messages.
  */
 import type { Context, MessageMap, NodeId, PartState } from '../../engine/protocol';
 
-/** A request that waits until its command is applied. */
+/** A client request that is waiting for its command to be applied. */
 export interface Waiting {
   readonly from: NodeId;
   readonly number: number;
 }
 
-/** What a replica keeps for this. All of it is lost in a crash: the log brings it back. */
+/** The state that every store replica has. It is lost in a crash and rebuilt from the log. */
 export interface Replica extends PartState {
   role: 'follower' | 'candidate' | 'leader';
   leader: NodeId | null;
   term: number;
-  /** How many entries of the log its database holds. */
+  /** The number of log entries applied to the replica's database. */
   applied: number;
-  /** Leader: requests whose commands are on their way through the log. */
+  /** On the leader: the requests whose commands have been proposed but not yet applied. */
   waiting: readonly Waiting[];
 }
 
 type AnyContext = Pick<Context<MessageMap, string, object>, 'down' | 'becomes'>;
 
-/** What a command may say of who waits for its answer. */
+/** Optional command fields that identify the client request awaiting a reply. */
 interface Named {
   readonly from?: NodeId;
   readonly number?: number;
 }
 
-/** Puts a command into the log; `from` and `number`, if it has them, name who waits for its answer. */
+/**
+ * Proposes a command to the Raft log. If the command has `from` and `number`, its request is
+ * recorded as pending.
+ */
 export function propose(s: Replica, command: object, ctx: AnyContext): void {
   const { from, number } = command as Named;
   if (from !== undefined && number !== undefined) s.waiting = [...s.waiting, { from, number }];
   ctx.down({ call: 'propose', command });
 }
 
-/** True if this replica was asked for this command since it leads; it then is answered once. */
+/**
+ * Removes the pending request for this command, so that it is answered only once. Returns true if
+ * this replica received the request during its current leadership.
+ */
 export function isAsked(s: Replica, command: object): boolean {
   const { from, number } = command as Named;
   const found = s.waiting.find((one) => one.from === from && one.number === number);
@@ -45,7 +52,10 @@ export function isAsked(s: Replica, command: object): boolean {
   return true;
 }
 
-/** Takes what Raft says of its role. Says whether leadership was won or lost here. */
+/**
+ * Updates the replica with the role that Raft reports. Returns whether it won or lost leadership,
+ * or null if neither.
+ */
 export function takeRole(
   s: Replica,
   news: { readonly role?: unknown; readonly leader?: unknown; readonly term?: unknown },
@@ -63,7 +73,7 @@ export function takeRole(
   return 'lost';
 }
 
-/** Names of the roles of replicas, apart from those of the clients that they serve. */
+/** Display roles of store replicas, named so as not to clash with the roles of their clients. */
 export const ROLE_NAMES = {
   follower: 'storeFollower',
   candidate: 'storeCandidate',

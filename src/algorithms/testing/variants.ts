@@ -1,6 +1,6 @@
 /**
- * Every variant of every algorithm in the registry, and the runs in which the conformance suites look at it:
- * crashes, restarts, pauses, partitions, loss and slow disks. For tests only.
+ * Test helpers for the conformance suites: every variant of every registered algorithm, and runs
+ * with crashes, restarts, pauses, partitions, message loss and slow disks.
  */
 import { variantFor, variantOf } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
@@ -17,17 +17,17 @@ import { examplesOf } from '../../scenario/examples';
 
 type Given = { readonly [name: string]: Json };
 
-/** One variant of an algorithm: what every test is given. */
+/** One variant of an algorithm. `whole` is the base algorithm that it belongs to. */
 export interface One {
   readonly name: string;
   readonly whole: Algorithm;
   readonly algorithm: Algorithm;
   readonly guards: Guards;
-  /** What a scenario must say to have this variant; empty where it is the default one. */
+  /** The scenario parameters that select this variant; empty for the default variant. */
   readonly given: Given;
 }
 
-/** Every variant of an algorithm, each variant that is one by its name. */
+/** Lists the distinct variants of an algorithm. */
 function eachVariant(whole: Algorithm, guards: Guards): readonly One[] {
   const found = new Map<Algorithm, One>();
   const names = whole.variantNames.length === 0 ? [undefined] : whole.variantNames;
@@ -61,7 +61,7 @@ const DEEDS: readonly (readonly [number, Deed])[] = [
   [10_000, { do: 'timeout', node: 'any' }],
   [11_000, { do: 'crash', node: ['n1', 'n2', 'n3'] }],
   [12_000, { do: 'restart', node: ['n1', 'n2', 'n3'] }],
-  // One is left over, and looks for others.
+  // Only n5 survives, and it tries to reach the others.
   [14_000, { do: 'crash', node: ['n1', 'n2', 'n3', 'n4'] }],
   [14_000, { do: 'timeout', node: 'n5' }],
 ];
@@ -73,7 +73,10 @@ function commands(deeds: readonly (readonly [number, Deed])[]): CommandSpec[] {
   });
 }
 
-/** What random trials take for times that are long beside the seconds that these runs last. */
+/**
+ * Returns the shortened values that random trials use for durations that are too long for these
+ * runs.
+ */
 function short({ params }: Algorithm): Given {
   return Object.fromEntries(params.flatMap(({ name, trial }) => (trial ? [[name, trial]] : [])));
 }
@@ -98,13 +101,12 @@ export function spec(
   };
 }
 
-/** A run in which nothing goes wrong. */
 export function calm(one: Pick<One, 'whole' | 'given'>, nodes: number): RunSpec {
   const { link } = specOf(one.whole, { nodes });
   return spec(one, nodes, 'calm', { link, commands: [], untilUs: 5_000_000 });
 }
 
-/** Nodes fail as ever, but no message is lost or doubled. */
+/** A network that never loses or duplicates messages. Node faults still occur. */
 const WHOLE: Partial<RunSpec> = {
   link: {
     delay: { dist: 'uniform', loUs: 5000, hiUs: 15_000 },
@@ -114,7 +116,7 @@ const WHOLE: Partial<RunSpec> = {
   },
 };
 
-/** A node that follows n4 asks it something, which arrives long after n5 has stood for election. */
+/** A request from n1 to its leader n4 arrives long after n5 has started an election. */
 const OLD_NEWS: Partial<RunSpec> = {
   ...WHOLE,
   initial: { timers: 'fresh', seating: { leader: 'n4', logs: {} } },
@@ -124,7 +126,10 @@ const OLD_NEWS: Partial<RunSpec> = {
   commands: commands([[1005, { do: 'timeout', node: 'n5' }]]),
 };
 
-/** Leaders hand over if they can, and everything is said twice, the second time much later. */
+/**
+ * Leaders transfer leadership if they can, and every message is duplicated with widely varying
+ * delays.
+ */
 const TWICE: Partial<RunSpec> = {
   link: {
     delay: { dist: 'uniform', loUs: 5000, hiUs: 90_000 },
@@ -141,7 +146,7 @@ const TWICE: Partial<RunSpec> = {
   untilUs: 7_000_000,
 };
 
-/** What n5 says reaches n1 so late that others have been elected meanwhile. */
+/** Messages from n5 reach n1 so late that other leaders have been elected in the meantime. */
 const LATE: Partial<RunSpec> = {
   ...WHOLE,
   links: new Map([
@@ -151,7 +156,7 @@ const LATE: Partial<RunSpec> = {
   untilUs: 4_000_000,
 };
 
-/** The last node leads from the start. */
+/** The last node starts as the leader. */
 const SEATED: RunSpec['initial'] = { timers: 'fresh', seating: { leader: 'n5', logs: {} } };
 
 /** The leader restarts before anyone notices, so the other nodes still name it. */
@@ -165,7 +170,7 @@ const QUICK_RESTART: Partial<RunSpec> = {
   untilUs: 500_000,
 };
 
-/** Runs to the end, telling `see` of every step if given. */
+/** Runs to the end, calling `see` for every step unless it is null. */
 export function run(
   runSpec: RunSpec,
   see: ((step: Step, facts: readonly Fact[]) => void) | null,
@@ -180,7 +185,10 @@ export function run(
   return kernel;
 }
 
-/** Runs in which every rule is applied somewhere: faults, presets, and every switch turned. */
+/**
+ * Performs enough runs to apply every rule: faults, built-in scenarios and every parameter
+ * variation.
+ */
 export function everyRule(one: One, see: (step: Step) => void): void {
   for (const seed of ['r1', 'r2', 'r3']) run(spec(one, 5, seed), see);
   run(calm(one, 5), see);
@@ -201,7 +209,7 @@ export function everyRule(one: One, see: (step: Step) => void): void {
   }
 }
 
-/** The scenarios of the presets that show this variant. */
+/** Returns the built-in scenarios that use this variant. */
 export function presetsOf({ whole, algorithm }: One): readonly { readonly [key: string]: Json }[] {
   return examplesOf(whole)
     .map(({ scenario }) => scenario as { readonly [key: string]: Json })
@@ -209,8 +217,8 @@ export function presetsOf({ whole, algorithm }: One): readonly { readonly [key: 
 }
 
 /**
- * The variant with every flag, choice and limit away from its default, one at a time; and at once all limits, and
- * all flags that are on by default: one may keep away what another is for.
+ * Varies each flag, choice and limit from its default, one at a time. Also varies all limits
+ * together, and all flags that default to on, because one can mask another.
  */
 export function switched(one: One): readonly Pick<One, 'whole' | 'given'>[] {
   const { algorithm, whole, given } = one;
@@ -218,7 +226,7 @@ export function switched(one: One): readonly Pick<One, 'whole' | 'given'>[] {
     const { name, shape, default: usual } = param;
     if (shape === 'flag') return [{ [name]: usual !== true }];
     if (shape === 'numberOrNull') return [{ [name]: otherLimit(param) }];
-    // A service is a lesson with one replica and a service with three.
+    // Services default to one replica for teaching, so also test them with three.
     if (name === 'replicas') return [{ [name]: 3 }];
     return (param.choices ?? [])
       .filter((choice) => choice !== usual)
@@ -233,12 +241,12 @@ export function switched(one: One): readonly Pick<One, 'whole' | 'given'>[] {
   return turned.map((more) => ({ whole, given: { ...given, ...more } }));
 }
 
-/** A limit that is none by default set to what is usual, another one taken away. */
+/** Sets a limit that is off by default to its typical value, and turns any other limit off. */
 function otherLimit({ default: usual, typical, min }: ParamSpec): Json {
   return usual === null ? (typical ?? min ?? 1) : null;
 }
 
-/** The run of a preset, through the same door as every scenario. */
+/** Builds the run spec for a built-in scenario, with the same validation as any other scenario. */
 export function seated(whole: Algorithm, document: unknown): RunSpec {
   const checked = validate(document, whole, 'file');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));

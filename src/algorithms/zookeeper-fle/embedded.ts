@@ -1,7 +1,7 @@
 /**
- * The part `fle` for embedding: the very same handlers, which tell the part above what they came to, and
- * calls with which that part makes transactions and reads those that are committed. Alone, in
- * `zookeeper-fle` itself, nothing of this is used.
+ * Fast Leader Election as an embeddable protocol layer. It wraps the standalone handlers to report
+ * role changes and commits to the layer above, and adds calls to propose and read transactions. The
+ * standalone algorithm does not use this module.
  */
 import { inside, worldInside } from '../../engine/inside';
 import type { Embedding } from '../../engine/inside';
@@ -37,17 +37,19 @@ import { lengthUpTo, written } from './protocol/zxid';
 
 export type { FleParams, FleState } from './protocol/types';
 
-/** What the part above is told when the standing of this server changes. */
+/** Event sent to the layer above when this server's role changes. */
 export interface StandingEvent {
   readonly call: 'standing';
   readonly role: Role;
-  /** Whom it follows, itself if it leads; null: nobody yet. */
+  /**
+   * The leader this server follows, or its own ID if it is the leader. Null until it is serving.
+   */
   readonly leader: NodeId | null;
-  /** The epoch it serves in; 0: none. */
+  /** The epoch this server is serving in, or 0 if it is not serving. */
   readonly epoch: number;
 }
 
-/** What a server is, in one word, as `ctx.becomes` would say it. */
+/** Derives the role that `ctx.becomes` would report from the server state and Zab phase. */
 export function roleOf({ state, zab }: FleState): Role {
   if (state === 'LOOKING') return 'looking';
   if (state === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
@@ -59,7 +61,7 @@ interface Before {
   readonly committed: Zxid;
 }
 
-/** Tells the part above what the handler has changed: first what is committed, then who serves. */
+/** Reports a handler's changes to the layer above: new commits first, then any role change. */
 function tell(s: FleState, before: Before, ctx: FleContext): void {
   if (s.committed > before.committed) ctx.up({ call: 'committed' });
   const role = roleOf(s);
@@ -78,7 +80,10 @@ function tell(s: FleState, before: Before, ctx: FleContext): void {
 
 type Handler<A extends readonly unknown[]> = (s: FleState, ...rest: A) => void;
 
-/** A handler after which the part above is told; `ctxAt`: where the context stands among its arguments. */
+/**
+ * Wraps a handler so that it notifies the layer above. `ctxIndex` is the position of the context
+ * among the arguments after the state.
+ */
 function telling<A extends readonly unknown[]>(handle: Handler<A>, ctxAt: 0 | 1): Handler<A> {
   return (s, ...rest) => {
     const before = { role: roleOf(s), committed: s.committed };
@@ -87,9 +92,9 @@ function telling<A extends readonly unknown[]>(handle: Handler<A>, ctxAt: 0 | 1)
   };
 }
 
-/** The same for every entry of a table of handlers. */
+/** Applies `wrapHandler` to every handler in a table. */
 function allTelling<T extends object>(table: T, ctxAt: 0 | 1): T {
-  // A table is looked up by name: the order of its keys decides nothing.
+  // Handlers are looked up by name, so key order does not affect determinism.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
   const entries = Object.entries(table).map(
     ([name, handle]) =>
@@ -98,24 +103,27 @@ function allTelling<T extends object>(table: T, ctxAt: 0 | 1): T {
   return Object.fromEntries(entries) as T;
 }
 
-/** Makes transactions of these commands. Only a leader that serves may be asked. */
+/** Proposes the commands as transactions. May only be called on an active leader. */
 function onPropose(s: FleState, { commands }: PartCall, ctx: FleContext): Json {
   propose(s, commands as readonly string[], ctx);
   return null;
 }
 
-/** The commands that are committed, from this place in the log on, counted from 0. */
+/** Returns the committed commands, starting at the zero-based log index `from`. */
 function onRead(s: FleState, { from }: PartCall): Json {
   const until = Math.max(0, lengthUpTo(s.stable.log, s.committed));
   return slice(s.stable.log, Number(from), until).map(({ command }) => command);
 }
 
-/** How many transactions its log holds, committed or not. */
+/** Returns the log length, including uncommitted transactions. */
 function onSize(s: FleState): Json {
   return s.stable.log.length;
 }
 
-/** The part `fle` as one that stands below another. Without `onRequest`: that one is asked. */
+/**
+ * The `fle` layer for use below another layer. It omits `onRequest` because the upper layer handles
+ * requests.
+ */
 export const embeddedFle: Part<FleState, FleMessages, FleTimer, FleParams> = {
   messages: fle.messages,
   timers: fle.timers,
@@ -145,9 +153,9 @@ export const embeddedFle: Part<FleState, FleMessages, FleTimer, FleParams> = {
   },
 };
 
-// ------------------------------------------------------- for those who judge, draw and explain
+// ------------------------------------------------------- property checking and presentation
 
-/** Where it is embedded in nodes of a kind, as their second part. */
+/** Describes `fle` as the second layer in nodes of the given kind. */
 export function embeddingIn(kind: string): Embedding {
   return {
     kind,
@@ -169,14 +177,20 @@ export function embeddingIn(kind: string): Embedding {
 const PREFIX = 'fle:';
 const WIRE = 'fle/';
 
-/** Its rules under the part path, but those that a host never comes to. */
+/**
+ * Returns the FLE rules with the `fle:` prefix, excluding rules that the host algorithm never
+ * reaches.
+ */
 export function embeddedRules(without: readonly string[]): readonly RuleText[] {
   return rules
     .filter(({ id }) => !without.includes(id))
     .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Ensemble: ${rule.group}` }));
 }
 
-/** Why its rules were applied or not in the steps of a host. */
+/**
+ * Builds the functions that explain why each FLE rule did or did not apply in a step of the host
+ * algorithm.
+ */
 export function embeddedGuards(embedding: Embedding, without: readonly string[]): Guards {
   const guards = guardsOf(table, written);
   const found: { [rule: string]: Guards[string] } = {};
@@ -193,7 +207,10 @@ function nameEnsembleLeader(text: string, key: string): string {
   return key.startsWith('say.') ? text.replaceAll('the leader', 'the ensemble leader') : text;
 }
 
-/** Of its face: what a host adds to its own. Texts keep their keys, after `fle.`. */
+/**
+ * Builds the FLE presentation that a host algorithm merges into its own. Text keys get the prefix
+ * `fle.`.
+ */
 export function embeddedFace(embedding: Embedding, without: readonly string[]) {
   const key = (text: string): string => `fle.${text}`;
   const sentences: { [rule: string]: Face['sentences'][string] } = {};
@@ -236,7 +253,7 @@ export function embeddedFace(embedding: Embedding, without: readonly string[]) {
   };
 }
 
-/** A table with other names, and what stands under them made anew. */
+/** Maps both the keys and the values of an object. */
 function renamed<A, B>(
   table: { readonly [name: string]: A },
   name: (name: string) => string,

@@ -1,4 +1,6 @@
-/** What each example is there to show, written from its description: when it happens, and how it is said. */
+/**
+ * The highlight of each ZooKeeper FLE example scenario: the event that triggers it and its caption.
+ */
 import type { Points } from '../../scenario/types';
 
 export const points: Points = {

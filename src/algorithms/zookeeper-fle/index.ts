@@ -1,7 +1,7 @@
 /**
- * ZooKeeper's own Fast Leader Election, the activation that makes an elected server a leader, and a
- * plain broadcast (Apache ZooKeeper: FastLeaderElection.java, Leader.java, Learner.java; the page
- * "Internals"). Start reading at `part.ts`, then `election.ts`; what it promises is in README.md.
+ * ZooKeeper's Fast Leader Election (FLE), with leader activation and a simple broadcast (Apache
+ * ZooKeeper: FastLeaderElection.java, Leader.java, Learner.java, and the "Internals" page). Start
+ * reading at the `fle` layer, then `onNotification`. README.md lists the guarantees.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { authority } from './protocol/authority';
@@ -23,7 +23,8 @@ export const algorithm: Algorithm = {
   kinds: { replica: { parts: { fle }, order: ['fle'] } },
   candidates: 'replica',
   resolveParams,
-  // Who accepted an epoch that nobody came to lead is outside until the next election.
+  // A server that accepted an epoch in which no leader was established cannot rejoin until the next
+  // election.
   rejoinsBy: () => 'suspicion',
   authority,
   electionMessages: ELECTION_MESSAGES,

@@ -1,4 +1,6 @@
-/** Examples with what to watch: the typical course, the best and the worst case, and how it fails. */
+/**
+ * Example scenarios for ZooKeeper FLE: the typical, best and worst cases, and its failure modes.
+ */
 import type { Json, Preset } from '../../engine/protocol';
 
 function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {

@@ -1,7 +1,8 @@
 /**
- * Leader election with ZooKeeper: candidates that are clients of a service, and that service, of one server
- * or of an ensemble with an election of its own (`zookeeper-fle`, embedded). Start reading at `parts.ts`,
- * then `recipe.ts`; what it promises and what not is in README.md.
+ * ZooKeeper's leader election recipe. Candidates are clients of a standalone server or of an
+ * ensemble that runs its own election (the embedded `zookeeper-fle`). Start reading at
+ * `clientLayer` and `serverLayer`, then `volunteer`. README.md lists the guarantees and their
+ * limits.
  */
 import type { Algorithm } from '../../engine/protocol';
 import { embeddedFle, embeddedGuards } from '../zookeeper-fle/embedded';

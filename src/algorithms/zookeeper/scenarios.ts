@@ -1,6 +1,6 @@
 /**
- * Examples with what to watch: how the lead changes hands at its best, usually and at its worst, the herd,
- * and how a session fails to keep two candidates apart.
+ * Example scenarios for the ZooKeeper recipe: best, typical and worst-case failover, the herd
+ * effect, and split brain.
  */
 import type { Json, Preset } from '../../engine/protocol';
 

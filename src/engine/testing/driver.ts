@@ -1,7 +1,7 @@
 /**
- * Drives a small cluster step by step, in the words of the published test cases: `hup`, `cut`,
- * `settle`, `expectSent`. For tests only. Timers never ring by themselves here; `hup` and `fire` make
- * them ring, and `settle` delivers everything until it is quiet.
+ * A test helper that drives a small cluster step by step, using the vocabulary of the published
+ * test cases: `hup`, `cut`, `settle` and `expectSent`. By default, timers fire only through `hup`
+ * and `fire`, and `settle` delivers messages until none are left.
  */
 import type { Deed } from '../../scenario/types';
 import { otherNodeSpecs } from '../otherNodes';
@@ -12,28 +12,28 @@ import type { CommandSpec, LinkSpec, RunSpec } from '../spec';
 import { Trace } from '../trace';
 import { freezeDeep } from './freeze';
 
-/** What a driven cluster is made of; times in ms as in a scenario. */
+/** Options for a test cluster. Times in `params` are in milliseconds, as in a scenario. */
 export interface DrivenOptions {
   readonly nodes: number;
   readonly params?: { readonly [name: string]: Json };
   readonly seed?: string;
   readonly leader?: NodeId;
   readonly logs?: { readonly [node: NodeId]: readonly number[] };
-  /** One-way delay, default 1 ms, so that a round of messages is easy to count. */
+  /** One-way delay. Defaults to 1 ms, which makes message rounds easy to count. */
   readonly delayUs?: number;
   readonly writeUs?: number;
-  /** True: timers ring by themselves (for tests with `advance`). */
+  /** If true, timers fire by themselves. For tests that use `advance`. */
   readonly timers?: boolean;
 }
 
-/** A message as it was sent, for expectations. */
+/** A sent message with its endpoints, for assertions. */
 export interface SentMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: AnyMessage;
 }
 
-/** The parameters of an algorithm as a scenario gives them: its defaults, overlaid. */
+/** Returns the algorithm's default parameters with `given` applied on top, in scenario units. */
 function givenOf(
   algorithm: Algorithm,
   given: { readonly [name: string]: Json } = {},
@@ -44,7 +44,7 @@ function givenOf(
   return { ...all, ...given };
 }
 
-/** The same as handlers read them. */
+/** Returns the parameters, including defaults, as handlers read them. */
 export function paramsOf(
   algorithm: Algorithm,
   given: { readonly [name: string]: Json } = {},
@@ -93,7 +93,7 @@ export function specOf(whole: Algorithm, options: DrivenOptions): RunSpec {
   };
 }
 
-/** A cluster under the hand of a test. Every state a step makes is deep-frozen. */
+/** A cluster controlled by a test. Past states and messages are deep-frozen to catch mutation. */
 export class Driver {
   readonly kernel: Kernel;
   readonly facts: Fact[] = [];
@@ -101,7 +101,7 @@ export class Driver {
   readonly trace: Trace;
   private readonly commands: CommandSpec[] = [];
   private mark = 0;
-  /** How far `advance` has gone: nothing need have happened there. */
+  /** The time that `advance` has reached, which may be later than the last event. */
   private waitedUs = 0;
 
   constructor(algorithm: Algorithm, options: DrivenOptions) {
@@ -113,7 +113,7 @@ export class Driver {
       facts: this.facts,
       reasons: true,
       onStep: (step) => {
-        // What was frozen is a past state; the kernel copies before it lets a handler write.
+        // Freezing a past state is safe, because the kernel copies states before running a handler.
         freezeDeep(step.before);
         freezeDeep(step.message);
         this.steps.push(step);
@@ -123,14 +123,14 @@ export class Driver {
   }
 
   /**
-   * Does a command now, and all that follows from it at once (a forced timer, a restart). `rules`: what
-   * a `set` of links changes, as `assembleCommand` makes it.
+   * Executes a command now, along with its immediate consequences such as a forced timer or a
+   * restart. For a `set` of links, `rules` holds the new settings in kernel format.
    */
   do(deed: Deed, rules?: Partial<LinkSpec>): this {
     return this.doAll([deed], rules);
   }
 
-  /** Does several commands at this instant, one right after the other. */
+  /** Executes several commands back to back at the current time. */
   doAll(deeds: readonly Deed[], rules?: Partial<LinkSpec>): this {
     const us = Math.max(this.waitedUs, this.kernel.us);
     const after = this.kernel.us === us ? this.kernel.instantCount : 0;
@@ -146,12 +146,12 @@ export class Driver {
     return this;
   }
 
-  /** The node's suspicion timer rings now: it starts an election. */
+  /** Fires the node's failure detection timer, which starts an election. */
   hup(node: NodeId): this {
     return this.do({ do: 'timeout', node });
   }
 
-  /** A named timer rings now. */
+  /** Fires the named timer now. */
   fire(node: NodeId, timer: string): this {
     return this.do({ do: 'timeout', node, timer });
   }
@@ -174,7 +174,7 @@ export class Driver {
     return this.do({ do: 'heal' });
   }
 
-  /** Delivers everything until it is quiet; with timers running, until only timers are left. */
+  /** Steps until no messages are in flight and no disk writes are pending. */
   settle(): this {
     for (let guard = 0; guard < 100_000; guard++) {
       if (this.kernel.flights().length === 0 && !this.isWriting()) return this;
@@ -188,7 +188,7 @@ export class Driver {
     return view.ids.some((id) => view.node(id).writingUntilUs !== null);
   }
 
-  /** Runs on for a span of virtual time. */
+  /** Advances virtual time by `us`. */
   advance(us: number): this {
     const end = Math.max(this.waitedUs, this.kernel.us) + us;
     this.waitedUs = end;
@@ -225,14 +225,17 @@ export class Driver {
     return messages;
   }
 
-  /** Sends of a type since the last call of `sent` or this, as `from>to`, in order. */
+  /**
+   * Returns the sends of one type as `from>to`, in order, since the last call to this method or
+   * `sent`.
+   */
   expectSent(type: string): readonly string[] {
     return this.sent()
       .filter((sent) => sent.message.type === type)
       .map((sent) => `${sent.from}>${sent.to}`);
   }
 
-  /** How many messages of each type were sent in the whole run. */
+  /** Returns the number of messages of each type sent in the whole run. */
   counts(): Readonly<Record<string, number>> {
     const counts: Record<string, number> = {};
     for (const step of this.steps) {

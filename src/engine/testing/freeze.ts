@@ -1,6 +1,6 @@
-/** Deep freezing, so that a test fails loudly where a handler would change a past state. */
+/** Deep freezing, so that a test fails if a handler mutates a past state. */
 
-/** Freezes a plain value and everything nested in it; already frozen parts are not walked again. */
+/** Recursively freezes a plain value, skipping objects that are already frozen. */
 export function freezeDeep<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);

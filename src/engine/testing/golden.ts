@@ -1,6 +1,6 @@
 /**
- * Golden traces: a run as text that a person can review in a diff. Holds events, rules, notes, sends
- * and role changes; no wording of sentences, so that rewording breaks nothing. For tests only.
+ * Formats a run as a golden trace that can be reviewed in a diff. It includes events, rules, notes,
+ * sends and role changes, but no captions, so rewording them breaks no tests.
  */
 import type { AnyMessage, Effect, Fact, Step } from '../protocol';
 
@@ -75,7 +75,7 @@ function factLine(fact: Fact): string | null {
   }
 }
 
-/** Lines of a run: one per event, its effects indented, then the facts it made. */
+/** Formats one line per event, followed by its effects and facts, indented. */
 export function goldenTrace(steps: readonly Step[], facts: readonly Fact[]): string {
   const lines: string[] = [];
   let next = 0;

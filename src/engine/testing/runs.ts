@@ -1,4 +1,4 @@
-/** Runs of the toy algorithm with a bit of everything: for tests of the kernel only. */
+/** Runs of the toy algorithm with a mix of faults, for kernel tests. */
 import { Kernel } from '../kernel';
 import type { Fact, Step } from '../protocol';
 import type { CommandSpec, RunSpec } from '../spec';
@@ -7,7 +7,7 @@ import type { Deed } from '../../scenario/types';
 import { specOf } from './driver';
 import { toy } from './toy';
 
-/** Commands at fixed times. */
+/** Creates command specs with fixed times. */
 export function commands(
   list: readonly (Deed & { atMs: number; after?: number })[],
 ): CommandSpec[] {
@@ -42,7 +42,7 @@ export function spec(more: Partial<RunSpec> = {}): RunSpec {
   };
 }
 
-/** Runs to the end; returns what a watcher saw. */
+/** Runs a spec to its end and returns what the observer recorded. */
 export function run(
   runSpec: RunSpec,
   watch = true,

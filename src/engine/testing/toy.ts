@@ -1,11 +1,11 @@
 /**
- * A toy algorithm for tests of the engine and of everything that must work for any algorithm: every
- * node pings its successor; who hears nothing claims to lead; the highest claim of a round wins.
- * Not an election algorithm one should use.
+ * A toy algorithm for testing the engine and other algorithm-independent code. A node that times
+ * out claims leadership and then repeats its claim as a heartbeat; the highest claim wins. It is
+ * not a correct election algorithm.
  */
 import type { Algorithm, Context, MessageContext, Part, PartState } from '../protocol';
 
-/** What a toy node keeps: `stable.claims` counts its claims and survives crashes. */
+/** The state of a toy node. `stable.claims` is its claim number, which survives crashes. */
 export interface ToyState extends PartState {
   stable: { claims: number };
   heard: number;
@@ -109,7 +109,9 @@ const part: Part<ToyState, ToyMessages, Timer, ToyParams> = {
   },
 };
 
-/** The toy, whole: with it the page, the checks and the words can be tried without real algorithms. */
+/**
+ * The complete toy algorithm, for testing the UI, checkers and narration without a real algorithm.
+ */
 export const toy: Algorithm = {
   id: 'toy',
   version: 1,

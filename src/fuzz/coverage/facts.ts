@@ -1,8 +1,10 @@
-/** Questions that cells ask of a finished run: of its facts and of the world at its end. */
+/** Queries that fault experiments make about a finished run's facts and final state. */
 import type { Attempt, Fact, NodeId, Micros } from '../../engine/protocol';
 import type { ObservedRun } from '../observed';
 
-/** Who believes that it leads, and in which attempt, followed through the facts of a run. */
+/**
+ * Tracks which nodes believe that they lead, and in which attempt, as the facts of a run arrive.
+ */
 export class SelfBelievers {
   private readonly attempts = new Map<NodeId, Attempt>();
 
@@ -17,13 +19,13 @@ export class SelfBelievers {
     return this.attempts.size;
   }
 
-  /** True if at least two lead, each in an attempt of its own. */
+  /** True if at least two nodes believe that they lead in different attempts. */
   get differ(): boolean {
     return new Set(this.attempts.values()).size > 1;
   }
 }
 
-/** True if at some instant from `fromUs` on two live nodes believed that they lead. */
+/** True if two live nodes both believed that they led at any time from `fromUs` on. */
 export function ledTogether({ facts }: ObservedRun, fromUs: Micros = 0): boolean {
   const believers = new SelfBelievers();
   return facts.some((fact) => {
@@ -32,12 +34,12 @@ export function ledTogether({ facts }: ObservedRun, fromUs: Micros = 0): boolean
   });
 }
 
-/** Live nodes that believe that they lead, at the end of the run. */
+/** Returns the live nodes that believe that they lead at the end of the run. */
 export function leadersNow({ kernel: { view } }: ObservedRun): readonly NodeId[] {
   return view.candidates.filter((id) => view.node(id).up && view.node(id).belief.leader === id);
 }
 
-/** How often a seated leader was deposed by others, from `fromUs` on. */
+/** Counts how often an established leader stepped down, from `fromUs` on. */
 export function depositions({ facts }: ObservedRun, fromUs: Micros = 0, node?: NodeId): number {
   return facts.filter(
     (fact) =>
@@ -48,17 +50,17 @@ export function depositions({ facts }: ObservedRun, fromUs: Micros = 0, node?: N
   ).length;
 }
 
-/** How often a node has stood for election from `fromUs` on. */
+/** Counts the election attempts of all nodes from `fromUs` on. */
 export function attempts({ facts }: ObservedRun, fromUs: Micros = 0): number {
   return facts.filter((fact) => fact.fact === 'attempt' && fact.us >= fromUs).length;
 }
 
-/** True if nobody is seated at the end of the run. */
+/** True if there is no established leader at the end of the run. */
 export function isLeaderless({ kernel }: ObservedRun): boolean {
   return kernel.view.seats.length === 0;
 }
 
-/** True if the run broke this property, whatever it assumed. */
+/** True if the run violated the property, whether or not its assumptions held. */
 export function breaks(run: ObservedRun, id: string): boolean {
   return run.findings(run.kernel.us).some((found) => found.id === id && found.breach !== null);
 }

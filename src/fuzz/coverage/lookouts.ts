@@ -1,17 +1,21 @@
-/** What lookouts are made of: roles followed through a run, rules applied, two leaders at once. */
+/**
+ * Building blocks for coverage observers: role tracking, applied rules and split-brain detection.
+ */
 import type { Fact, NodeId, Step } from '../../engine/protocol';
 import { SelfBelievers } from './facts';
 import type { Lookout, Sight } from './types';
 
-/** A node that is down has this role; it is none of an algorithm's. */
+/** A placeholder for a crashed node whose role is unknown. No algorithm uses this role name. */
 const DOWN = 'down';
 
-/** Nodes asking and roles lost, as far as lookouts need them. */
+/** Tracks each node's current role and the role that it had when it crashed. */
 export class Roles {
   private readonly now = new Map<NodeId, string>();
   private readonly lost = new Map<NodeId, string>();
 
-  /** The role in which a node that comes back now had crashed; null: it does not come back. */
+  /**
+   * If the fact is a restart, returns the role in which the node crashed. Otherwise returns null.
+   */
   note(fact: Fact): string | null {
     if (fact.fact === 'role') this.now.set(fact.node, fact.role);
     if (fact.fact === 'crashed') this.lost.set(fact.node, this.now.get(fact.node) ?? DOWN);
@@ -25,12 +29,11 @@ export class Roles {
   }
 }
 
-/** True if the step applied that rule. */
 export function applied(step: Step, rule: string): boolean {
   return step.effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 }
 
-/** Two leaders at once, in attempts of their own. */
+/** Reports `two-leaders` when two nodes believe that they lead in different attempts. */
 export const together: Lookout = (_run, saw) => {
   const believers = new SelfBelievers();
   return (_step, facts) => {
@@ -39,7 +42,7 @@ export const together: Lookout = (_run, saw) => {
   };
 };
 
-/** Something that must be seen: once in the swarm, if nothing else is said. */
+/** By default, the goal must be reached at least once in the swarm. */
 export function sight(id: string, what: string, more: Partial<Sight> = {}): Sight {
   return { id, what, share: 0, where: 'swarm', ...more };
 }

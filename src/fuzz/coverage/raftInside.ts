@@ -1,12 +1,15 @@
 /**
- * Runs for services that keep a store on Raft (etcd, Consul): what random trials of them hardly ever come to,
- * because most of their time is the clients'. Nothing here is judged.
+ * Scripted scenarios for services built on Raft (etcd, Consul). They reach Raft states that random
+ * trials rarely do, because those spend most of their time on clients.
  */
 import type { Command, Scenario } from '../../scenario/types';
 
 type Runs = (seed: string) => Scenario;
 
-/** Written out, because services differ in them: the commands below are timed for these. */
+/**
+ * Set explicitly because the services have different defaults, and the commands below are timed for
+ * these values.
+ */
 const TIMES = { electionTimeoutMs: [1000, 2000], heartbeatMs: 100, preVote: false } as const;
 
 function three(
@@ -25,7 +28,9 @@ function three(
   });
 }
 
-/** A replica that missed the whole log is the first to ask who would vote for it: nobody would. */
+/**
+ * A replica that missed the whole log is the first to request pre-votes, and all others reject it.
+ */
 export function refusedByAll(algorithm: string): Runs {
   return three(algorithm, { preVote: true }, [
     { atMs: 50, do: 'crash', node: 's3' },
@@ -35,7 +40,7 @@ export function refusedByAll(algorithm: string): Runs {
   ]);
 }
 
-/** A replica that slept through two elections asks who would vote for it in a term that is over. */
+/** A replica that was down during two elections requests pre-votes for a stale term. */
 export function termsBehind(algorithm: string): Runs {
   return three(algorithm, { preVote: true }, [
     { atMs: 50, do: 'crash', node: 's3' },
@@ -46,7 +51,10 @@ export function termsBehind(algorithm: string): Runs {
   ]);
 }
 
-/** What the old store leader wrote is on all disks, and only the next one hears so. */
+/**
+ * The old store leader's entry is on every disk, but only the next leader receives the
+ * acknowledgments.
+ */
 export function writtenBefore(algorithm: string): Runs {
   return three(algorithm, {}, [
     { atMs: 2500, do: 'crash', node: 'n3' },

@@ -1,7 +1,6 @@
 /**
- * What the swarm must show at least once, or it has tried nothing: for every algorithm each rule, each
- * message, each timer and a restart out of each role; and what is special to one of them, in its folder of
- * `subjects/`.
+ * The coverage goals that fuzzing must reach at least once: every rule, message and timer, a
+ * restart from every role, and each algorithm's own goals.
  */
 import { findInFolder } from '../../lib/findInFolder';
 import type { Algorithm } from '../../engine/protocol';
@@ -21,7 +20,7 @@ function sightsFor({ id }: Algorithm): Sights {
   return findInFolder(files, id)?.sights ?? {};
 }
 
-/** What every algorithm has. */
+/** Observes the goals that all algorithms share: messages, timers, rules and restarts. */
 const everything: Lookout = (_run, saw) => {
   const roles = new Roles();
   return (step, facts) => {
@@ -36,10 +35,9 @@ const everything: Lookout = (_run, saw) => {
   };
 };
 
-/** Everything that must be seen of an algorithm. */
 export function sightsOf(algorithm: Algorithm): readonly Sight[] {
   const { own = [], elsewhere } = sightsFor(algorithm);
-  // Roles by name: their order decides nothing but that of the rows.
+  // The order of the roles affects only the order of the report's rows.
   const variants = variantsOf(algorithm);
   const all = (names: (variant: Algorithm) => readonly string[]): readonly string[] => [
     ...new Set(variants.flatMap(names)),
@@ -68,7 +66,6 @@ export function sightsOf(algorithm: Algorithm): readonly Sight[] {
   ];
 }
 
-/** All that looks out for them. */
 export function lookoutsOf(algorithm: Algorithm): readonly Lookout[] {
   return [everything, ...(sightsFor(algorithm).lookouts ?? [])];
 }

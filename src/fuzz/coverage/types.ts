@@ -1,71 +1,80 @@
 /**
- * What is claimed of many seeds and not of one run: a cell says what a fault does to an algorithm, a
- * sight what the swarm must show at least once. Types only.
+ * Types for checks that span many seeds. A fault experiment states what a fault does to an
+ * algorithm, and a coverage goal states what fuzzing must reach at least once.
  */
 import type { Fact, Step } from '../../engine/protocol';
 import type { RunFacts } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
 import type { ObservedRun } from '../observed';
 
-/** A fault and what it is expected to do: seen on one side, never on the other. */
+/**
+ * A fault and its expected effect, which must appear in the faulty runs and never in the control
+ * runs.
+ */
 export interface Cell {
   readonly id: string;
   readonly algorithm: string;
-  /** What happens in the faulty side's runs, in plain words. */
+  /** A description of what happens in the faulty runs. */
   readonly what: string;
-  /** The fault; what the other side has instead, if it is not simply without it. */
+  /** A description of the fault, and of the control if that is more than the fault's absence. */
   readonly fault: string;
-  /** Ids of the properties that the cell asks for; no others are checked. */
+  /** The IDs of the only properties that are checked. */
   readonly properties: readonly string[];
-  /** Those among them that must not break on either side, fault or no fault. */
+  /** The subset of `properties` that must hold with and without the fault. */
   readonly unbroken: readonly string[];
   readonly scenario: (seed: string, isFaulty: boolean) => Scenario;
-  /** True if what is expected of the fault is to be seen in this run, played to its end. */
+  /** True if the finished run shows the fault's expected effect. */
   readonly isSeen: (run: ObservedRun) => boolean;
 }
 
-/** Something that must be seen, so that a green swarm is not one that tried nothing. */
+/** A situation that must occur, so that a passing swarm is known to have exercised it. */
 export interface Sight {
   readonly id: string;
   readonly what: string;
-  /** In what share of the seeds at least; 0: in one. */
+  /** The minimum fraction of seeds that must reach the goal. 0 means at least one seed. */
   readonly share: number;
   /**
-   * Where it is looked for: in the swarm's random trials, in those of them in which nodes are only made
-   * to suspect and to crash, or in runs of its own.
+   * The runs to search: all random trials, trials with only timeouts and crashes, or a scripted
+   * scenario.
    */
   readonly where: 'swarm' | 'crashes' | ((seed: string) => Scenario);
 }
 
-/** Looks at every step of a run and says what it sees, by the ids of sights. */
+/** Inspects every step of a run and reports the IDs of the coverage goals that it reaches. */
 export type Lookout = (
   run: RunFacts,
   saw: (id: string) => void,
 ) => (step: Step, facts: readonly Fact[]) => void;
 
-/** What an algorithm adds to what must be seen of every one. */
+/** An algorithm's additions to the coverage goals that all algorithms share. */
 export interface Sights {
   readonly own?: readonly Sight[];
-  /** Who looks out for them. */
+  /** The observers that detect the goals in `own`. */
   readonly lookouts?: readonly Lookout[];
-  /** Where that is looked for to which random trials hardly ever come, by the id of what is seen. */
+  /** Overrides `where` for shared goals that random trials rarely reach, by goal ID. */
   readonly elsewhere?: { readonly [id: string]: Sight['where'] };
 }
 
-/** How a row came out. `weak`: the fault hardly bites; `leaks`: seen without it, or more broke. */
+/**
+ * `weak`: the effect appeared too rarely. `leaks`: it appeared without the fault, or another
+ * property was violated. `vacuous`: the goal was not reached.
+ */
 export type RowVerdict = 'ok' | 'weak' | 'leaks' | 'vacuous';
 
-/** One cell or sight, counted. */
+/** The result of one fault experiment or coverage goal. */
 export interface Row {
   readonly id: string;
   readonly kind: 'REACH' | 'TEACH';
   readonly what: string;
   readonly fault: string;
-  /** Seeds in which it was seen with the fault, and without; a sight has one side only. */
+  /**
+   * The number of seeds that showed the effect with the fault. `without` counts the control runs,
+   * and is null for a coverage goal.
+   */
   readonly with: number;
   readonly without: number | null;
   readonly seeds: number;
   readonly verdict: RowVerdict;
-  /** Why it is not ok: seeds and what they show; empty if it is. */
+  /** Explains a failure, with the seeds involved. Empty if the verdict is `ok`. */
   readonly why: string;
 }

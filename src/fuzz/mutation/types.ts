@@ -1,33 +1,36 @@
 /**
- * What a mutant is: a mistake that somebody could have made, kept to prove that the
- * checkers would have seen it. Types only.
+ * Types for mutants: plausible bugs that are injected to prove that the property checkers detect
+ * them.
  */
 import type { Algorithm } from '../../engine/protocol';
 import type { Workload } from '../../workloads/types';
 
-/** One mistake, and who must see it. */
+/** An injected bug and the checks that must detect it. */
 export interface Mutant {
   readonly id: string;
-  /** The algorithm it breaks, by id; `engine` mutants are tried on runs of any algorithm. */
+  /**
+   * The ID of the mutated algorithm, or `engine` for an engine mutant, which can run with any
+   * algorithm.
+   */
   readonly of: string;
-  /** The mistake in one plain sentence. */
+  /** A one-sentence description of the bug. */
   readonly breaks: string;
   /**
-   * Ids of the properties of which at least one must notice it; `liveness`: the demand at the end of
-   * a trial; `crash`: the mistake makes the run stop with an error.
+   * The IDs of the properties of which at least one must detect the bug. `liveness` is the progress
+   * check at the end of a trial, and `crash` is an error thrown by the run.
    */
   readonly noticedBy: readonly string[];
   /**
-   * Lets `play` run with the mistake in place: in the algorithm it is given, or in the engine for as
-   * long as it runs. Whatever happens, nothing of the mistake is left behind.
+   * Calls `play` with the bug injected, either into the algorithm it receives or into the engine.
+   * The bug is removed afterward, even if `play` throws.
    */
   readonly exhibit: <T>(algorithm: Algorithm, play: (algorithm: Algorithm) => T) => T;
 }
 
-/** A mistake in a workload, and who must notice it. */
+/** A bug injected into a workload, and the checks that must detect it. */
 export interface WorkloadMutant {
   readonly id: string;
-  /** The kind of the workload. */
+  /** The workload's `kind`. */
   readonly of: string;
   readonly breaks: string;
   readonly noticedBy: readonly string[];

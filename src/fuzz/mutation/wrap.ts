@@ -1,6 +1,6 @@
 /**
- * Putting a mistake into an algorithm without touching it: handlers and contexts are wrapped, the real
- * ones stay as they are. Knows no algorithm.
+ * Helpers that inject a bug into any algorithm by wrapping its handlers and contexts. The original
+ * is never modified.
  */
 import type { Algorithm, Context, MessageContext, Part, PartState } from '../../engine/protocol';
 import type { Mutant, WorkloadMutant } from './types';
@@ -8,10 +8,9 @@ import type { Mutant, WorkloadMutant } from './types';
 export type MessageHandler = Part['on'][string];
 export type TimerHandler = Part['timeouts'][string];
 
-/** A change of one part. */
 export type Change = (part: Part) => Part;
 
-/** The algorithm with the outermost part of its candidates changed. */
+/** Returns a copy of the algorithm in which the candidates' outermost protocol layer is mutated. */
 export function withPart(algorithm: Algorithm, change: Change): Algorithm {
   const { kinds, candidates } = algorithm;
   const kind = kinds[candidates];
@@ -24,12 +23,11 @@ export function withPart(algorithm: Algorithm, change: Change): Algorithm {
   return { ...algorithm, kinds: { ...kinds, [candidates]: { ...kind, parts } } };
 }
 
-/** A mutant that is a changed part. */
+/** Builds a mutant's `exhibit` function from a mutation of the election layer. */
 export function changedPart(change: Change): Mutant['exhibit'] {
   return (algorithm, play) => play(withPart(algorithm, change));
 }
 
-/** Replaces the handler of one message type. */
 export function onMessage(
   type: string,
   change: (handle: MessageHandler) => MessageHandler,
@@ -41,7 +39,6 @@ export function onMessage(
   };
 }
 
-/** Replaces the handler of one timer. */
 export function onTimer(name: string, change: (handle: TimerHandler) => TimerHandler): Change {
   return (part) => {
     const handle = part.timeouts[name];
@@ -50,7 +47,10 @@ export function onTimer(name: string, change: (handle: TimerHandler) => TimerHan
   };
 }
 
-/** Gives another context to all handlers of these messages and to all others there are. */
+/**
+ * Wraps the context for the handlers of these message types, and for all timer, startup and request
+ * handlers.
+ */
 export function everywhere(types: readonly string[], mask: (ctx: Context) => Context): Change {
   return (part) => {
     const { onSeat, onRequest } = part;
@@ -71,22 +71,22 @@ export function everywhere(types: readonly string[], mask: (ctx: Context) => Con
   };
 }
 
-/** The same context with some of its verbs or values replaced. */
+/** Returns a context with some methods or values replaced. */
 export function disguised<C extends Context>(ctx: C, verbs: Partial<C>): C {
   return Object.create(ctx, Object.getOwnPropertyDescriptors(verbs)) as C;
 }
 
-/** The same context, on which nothing is ever written. */
+/** Returns a context whose `persist` does nothing. */
 export function forgetful<C extends Context>(ctx: C): C {
   return disguised<Context>(ctx, { persist: () => undefined }) as C;
 }
 
-/** The state of the part as its algorithm types it. */
+/** Casts a layer's state to the algorithm's own state type. */
 export function as<S extends PartState>(state: PartState): S {
   return state as S;
 }
 
-/** A mutant in some variants of an algorithm: the part of each is changed, the others are as they were. */
+/** Mutates the election layer of the named variants only. */
 export function changedVariants(names: readonly string[], change: Change): Mutant['exhibit'] {
   return (algorithm, play) => {
     const variants = { ...algorithm.variants };
@@ -98,12 +98,12 @@ export function changedVariants(names: readonly string[], change: Change): Mutan
   };
 }
 
-/** A mutant of a workload: its part of every candidate is changed. */
+/** Mutates the workload's layer on every candidate node. */
 export function inServers(change: Change): WorkloadMutant['broken'] {
   return (workload) => ({ ...workload, app: change(workload.app) });
 }
 
-/** The same with the part of one of its own kinds. */
+/** Mutates the layer of one of the workload's own node kinds. */
 export function inKind(name: string, change: Change): WorkloadMutant['broken'] {
   return (workload) => {
     const kind = workload.kinds[name];

@@ -1,12 +1,12 @@
 /**
- * Trials in which much happens at once: every fault on a grid of instants and every message after the
- * same delay, so that commands meet each other and what is due. The order within an instant is where
- * an engine is wrong most easily, and random times never meet.
+ * Aligns a trial's faults to a time grid and fixes the message delay, so that commands and events
+ * coincide. Ordering within one timestamp is a likely source of engine bugs, and random times
+ * almost never collide.
  */
 import type { Command } from '../../scenario/types';
 import type { Trial } from '../schedule';
 
-/** The trial with its faults on multiples of `gridMs`; the calm stays where it is. */
+/** Moves the faults to multiples of `gridMs`. The recovery phase is unchanged. */
 export function onGrid(trial: Trial, gridMs: number): Trial {
   const { scenario, calmUs } = trial;
   const commands = (scenario.commands ?? []).map((command): Command => {

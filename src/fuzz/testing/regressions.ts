@@ -1,6 +1,6 @@
 /**
- * Runs that once went wrong, as links, each with what had been wrong. They were found by the swarm and
- * stay: a seed may come to mean another trial, a link may not.
+ * Failures that fuzzing found, each with a description of the bug. They are kept as share links,
+ * because a seed may map to a different trial when the generator changes.
  */
 
 export interface FailedSeed {

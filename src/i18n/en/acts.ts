@@ -1,4 +1,4 @@
-/** English: everything that can be done to a node, a link, a message, the network. */
+/** English texts for actions on nodes, network links, messages and the whole network. */
 export const actTexts = {
   'subject.node': '{{node}}',
   'subject.leader': 'the leader ({{node}})',

@@ -1,4 +1,4 @@
-/** English: answers to tasks, made by learners and checked by whoever teaches; loaded with what first needs them. */
+/** English texts for submitting and grading answers to lesson tasks. Loaded on first use. */
 export const answerTexts = {
   'answer.name': 'Your name (optional)',
   'answer.copy': 'Copy my answer',

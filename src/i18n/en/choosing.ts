@@ -1,4 +1,4 @@
-/** English: choosing what happens next; loaded with the panel. */
+/** English texts for the "What happens next?" panel. Loaded with that panel. */
 export const choosingTexts = {
   'choosing.title': 'What happens next?',
   'choosing.details': 'Back to details',

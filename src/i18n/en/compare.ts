@@ -1,4 +1,7 @@
-/** English: clusters side by side; loaded with them and with the sheet that asks for them. */
+/**
+ * English texts for comparing clusters side by side. Loaded with the comparison view and the
+ * Compare dialog.
+ */
 export const compareTexts = {
   'compare.title': 'Compare',
   'compare.intro':

@@ -1,4 +1,7 @@
-/** English: the form of conditions, loaded with it. What can be chosen has its words in the tables that a run is judged by. */
+/**
+ * English texts for the condition editor, loaded with it. Option labels come from the tables that
+ * define the conditions.
+ */
 import { RUN_FIGURES } from '../../session/figures';
 import { INSTANTS } from '../../session/instants';
 import { LASTING } from '../../session/lasting';
@@ -9,7 +12,10 @@ interface Words {
   readonly all?: readonly [string, string];
 }
 
-/** What a line offers: after the name of a node, and after nobody's. `who`: whom it means then. */
+/**
+ * Builds two labels per condition: one that follows a node name, and an `.all` form for when no
+ * node is named. The `goal.who` label is the subject of the `.all` form.
+ */
 const said = (kind: string, table: { readonly [name: string]: Words }) =>
   Object.fromEntries(
     Object.entries(table).flatMap(([name, { any, does = any, all = ['', does] }]) => [

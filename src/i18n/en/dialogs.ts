@@ -1,4 +1,4 @@
-/** English: the dialogs; loaded with them. */
+/** English texts for the dialogs. Loaded when the first dialog is needed. */
 export const dialogTexts = {
   'dialog.close': 'Close',
 

@@ -1,7 +1,7 @@
-/** English: the list of what a person did in a run, loaded with it. */
+/** English texts for the "Your actions" panel. Loaded with that panel. */
 import type { Deed } from '../../scenario/types';
 
-/** Every deed as one would ask for it; with its time before it. */
+/** An imperative label for each command. The panel shows it after the command's time. */
 const deeds: Readonly<Record<Deed['do'], string>> = {
   crash: 'Crash {{nodes}}',
   restart: 'Restart {{nodes}}',

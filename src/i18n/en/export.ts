@@ -1,4 +1,4 @@
-/** English: pictures, animations and diagrams to take along; loaded with their sheet. */
+/** English texts for exporting images, animations and diagrams. Loaded with the Export dialog. */
 export const exportTexts = {
   'export.intro': 'Exports show the current state of the run and are generated on your device.',
   'export.picture': 'Image',

@@ -1,4 +1,6 @@
-/** English: a run in a frame of another site, and the code that puts it there. */
+/**
+ * English texts for a run embedded in another site, and for the form that generates the embed code.
+ */
 export const frameTexts = {
   'frame.whole': 'Open in Conclave',
   'frame.wholeTip': 'Open this run in a new tab at the current event, where you can edit it',

@@ -1,6 +1,6 @@
 /**
- * English: the field's words, each explained once. Of every entry: its name, one or two sentences, and where the
- * word comes from; `termForms.ts` says by which words it is found. Loaded with the glossary.
+ * English texts for the glossary, loaded with it. Each term has a name, a short definition and an
+ * optional source. `termForms` lists the phrases that link to each term.
  */
 export const glossaryTexts = {
   'glossary.title': 'Glossary',

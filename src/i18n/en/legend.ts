@@ -1,4 +1,4 @@
-/** English: the line under the stage that explains its marks. */
+/** English texts for the legend below the cluster view. */
 export const legendTexts = {
   'legend.region': 'Legend',
   'legend.more': '+{{count}} more',

@@ -1,4 +1,4 @@
-/** English: the player of lessons; loaded with it. */
+/** English texts for the lesson player. Loaded with the player. */
 export const lessonTexts = {
   'lesson.place': '{{at}} of {{of}}',
   'lesson.close': 'Exit the lesson and return to your run',

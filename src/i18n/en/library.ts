@@ -1,4 +1,7 @@
-/** English: the library, and what is said of the scenario that is open; loaded with the dialogs. */
+/**
+ * English texts for the scenario library and the "About this scenario" dialog. Loaded with the
+ * dialogs.
+ */
 export const libraryTexts = {
   'library.search': 'Search scenarios',
   'library.hint': 'split vote, fencing, clock drift…',

@@ -1,4 +1,4 @@
-/** English: a run made many times, and what came of it; loaded with the sheet. */
+/** English texts for the "Run many times" dialog and its results. Loaded with that dialog. */
 export const manyTexts = {
   'many.title': 'Run many times',
   'many.intro':

@@ -1,4 +1,4 @@
-/** What the page says of itself: what it did or could not do. */
+/** English texts for notifications. */
 export const noticeTexts: { readonly [key: string]: string } = {
   'notice.region': 'Notifications',
   'notice.watch': '{{watch}}',

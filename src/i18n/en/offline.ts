@@ -1,4 +1,4 @@
-/** English: the page that is kept on the device. */
+/** English texts for offline mode and update notifications. */
 export const offlineTexts = {
   'offline.newer':
     'A new version of Conclave is available. Your run will stay open when you update.',

@@ -1,4 +1,7 @@
-/** English: what is said of a run that was opened, or that is too long for its address; loaded with links and files. */
+/**
+ * English texts for notifications about a run that was just opened or is too large for a URL.
+ * Loaded with the link codec.
+ */
 export const openedTexts = {
   'opened.reproduced': 'The run was reproduced exactly, up to event {{event}}.',
   'opened.reproducedElsewhere':

@@ -1,4 +1,7 @@
-/** English: the first view. Flat keys; what a key belongs to comes before the dot. */
+/**
+ * English texts needed for the first render. Keys are flat, and the prefix before the dot names the
+ * UI area.
+ */
 import { SIGNS } from '../../narration/beat';
 
 const signs = Object.fromEntries(

@@ -1,4 +1,4 @@
-/** English: the panel's four tabs; loaded with them. */
+/** English texts for the four tabs of the details panel. Loaded with the panel. */
 export const panelTexts = {
   'panel.close': 'Close details',
   'panel.taller': 'Expand panel',

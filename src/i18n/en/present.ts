@@ -1,4 +1,4 @@
-/** English: present mode and the lecturer's own window; loaded with them. */
+/** English texts for presentation mode and the speaker notes window. Loaded on first use. */
 export const presentTexts = {
   'present.bar': 'Presentation mode',
   'present.leave': 'Exit presentation mode',

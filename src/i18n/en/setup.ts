@@ -1,4 +1,4 @@
-/** English: the set-up and its parameters; loaded with the dialogs. */
+/** English texts for the Settings dialog and its parameter fields. Loaded with the dialogs. */
 export const setupTexts = {
   'more.title': 'Settings and more',
   'setup.title': 'Settings',

@@ -1,4 +1,4 @@
-/** English: what stands under an icon on a phone; each as short as its button is wide. */
+/** English labels shown under icons on phones. Each must fit the width of its button. */
 export const shortWords = {
   'word.more': 'More',
   'word.beatBack': 'Back',

@@ -1,4 +1,4 @@
-/** English: the stage. */
+/** English texts for the cluster view. */
 export const stage = {
   'stage.name': 'Cluster view',
   'stage.keys':

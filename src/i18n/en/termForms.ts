@@ -1,5 +1,6 @@
 /**
- * English: the words in running text that mean an entry of the glossary, parted by bars; none: it is only listed.
+ * The English phrases that link to each glossary term, separated by `|`. A term with an empty
+ * string is listed but never linked.
  */
 export const termForms: { readonly [id: string]: string } = {
   answerWindow: 'answer timeout|answer window|OK timeout',

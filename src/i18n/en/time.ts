@@ -1,8 +1,13 @@
-/** English: going to a place in time, the loop, breakpoints, the key of the strip; loaded with them. */
+/**
+ * English texts for "Go to", breakpoints, the loop and the leader bar legend. Loaded on first use.
+ */
 import { SIGN_MEANINGS } from '../../narration/signMeanings';
 import { INSTANTS } from '../../session/instants';
 
-/** What breakpoints wait for; what one does is offered in a list after a name. */
+/**
+ * Labels for breakpoint conditions. The `stops.does` form follows a node name in the condition
+ * list.
+ */
 const stops = Object.fromEntries(
   Object.entries(INSTANTS).flatMap(([when, { any, does = '', at = `{{node}} ${does}` }]) => [
     [`stop.${when}`, any],

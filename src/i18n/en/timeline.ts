@@ -1,4 +1,4 @@
-/** English: the timeline (a space-time diagram); loaded with them. */
+/** English texts for the timeline (a space-time diagram). Loaded with the timeline. */
 export const timelineTexts = {
   'timeline.region': 'Timeline (space-time diagram)',
   'timeline.title': 'Timeline',

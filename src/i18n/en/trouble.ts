@@ -1,4 +1,7 @@
-/** English: the page of what cannot be opened; loaded with it. */
+/**
+ * English texts for the error page shown when a link or file cannot be opened. Loaded with that
+ * page.
+ */
 export const troubleTexts = {
   'trouble.link': 'This link cannot be opened',
   'trouble.file': 'This file cannot be opened',

@@ -1,4 +1,4 @@
-/** English: the run in words, for those who do not see it. */
+/** English texts that describe the run to screen reader users. */
 export const twinTexts = {
   'stage.twin': 'Node states',
   'stage.twin.region': 'Text description of the run',

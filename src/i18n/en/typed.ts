@@ -1,4 +1,7 @@
-/** English: what is asked where a typed figure can mean two things; loaded with the fields that ask. */
+/**
+ * English text for the message shown when a typed number is ambiguous. Loaded with the fields that
+ * use it.
+ */
 export const typedTexts = {
   'typed.unclear': '“{{typed}}” could mean {{one}} or {{other}}. Enter the value you intended.',
 } as const;

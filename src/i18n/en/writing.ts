@@ -1,4 +1,4 @@
-/** English: writing a lesson; loaded with it. */
+/** English texts for the lesson editor. Loaded with the editor. */
 export const writingTexts = {
   'writing.name': 'Lesson title',
   'writing.noTitle': 'Untitled lesson',

@@ -5,12 +5,18 @@ import { hasLink, hasWords } from './links';
 import type { Rows } from './types';
 
 const DELIMITERS = ['\t', ';', ',', '|'];
-/** Excel's way to declare the delimiter. */
+/** Matches the `sep=;` line with which Excel declares the delimiter. */
 const SEP_LINE = /^"?sep=(.)"?[,;\t]*\n/i;
-/** A cell with just a URL, or with HTML or several lines. A sentence split at its commas has no such cell. */
+/**
+ * Matches a cell that holds only a URL, or HTML, or several lines. Prose split at its commas has no
+ * such cell.
+ */
 const ANSWER_CELL = /^(?:[^\s,;|"]+$|<[a-z]+[ >])|\n/i;
 
-/** The continuation of a link that was wrapped without quotes. Only the plain text reader can rejoin it. */
+/**
+ * Matches an unquoted link that was wrapped onto the next line. Only the plain text reader can
+ * rejoin it.
+ */
 const WRAPPED_LINK = /#s=[\w-]+\n[\w-]{40,}\n/;
 
 function parseRows(text: string, delimiter: string): Rows {
@@ -19,7 +25,8 @@ function parseRows(text: string, delimiter: string): Rows {
     `(^|${separator}) *"(?:([^"]*(?:""[^"]*)*") *(?=${separator}|$))?`,
     'g',
   );
-  // A quote that is never closed would swallow the rows below it. After a space it is an ordinary character.
+  // An unclosed quote would consume the following rows. Putting a space before it makes the parser
+  // treat it as an ordinary character.
   const repaired = text.replace(quoted, (_, before: string, rest?: string) =>
     rest === undefined ? `${before} "` : `${before}"${rest}`,
   );
@@ -27,7 +34,9 @@ function parseRows(text: string, delimiter: string): Rows {
   return rows.map((row) => row.map((cell) => cell.trim()));
 }
 
-/** How much the rows look like a table of answers; 0 if they are more likely prose. */
+/**
+ * Scores how much the rows resemble a table of answers. Returns 0 if they are more likely prose.
+ */
 function scoreRows(rows: Rows, delimiter: string, text: string): number {
   const answered = rows.filter((row) => row.some(hasLink));
   if (answered.length === 0) return 0;
@@ -39,7 +48,7 @@ function scoreRows(rows: Rows, delimiter: string, text: string): number {
   const aligned = share((row) => row.length === width);
   const clean = share((row) => row.every((cell) => !hasLink(cell) || ANSWER_CELL.test(cell)));
   const named = share((row) => row.some((cell) => hasWords(cell) && !hasLink(cell)));
-  // Prose has a space after each comma, and a spreadsheet writes none.
+  // Prose has a space after each comma, while spreadsheet exports do not.
   const isRegular =
     answered.length > 1 &&
     aligned === 1 &&
@@ -52,7 +61,7 @@ function scoreRows(rows: Rows, delimiter: string, text: string): number {
   return isTable ? (header === undefined ? 0 : 2) + split + aligned + clean : 0;
 }
 
-/** The cells of the text, or null if it is not a table. */
+/** Splits `text` into rows of cells. Returns null if it is not a table. */
 export function parseDelimited(text: string): Rows | null {
   const [sepLine = '', declared] = SEP_LINE.exec(text) ?? [];
   const body = text.slice(sepLine.length);

@@ -10,7 +10,10 @@ declare const TextDecoder: new (charset: string) => {
   decode(bytes: Uint8Array): string;
 };
 
-/** Windows-1252 from 0x80 to 0x9F. Some Node versions decode these bytes as Latin-1 control characters. */
+/**
+ * The Windows-1252 characters 0x80 to 0x9F. Some Node versions decode these bytes as Latin-1
+ * control characters.
+ */
 const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
 
 const decodeWindows1252 = (bytes: Uint8Array): string =>
@@ -18,7 +21,10 @@ const decodeWindows1252 = (bytes: Uint8Array): string =>
     .decode(bytes)
     .replace(/[\u0080-\u009f]/g, (char) => WINDOWS_1252.charAt(char.charCodeAt(0) - 0x80));
 
-/** Decides line by line, because a mailbox or a concatenated file can mix UTF-8 with Windows-1252. */
+/**
+ * Detects the encoding of each line separately, because a mailbox or a concatenated file can mix
+ * UTF-8 with Windows-1252.
+ */
 function decodeByLine(bytes: Uint8Array): string {
   const utf8 = new TextDecoder('utf-8');
   const lines: string[] = [];
@@ -43,7 +49,7 @@ export function decodeCharset(bytes: Uint8Array, charset: string): string {
   return decodeByLine(bytes);
 }
 
-/** The text of a file of answers, with a note if its encoding had to be guessed. */
+/** Decodes a file of answers to text. Adds a note if the encoding had to be guessed. */
 export function decodeAnswersFile(bytes: Uint8Array): Result<string> {
   if (bytes.length > ANSWERS_BYTES_MAX) {
     const problem = `The file is larger than ${ANSWERS_BYTES_MAX / 1024 / 1024} MiB.`;

@@ -2,7 +2,7 @@
 import { hasLink, hasWords } from './links';
 import type { Rows } from './types';
 
-/** Lowercase, without accents, spaces or punctuation: `Prénom` becomes `prenom`. */
+/** Lowercases a label and removes accents, spaces and punctuation: `Prénom` becomes `prenom`. */
 const normalize = (label: string): string =>
   label
     .normalize('NFD')
@@ -34,11 +34,15 @@ export function isColumnLabel(text: string): boolean {
   return LABELS.some((pattern) => pattern.test(label));
 }
 
-/** The index of the header row, or -1. Title rows may precede it, and students without a link may follow it. */
+/**
+ * Returns the index of the header row, or -1. Title rows may precede it, and students without a
+ * link may follow it.
+ */
 export function findHeader(rows: Rows): number {
   const answered = rows.filter((row) => row.some(hasLink));
   const [first = []] = answered;
-  // In a language that we do not know, a label still stands out above a column of IDs or email addresses.
+  // A header in an unknown language is still recognizable as plain words above a column of IDs or
+  // email addresses.
   const isCode = (cell = ''): boolean => /[\d@]/.test(cell) && !hasLink(cell);
   const isCodeColumn = first.map((_, x) => answered.every((row) => isCode(row[x])));
   const linkColumn = first.findIndex(hasLink);
@@ -55,13 +59,13 @@ export function findHeader(rows: Rows): number {
   return best.index;
 }
 
-/** Groups of columns that can name a student, the best first. */
+/** Returns the groups of column indexes that can identify a student, best candidate first. */
 export function findNameColumns(header: readonly string[]): readonly (readonly number[])[] {
   const labels = header.map(normalize);
   const find = (pattern: RegExp): number[] =>
     labels.flatMap((label, x) => (pattern.test(label) ? [x] : []));
   const [first, last, full] = [find(FIRST_NAME), find(LAST_NAME), find(FULL_NAME)];
-  // Beside a first name, "Name" or "Nom" is the last name.
+  // If there is a first name column, "Name" or "Nom" means the last name.
   const parts = [...first, ...(last.length > 0 ? last : full.slice(0, 1))];
   const named = full.filter((x) => /n[ao]+m/.test(labels[x] ?? ''));
   const singles = [...named, ...full, ...last, ...find(IDENTIFIER)].map((x) => [x]);

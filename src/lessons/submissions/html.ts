@@ -7,7 +7,10 @@ export type HtmlBlock = string | Rows;
 
 const BLOCK_TAGS = /^(?:p|div|li|dt|dd|h[1-6]|ul|ol|pre|blockquote|section|article|caption|hr)$/;
 const HIDDEN_TAGS = /^(?:script|style|title)$/;
-/** The `<` of `<https://...>` or `<ada@example.org>`, which a parser would take for a tag and drop. */
+/**
+ * Matches the `<` of `<https://...>` or `<ada@example.org>`, which the HTML parser would mistake
+ * for a tag and drop.
+ */
 const NOT_A_TAG = /<(?![!?]|\/?[a-z][a-z0-9-]*(?::[a-z]+)?(?:\s|\/?>))/gi;
 const SPAN_MAX = 100;
 
@@ -33,7 +36,10 @@ interface Cell {
 const parseSpan = (value = ''): number =>
   Math.min(Math.max(Math.trunc(Number(value)) || 1, 1), SPAN_MAX);
 
-/** Puts each cell in its column. A cell that spans rows, such as a name beside two answers, is repeated in each. */
+/**
+ * Assigns each cell to its column. A cell that spans rows, such as a name next to two answers, is
+ * repeated in each row.
+ */
 function layOut(table: readonly Cell[][]): Rows {
   const rows = table.map((): (string | undefined)[] => []);
   for (const [y, cells] of table.entries()) {
@@ -49,7 +55,10 @@ function layOut(table: readonly Cell[][]): Rows {
   return rows.map((row) => Array.from(row, (cell) => cell ?? ''));
 }
 
-/** Keeps a table with links beside other cells as a table. Any other table is only page layout. */
+/**
+ * Keeps a table as rows only if it has links next to other cells. Any other table is treated as
+ * page layout and flattened.
+ */
 function convertTable(table: readonly Cell[][]): HtmlBlock[] {
   const isOuter = table.flat().some(({ blocks }) => blocks.some(Array.isArray));
   const rows = isOuter ? [] : layOut(table);
@@ -57,7 +66,7 @@ function convertTable(table: readonly Cell[][]): HtmlBlock[] {
   return table.flatMap((cells) => [...cells.flatMap(({ blocks }) => [...blocks, ' ']), '\n']);
 }
 
-/** `keepsLineBreaks` is for plain text that merely contains some HTML. */
+/** Set `keepsLineBreaks` for plain text that only contains some HTML. */
 export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
   const root: HtmlBlock[] = [];
   const tables: Cell[][][] = [];
@@ -74,7 +83,7 @@ export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
   };
   const closeAnchor = (): void => {
     if (anchor === null) return;
-    // The visible text is often the URL again, perhaps shortened.
+    // An anchor's visible text often repeats the URL, possibly shortened.
     const isUrl = hasLink(anchor.text) || anchor.text.includes('://');
     append(` ${anchor.href} ${isUrl ? '' : `(${anchor.text})`} `);
     anchor = null;
@@ -111,7 +120,7 @@ export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
       if (name === 'pre') isPreformatted = false;
     },
   });
-  // Rows copied out of a page come without their table.
+  // Rows copied from a web page lack the enclosing `<table>` tag.
   const isBareRows = /^\s*<(?:tr|tbody|thead)[\s>]/i.test(html);
   parser.end((isBareRows ? '<table>' : '') + html.replace(NOT_A_TAG, '&lt;'));
   return root;

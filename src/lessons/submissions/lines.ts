@@ -1,15 +1,21 @@
-/** Reads plain text, such as a list or a chat. A name can be before or after its link, or on the adjacent line. */
+/**
+ * Reads submissions from plain text, such as a list or a chat. A student's name can be before or
+ * after the link, or on an adjacent line.
+ */
 import { isColumnLabel } from './header';
 import { collapseSpaces, findLinks, hasWords } from './links';
 import type { Scan, Submissions } from './types';
 
-/** Up to eight words, without the punctuation of a sentence or a URL. */
+/** Matches a possible name: up to eight words, without sentence or URL punctuation. */
 const NAME = /^(?:[\p{L}\p{M}\p{N}.,'’()<>@_-]{1,40}(?: |$)){1,8}$/u;
 const CHAT_TIME = /\[?\d\d?:\d\d(?::\d\d)?(?: ?[AP]M)?\]?/i;
 const LIST_ENTRY = /^([^:"]{1,80}):(?!\/\/|\d)/;
 const URL_HOST = /https?:\/\/([^\s/#?]+)/;
 
-/** The line without bullets and separators if it could be a name, otherwise empty. */
+/**
+ * Returns the line without bullets and separators if it could be a name, and an empty string
+ * otherwise.
+ */
 function parseName(line = ''): string {
   if (line.length > 200) return '';
   const name = collapseSpaces(line.replace(CHAT_TIME, ''))
@@ -20,7 +26,8 @@ function parseName(line = ''): string {
 
 export function* readLines(text: string, found: Submissions): Scan<void> {
   const links = yield* findLinks(text);
-  // gaps[i] is the text before link i. Its first line ends the previous link's line, and its last starts this link's.
+  // `gaps[i]` holds the lines between links i - 1 and i. Its first entry is the rest of the
+  // previous link's line, and its last entry is the start of link i's line.
   const gaps = [...links, null].map((link, i) =>
     (i === 0 ? '\n' : '')
       .concat(text.slice(links[i - 1]?.to ?? 0, link?.from), link === null ? '\n' : '')

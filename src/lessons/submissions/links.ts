@@ -25,10 +25,13 @@ const V2_LINK = new RegExp(
 );
 const V2_ESCAPES: { readonly [code: string]: string } = { '-2D': '-', '-5F': '_', '-26': '&' };
 const PROOFPOINT_HOST = new RegExp(allowWraps('urldefense'), 'i');
-/** Outlook Safe Links percent-encodes the URL. `linksIn` reads that, unless a line break splits an escape. */
+/**
+ * Outlook Safe Links percent-encodes the URL. `findPastedLinks` handles that, unless a line break
+ * splits an escape sequence.
+ */
 const ENCODED_PREFIX = new RegExp(allowWraps('%23s%3D'), 'g');
 
-/** Restores the `#s=...` part of rewritten URLs. Nothing is fetched. */
+/** Restores the `#s=...` part of URLs rewritten by an email gateway. Makes no network requests. */
 export function restoreRewrittenLinks(input: string): string {
   const text = input.replace(ENCODED_PREFIX, '%23s%3D');
   if (!PROOFPOINT_HOST.test(text)) return text;
@@ -41,17 +44,20 @@ export function restoreRewrittenLinks(input: string): string {
     });
 }
 
-/** A quick test that does not unpack the link. */
+/** A fast check that does not decompress the link. */
 export const hasLink = (text: string): boolean => /(?:#|%(?:25)*23|&#35;|&#x23;)s[=%&]/i.test(text);
 
 export const hasWords = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
 
 export const collapseSpaces = (text: string): string => text.replace(/[\p{Cc}\s]+/gu, ' ').trim();
 
-/** What separates the two copies in `URL <URL>` and `[URL](URL)`. */
+/** Matches the text between the two copies of a URL in `URL <URL>` and `[URL](URL)`. */
 const BETWEEN_COPIES = /^(?:[^\p{L}\p{N}\n]*| *\n[ >]*[<[(])$/u;
 
-/** The links of a text. The same link on a line of its own counts again: two students can hand in the same run. */
+/**
+ * Finds the share links in `text`. A link repeated on a separate line counts again, because two
+ * students can submit the same run.
+ */
 export function* findLinks(text: string): Scan<PastedLink[]> {
   const links: PastedLink[] = [];
   for (const link of linksIn(text)) {

@@ -16,7 +16,7 @@ const NESTING_MAX = 10;
 const getHeader = (headers: MimePart['headers'], names: readonly string[]): string =>
   decodeHeader(names.map((name) => headers.get(name)).find(Boolean) ?? '');
 
-/** The index after the header lines that start at `start`. */
+/** Returns the index of the first line after the header block that begins at `start`. */
 function findHeadersEnd(lines: readonly string[], start: number): number {
   let end = start;
   let hasSender = false;
@@ -76,7 +76,10 @@ function parseSender(from: string): { readonly name: string; readonly address: s
 const countIntact = (links: readonly PastedLink[]): number =>
   new Set(links.filter(({ whole }) => whole).map(({ fragment }) => fragment)).size;
 
-/** The links in a part and its subparts. Attached emails have their own sender and are added to `attached`. */
+/**
+ * Finds the links in a MIME part and its subparts. Attached emails have their own sender and are
+ * added to `attached` instead.
+ */
 function* findPartLinks(part: MimePart, attached: MimePart[], depth: number): Scan<PastedLink[]> {
   const type = part.headers.get('content-type')?.toLowerCase() ?? '';
   if (/^(?:image|audio|video)\//.test(type)) return [];

@@ -1,9 +1,11 @@
-/** The parts of MIME (RFC 2045 to 2047) that are needed to get the sender and the text of an email. */
+/**
+ * A minimal MIME parser (RFC 2045 to 2047), sufficient to get the sender and the text of an email.
+ */
 import { fromBase64url } from '../../lib/base64url';
 import { decodeCharset } from './encoding';
 
 export interface MimePart {
-  /** By lowercase name. */
+  /** Header values by lowercase header name. */
   readonly headers: ReadonlyMap<string, string>;
   readonly body: string;
 }
@@ -18,14 +20,14 @@ export function parsePart(text: string): MimePart {
   return { headers: parseHeaders(text.slice(0, end)), body: text.slice(end + 1) };
 }
 
-/** A parameter of the Content-Type header; empty if it is absent. */
+/** Returns an empty string if the parameter is absent. */
 export function getTypeParameter(headers: MimePart['headers'], name: string): string {
   const pattern = new RegExp(`;\\s*${name}=(?:"([^"]*)"|([^;\\s]*))`, 'i');
   const [, quoted, bare] = pattern.exec(headers.get('content-type') ?? '') ?? [];
   return quoted ?? bare ?? '';
 }
 
-/** Returns text that is not valid base64 unchanged. */
+/** Returns `text` unchanged if it is not valid base64. */
 function decodeBase64(text: string, charset: string): string {
   const letters = text.replace(/[\s=]/g, '').replaceAll('+', '-').replaceAll('/', '_');
   const decoded = fromBase64url(letters);
@@ -53,7 +55,7 @@ export function decodeBody({ headers, body }: MimePart): string {
   return encoding === 'quoted-printable' ? decodeQuotedPrintable(body, charset) : body;
 }
 
-/** Decodes words such as `=?UTF-8?Q?Zo=C3=AB?=`. */
+/** Decodes RFC 2047 encoded words such as `=?UTF-8?Q?Zo=C3=AB?=`. */
 export function decodeHeader(value: string): string {
   return value
     .replace(/\?=\s+=\?/g, '?==?')

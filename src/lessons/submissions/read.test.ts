@@ -1,4 +1,4 @@
-/** Every format gives each student's link to that student, and nobody is dropped. */
+/** Tests that every input format attributes each link to the right student and drops no student. */
 import { describe, expect, it } from 'vitest';
 import { pack } from '../../scenario/link';
 import { decodeAnswersFile } from './encoding';
@@ -19,7 +19,7 @@ function read(text: string): Submissions {
   }
 }
 
-/** For example `Ada=A`, `Bob=none` or `Cy=broken`. */
+/** Formats each submission as, for example, `Ada=A`, `Bob=none` or `Cy=broken`. */
 function summarize(text: string): string[] {
   return read(text).submissions.map(({ note, fragment }) => {
     const link = fragment === '' ? 'none' : (['A', 'B'][FRAGMENTS.indexOf(fragment)] ?? 'broken');
@@ -31,7 +31,7 @@ const wrap = (text: string, width: number, separator: string): string =>
   text.match(new RegExp(`.{1,${width}}`, 'g'))?.join(separator) ?? '';
 const base64 = (text: string): string => wrap(Buffer.from(text).toString('base64'), 76, '\n');
 
-describe('Ada and Zoë hand in a link and Bob does not', () => {
+describe("Ada and Zoë submit a link and Bob does not", () => {
   const table = (d: string): string => `Name${d}Link\nAda L${d}${A}\nBob${d}\nZoë${d}${B}\n`;
   it.each([
     ['commas', table(',')],
@@ -121,12 +121,12 @@ describe('plain text', () => {
     expect(summarize(`${A}\n${A}`)).toEqual(['=A', '=A']);
   });
 
-  it('gives several links to one name', () => {
+  it("attributes several links to one name", () => {
     expect(summarize(`Ada: ${A}, ${B}`)).toEqual(['Ada=A', 'Ada=B']);
     expect(summarize(`Ada\n${A}\n${B}`)).toEqual(['Ada=A', 'Ada=B']);
   });
 
-  it('does not take commas in prose for a table', () => {
+  it("does not mistake prose with commas for a table", () => {
     expect(summarize(`Lovelace, Ada: ${A}\nKahn, Bob: ${B}`)).toEqual([
       'Lovelace, Ada=A',
       'Kahn, Bob=B',
@@ -156,16 +156,16 @@ describe('tables', () => {
     expect(read(text).submissions.at(-1)?.missingIn).toBe('Task 2');
   });
 
-  it('carries the other columns along', () => {
+  it("keeps the other columns", () => {
     const [first] = read(`ID;Name;Link;ID\n007;"Lovelace; Ada";${A};x`).submissions;
     expect(first?.columns).toEqual({ ID: '007', Name: 'Lovelace; Ada', 'ID (4)': 'x' });
   });
 
-  it('does not take a first student without a link for the header', () => {
+  it("does not mistake a first student without a link for the header", () => {
     expect(summarize(`Bob,no answer\nAda,${A}`)).toEqual(['Bob=none', 'Ada=A']);
   });
 
-  it('does not let an unclosed quote swallow the next student', () => {
+  it("does not let an unclosed quote consume the next row", () => {
     expect(summarize(`Name,Link\n"Ada,${A}\n"Bob",${B}`)).toEqual(['"Ada=A', 'Bob=B']);
   });
 
@@ -222,7 +222,7 @@ describe('encodings', () => {
     expect(decodeAnswersFile(bytes)).toMatchObject({ value: 'Zoë\nZoë' });
   });
 
-  it('tells the user to save a workbook as CSV', () => {
+  it("advises saving a workbook as CSV", () => {
     const workbook = Buffer.from('PK\x03\x04\x14\0\0\0', 'latin1');
     expect(JSON.stringify(decodeAnswersFile(workbook))).toContain('as CSV');
   });

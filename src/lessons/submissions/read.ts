@@ -1,4 +1,7 @@
-/** Finds out who handed in which link, in a table, an HTML page, a mailbox or plain text. Used by the page and the CLI. */
+/**
+ * Determines which student submitted which link, from a table, an HTML page, a mailbox or plain
+ * text. Used by the web app and the CLI.
+ */
 import { parseDelimited } from './delimited';
 import { containsHtml, convertHtmlToText, parseHtml, startsWithHtml } from './html';
 import { readLines } from './lines';
@@ -19,7 +22,7 @@ function* readHtml(html: string, keepsLineBreaks: boolean, found: Submissions): 
   }
 }
 
-/** Reads any format but email. */
+/** Reads submissions in any format except email. */
 function* readDocument(text: string, found: Submissions): Scan<void> {
   const isPage = startsWithHtml(text);
   const rows = isPage && /<(?:html|body|tr)[\s>]/i.test(text) ? null : parseDelimited(text);
@@ -46,7 +49,7 @@ export function* readSubmissions(input: string): Scan<Submissions> {
   yield* readDocument(isMailbox ? restoreRewrittenLinks(preamble) : text, found);
   if (isMailbox) for (const mail of mails) yield* readMail(mail, found);
 
-  // Even if the format was misjudged, no intact link is lost.
+  // Add any intact links that were missed, in case the format was detected incorrectly.
   const known = new Set(found.submissions.map(({ fragment }) => fragment));
   for (const { fragment, note, whole } of yield* findLinks(text)) {
     if (whole && !known.has(fragment)) found.submissions.push({ note, fragment });

@@ -3,7 +3,7 @@ import { findHeader, findNameColumns } from './header';
 import { collapseSpaces, findLinks, hasLink, hasWords } from './links';
 import type { Rows, Scan, Submissions } from './types';
 
-/** A unique name for every column. */
+/** Returns a unique name for every column. */
 function nameColumns(header: readonly string[], width: number): string[] {
   const names = new Set<string>();
   for (let x = 0; x < width; x++) {
@@ -17,7 +17,7 @@ function nameColumns(header: readonly string[], width: number): string[] {
 export function* readTable(rows: Rows, found: Submissions): Scan<void> {
   const headerIndex = findHeader(rows);
   const header = rows[headerIndex] ?? [];
-  // Without a header, only a line that has no delimiter is taken for a title.
+  // Without a header row, only leading lines with no delimiter are treated as titles.
   const start =
     headerIndex < 0 ? rows.findIndex((row) => row.length > 1 || row.some(hasLink)) : headerIndex;
   for (const row of rows.slice(0, start)) found.skippedLines.push(row.join(' '));

@@ -1,8 +1,8 @@
-/** One link that a student handed in, or a student who handed in none. */
+/** One link submitted by a student, or a student who submitted no link. */
 export interface Submission {
-  /** Who the input says it is from; empty if the input does not say. */
+  /** The student name found in the input. Empty if there is none. */
   readonly note: string;
-  /** `#s=...`, possibly damaged; empty if there is no link. */
+  /** The `#s=...` URL fragment, possibly corrupted. Empty if there is no link. */
   readonly fragment: string;
   /** The other cells of the table row by column name, or the address and subject of the email. */
   readonly columns?: { readonly [name: string]: string };
@@ -16,7 +16,9 @@ export interface Submissions {
   readonly skippedLines: string[];
 }
 
-/** Work that pauses after each link and yields its fragment, so that the page stays responsive. */
+/**
+ * A generator that pauses after each link and yields its fragment, so that the UI stays responsive.
+ */
 export type Scan<T> = Generator<string, T>;
 
 export type Rows = readonly (readonly string[])[];

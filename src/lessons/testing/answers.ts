@@ -1,6 +1,6 @@
 /**
- * Answers to the tasks of a lesson as learners hand them in: the run of a task with what was done in it by hand, as a
- * link; and a pile of sixty of every quality, with what must come of each.
+ * Test fixtures for grading: answer links as learners submit them, and 60 submissions of mixed
+ * quality with their expected grades.
  */
 import { encodeLink } from '../../scenario/link';
 import { loadDocument } from '../../scenario/load';
@@ -12,9 +12,9 @@ import { rehearse } from '../rehearsal';
 import { played } from '../report';
 import type { Lesson } from '../types';
 
-/** The run of a task with this done in it by hand, up to where the scene ends. */
+/** Plays a task to the end of its scene with `commands` as user actions. */
 function runWith(scene: LoadedScene, commands: readonly Command[]): LinkContent {
-  // Browser tests cannot load properties, and no goal here asks for one.
+  // Skip property checks: browser tests cannot load them, and no goal here needs one.
   const fresh = (): Session => createSession(scene.scenario, scene.algorithm, undefined, () => []);
   const rehearsal = rehearse(scene, fresh());
   while (rehearsal.from === null && !rehearsal.goOn());
@@ -22,10 +22,12 @@ function runWith(scene: LoadedScene, commands: readonly Command[]): LinkContent 
   return played(scene, rehearsal.from, commands, fresh()).toLink();
 }
 
-/** Made once for all who did the same. */
+/** Caches runs so that identical answers are simulated only once. */
 const runs = new Map<string, LinkContent>();
 
-/** The link that a learner copies who did this; without `by` they gave no name. */
+/**
+ * Returns the answer link of a learner who issued `commands`. Omit `by` for an anonymous answer.
+ */
 export function answerTo(
   { lesson }: LoadedLesson,
   scene: LoadedScene,
@@ -42,7 +44,10 @@ export function answerTo(
   return link.value;
 }
 
-/** A lesson with two tasks that begin with the same run, and one that asks for a state that lasts. */
+/**
+ * A lesson with two tasks that start from the same run. The second has a state condition as its
+ * goal.
+ */
 export const CLASS_LESSON = {
   v: 1,
   title: 'A class of its own',
@@ -70,7 +75,6 @@ const CRASH: Command = { atMs: 500, do: 'crash', node: 'leader' };
 const TEAR: Command = { atMs: 500, do: 'partition', groups: [['n5'], ['rest']] };
 const SLEEP: Command = { atMs: 400, do: 'pause', node: 'n1', forMs: 1 };
 
-/** What must come of an answer. */
 export interface Expected {
   readonly by: string;
   readonly task: string | null;
@@ -83,12 +87,15 @@ export interface Pile {
   readonly expected: readonly Expected[];
 }
 
-/** Breaks a text after every so many characters, as mail programs do. */
+/** Inserts `between` after every `every` characters, as email clients do when wrapping lines. */
 function wrapped(text: string, every: number, between: string): string {
   return text.match(new RegExp(`[^]{1,${every}}`, 'g'))?.join(between) ?? '';
 }
 
-/** Sixty lines of a class: right, wrong, too much done, damaged, broken by mail, of another lesson, and no answer. */
+/**
+ * Creates 60 submissions: correct, incorrect, over the action limit, corrupted, line-wrapped, for
+ * another lesson, and without a link.
+ */
 export async function classPile(address = 'http://127.0.0.1:4400/'): Promise<Pile> {
   const lesson = await loaded(CLASS_LESSON);
   const other = await loaded({
@@ -135,7 +142,7 @@ export async function classPile(address = 'http://127.0.0.1:4400/'): Promise<Pil
   };
 }
 
-/** Without the library, which browser tests cannot load. */
+/** Loads a lesson without the scenario library, which browser tests cannot import. */
 async function loaded(lesson: Lesson): Promise<LoadedLesson> {
   const scenes: LoadedScene[] = [];
   for (const scene of lesson.scenes) {

@@ -1,6 +1,6 @@
 /**
- * The solutions of the lessons that come with the page: `solutions/course/1-majority.json` for `course/1-majority`.
- * They stand here because no page loads what only tests use.
+ * Loads the solutions of the built-in lessons, such as `solutions/course/1-start-here.json` for
+ * `course/1-start-here`. Only tests use them, so the app never loads them.
  */
 import type { LoadedLesson } from '../read';
 import { readSolutions } from '../solutions';
@@ -18,7 +18,10 @@ const loadersById = new Map(
   ]),
 );
 
-/** The solutions of a lesson by its id on the shelf; none if it has no such file. */
+/**
+ * Loads the solutions for a catalog lesson ID. Returns an empty map if the lesson has no solutions
+ * file.
+ */
 export async function solutionsOf(id: string, lesson: LoadedLesson): Promise<Solutions> {
   const load = loadersById.get(id);
   const solutions = readSolutions(load === undefined ? {} : await load(), lesson);
@@ -26,5 +29,4 @@ export async function solutionsOf(id: string, lesson: LoadedLesson): Promise<Sol
   return solutions.value;
 }
 
-/** The ids that there are solutions of. */
 export const solvedIds: readonly string[] = [...loadersById.keys()];

@@ -1,11 +1,11 @@
 /**
- * How much a long test does: a part of it as a rule, all of it in `npm run test:slice`, and where it has more to do
- * than that, more in `npm run test:deep`. Whoever imports this file is run by the slice.
+ * Controls how much work long tests do: a sample by default, everything in `npm run test:slice`,
+ * and extra cases in `npm run test:deep`. The slice runs every test file that imports this module.
  */
 export const isDeep = process.env['CONCLAVE_DEEP'] === '1';
 export const isWhole = isDeep || process.env['CONCLAVE_WHOLE'] === '1';
 
-/** Every third of them, unless all are asked for. */
+/** Returns every third case, or all cases in a full test run. */
 export function part<T>(all: readonly T[]): readonly T[] {
   return isWhole ? all : all.filter((_, at) => at % 3 === 0);
 }

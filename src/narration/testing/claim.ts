@@ -1,35 +1,46 @@
 /**
- * Claims that sentences make, as patterns over their words, each with the question whether it is true.
- * What is asked is answered by a `Witness`, never by what tells the run. For tests only.
+ * Test helpers for verifying captions. A claim is a text pattern plus a check that the matched
+ * statement is true. Checks read an `IndependentRunRecord`, never the narration code under test.
  */
 import type { NodeId, Step } from '../../engine/protocol';
 import type { Seen, Snapshot, Witness } from './witness';
 
-/** What a sentence is held against. */
+/** The evidence against which a caption's claims are checked. */
 export interface Court {
   readonly witness: Witness;
-  /** Just before what is told, and once all of it has happened. */
+  /**
+   * The cluster just before (`was`) and just after (`now`) the events that the caption describes.
+   */
   readonly was: Snapshot;
   readonly now: Snapshot;
-  /** Events handled once all of it has happened. */
+  /** Number of events processed once the described events have happened. */
   readonly events: number;
-  /** The step that is told; null where the sentence is about more than one, or about how things stand. */
+  /**
+   * The step that the caption describes. Null if it covers several steps or describes the cluster
+   * state.
+   */
   readonly step: Step | null;
-  /** The nodes that may lead, in list order, and their ranks. */
+  /** The nodes that can become the leader, in list order, and their ranks. */
   readonly ids: readonly NodeId[];
   readonly rank: (id: NodeId) => number;
 }
 
-/** A claim: its words, and whether it holds. Groups of the pattern are handed on as strings. */
+/**
+ * A statement that captions can make. `words` is the pattern that finds it, and `holds` checks it,
+ * given the capture groups as strings.
+ */
 export interface Claim {
   readonly words: RegExp;
   readonly holds: (court: Court, ...groups: readonly string[]) => boolean;
 }
 
-/** A list of names as it stands in a sentence. */
+/** Regular expression source for a list of node IDs in a caption. */
 export const NAMES = String.raw`[ncs]\d+(?:, [ncs]\d+)*(?: … [ncs]\d+(?: \(\d+\))?)?`;
 
-/** Every claim found in a text that does not hold, and how many were found at all. */
+/**
+ * Checks every claim that matches the text. Returns the number of matches and an error for each
+ * false claim or unknown node.
+ */
 export function cross(
   claims: readonly Claim[],
   text: string,
@@ -68,20 +79,20 @@ export function nodeIn(snapshot: Snapshot, id: string): Seen {
   return snapshot.nodes.get(id) ?? NOBODY;
 }
 
-/** True if the node is up and believes it leads, in this term if one is named. */
+/** Returns true if the node is up and believes it is the leader, in `term` if one is given. */
 export function believes(snapshot: Snapshot, id: string, term = ''): boolean {
   const { up, leader, attempt } = nodeIn(snapshot, id);
   return up && leader === id && (term === '' || attempt === Number(term));
 }
 
-/** True if the node is seated, in this term if one is named. */
+/** Returns true if the node is an established leader, in `term` if one is given. */
 export function seated(snapshot: Snapshot, id: string, term = ''): boolean {
   return snapshot.seats.some(
     ({ node, attempt }) => node === id && (term === '' || attempt === Number(term)),
   );
 }
 
-/** The names of a list in a sentence; null if it was shortened. */
+/** Splits a caption's node list into IDs. Returns null if the list was shortened. */
 export function namesOf(list: string): readonly string[] | null {
   return list.includes('…') ? null : list.split(/, | and /);
 }
@@ -90,7 +101,10 @@ export function same(a: readonly string[], b: readonly string[]): boolean {
   return [...a].sort().join() === [...b].sort().join();
 }
 
-/** True if the list names exactly these; a shortened one: its ends are among them, its count is theirs. */
+/**
+ * Returns true if the list names exactly these nodes. For a shortened list, the visible names must
+ * be among them and the count must match.
+ */
 export function lists(list: string, nodes: readonly string[]): boolean {
   const named = namesOf(list);
   if (named !== null) return same(named, nodes);
@@ -101,7 +115,7 @@ export function lists(list: string, nodes: readonly string[]): boolean {
     : count === undefined && ends.every((id) => nodes.includes(id));
 }
 
-/** Every node of a list, as far as it is written out. */
+/** Returns true if the predicate holds for every node that the list names explicitly. */
 export function each(list: string, holds: (id: string) => boolean): boolean {
   return (list.match(/[ncs]\d+/g) ?? []).every(holds);
 }
@@ -110,7 +124,10 @@ export function majority({ ids }: Court): number {
   return Math.floor(ids.length / 2) + 1;
 }
 
-/** The group of voters of which so many are a majority, as this node knows them; undefined: there is none. */
+/**
+ * Finds the voter group, as known to `node`, whose majority size is `needed`. Returns undefined if
+ * there is none.
+ */
 export function groupFor(
   { ids, now }: Court,
   node: NodeId,
@@ -120,14 +137,14 @@ export function groupFor(
   return groups.find(({ length }) => needed === '' || (length >> 1) + 1 === Number(needed));
 }
 
-/** Live nodes with links both ways with this one, itself included. */
+/** Counts the live nodes connected to `id` in both directions, including itself. */
 export function reach({ ids, now }: Court, id: string): number {
   return ids.filter(
     (to) => nodeIn(now, to).up && !now.cuts.has(`${id}>${to}`) && !now.cuts.has(`${to}>${id}`),
   ).length;
 }
 
-/** Effects of the step that send this type, to whom. */
+/** Returns the nodes to which the step sends a matching message of this type. */
 export function sentTo(
   { step }: Court,
   type: string,
@@ -136,11 +153,11 @@ export function sentTo(
   const sent = (step?.effects ?? []).flatMap((effect) =>
     effect.do === 'send' && effect.message.type === type && fits(effect.message) ? [effect.to] : [],
   );
-  // A copy that the network makes is a send of its own.
+  // A duplicate created by the network appears as a separate send, so remove repeats.
   return [...new Set(sent)];
 }
 
-/** True if the step waits for a disk write before it sends. */
+/** Returns true if the step waits for a disk write before sending. */
 export function writes({ step }: Court): boolean {
   return step?.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0) ?? false;
 }

@@ -1,6 +1,6 @@
 /**
- * Checks a sentence against the step it is about: every node, attempt and fate it names must be in the
- * step. For tests only.
+ * Test helper that checks a sentence against its step: every node, attempt and message outcome that
+ * it names must occur in the step.
  */
 import type { Fact, Phrase, Step } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
@@ -8,7 +8,7 @@ import { chronicleOf } from '../chronicle';
 import { plainly } from './plainly';
 import { NAMESPACE, say } from '../words';
 
-/** Which fate each sentence of a dropped message claims. */
+/** The message outcome that each dropped-message template asserts. */
 const FATES: { readonly [key: string]: string } = {
   dropLost: 'lost',
   dropCut: 'cut',
@@ -17,7 +17,7 @@ const FATES: { readonly [key: string]: string } = {
   dropByHand: 'byHand',
 };
 
-/** What is wrong with the sentence; empty if nothing is. */
+/** Returns the errors in a sentence, or an empty list if it is accurate. */
 export function falseClaims(spoken: Phrase, step: Step, run: RunView): readonly string[] {
   const text = say(spoken, plainly(run.algorithm.face.texts.en));
   const wrong: string[] = [];
@@ -40,7 +40,7 @@ export function falseClaims(spoken: Phrase, step: Step, run: RunView): readonly 
   return wrong;
 }
 
-/** Nodes that took part: who stepped, sent, was sent to, or was changed. */
+/** Returns the nodes involved in the step: those that acted, sent, received or were changed. */
 function idsOf(step: Step, run: RunView, facts: readonly Fact[]): Set<string> {
   const ids = new Set<string>();
   const add = (id: string | null | undefined): void => {
@@ -62,7 +62,7 @@ function idsOf(step: Step, run: RunView, facts: readonly Fact[]): Set<string> {
   return ids;
 }
 
-/** Every node that the states and the message of the step name. */
+/** Returns every node ID that appears in the step's states or message. */
 function all(step: Step): readonly string[] {
   const { before, after, message } = step;
   return JSON.stringify([before, after, message]).match(/\bn\d+\b/g) ?? [];
@@ -81,7 +81,7 @@ function attemptsOf(step: Step, facts: readonly Fact[]): ReadonlySet<number> {
   return numbers;
 }
 
-/** Claims that the key of a sentence of this room makes by itself. */
+/** Checks the statements implied by the template key of a generic narration sentence. */
 function falseKeys(
   { key, values = {} }: Phrase,
   step: Step,
@@ -131,7 +131,7 @@ function falseKeys(
   return wrong;
 }
 
-/** Claims about what a command did. */
+/** Checks the statements about a command's effect against the recorded facts. */
 function falseDeeds(
   name: string,
   values: NonNullable<Phrase['values']>,

@@ -1,4 +1,6 @@
-/** Claims of the sentences of single events, where the face has none of its own. For tests only. */
+/**
+ * Test checks for the generic sentences that describe single events when the presentation has none.
+ */
 import type { Claim, Court } from './claim';
 import { believes, nodeIn, writes } from './claim';
 
@@ -12,7 +14,7 @@ const kind = ({ step }: Court, what: string): boolean => step?.event.kind === wh
 const all = (court: Court): readonly string[] =>
   (court.step?.effects ?? []).flatMap((effect) => (effect.do === 'send' ? [effect.to] : []));
 
-/** Fates by their words. */
+/** Maps caption wording to the message outcome that it asserts. */
 const FATES: { readonly [words: string]: string } = {
   'is lost': 'lost',
   'does not reach': 'cut',
@@ -21,7 +23,7 @@ const FATES: { readonly [words: string]: string } = {
   'is dropped manually': 'byHand',
 };
 
-/** `fateOf`: how the message of the step ended, from the trace. */
+/** `getMessageFate` returns the outcome of the step's message according to the trace. */
 export function stepClaims(fateOf: (court: Court) => string): readonly Claim[] {
   return [
     {

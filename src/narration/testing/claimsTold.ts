@@ -1,4 +1,7 @@
-/** Claims of the general sentences: beats, how things stand, dead ends, commands, single events. For tests only. */
+/**
+ * Test checks for the captions shared by all algorithms: key events, cluster state, dead ends and
+ * commands.
+ */
 import { MISSED } from '../../engine/missed';
 import type { Claim, Court } from './claim';
 import type { Seen } from './witness';
@@ -17,13 +20,13 @@ import {
 
 const N = String.raw`([ncs]\d+)`;
 const L = `(${NAMES}(?: and [ncs]\\d+)?)`;
-/** The term, ballot or epoch, if the sentence names one. */
+/** Matches the optional term, ballot or epoch, and captures its number. */
 const FOR = String.raw`(?: for \w+ (\d+))?`;
-/** The first sentence about a new leader and a stale one. Captures both. */
+/** Matches the first sentence about a new leader and a stale one, and captures both nodes. */
 const STALE = String.raw`^${N} [^.]*, but ${N} believes it is still the leader\. `;
 const rx = (source: string): RegExp => new RegExp(source, 'g');
 
-/** Nobody has told `other` anything since `node` claimed: no message sent then was handled by it. */
+/** Returns true if `other` has handled no message that `node` sent after claiming leadership. */
 function unheard({ witness, events }: Court, node: string, other: string): boolean {
   const claimed = (witness.claimedAt.get(node) ?? []).filter((event) => event < events).at(-1) ?? 0;
   return !(witness.heard.get(`${node}>${other}`) ?? []).some(
@@ -46,10 +49,10 @@ const both = ({ now }: Court, a: string, b: string): readonly [boolean, boolean]
 const isCutOff = (court: Court, a: string, b: string): boolean =>
   both(court, a, b).some((isCut) => isCut);
 
-/** True for a server that knows it does not belong to its cluster. */
+/** Returns true for a server that knows it is not a cluster member. */
 const isOutside = ({ role, voters }: Seen): boolean => role === 'outside' && voters !== null;
 
-/** Who is up and of the cluster; those outside count only where nobody else is up. */
+/** Returns the live cluster members. Nonmembers are included only if no member is up. */
 function live({ ids, now }: Court): readonly string[] {
   const up = ids.filter((id) => nodeIn(now, id).up);
   const members = up.filter((id) => !isOutside(nodeIn(now, id)));
@@ -72,7 +75,7 @@ const wants = ({ now }: Court, id: string): boolean =>
 
 const leaders = ({ ids, now }: Court): readonly string[] => ids.filter((id) => believes(now, id));
 
-/** What two rivals are, and why the one that is behind has not stopped. */
+/** Claims about leaders, conflicts between them, and why a stale leader has not stepped down. */
 const rivals: readonly Claim[] = [
   {
     words: rx(`^Split brain: ${N} and ${N} are both leaders`),
@@ -252,7 +255,7 @@ const rivals: readonly Claim[] = [
   },
 ];
 
-/** How things stand. */
+/** Claims about the state of the cluster. */
 const standing: readonly Claim[] = [
   {
     words: rx(`${N} .*can reach only (\\d+) of (\\d+) nodes (?:\\(a majority is|but needs) (\\d+)`),
@@ -495,7 +498,7 @@ const standing: readonly Claim[] = [
   { words: rx('All nodes are down'), holds: (court) => live(court).length === 0 },
 ];
 
-/** Where the cluster is stuck. */
+/** Claims about dead ends. */
 const ends: readonly Claim[] = [
   {
     words: rx(`^(?:The ring is broken at )?${N}(?:, so no election can| is down, and the other)`),
@@ -619,7 +622,7 @@ const ends: readonly Claim[] = [
   },
 ];
 
-/** What commands did. */
+/** Claims about the effects of commands. */
 const deeds: readonly Claim[] = [
   {
     words: rx(

@@ -1,12 +1,12 @@
 /**
- * What the sentences of each algorithm's face claim: `faces/<id>/claims.ts`, or one such file for each form
- * that is a protocol of its own (`faces/<id>/<form>/claims.ts`). For tests only.
+ * Test helper that loads the checks for each algorithm's own captions: one `claims.ts` per
+ * algorithm, or one per variant if the variants are separate protocols.
  */
 import type { Claim } from './claim';
 
 interface Claims {
   readonly claims: readonly Claim[];
-  /** True if they are also about the sentences of an algorithm that is a part of this one. */
+  /** True if the claims also cover the sentences of an embedded protocol layer. */
   readonly ofParts?: boolean;
 }
 
@@ -21,7 +21,7 @@ export function claimsOf(id: string, form: string): readonly Claim[] {
   return file?.claims ?? [];
 }
 
-/** How many protocols it is. */
+/** Counts the algorithm's separate protocols, which is its number of claim files. */
 export function variantsOf(id: string): number {
   return Object.keys(files).filter((file) => file.startsWith(`${getFolder(id)}/`)).length;
 }

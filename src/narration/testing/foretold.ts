@@ -1,16 +1,16 @@
 /**
- * What sentences foretell: that nobody else leads for so long. Written down when it is said and held against what came
- * of it, unless somebody interfered meanwhile. For tests only.
+ * Test helper that records captions predicting that no other node can lead for some time, and
+ * checks them against the rest of the run unless a command intervenes.
  */
 import type { Micros, NodeId } from '../../engine/protocol';
 import type { Witness } from './witness';
 
 interface Promise {
   readonly text: string;
-  /** Events handled when it was said. */
+  /** Number of events processed when the prediction was made. */
   readonly events: number;
   readonly untilUs: Micros;
-  /** Who may lead all the same; empty: nobody. */
+  /** The one node that may still become the leader, or an empty string if none may. */
   readonly but: NodeId;
 }
 
@@ -25,10 +25,10 @@ const CLOSED = new RegExp(
 export class Foretold {
   private readonly promises: Promise[] = [];
 
-  /** `slackUs`: by how much a span may have been rounded up. */
+  /** `slackUs` is how much a caption's duration may have been rounded up. */
   constructor(private readonly slackUs: Micros) {}
 
-  /** Takes down what a sentence says of the future, at this instant. */
+  /** Records the prediction in a caption shown at time `us`, if it makes one. */
   hear(text: string, us: Micros, events: number): void {
     const [, up = '', down = '', span, unit] = KEPT.exec(text) ?? CLOSED.exec(text) ?? [];
     if (span === undefined) return;
@@ -36,7 +36,10 @@ export class Foretold {
     this.promises.push({ text, events, untilUs: us + leftUs, but: up || down });
   }
 
-  /** What came otherwise. `isDeed`: true for the event of a command. */
+  /**
+   * Returns an error for each prediction that turned out false. `isCommand` identifies the events
+   * of commands.
+   */
   broken({ after }: Witness, isDeed: (event: number) => boolean): readonly string[] {
     return this.promises.flatMap(({ text, events, untilUs, but }) => {
       for (let at = events + 1; at < after.length; at++) {

@@ -1,9 +1,12 @@
-/** Phrases in English without a library. The page has i18next. For tests only. */
+/** A minimal English translator that replaces i18next in tests. */
 import { texts } from '../texts';
 import { NAMESPACE } from '../words';
 import type { Translate, Values } from '../words';
 
-/** A template with its `{{name}}` filled in; a name without a value stays as it is. */
+/**
+ * Fills in the `{{name}}` placeholders of a template. Placeholders without a value are left
+ * unchanged.
+ */
 export function fill(template: string, values: Values): string {
   return template.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (all, name: string) => {
     const value = values[name];
@@ -12,8 +15,8 @@ export function fill(template: string, values: Values): string {
 }
 
 /**
- * English without a library, for tests: keys of this room from its catalogue, all
- * others from the given texts of the face. An unknown key stands for itself.
+ * Creates a translator that looks up narration keys in the narration texts and all other keys in
+ * `presentationTexts`. An unknown key is returned as is.
  */
 export function plainly(face: { readonly [key: string]: string }): Translate {
   return (key, values) => {
@@ -24,7 +27,10 @@ export function plainly(face: { readonly [key: string]: string }): Translate {
   };
 }
 
-/** The template of a key, or of its English plural form where it has two: i18next's `_one`, `_other`. */
+/**
+ * Returns the template for a key, preferring its i18next plural form (`_one` or `_other`) if there
+ * is a count.
+ */
 function inNumber(
   texts: { readonly [key: string]: string },
   key: string,

@@ -1,6 +1,6 @@
 /**
- * A whole run recorded for tests: the kernel under a scenario, seen as a `RunView` whose playhead can be
- * put anywhere. `world` is that of the playhead at the frontier only. For tests only.
+ * Test helper that runs a scenario on the kernel and exposes the recording as a `RunView` with a
+ * movable playhead. `world` always reflects the frontier, not the playhead.
  */
 import { variantFor } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
@@ -21,7 +21,10 @@ import type { CommandRecord, Election, Reign, RunView, SelfBelief } from '../../
 
 type Open<T> = { -readonly [K in keyof T]: T[K] };
 
-/** A recorded run. `goOn` computes further; `see` is called at every step, with its world as it is. */
+/**
+ * A run recorded for tests. `runUntil` computes more of it, and `onStepRecorded` is called after
+ * every step while the world is current.
+ */
 export class Recording implements RunView {
   readonly algorithm: Algorithm;
   readonly params: object;
@@ -36,7 +39,7 @@ export class Recording implements RunView {
   readonly delayUs: { min: Micros; mean: Micros; max: Micros };
   revision = 0;
   broken: Finding[] = [];
-  /** How often messages were read one by one, as if by replay. */
+  /** Number of individual message lookups, each of which would need a replay in a real session. */
   replays = 0;
   private headUs: Micros | null = null;
   private factsSeen = 0;
@@ -73,7 +76,7 @@ export class Recording implements RunView {
     });
   }
 
-  /** Runs until this instant, or as far as it goes. */
+  /** Runs until time `us`, or until no events remain. */
   goOn(us: Micros): this {
     for (
       let next = this.kernel.nextUs();
@@ -85,7 +88,7 @@ export class Recording implements RunView {
     return this;
   }
 
-  /** Puts the playhead there; null: at the frontier. */
+  /** Moves the playhead to `us`, or to the frontier if `us` is null. */
   headTo(us: Micros | null): this {
     this.headUs = us;
     return this;
@@ -142,7 +145,10 @@ export class Recording implements RunView {
     return message;
   }
 
-  /** Reigns and elections as far as the tests of this room need them. */
+  /**
+   * Derives leadership periods and elections from new facts, in only as much detail as narration
+   * tests need.
+   */
   private record(): void {
     for (; this.factsSeen < this.facts.length; this.factsSeen++) {
       const fact = this.facts[this.factsSeen] as Fact;
@@ -170,7 +176,7 @@ function opened(startEvent: number, startUs: Micros, opener: string | null): Ele
   return { startEvent, startUs, opener, ...open, rounds: 0 };
 }
 
-/** A scenario of this algorithm with everything else at its default. */
+/** Creates a five-node scenario for the algorithm, with defaults for everything not overridden. */
 export function scenarioOf(algorithm: Algorithm, more: Partial<Scenario> = {}): Scenario {
   return { v: 2, algorithm: algorithm.id, nodes: 5, seed: '1', untilMs: 5000, ...more };
 }

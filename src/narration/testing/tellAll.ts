@@ -1,5 +1,6 @@
 /**
- * Many random runs told and put together, and the test that nothing told of them is wrong. For tests only.
+ * Test helpers that verify the captions of many random runs and define the tests that assert they
+ * are accurate.
  */
 import { expect, it } from 'vitest';
 import type { Entry } from '../../algorithms/registry';
@@ -34,7 +35,10 @@ export function tellAll(
   return all;
 }
 
-/** Tells so many runs of an algorithm and holds every sentence, as it is `read`, against what happened. */
+/**
+ * Defines a test that verifies every caption in `runs` random runs of an algorithm. `transform` is
+ * applied to each caption first.
+ */
 export function itTellsTheTruth(
   name: string,
   runs: number,
@@ -51,20 +55,23 @@ export function itTellsTheTruth(
 }
 
 /**
- * Random runs of each protocol; fewer of one that has another as a part, because they are long. Many more with
- * CONCLAVE_DEEP=1 (`npm run test:deep`).
+ * Number of random runs per protocol. Algorithms that embed another protocol get fewer, because
+ * their runs are long. CONCLAVE_DEEP=1 (`npm run test:deep`) runs many more.
  */
 const RUNS = isDeep ? 200 : isWhole ? 15 : 3;
 const RUNS_WITH_PARTS = isDeep ? 80 : isWhole ? 12 : 2;
 
-/** Without the sentences of embedded parts, which are held against their own algorithm's runs. */
+/**
+ * Removes the sentences of embedded protocol layers, which are verified in their own algorithm's
+ * runs.
+ */
 function withoutParts(algorithm: Algorithm): Algorithm {
   const { face } = algorithm;
   const own = Object.entries(face.sentences).filter(([rule]) => !rule.includes(':'));
   return { ...algorithm, face: { ...face, sentences: Object.fromEntries(own) } };
 }
 
-/** The same of algorithms as they are, by their lines of the registry. */
+/** Defines a caption accuracy test for each of these registry entries. */
 export async function eachTellsTheTruth(lines: readonly Entry[]): Promise<void> {
   for (const { id, load } of lines) {
     const { algorithm } = await load();

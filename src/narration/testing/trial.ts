@@ -1,6 +1,6 @@
 /**
- * A random run, told from beginning to end and held against what was written down beside it: every step's
- * sentence, every beat, how things stand, where it is stuck. For tests only.
+ * Test helper that generates all captions of one random run (event sentences, key events, cluster
+ * state and dead ends) and verifies them against an independent record of the run.
  */
 import { variantFor } from '../../engine/variants';
 import type { Algorithm, Phrase, Step } from '../../engine/protocol';
@@ -25,27 +25,33 @@ import { Foretold } from './foretold';
 import { Recording } from './record';
 import { Witness } from './witness';
 
-/** What came of telling one run. */
+/** The result of verifying the captions of one run. */
 export interface Told {
   readonly wrong: readonly string[];
-  /** Sentences in which no claim was found: they say nothing that could be checked. */
+  /** Sentences that matched no claim, and so could not be verified. */
   readonly unchecked: readonly string[];
   readonly sentences: number;
   readonly claims: number;
-  /** Keys of what was said. */
+  /** Template keys of the verified captions. */
   readonly keys: ReadonlySet<string>;
 }
 
-/** Spoils what is said, to show that it is found out. */
+/**
+ * Rewrites a caption before it is verified, for example to inject an error that the checks must
+ * detect.
+ */
 export type Spoil = (said: Phrase, text: string) => string;
 
 const EVENTS = 500;
-/** How things stand is asked so often. */
+/** The cluster state is described and verified once per this many events. */
 const STATE_EVERY = 7;
 
 const drawn = new WeakMap<Algorithm, Map<string, Trial>>();
 
-/** The random trial of this seed: drawing one takes as long as running it, and some are told several times. */
+/**
+ * Returns the random trial for a seed. Cached, because generating a trial takes as long as running
+ * it and some are verified several times.
+ */
 function trialOf(algorithm: Algorithm, seed: string): Trial {
   const known = drawn.get(algorithm) ?? new Map<string, Trial>();
   drawn.set(algorithm, known);
@@ -54,7 +60,7 @@ function trialOf(algorithm: Algorithm, seed: string): Trial {
   return trial;
 }
 
-/** Tells the random run of this seed. `mute`: without the face's own sentences. */
+/** Verifies every caption of the random run with this seed. */
 export function tellTrial(
   algorithm: Algorithm,
   seed: string,
@@ -62,7 +68,7 @@ export function tellTrial(
 ): Told {
   const { scenario } = trialOf(algorithm, seed);
   const ids = nodeIds(scenario.nodes);
-  // As they stand in the run: a scenario may have them placed at random.
+  // Read ranks from the run, because a scenario may assign them at random.
   const rank = (id: string): number => run.kernel.view.node(id).priority;
   const inWords = plainly(variantFor(algorithm, scenario.params).face.texts.en);
   const witness = new Witness();
@@ -81,7 +87,7 @@ export function tellTrial(
     if (was === undefined || now === undefined) throw new Error(`nothing is known of ${from}`);
     const text = spoil(said, say(said, inWords));
     const court: Court = { witness, was, now, events, step, ids, rank };
-    // What a face says of how things stand is about the same as the general sentences are.
+    // A presentation's sentences about the cluster state are checked with the general claims.
     const isOwn = step === null || said.key.startsWith('narration:');
     const general = step === null || step.event.kind === 'command' ? toldClaims : single;
     const { found, wrong: lies } = cross(isOwn || step === null ? general : own, text, court);
@@ -94,7 +100,8 @@ export function tellTrial(
   let lastUs = 0;
   const run: Recording = new Recording(scenario, algorithm, (step) => {
     const { number, us } = step.event;
-    // An instant is told once it is over: the first event of the next one has just been recorded.
+    // Verify the state at a timestamp only once it is final, when the first event of a later
+    // timestamp arrives.
     if (us > lastUs && number > 0) judge(stateSentence(run, lastUs), number - 1, number, null);
     lastUs = us;
     witness.see(step, run.trace, run.facts);

@@ -1,79 +1,82 @@
 /**
- * What really happened in a run, written down event by event from ground truth: the world, the states of
- * the algorithm and the trace. It uses nothing of what tells the run, so that what is told can be held
- * against it. For tests only.
+ * Test helper that records a run event by event from the world, node states and the trace. It uses
+ * no narration code, so captions can be verified against it.
  */
 import type { Fact, NodeId, NodeView, Seat, Step, Micros, WorldView } from '../../engine/protocol';
 import type { Trace } from '../../engine/trace';
 
-/** One node as it was. */
+/** The state of one node between two events. */
 export interface Seen {
   readonly up: boolean;
   readonly paused: boolean;
-  /** `hangs`: stuck, in the middle of a write. */
+  /** `stuck` means the disk is stalled. `hangs` means the node is also blocked in a write. */
   readonly disk: 'works' | 'stuck' | 'hangs';
   readonly role: string;
   readonly leader: NodeId | null;
   readonly attempt: number | null;
-  /** Raft's own number, wherever it stands; null for others. */
+  /** The node's current Raft term, or null for other algorithms. */
   readonly term: number | null;
-  /** The ballot in which it last accepted a value, of Paxos; null for others. */
+  /** The Paxos ballot in which the node last accepted a value, or null for other algorithms. */
   readonly accepted: number | null;
-  /** How long its log is, and how much of it a snapshot stands for; of Raft. */
+  /** The length of the node's Raft log, and how many of its entries a snapshot has replaced. */
   readonly log: { readonly length: number; readonly compacted: number };
-  /** Who has a vote as this node knows it, where it knows of members: one group, or two that must both agree. */
+  /**
+   * The voters according to this node: one group, or two during joint consensus. Null if the
+   * algorithm does not track membership.
+   */
   readonly voters: Voters;
 }
 
 type Voters = readonly (readonly NodeId[])[] | null;
 
-/** The whole cluster between two events. */
+/** The state of the whole cluster between two events. */
 export interface Snapshot {
   readonly us: Micros;
   readonly nodes: ReadonlyMap<NodeId, Seen>;
   readonly seats: readonly Seat[];
-  /** Directed links that are cut: `n1>n2`. */
+  /** The directed links that are down, written as `n1>n2`. */
   readonly cuts: ReadonlySet<string>;
-  /** The same in truth; null: every node has a vote. */
+  /** The voter groups actually in force, or null if every node is a voter. */
   readonly voters: Voters;
 }
 
-/** One message that was handled or sent: by whom, and when. */
+/** A delivered message, identified by the events that handled it and sent it. */
 export interface Contact {
   readonly event: number;
   readonly sentBy: number;
 }
 
-/** The answers to one candidate in one term: who said what first. */
+/** The first reply from each voter to one candidate in one term. */
 export type Ballot = Map<NodeId, boolean>;
 
 const NOWHERE: Snapshot = { us: 0, nodes: new Map(), seats: [], cuts: new Set(), voters: null };
 
 export class Witness {
-  /** The cluster after so many events. */
+  /** Cluster snapshots, indexed by the number of events processed. */
   readonly after: Snapshot[] = [NOWHERE];
-  /** Every delivery, by `from>to`. */
+  /** All deliveries, keyed by `from>to`. */
   readonly heard = new Map<string, Contact[]>();
-  /** The event of each send, by `from>to`. */
+  /** The event of each send, keyed by `from>to`. */
   readonly sent = new Map<string, number[]>();
-  /** The event in which each node last began to believe it leads, by node. */
+  /** For each node, the events in which it started to believe it is the leader. */
   readonly claimedAt = new Map<NodeId, number[]>();
   readonly ballots = new Map<string, Ballot>();
-  /** How long the timer that rings in this event has waited on its own clock; null: none rings. */
+  /**
+   * How long the timer that fires in this event ran on its node's clock, or null if no timer fires.
+   */
   waitedUs: Micros | null = null;
-  /** Its clock was set while it waited. */
+  /** True if the node's clock was set while that timer was running. */
   clockWasSet = false;
-  /** The last event that set the clock, by node. */
+  /** For each node, the last event that set its clock. */
   readonly clockSet = new Map<NodeId, number>();
-  /** The longest log each node ever had. */
   readonly longest = new Map<NodeId, number>();
-  /** Events in which each node opened an attempt, and the key. */
+  /** Every attempt that was started, with its event, node and number. */
   readonly attempts: { readonly event: number; readonly node: NodeId; readonly key: number }[] = [];
-  /** When each timer was last set, by `node timer`. */
+  /** When each timer was last set, keyed by node ID and timer name. */
   private readonly setAt = new Map<string, { readonly localUs: Micros; readonly event: number }>();
   private facts = 0;
 
-  /** Writes down one step; to be called right after it. */
+  /** Records a step. Must be called immediately after the step, while its world is current. */
   see(step: Step, trace: Trace, facts: readonly Fact[]): void {
     const { world, event } = step;
     this.takeFacts(facts);
@@ -156,7 +159,7 @@ export class Witness {
   }
 }
 
-/** What is read of a server of Raft. */
+/** The fields of a Raft server's state that the record reads. */
 interface Server {
   readonly role: string;
   readonly stable: {
@@ -169,7 +172,10 @@ interface Server {
   };
 }
 
-/** As the leader of the newest term has it; where nobody leads, the live server whose log goes furthest. */
+/**
+ * Returns the voters according to the leader with the newest term or, if there is no leader, the
+ * live server with the most up-to-date log.
+ */
 function votersIn(world: WorldView): Snapshot['voters'] {
   const live = world.candidates.filter((id) => world.node(id).up);
   const servers = live.map((id) => ({

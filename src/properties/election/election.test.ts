@@ -137,7 +137,7 @@ describe('an unmet assumption', () => {
   });
 });
 
-it('forgets a violation when the user changes the past', () => {
+it("discards a violation when the user changes the past", () => {
   const session = runScenario(withPart(heartbeat, prefersLowIds));
   expect(listViolations(session)).toEqual({ highestIdWins: 'stalled' });
   session.seekUs(3_000_000);

@@ -1,8 +1,8 @@
 /**
- * Generic liveness properties: what must be true once a cluster has been free of faults for a time limit.
- *
- * A violation while all assumptions hold is final. One with an unmet assumption is reported only when the run
- * is judged, so that a partition early in a run cannot hide a bug later in it.
+ * Generic liveness properties: conditions that must hold once a cluster has been free of faults for
+ * a time limit. A violation while all assumptions hold is final. A violation with an unmet
+ * assumption is reported only when the run is evaluated, so that a partition early in a run cannot
+ * hide a later bug.
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
 import { cell, remembering } from '../history';
@@ -22,7 +22,7 @@ export interface LivenessOptions extends LivenessModel, Wording {
   readonly formatViolation?: (violation: Violation) => string;
 }
 
-/** Returns what is wrong with the cluster, if anything. `live` is never empty. */
+/** Returns a violation if the cluster's state is wrong, otherwise null. `live` is never empty. */
 export type Condition = (live: readonly NodeView[], world: WorldView) => Violation | null;
 
 interface Requirement {

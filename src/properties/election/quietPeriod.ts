@@ -8,7 +8,7 @@ import type { Rewindable } from '../history';
 
 /** The timing and fault model of a liveness property. The functions receive the resolved parameters. */
 export interface LivenessModel {
-  /** How long the algorithm may take after the last fault. */
+  /** The time that the algorithm may take after the last fault. */
   readonly timeLimitUs: (params: object) => Micros;
   /** A message or disk write that takes longer than this counts as a fault. */
   readonly maxDelayUs: (params: object) => Micros;
@@ -58,7 +58,9 @@ function findOngoingFault(
 }
 
 export class QuietPeriod {
-  /** When the last fault was injected or repaired, or else when observation began. */
+  /**
+   * The time at which the last fault was injected or repaired, or else the start of observation.
+   */
   private readonly faultUs = cell<Micros | null>(null);
   private readonly hasHadFault = cell(false);
   /** The last lost or slow message, or slow disk write. */
@@ -112,7 +114,10 @@ export class QuietPeriod {
     return us > (this.faultUs.now ?? us) + this.model.timeLimitUs(params);
   }
 
-  /** Says why the cluster was not healthy throughout the time limit before `us`; empty if it was. */
+  /**
+   * Explains why the cluster was not healthy throughout the time limit before `us`; returns '' if
+   * it was.
+   */
   findUnmetAssumption(us: Micros, params: object): string {
     const { timeLimitUs, maxDelayUs, recovers = true } = this.model;
     if (this.ongoingFault.now !== '') return this.ongoingFault.now;

@@ -1,34 +1,40 @@
 /**
- * The book of all sends of a run, kept from the effects of steps and not from the kernel's own trace, so
- * that the two can be held against each other. Only what has not ended is kept: a run may be long.
+ * An independent log of a run's sends, built from step effects rather than the kernel's trace so
+ * that the two can be cross-checked. Only pending sends are kept, because runs can be long.
  */
 import type { NodeId, Step, Micros } from '../../engine/protocol';
 import { history } from '../history';
 import type { Rewindable } from '../history';
 import { SendMap } from './sendMap';
 
-/** A send that has not ended. */
+/** A message that has been sent but not yet delivered or dropped. */
 export interface Open {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: string;
   readonly sentUs: Micros;
-  /** It arrived and waits in the inbox of a busy or paused node. */
+  /** True if the message has arrived and is waiting in the inbox of a busy or paused node. */
   readonly waiting: boolean;
-  /** A person took it in hand: it may take longer, or be gone from the inbox before it ends. */
+  /**
+   * True if the user manipulated the message, so it may be late or leave the inbox before it is
+   * dropped.
+   */
   readonly excused: boolean;
 }
 
-/** All that has not ended at a mark: what is on its way is little, however long the run. */
+/** A snapshot of the pending sends. It stays small however long the run is. */
 interface BookMark {
   readonly sends: number;
   readonly open: readonly (readonly [sent: number, open: Open])[];
 }
 
 export class Book {
-  /** By index, ascending: sends are added in order, and a mark keeps the order. */
+  /** Pending sends by index, in ascending order. Marks preserve the order. */
   private open = new SendMap<Open>();
-  /** No send before it is open: the first of a map that loses its first ones is slow to find. */
+  /**
+   * No earlier send is pending. Cached, because finding the first key of a map is slow after many
+   * deletions.
+   */
   private oldestOpen = 0;
 
   readonly memory: Rewindable = {
@@ -44,41 +50,41 @@ export class Book {
     return this.open.length;
   }
 
-  /** Undefined for a send that has ended, and for one that was never made. */
+  /** Returns undefined unless the send is pending. */
   get(sent: number): Open | undefined {
     return this.open.get(sent);
   }
 
-  /** True if the send has been made and has ended. */
+  /** True if the message was sent and has since been delivered or dropped. */
   hasEnded(sent: number): boolean {
     return sent >= 0 && sent < this.length && this.open.get(sent) === undefined;
   }
 
-  /** The oldest send that has not ended; `length` if all have. */
+  /** Returns the index of the oldest pending send, or `length` if there is none. */
   oldest(): number {
     while (this.hasEnded(this.oldestOpen)) this.oldestOpen += 1;
     return this.oldestOpen;
   }
 
-  /** The next send after this one that has not ended; `length` if all have. */
+  /** Returns the index of the next pending send after `sent`, or `length` if there is none. */
   after(sent: number): number {
     let next = sent + 1;
     while (this.hasEnded(next)) next += 1;
     return next;
   }
 
-  /** The sends that have not ended, oldest first. */
+  /** Returns the pending sends, oldest first. */
   all(): Iterable<Open> {
     return this.open.entries().map(([, open]) => open);
   }
 
-  /** From now on nothing is claimed of when this send arrives. */
+  /** Exempts this send from delivery time checks. */
   excuse(sent: number): void {
     const open = this.open.get(sent);
     if (open !== undefined) this.open.set(sent, { ...open, waiting: false, excused: true });
   }
 
-  /** Enters what the step sent, and how it left the message it was about. */
+  /** Records the step's sends, and the new status of the message that it handled. */
   enter(step: Step): void {
     const { kind, message } = step.event;
     if (message !== null && message >= 0 && message < this.length) {
@@ -92,7 +98,7 @@ export class Book {
     for (const effect of step.effects) {
       if (effect.do !== 'send' || effect.sent < 0) continue;
       const { to, message: sent } = effect;
-      // A copy made by hand is sent by a command, not by the node whose message it is.
+      // A manual duplicate is sent by a command, so the step has no node.
       const from = step.node ?? '';
       const open = { from, to, type: sent.type, sentUs: us, waiting: false, excused: from === '' };
       this.open.push(open);
@@ -100,7 +106,7 @@ export class Book {
   }
 }
 
-/** Messages that have arrived and wait in an inbox: few, so kept without the whole book. */
+/** Tracks the messages waiting in inboxes, for checkers that do not need the full send log. */
 export interface Arrivals {
   readonly memory: Rewindable;
   has(sent: number): boolean;

@@ -1,6 +1,6 @@
 /**
- * E5: what a crash takes and what it leaves. Timers and volatile state of an earlier incarnation are
- * gone; what was written comes back exactly, unless the disk was emptied meanwhile: then nothing does.
+ * E5: a crash discards timers and volatile state. Durable state is restored exactly as written,
+ * unless the disk was wiped.
  */
 import type { Fact, NodeId, PartState, Step } from '../../engine/protocol';
 import { breach, history, remembering } from '../history';
@@ -20,15 +20,18 @@ interface ArmedTimers {
 
 interface Memory {
   readonly armed: History<NodeId, ArmedTimers>;
-  /** Nodes that a command has just named: it may have made an unarmed timer of theirs ring. */
+  /** Nodes just targeted by a `timeout` command, which may fire a timer that was never set. */
   readonly named: History<NodeId, number>;
-  /** What each node has on disk. */
+  /** Each node's durable state. */
   readonly durable: History<NodeId, object>;
-  /** Volatile state at the very first start, as text; what was on disk then, too. */
+  /**
+   * Each node's serialized volatile state (`initial`) and durable state (`blank`) at its first
+   * start.
+   */
   readonly initial: History<NodeId, string>;
   readonly blank: History<NodeId, string>;
-  /** Nodes whose disk was emptied and that have not started since. */
-  /** What its disk still holds. */
+  /** Nodes whose disk was wiped and that have not restarted since. */
+  /** The values list the fields that the wipe preserved. */
   readonly wiped: History<NodeId, readonly string[]>;
 }
 
@@ -60,7 +63,7 @@ function volatileOf({ stable: _stable, ...rest }: PartState): string {
   return JSON.stringify(rest);
 }
 
-/** The values at the first level; nested ones are shared, so identity is equality. */
+/** A shallow comparison is enough, because unchanged nested values are shared by reference. */
 function sameFields(a: object, b: object): boolean {
   const left = a as { readonly [name: string]: unknown };
   const right = b as { readonly [name: string]: unknown };
@@ -70,14 +73,14 @@ function sameFields(a: object, b: object): boolean {
   );
 }
 
-/** A timer rings only if it was armed since the node started, or if a command made it ring. */
+/** A timer may fire only if it was set since the node started, or if a command forced it. */
 function ringsRightly(memory: Memory, step: Stepped): Breach | null {
   const { event, node } = step;
   if (event.kind !== 'timer' || event.timer === null) return null;
   const { name } = event.timer;
   const wasArmed = setArmed(memory, step, event.timer, false);
   const wasNamed = memory.named.get(node) !== undefined;
-  // Forced while the node was busy and held back since, it rings long after it was named.
+  // A timer that was forced while the node was busy, and then held, fires long after the command.
   if (wasArmed || wasNamed || step.byHand) return null;
   return breach(
     step,
@@ -93,11 +96,14 @@ function noteTimers(memory: Memory, step: Stepped): void {
   }
 }
 
-/** A command names nodes; the name holds while they are busy, and else for this instant. */
+/**
+ * Records wipes and forced timeouts. A forced timeout stays valid while the node is busy, and
+ * otherwise only at that timestamp.
+ */
 function noteCommand(memory: Memory, step: Step, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.fact === 'wiped') memory.wiped.set(fact.node, fact.keep);
-    // Of all commands only this one makes timers ring that nobody armed.
+    // Only the `timeout` command fires timers that were never set.
     if (fact.fact !== 'command' || fact.deed.do !== 'timeout') continue;
     for (const node of fact.targets) memory.named.set(node, step.event.us);
   }
@@ -109,12 +115,15 @@ function forgetNames(memory: Memory, step: Stepped): void {
   if (step.world.node(step.node).writingUntilUs === null) memory.named.delete(step.node);
 }
 
-/** What a wipe should have emptied. */
+/** Returns the durable fields that a wipe should have reset. */
 function leftOf(stable: object, kept: readonly string[]): readonly (readonly [string, unknown])[] {
   return Object.entries(stable).filter(([name]) => !kept.includes(name));
 }
 
-/** The disk changes only where a write ends, and a restart begins from it and nothing else. */
+/**
+ * Durable state may change only when a write completes, and a restart must begin from that state
+ * alone.
+ */
 function disk(memory: Memory, step: Stepped): Breach | null {
   const { node, event } = step;
   const known = memory.durable.get(node);

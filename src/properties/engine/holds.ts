@@ -1,6 +1,6 @@
 /**
- * E12: the scheduler's seat. What is held back does not happen until it is chosen or let go, and what is
- * chosen happens at the later of that instant and its due.
+ * E12: manual scheduling. A held event does not occur until it is released. A released event occurs
+ * at the later of its release time and its due time.
  */
 import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
 import type { HeldKind } from '../../scenario/types';
@@ -12,11 +12,14 @@ import { arrivals } from './book';
 interface Memory {
   readonly kinds: Cell<readonly HeldKind[]>;
   readonly nodes: Cell<readonly NodeId[]>;
-  /** What was chosen, by its name below; the instant at which it must happen, -1 if that is not known. */
+  /** Released events by key, with the time at which each must occur, or -1 if unknown. */
   readonly free: History<string, Micros>;
-  /** What was due already when the hold began: it waits in an inbox, where no hold reaches it. */
+  /**
+   * Events that were already due when the hold began. They wait in an inbox, which holds do not
+   * affect.
+   */
   readonly older: History<string, true>;
-  /** Chosen timers that have not rung. */
+  /** Released timers that have not fired yet. */
   readonly awaited: Cell<readonly Awaited[]>;
 }
 
@@ -36,7 +39,7 @@ function covers({ kinds, nodes }: Memory, kind: HeldKind, node: NodeId): boolean
   return kinds.now.includes(kind) && nodes.now.includes(node);
 }
 
-/** What happened in this step that a hold may cover; null if nothing of the kind. */
+/** Describes the step's event if it is of a kind that can be held; otherwise returns null. */
 function happened(
   step: Step,
   hadArrived: boolean,
@@ -45,7 +48,7 @@ function happened(
   if (node === null) return null;
   const { message, timer } = event;
   if ((event.kind === 'deliver' || event.kind === 'arrive') && message !== null) {
-    // A message of a node to itself is part of its step.
+    // A node's message to itself is part of its step and cannot be held.
     if (message < 0 || hadArrived) return null;
     return { kind: 'messages', name: messageKey(message), what: `message ${message}` };
   }
@@ -57,7 +60,7 @@ function happened(
   return { kind: 'writes', name: writeKey(node), what: 'the disk write' };
 }
 
-/** Held things that happen, and chosen ones that happen too early. */
+/** Reports a held event that occurred, or a released event that occurred before it was due. */
 function tooSoon(memory: Memory, step: Step, hadArrived: boolean): Breach | null {
   const seen = happened(step, hadArrived);
   const { node } = step;
@@ -77,7 +80,9 @@ function tooSoon(memory: Memory, step: Step, hadArrived: boolean): Breach | null
   );
 }
 
-/** Chosen timers that ought to have rung by now: their node could have handled them. */
+/**
+ * Reports a released timer that should have fired by now, because its node was free to handle it.
+ */
 function tooLate({ awaited }: Memory, step: Step): Breach | null {
   const { us } = step.event;
   const isOpen = ({ node, name, key, us: dueUs }: Awaited): boolean => {
@@ -89,7 +94,7 @@ function tooLate({ awaited }: Memory, step: Step): Breach | null {
   const open = awaited.now.filter(isOpen);
   awaited.now = open.length === 0 ? NOTHING : open;
   const late = open.find((one) => {
-    // Of a node that is busy or asleep it waits in the inbox, and that is another rule.
+    // On a busy or paused node the timer waits in the inbox, which another property checks.
     const { paused, writingUntilUs, inbox } = step.world.node(one.node);
     return us > one.us && !paused && writingUntilUs === null && inbox === 0;
   });
@@ -100,7 +105,7 @@ function tooLate({ awaited }: Memory, step: Step): Breach | null {
   ]);
 }
 
-/** What the step armed, cancelled or began to write is new, and no choice of before is about it. */
+/** Earlier releases do not apply to timers and writes that this step set, canceled or started. */
 function forget({ free, older, awaited }: Memory, step: Step): void {
   const { node, event } = step;
   if (node === null) return;
@@ -139,13 +144,14 @@ function holdBegins(
     const isOverdue = writingUntilUs !== null && writingUntilUs <= us;
     if (isOverdue && !covers(memory, 'writes', id)) older.set(writeKey(id), true);
   }
-  // A hold replaces the one before: it covers again what was chosen under that one and is not yet due.
+  // A new hold replaces the previous one, and again covers events that were released but are not
+  // yet due.
   if (kinds.length > 0) memory.awaited.now = NOTHING;
   memory.kinds.now = kinds;
   memory.nodes.now = targets;
 }
 
-/** The dues of the chosen timers of a node are what they are now. */
+/** Refreshes the due times of a node's released timers. */
 function moved({ free, awaited }: Memory, step: Step, node: NodeId): void {
   for (const { name, key, dueUs } of step.world.node(node).timers) {
     const timer = timerKey(node, name, key);
@@ -157,7 +163,7 @@ function moved({ free, awaited }: Memory, step: Step, node: NodeId): void {
 function choose(memory: Memory, step: Step, fact: Fact & { readonly fact: 'command' }): void {
   const { deed } = fact;
   if (fact.effect === 'missed') return;
-  // A timer that is forced, or whose clock is set, is no longer due when it was.
+  // Forcing a timer or changing a clock changes due times.
   if (deed.do === 'timeout' || deed.do === 'clock') {
     for (const node of fact.targets) moved(memory, step, node);
   }
@@ -195,7 +201,7 @@ export const heldBack: Property = {
       awaited: cell<readonly Awaited[]>(NOTHING),
     };
     const waiting = arrivals();
-    /** Anything was ever held. */
+    /** True once any hold has been active. */
     const hasHeld = cell(false);
     const { kinds, nodes, free, older, awaited } = memory;
     return remembering([waiting.memory, hasHeld, kinds, nodes, free, older, awaited], {
@@ -207,7 +213,7 @@ export const heldBack: Property = {
             : tooSoon(memory, step, message !== null && waiting.has(message));
         waiting.note(step);
         if (kinds.now.length > 0) hasHeld.now = true;
-        // What was chosen may be armed anew long after the hold, and before the next one.
+        // A released timer may be set again between two holds, so keep clearing after a hold ends.
         if (hasHeld.now) forget(memory, step);
         const late = awaited.now.length === 0 ? null : tooLate(memory, step);
         for (const fact of facts) {
@@ -224,7 +230,7 @@ export const heldBack: Property = {
   },
 };
 
-/** Nothing more is expected of the timers of this node. */
+/** Creates a filter that drops the released timers of this node. */
 function isElsewhere(node: NodeId): (one: Awaited) => boolean {
   return (one) => one.node !== node;
 }

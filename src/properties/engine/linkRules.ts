@@ -1,6 +1,6 @@
 /**
- * What the links of a run allow, as commands change it: how long a message may take, and which links
- * keep order.
+ * Tracks the network link settings of a run as commands change them: delay bounds, and which links
+ * are FIFO.
  */
 import type { Fact, LinkName, NodeId, Step, Micros } from '../../engine/protocol';
 import { cell, history } from '../history';
@@ -10,9 +10,9 @@ import type { RunFacts } from '../types';
 export interface LinkBook {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): void;
-  /** Shortest and longest delay of anything sent so far: it only ever widens. */
+  /** Returns the delay bounds for all messages sent so far. The range only widens. */
   delayUs(): { readonly min: Micros; readonly max: Micros };
-  /** True if this message must come after every earlier one of its link. */
+  /** True if this message must be delivered after every earlier message on its link. */
   keepsOrder(from: NodeId, to: NodeId, sent: number): boolean;
 }
 
@@ -22,9 +22,12 @@ function allLinks(ids: readonly NodeId[]): readonly LinkName[] {
 
 export function linkBook(run: RunFacts): LinkBook {
   const delay = history<'min' | 'max', Micros>();
-  /** By link: the first send from which order is kept; Infinity: none is kept. */
+  /**
+   * For each link, the first send index to which FIFO order applies, or Infinity if the link is not
+   * FIFO.
+   */
   const since = history<LinkName, number>();
-  /** False in nearly every run, and then nothing has to be looked up. */
+  /** True once a command has changed link settings. Most runs never do, and skip the lookups. */
   const changed = cell(false);
 
   const set = (step: Step, { links, rules, delayUs }: Fact & { readonly fact: 'rules' }): void => {

@@ -1,6 +1,7 @@
 /**
- * E2, E3, E4: what becomes of messages. Each comes from one send, ends once, in its time, and never at
- * a node that is down or across a cut. Of what a person took in hand no time is claimed.
+ * E2, E3 and E4: message delivery. Each message comes from one send, is delivered or dropped once
+ * and on time, and never reaches a crashed node or crosses a link that is down. Timing is not
+ * checked for messages that the user manipulated.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../engine/protocol';
 import { breach, cell, remembering } from '../history';
@@ -11,11 +12,11 @@ import { linkBook } from './linkRules';
 function ends(step: Step): step is Step & { readonly node: NodeId; readonly from: NodeId } {
   const { kind, message } = step.event;
   const isMail = kind === 'deliver' || kind === 'drop' || kind === 'arrive';
-  // A message of a node to itself is no send: it is the next event, and not in the book.
+  // A node's message to itself is simply the next event, and is not in the send log.
   return isMail && message !== null && message >= 0 && step.node !== null && step.from !== null;
 }
 
-/** Whether the message of this step is the one that was sent; why not, else empty. */
+/** Explains how the step's message differs from the one that was sent; returns '' if they match. */
 function unlike(book: Book, sent: number, step: Step): string {
   const open = book.get(sent);
   if (open === undefined) {
@@ -47,7 +48,8 @@ export const oneSend: Property = {
           why = unlike(book, sent, step);
           const open = book.get(sent);
           const tookUs = step.event.us - (open?.sentUs ?? step.event.us);
-          // A lost message ends half-way; one that waited has been judged when it arrived.
+          // A lost message is dropped partway, and a message that waited in an inbox was checked on
+          // arrival.
           const isInTime =
             step.byHand || step.event.kind === 'drop' || open?.waiting !== false || open.excused;
           const { min, max } = rules.delayUs();
@@ -64,7 +66,7 @@ export const oneSend: Property = {
   },
 };
 
-/** Notes the messages that a command drops or delays. */
+/** Exempts messages that a command drops or delays from timing checks. */
 function noteHands(book: Book, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.fact !== 'command' || fact.message === undefined) continue;
@@ -73,9 +75,12 @@ function noteHands(book: Book, facts: readonly Fact[]): void {
   }
 }
 
-/** A message that should have ended by now; why that is known, else empty. */
+/**
+ * Describes a message that should have been delivered or dropped by now; returns '' if there is
+ * none.
+ */
 function vanished(book: Book, maxUs: Micros, world: WorldView): string {
-  // What is held back is late, and nothing says how late.
+  // Held messages can be arbitrarily late.
   if (world.holding.length > 0 && world.holding.includes('messages')) return '';
   let sent = book.oldest();
   let open = book.get(sent);
@@ -89,7 +94,7 @@ function vanished(book: Book, maxUs: Micros, world: WorldView): string {
   return `message ${sent} from ${open.from} to ${open.to} is unaccounted for ${ageUs} µs after it was sent`;
 }
 
-/** Each inbox holds at least the messages that are known to wait in it. */
+/** Each inbox must contain at least the messages known to be waiting in it. */
 function missing(book: Book, world: WorldView): string {
   const waiting = new Map<NodeId, number>();
   for (const open of book.all()) {
@@ -97,7 +102,7 @@ function missing(book: Book, world: WorldView): string {
   }
   for (const [node, count] of waiting) {
     const { inbox, up } = world.node(node);
-    // What waited for a node that crashes ends in the events that follow.
+    // Messages waiting for a node that crashed are dropped in the following events.
     if (up && inbox < count)
       return `${count} messages are waiting for ${node}, but its inbox contains ${inbox}`;
   }
@@ -126,7 +131,10 @@ export const conservation: Property = {
       return `the event records sends ${first} to ${end}, but its effects contain sends ${book.length} to ${next}`;
     };
     const rules = linkBook(run);
-    /** When a hold last ended or changed: what it kept back happens in the events of that instant. */
+    /**
+     * The time at which a hold last ended or changed. The released messages are handled at that
+     * timestamp.
+     */
     const releasedUs = cell(-1);
     const late = (world: WorldView): string =>
       world.us === releasedUs.now ? '' : vanished(book, rules.delayUs().max, world);

@@ -1,4 +1,4 @@
-/** E1 and E6: the order of events in time, and of messages on a link that keeps order. */
+/** E1 and E6: events occur in time order, and FIFO links deliver messages in send order. */
 import type { Step } from '../../engine/protocol';
 import { breach, cell, history, remembering } from '../history';
 import type { Breach, Property } from '../types';
@@ -60,7 +60,7 @@ export const keptOrder: Property = {
       const { kind, message } = step.event;
       const { from, node } = step;
       if (kind !== 'deliver' || message === null || from === null || node === null) return null;
-      // Whoever hurries, delays or chooses a message decides its order too.
+      // A message that the user sped up, delayed or released is exempt from FIFO order.
       if (message < 0 || step.byHand || !rules.keepsOrder(from, node, message)) return null;
       const { world } = step;
       const link = world.node(from).index * world.ids.length + world.node(node).index;

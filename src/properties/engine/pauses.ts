@@ -1,4 +1,7 @@
-/** E11: a paused node does nothing and loses nothing; its clock goes on; then it takes up what waited. */
+/**
+ * E11: a paused node handles no events and loses none. Its clock keeps running, and it processes
+ * its inbox when it resumes.
+ */
 import type { Fact, NodeId, Step } from '../../engine/protocol';
 import { breach, history, remembering } from '../history';
 import type { Breach, Property } from '../types';
@@ -19,7 +22,7 @@ export const heldBreath: Property = {
   source: 'the engine: pause and resume',
   start: () => {
     const order = resumeOrder();
-    /** How much was in the inbox of each paused node when it was last looked at. */
+    /** The last observed inbox size of each paused node. */
     const held = history<NodeId, number>();
     const resumed = (step: Step, fact: Fact & { readonly fact: 'resumed' }): Breach | null => {
       const { node } = fact;
@@ -33,7 +36,7 @@ export const heldBreath: Property = {
           [node],
         );
       }
-      // What is held back is due as well, and waits elsewhere.
+      // Held timers are overdue too, but do not wait in the inbox.
       const due = step.world.holding.includes('timers') ? 0 : overdue(step, node);
       if (inbox >= due) return null;
       return breach(
@@ -42,7 +45,7 @@ export const heldBreath: Property = {
         [node],
       );
     };
-    /** A message that waits may be dropped by hand: it leaves the inbox before the event it ends in. */
+    /** A waiting message that the user drops leaves the inbox before its drop event. */
     const robbed = (step: Step, fact: Fact & { readonly fact: 'command' }): void => {
       if (fact.deed.do !== 'drop') return;
       for (const node of fact.targets) {
@@ -54,7 +57,7 @@ export const heldBreath: Property = {
       const { node } = step;
       const before = node === null ? undefined : held.get(node);
       if (node === null || before === undefined) return null;
-      // A node that is paused in the instant of its start still runs its start handler.
+      // A node that is paused at the time it starts still runs its start handler.
       const isStarting = step.event.kind === 'start' || step.event.kind === 'restart';
       if (step.before !== null && !isStarting) {
         return breach(step, `${node} handled a ${step.event.kind} event while it was paused`, [

@@ -1,16 +1,16 @@
 /**
- * The order in which a node takes up, after a pause, what waited for it: timers first or messages first,
- * as the pause said. Part of E11. Knows the inbox only by what arrived and by the timers that were due.
+ * Part of E11: a resumed node handles timers first or messages first, as the pause command
+ * specified. The inbox is inferred from message arrivals and due timers.
  */
 import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
 import { breach, history } from '../history';
 import type { Rewindable } from '../history';
 import type { Breach } from '../types';
 
-/** What waited when a pause ended. */
+/** The messages and timers that were waiting when a pause ended. */
 interface Waited {
   readonly first: 'timers' | 'messages';
-  /** Messages that had arrived and have not been taken up yet. */
+  /** The number of messages that had arrived and have not been handled yet. */
   readonly messages: number;
   /** Timers that were due. */
   readonly timers: readonly TimerView[];
@@ -24,7 +24,9 @@ export interface ResumeOrder {
 const isSame = (a: TimerView, b: TimerView): boolean =>
   a.name === b.name && a.key === b.key && a.dueUs === b.dueUs;
 
-/** What still waits after a step of the node; null once only timers or only messages do. */
+/**
+ * Returns the backlog after a step of the node, or null once only timers or only messages remain.
+ */
 function stillWaiting(step: Step, node: NodeId, left: Waited, tookUp: boolean): Waited | null {
   const armed = step.world.node(node).timers;
   const timers = left.timers.filter((due) => armed.some((timer) => isSame(timer, due)));
@@ -34,7 +36,7 @@ function stillWaiting(step: Step, node: NodeId, left: Waited, tookUp: boolean): 
 
 export function resumeOrder(): ResumeOrder {
   const order = history<NodeId, 'timers' | 'messages'>();
-  /** How many messages wait in the inbox of each node; which those are. */
+  /** The number of messages in each node's inbox. `waiting` holds their send indexes. */
   const inbox = history<NodeId, number>();
   const waiting = history<number, true>();
   const waited = history<NodeId, Waited>();
@@ -43,7 +45,10 @@ export function resumeOrder(): ResumeOrder {
     inbox.set(node, Math.max(0, (inbox.get(node) ?? 0) + change));
   };
 
-  /** Whether the message that ends in this step was waiting; keeps count. */
+  /**
+   * Updates the inbox counts. Returns true if the step delivered or dropped a message that was
+   * waiting.
+   */
   const takesUp = (step: Step): boolean => {
     const { kind, message } = step.event;
     if (step.node === null || message === null) return false;
@@ -84,7 +89,7 @@ export function resumeOrder(): ResumeOrder {
 
   const resume = (step: Step, node: NodeId): void => {
     const first = order.get(node);
-    // A timer that is held back is due too, and does not wait in the inbox.
+    // A held timer is also due, but does not wait in the inbox.
     if (first === undefined || step.world.holding.includes('timers')) return;
     const us: Micros = step.event.us;
     const timers = step.world.node(node).timers.filter((timer) => timer.dueUs < us);
@@ -97,7 +102,7 @@ export function resumeOrder(): ResumeOrder {
     see: (step, facts) => {
       const tookUp = takesUp(step);
       const found = check(step, tookUp);
-      // Who drops a message that waits changes what there is to count.
+      // Manually dropping a waiting message changes the backlog, so stop checking this node.
       if (tookUp && step.byHand && step.node !== null) waited.delete(step.node);
       for (const fact of facts) {
         if (fact.fact === 'command') pause(fact);

@@ -1,6 +1,6 @@
 /** The storage behind the book of sends. */
 
-/** Above the number of messages that are in flight in most runs. */
+/** The ring buffer size, larger than the number of messages in flight in most runs. */
 const WINDOW = 64;
 
 /**
@@ -35,7 +35,7 @@ export class SendMap<V> {
     this.length += 1;
   }
 
-  /** Replaces the value of a send that is in the map. */
+  /** Replaces the value of a send that is already in the map. */
   set(sent: number, value: V): void {
     if (this.isRecent(sent)) this.recent[sent % WINDOW] = value;
     else this.older.set(sent, value);
@@ -46,7 +46,7 @@ export class SendMap<V> {
     else this.older.delete(sent);
   }
 
-  /** In ascending order. */
+  /** Returns the entries in ascending order of send index. */
   entries(): [sent: number, value: V][] {
     const entries = [...this.older];
     for (let sent = Math.max(0, this.length - WINDOW); sent < this.length; sent++) {

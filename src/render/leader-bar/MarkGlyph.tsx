@@ -1,4 +1,7 @@
-/** The small signs under the strip: each kind has its own shape, so that none needs its colour. */
+/**
+ * The icon of a key event under the leader bar. Each kind has its own shape, so none relies on
+ * color.
+ */
 import type { ReactNode } from 'react';
 import type { MarkSign } from '../../scene/leader-bar/stripTypes';
 

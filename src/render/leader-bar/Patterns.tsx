@@ -1,4 +1,7 @@
-/** The patterns that tell reigns apart without colour, and the hatch of a time without a leader. */
+/**
+ * SVG fill patterns for the leader bar. They distinguish leaders without color and hatch the
+ * periods with no leader.
+ */
 import type { ReactNode } from 'react';
 
 export function Patterns(): ReactNode {

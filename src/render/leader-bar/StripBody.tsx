@@ -1,6 +1,7 @@
 /**
- * All of the reign strip that stands still: gaps, reigns, who believed to lead, the marks under them and the axis. Made of
- * plain elements without a hook, so that what is taken along is drawn by the same lines as the page.
+ * The static layers of the leader bar: leaderless gaps, leadership periods, self-declared leaders,
+ * key event markers and the time axis. The components use no hooks, so exported images share this
+ * code with the page.
  */
 import type { ReactNode } from 'react';
 import type { Micros, Phrase } from '../../engine/protocol';
@@ -10,13 +11,16 @@ import { SIGN_PX } from '../../scene/leader-bar/stripGeometry';
 import type { StripPicture } from '../../scene/leader-bar/stripTypes';
 import { MarkGlyph } from './MarkGlyph';
 
-/** Heights within the strip in px, top to bottom. Belief lines are two rows of 4 px above the band. */
+/**
+ * Vertical positions within the leader bar, in px from the top. Belief lines take two 4 px rows
+ * above the band.
+ */
 export interface Rows {
   readonly band: number;
   readonly bandHeight: number;
-  /** Middle of the marks. */
+  /** Vertical center of the key event markers. */
   readonly marks: number;
-  /** Baseline of the axis. */
+  /** Baseline of the axis labels. */
   readonly axis: number;
   readonly height: number;
 }
@@ -24,7 +28,7 @@ export interface Rows {
 export const LOW: Rows = { band: 8, bandHeight: 15, marks: 30, axis: 47, height: 48 };
 export const TALL: Rows = { band: 9, bandHeight: 22, marks: 39, axis: 59, height: 60 };
 
-/** What puts the strip into words. */
+/** Translation and time formatting functions for the leader bar's text. */
 export interface StripWords {
   readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
   readonly say: (phrase: Phrase) => string;
@@ -39,18 +43,19 @@ export interface Drawn {
 }
 
 interface Body extends Drawn {
-  /** Where the playhead stands: what ends there or before is told as past. */
+  /** The playhead time. Periods that end at or before it are described in the past tense. */
   readonly atUs: Micros;
-  /** How far the run counts: what lasts is measured up to there. */
+  /** The time up to which the duration of an ongoing period is measured. */
   readonly countedUs: Micros;
 }
 
-/** What stands still: gaps, reigns, crowds of reigns, believers. */
+/** Renders leaderless gaps, leadership periods, rapid leader changes and belief lines. */
 export function StripBody({ picture, rows, words, atUs, countedUs }: Body): ReactNode {
   const { t } = words;
   const lasted = ({ fromUs, toUs }: Pick<StripPicture['gaps'][number], 'fromUs' | 'toUs'>) =>
     words.instant((toUs ?? countedUs) - fromUs);
-  // A reign beside which another begins is drawn in two pieces: the first is not past before the reign is.
+  // Picks the past-tense text key for a period that has ended. A leadership period that another one
+  // overlaps is drawn in pieces, and no piece is in the past until the whole period is.
   const then = (toUs: number | null): string => (toUs !== null && toUs <= atUs ? 'Then' : '');
   const { band, bandHeight } = rows;
   const reignTip = ({ node, fromUs, toUs }: StripPicture['bands'][number]): string => {
@@ -183,14 +188,14 @@ export function Axis({ picture, rows, words }: Drawn): ReactNode {
 }
 
 interface BelieversProps extends Drawn {
-  /** Where the known part of the run ends, and where the playhead is, px. */
+  /** X coordinates of the end of the simulated part of the run and of the playhead, in px. */
   readonly knownX: number;
   readonly headX: number;
 }
 
 /**
- * Who believes that it leads and does not reign, in words: in the band of another's reign, behind its name, where the strip
- * has room for that.
+ * Labels nodes that believe they lead but are not the established leader. Each label goes inside
+ * the actual leader's band, after its name, if it fits.
  */
 export function Believers({ picture, rows, words, knownX, headX }: BelieversProps): ReactNode {
   const middle = rows.band + rows.bandHeight / 2;

@@ -1,8 +1,8 @@
-/** A stand-in for SVG elements that counts what is written. For tests without a page. */
+/** A fake SVG element that counts writes, for tests without a DOM. */
 
-/** Enough of an element for the painter. */
+/** Implements only the parts of the element API that the painters use. */
 export class FakeElement {
-  /** Writes to any element since it was last set to 0. */
+  /** Number of writes to all fake elements. Tests reset it to 0. */
   static writes = 0;
   readonly children: FakeElement[] = [];
   readonly attributes = new Map<string, string>();
@@ -10,7 +10,7 @@ export class FakeElement {
 
   constructor(readonly tag: string) {}
 
-  /** Makes elements of this kind, as a document does. */
+  /** A fake document that creates more fake elements. */
   readonly ownerDocument = {
     createElementNS: (_space: string, tag: string): FakeElement => new FakeElement(tag),
   };
@@ -22,7 +22,7 @@ export class FakeElement {
 
   appendChild(child: FakeElement): void {
     FakeElement.writes++;
-    // What stands somewhere is moved.
+    // As in the DOM, appending an existing child moves it to the end.
     const at = this.children.indexOf(child);
     if (at >= 0) this.children.splice(at, 1);
     this.children.push(child);
@@ -41,7 +41,7 @@ export class FakeElement {
     this.attributes.set('removed', 'true');
   }
 
-  /** This element and all below it. */
+  /** Returns this element and all of its descendants. */
   all(): readonly FakeElement[] {
     return [this, ...this.children.flatMap((child) => child.all())];
   }

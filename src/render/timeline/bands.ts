@@ -1,14 +1,15 @@
 /**
- * Paints how much each node sent, bin by bin, where single lines would be too many. Upright rectangles
- * on whole px, equal neighbours as one: a path of thousands of them is slow to fill.
+ * Paints a histogram of each node's sent messages when there are too many to draw as lines. Bars
+ * are pixel-aligned rectangles, with equal neighbors merged, because a path with thousands of bars
+ * is slow to fill.
  */
 import type { TimelinePicture } from '../../scene/timeline/types';
 import { spanHalf } from './looks';
 
-/** Free px between the tallest bar and the lane above it. */
+/** Gap between the tallest bar and the lane above it. */
 const FREE_PX = 3;
 
-/** One lane after the other, all in one colour. */
+/** Paints the histogram of every lane in a single color. */
 export function paintBands(
   context: CanvasRenderingContext2D,
   { bands, plot }: TimelinePicture,
@@ -16,7 +17,7 @@ export function paintBands(
 ): void {
   context.fillStyle = colour;
   for (const { y, x, binPx, heights } of bands) {
-    // From the lane up past the span of a leader, which is painted over it.
+    // Bars start at the lane and extend past the leadership span, which is painted over them.
     const half = Math.ceil(spanHalf(plot.rowPx));
     const most = Math.max(2, plot.rowPx - 2 * half - FREE_PX);
     const base = Math.round(y);

@@ -1,12 +1,12 @@
 /**
- * How the marks of the timeline look: dashes, the signs at the ends of messages, colours by role. Data and
- * lookups; nothing is painted here.
+ * Timeline styles: dash patterns, icons for how a message ended, and colors by role. Contains only
+ * data and lookups.
  */
 import type { ColourRole, MessageShape } from '../../engine/protocol';
 import type { BeatMark, LineEnd } from '../../scene/timeline/types';
 import { dotOutline } from '../dotPaths';
 
-/** The tokens of the theme that the timeline uses, as CSS colours. */
+/** The theme tokens that the timeline uses, as CSS values. */
 export interface TimelineColours {
   readonly ground: string;
   readonly ink: string;
@@ -21,15 +21,15 @@ export interface TimelineColours {
   readonly font: string;
 }
 
-/** Half the height of the span of a leader, at most. */
+/** Upper limit for half the height of a leadership span. */
 const SPAN_HALF_PX = 5;
 
-/** Half the height of a span where rows are so high, px. */
+/** Returns half the height of a node status span for a given row height, in px. */
 export function spanHalf(rowPx: number): number {
   return Math.max(1.5, Math.min(SPAN_HALF_PX, rowPx * 0.3));
 }
 
-/** Dashes that tell the outlines of messages apart in grey. */
+/** Dash patterns that distinguish message shapes in grayscale. */
 export const DASHES: { readonly [S in MessageShape]: readonly number[] } = {
   request: [],
   grant: [],
@@ -39,7 +39,7 @@ export const DASHES: { readonly [S in MessageShape]: readonly number[] } = {
   routine: [],
 };
 
-/** At the origin, the flight to the right. */
+/** Icons for how a message ended, drawn at the origin for travel to the right. */
 export const LINE_END_PATHS: { readonly [E in LineEnd]: string } = {
   flying: 'M-3 -3 L3 0 L-3 3',
   delivered: 'M-8 -3.5 L0 0 L-8 3.5 Z',
@@ -51,7 +51,6 @@ export const LINE_END_PATHS: { readonly [E in LineEnd]: string } = {
   waiting: 'M-4 -4 L4 -4 L4 4 L-4 4 Z',
 };
 
-/** The colour of a message's role. */
 export function tone(role: ColourRole, colours: TimelineColours): string {
   switch (role) {
     case 'ask':
@@ -67,7 +66,7 @@ export function tone(role: ColourRole, colours: TimelineColours): string {
   }
 }
 
-/** How the sign of a beat is filled and edged. */
+/** Resolves the fill and stroke of a key event icon to theme colors. */
 export function signPaint(
   { paint: { fill, stroke, width } }: BeatMark['look'],
   colours: TimelineColours,
@@ -79,7 +78,7 @@ export function signPaint(
   };
 }
 
-/** The outline of a message's shape, for lists beside the timeline. */
+/** Returns the outline of a message shape, for the lists beside the timeline. */
 export function shapePath(shape: MessageShape): string {
   return dotOutline(shape, 0, 0, 0);
 }

@@ -1,6 +1,7 @@
 /**
- * Paints the timeline on a canvas: spans, lines, bands, marks and words, in the colours it is given. Lines
- * of one look are one stroke, so that thousands of them cost a handful of calls. Decides nothing.
+ * Paints a timeline scene on a canvas: spans, message lines, histograms, markers and labels. Lines
+ * of one style are stroked together, so thousands of lines cost only a few calls. Layout is done
+ * beforehand.
  */
 import { LANES_FONT_PX } from '../../scene/timeline/messageWords';
 import type { Dot, TimelinePicture, Line, SpanMark, Words } from '../../scene/timeline/types';
@@ -10,13 +11,16 @@ import { clearWords, paintLoop, paintWord } from './text';
 import { DASHES, LINE_END_PATHS, signPaint, shapePath, spanHalf, tone } from './looks';
 
 const TAU = 2 * Math.PI;
-/** With more lines than this their ends are drawn only where they tell of a loss. */
+/** Above this many lines, arrowheads are omitted for delivered and in-flight messages. */
 const ENDS_MAX = 900;
 const SHAPES_MAX = 160;
 const DIM = 0.16;
-/** A word that begins at the playhead is of what has just happened. */
+/**
+ * A label that starts this close to the playhead counts as having just happened, so it is not
+ * faded.
+ */
 const NEAR_PX = 4;
-/** How strong what only recurs is drawn: few lines, and many. */
+/** Opacity of routine messages, with few lines and with many. */
 const QUIET = 0.62;
 const QUIET_MANY = 0.38;
 const MANY = 300;
@@ -26,7 +30,7 @@ export class TimelinePainter {
   private hatch: CanvasPattern | null = null;
   private hatchOf = '';
 
-  /** `makeTile`: a small canvas for hatching. `makePath`: a path that is drawn often. */
+  /** `makeTile` creates a small canvas for hatching. `makePath` creates a reusable `Path2D`. */
   constructor(
     private readonly context: CanvasRenderingContext2D,
     private readonly makeTile: (px: number) => HTMLCanvasElement,
@@ -74,7 +78,7 @@ export class TimelinePainter {
     return path;
   }
 
-  /** Draws a small path somewhere, turned. */
+  /** Draws an icon path at a position, rotated by `angle`. */
   private put(
     d: string,
     x: number,
@@ -114,7 +118,7 @@ export class TimelinePainter {
     for (const { x, text } of ticks) context.fillText(text, x, plot.bottom + 14);
   }
 
-  /** From a mark down to the nodes it is about. */
+  /** Draws a vertical guide from each key event marker down to the affected nodes. */
   private guides({ marks, plot }: TimelinePicture, colours: TimelineColours): void {
     const { context } = this;
     context.lineWidth = 1;
@@ -172,7 +176,7 @@ export class TimelinePainter {
     else if (look === 'stands') box(this.hatching(colours.muted), colours.edge);
     else if (look === 'down') stroke(colours.muted, 1.5, [2, 5]);
     else stroke(colours.edge, 1.5, []);
-    // Bars across: it stands still.
+    // Vertical bars across the span show that the node is paused.
     if (paused) stroke(colours.ink, Math.max(4, 2 * half + 2), [2, 7]);
   }
 
@@ -231,7 +235,7 @@ export class TimelinePainter {
     this.shapes(lines, colours);
   }
 
-  /** The outline of its kind near the start of each line that tells a story, as on the stage. */
+  /** Draws the message's shape near the start of each non-routine line, to match the stage. */
   private shapes(lines: readonly Line[], colours: TimelineColours): void {
     const story = lines.filter(({ kind, light }) => light > 0 && kind !== null && !kind.routine);
     if (story.length > SHAPES_MAX) return;
@@ -251,7 +255,7 @@ export class TimelinePainter {
     }
   }
 
-  /** Waiting in an inbox: a dotted tail along the lane. */
+  /** Draws a dotted line along the lane for the time that a message waits in an inbox. */
   private tails(list: readonly Line[], colours: TimelineColours): void {
     const { context } = this;
     if (list.every(({ x2, waitsX }) => x2 === waitsX)) return;
@@ -281,7 +285,7 @@ export class TimelinePainter {
     else if (end === 'waiting') this.put(LINE_END_PATHS.waiting, x2, y2 - 7, 0, box(colours));
     else {
       this.put(LINE_END_PATHS[end], x2, y2, 0, { stroke: colours.ground, width: 4.5 });
-      // What only recurs is no alarm when it is lost.
+      // A lost routine message is drawn muted instead of in the alarm color.
       const isQuiet = kind === null || kind.routine;
       const paint = isQuiet
         ? { stroke: colours.muted, width: 1.6 }
@@ -330,7 +334,7 @@ export class TimelinePainter {
     this.context.globalAlpha = 1;
   }
 
-  /** What lies after the playhead is pale, as on the strip. */
+  /** Fades everything after the playhead, as the leader bar does. */
   private unsure(
     { playheadX, plot, dims }: TimelinePicture,
     colours: TimelineColours,
@@ -368,7 +372,7 @@ export class TimelinePainter {
   }
 }
 
-/** Dim below, then routine, then story, then lit and picked. */
+/** Orders lines from bottom to top: dimmed, routine, significant, then highlighted and selected. */
 function rank(line: Line | undefined): number {
   if (line === undefined) return 0;
   return line.light * 4 + (line.picked ? 3 : line.kind === null || line.kind.routine ? 0 : 1);

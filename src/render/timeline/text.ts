@@ -1,4 +1,4 @@
-/** Words on the timeline, what ties them to what they are about, and the letters of the loop. */
+/** Paints timeline labels, their callout lines, and the A and B loop markers. */
 import { textWidth } from '../../scene/fontMetrics';
 import { LANES_FONT_PX } from '../../scene/timeline/messageWords';
 import type { TimelinePicture, Words } from '../../scene/timeline/types';
@@ -6,7 +6,7 @@ import type { TimelineColours } from './looks';
 
 type Pen = CanvasRenderingContext2D;
 
-/** Ground behind words that stand on bars. */
+/** Paints the background color behind labels, so that they stay readable over histogram bars. */
 export function clearWords(context: Pen, words: readonly Words[], colours: TimelineColours): void {
   context.fillStyle = colours.ground;
   for (const { text, x, y } of words) {
@@ -15,7 +15,7 @@ export function clearWords(context: Pen, words: readonly Words[], colours: Timel
   }
 }
 
-/** One word with a rim of ground, in the font that is set. */
+/** Paints a label in the context's current font, with a halo in the background color. */
 export function paintWord(context: Pen, words: Words, colours: TimelineColours): void {
   const { text, x, y, align, strong, muted } = words;
   paintTie(context, words, colours);
@@ -26,13 +26,13 @@ export function paintWord(context: Pen, words: Words, colours: TimelineColours):
   context.strokeText(text, x, y);
   context.fillText(text, x, y);
   if (!strong) return;
-  // A second stroke of its own colour: bolder without measuring another face.
+  // Simulates bold with a thin stroke, which avoids measuring a second font weight.
   context.lineWidth = 0.7;
   context.strokeStyle = colours.ink;
   context.strokeText(text, x, y);
 }
 
-/** From the near edge of a word to what it is about. */
+/** Draws a line from the nearest edge of a label to the point it describes. */
 function paintTie(context: Pen, { text, x, y, align, tie }: Words, colours: TimelineColours): void {
   if (tie === undefined) return;
   const half = align === 'left' ? 2 : textWidth(text, LANES_FONT_PX) / 2 + 1;
@@ -46,7 +46,10 @@ function paintTie(context: Pen, { text, x, y, align, tie }: Words, colours: Time
 
 const LETTER_PX = 18;
 
-/** The ends of the loop: a line with its letter at the foot, as on the strip. */
+/**
+ * Draws each end of the playback loop as a line with its letter at the bottom, as on the leader
+ * bar.
+ */
 export function paintLoop(
   context: Pen,
   { loop, plot }: TimelinePicture,

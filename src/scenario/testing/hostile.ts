@@ -1,6 +1,6 @@
 /**
- * Hostile and broken input by class: what strangers, bad copies and bad luck make of links, files and
- * documents. Each class makes any number of inputs from a seed and says whether they must be refused.
+ * Generators of malicious and corrupted links, files and documents, grouped by class. Each class
+ * generates any number of inputs from a seed and states whether all of them must be rejected.
  */
 import { constants, deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
@@ -8,7 +8,7 @@ import type { LinkContent } from '../types';
 import { LINK_PREFIX } from '../link';
 import { linkContents, scenarios } from './scenarios';
 
-/** A link's address, or the text of a file. */
+/** A link URL or the contents of a file. */
 export interface Hostile {
   readonly as: 'link' | 'file';
   readonly text: string;
@@ -17,11 +17,14 @@ export interface Hostile {
 export interface HostileClass {
   readonly name: string;
   readonly inputs: fc.Arbitrary<Hostile>;
-  /** True where nothing of the class can be opened; else some inputs may happen to be valid. */
+  /**
+   * True if every input of the class must be rejected. Otherwise, some inputs may happen to be
+   * valid.
+   */
   readonly refused: boolean;
 }
 
-/** A link as anyone can make one. */
+/** Encodes arbitrary data as a link, bypassing validation. */
 export function linkOfText(text: string | Uint8Array): string {
   return LINK_PREFIX + deflateRawSync(text).toString('base64url');
 }
@@ -29,7 +32,7 @@ export function linkOfText(text: string | Uint8Array): string {
 const asLink = (text: string): Hostile => ({ as: 'link', text });
 const asFile = (text: string): Hostile => ({ as: 'file', text });
 
-/** A JSON text as a file, and inside a link where the frame is valid. */
+/** Chooses whether a JSON text is used as a file or wrapped in an otherwise valid link. */
 const either = fc.boolean();
 function eitherWay(text: string, link: boolean): Hostile {
   if (!link) return asFile(text);
@@ -40,14 +43,14 @@ const packed = linkContents.map((content: LinkContent) => deflateRawSync(JSON.st
 const links = packed.map((bytes) => LINK_PREFIX + bytes.toString('base64url'));
 const texts = scenarios.map((scenario) => JSON.stringify(scenario));
 
-/** All places of a JSON value at which something stands, as ways to replace it. */
+/** Lists the paths of all values nested in a JSON value. */
 function places(value: unknown, path: readonly string[] = []): string[][] {
   const here = [[...path]];
   if (typeof value !== 'object' || value === null) return here;
   return here.concat(Object.entries(value).flatMap(([key, item]) => places(item, [...path, key])));
 }
 
-/** A copy with `replacement` at a path. */
+/** Returns a copy of `value` with `replacement` at `path`. */
 function replaced(value: unknown, path: readonly string[], replacement: unknown): unknown {
   const [key, ...rest] = path;
   if (key === undefined) return replacement;
@@ -57,7 +60,10 @@ function replaced(value: unknown, path: readonly string[], replacement: unknown)
   return copy;
 }
 
-/** The text of a scenario with something else at one place; `MARK` is put in as raw text. */
+/**
+ * Generates scenario JSON in which one value is replaced by raw text, inserted through the `@MARK@`
+ * placeholder.
+ */
 function spoilt(raw: fc.Arbitrary<string>): fc.Arbitrary<Hostile> {
   return fc.tuple(scenarios, fc.nat(), raw, either).map(([scenario, at, text, link]) => {
     const all = places(scenario);
@@ -174,13 +180,16 @@ const cutTexts = fc
     return eitherWay(text.slice(0, from) + put + text.slice(from + gone), link);
   });
 
-/** One MiB of spaces, packed so that any number of them can follow each other. */
+/** One MiB of spaces, compressed with a full flush so that copies can be concatenated. */
 const MEBIBYTE = deflateRawSync(Buffer.alloc(1 << 20, 0x20), {
   finishFlush: constants.Z_FULL_FLUSH,
 });
 const END = deflateRawSync(Buffer.alloc(0));
 
-/** Deflate that unpacks to `mebibytes` of spaces, in few bytes and without making them all here. */
+/**
+ * Returns a small deflate stream that expands to `mebibytes` MiB of spaces, without allocating that
+ * much memory.
+ */
 export function bomb(mebibytes: number): Uint8Array {
   return Buffer.concat([...Array.from({ length: mebibytes }, () => MEBIBYTE), END]);
 }

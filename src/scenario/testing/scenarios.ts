@@ -1,21 +1,22 @@
 /**
- * Random valid scenarios for the algorithm `toy`, in the form in which `validate` hands them out:
- * times to the microsecond, keys in their one order, negative zero nowhere.
+ * fast-check generators of valid scenarios for the `toy` algorithm, in the normalized form that
+ * `validateScenario` returns: times rounded to microseconds, canonical key order and no negative
+ * zero.
  */
 import fc from 'fast-check';
 import type { Command, LinkContent, Scenario } from '../types';
 import { CLOCK_PPM_MAX, TIME_MS_MAX } from '../limits';
 
 /**
- * How many runs a property test makes: `usual`, or more in the deep tests, which ask for them by the
- * environment variable CONCLAVE_DEEP_RUNS.
+ * Returns the number of runs for a property test: `defaultRuns`, or more if the deep tests set the
+ * CONCLAVE_DEEP_RUNS environment variable.
  */
 export function runsOf(usual: number): number {
   const deep = Number(process.env['CONCLAVE_DEEP_RUNS'] ?? '0');
   return Math.max(usual, Number.isInteger(deep) ? deep : 0);
 }
 
-/** Time allowed for a property test of that many runs, in ms: generous, for machines that are busy. */
+/** The timeout is generous so that tests pass on busy machines. */
 export function timeoutOf(runs: number): number {
   return Math.max(60_000, runs * 20);
 }
@@ -36,12 +37,12 @@ function rangeOf(value: fc.Arbitrary<number>): fc.Arbitrary<number | [number, nu
   return fc.oneof(value, pair);
 }
 
-/** Text without control characters and lone surrogates, at most 80 code points. */
+/** Generates text of at most 80 code points, without control characters or lone surrogates. */
 const label = fc
   .oneof(fc.string({ maxLength: 20 }), fc.string({ unit: 'grapheme', maxLength: 12 }))
   .map((text) => text.replace(/[\p{Cc}\p{Cs}]/gu, ''));
 
-/** An object with any of these keys, each there or not. */
+/** Generates an object with any subset of the keys in `shape`. */
 function some<T extends object>(shape: { [K in keyof T]: fc.Arbitrary<T[K]> }) {
   return fc.record(shape, { requiredKeys: [], noNullPrototype: true }) as fc.Arbitrary<Partial<T>>;
 }
@@ -65,7 +66,7 @@ const rules = {
   fifo: fc.boolean(),
 };
 
-/** An object from some of these names to values, in the order of the names. */
+/** Generates an object whose keys are a subset of `names`, in the same order. */
 function named<T>(names: readonly string[], value: fc.Arbitrary<T>) {
   return fc
     .tuple(
@@ -86,7 +87,7 @@ type Deeds = fc.Arbitrary<object>[];
 
 const optionalKey = some({ key: label });
 
-/** Crashes, pauses, clocks, links and blocks. */
+/** Generates crash, pause, clock, link and block commands. */
 function faultsOf(ids: readonly string[]): Deeds {
   const targets = targetsOf(ids);
   const end = fc.tuple(targets, targets).filter(([from, to]) => from !== to);
@@ -123,7 +124,7 @@ function faultsOf(ids: readonly string[]): Deeds {
   ];
 }
 
-/** A message between two of these nodes, by its name, and perhaps its type. */
+/** Generates the name of a message between two of the nodes, with an optional type. */
 function messageOf(ids: readonly string[]) {
   return fc
     .tuple(
@@ -139,7 +140,10 @@ function messageOf(ids: readonly string[]) {
     }));
 }
 
-/** What is done to single messages and timers, asked of nodes, and set. */
+/**
+ * Generates commands that act on a single message or timer, send a request to a node, or change
+ * settings.
+ */
 function requestsOf(ids: readonly string[]): Deeds {
   const targets = targetsOf(ids);
   const message = messageOf(ids);
@@ -185,7 +189,7 @@ function requestsOf(ids: readonly string[]): Deeds {
   ];
 }
 
-/** The scheduler's seat. */
+/** Generates the manual scheduling commands: `hold`, `choose` and `unhold`. */
 function holdsOf(ids: readonly string[]): Deeds {
   const targets = targetsOf(ids);
   const kinds = fc.subarray(['messages', 'timers', 'writes'], { minLength: 1 });
@@ -223,7 +227,7 @@ const params = some({
   winner: fc.constantFrom('max', 'min'),
 });
 
-/** The node list: a count, or ids with priorities that are all different. */
+/** Generates a node count, or a list of nodes with distinct priorities. */
 const nodes: fc.Arbitrary<Scenario['nodes']> = fc.oneof(
   fc.integer({ min: 2, max: 50 }),
   fc.integer({ min: 2, max: 12 }).chain((count) =>
@@ -253,7 +257,7 @@ function scenarioOf(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
     ppm: fc.integer({ min: -500_000, max: 500_000 }),
     offsetMs: fc.integer({ min: -1e9, max: 1e9 }).map((whole) => whole / 1000),
   });
-  // One history, and of each node how much it knows of it and what it then wrote alone.
+  // Each node's log is a prefix of one shared history, followed by entries that only that node has.
   const history = fc
     .array(fc.integer({ min: 1, max: 9 }), { maxLength: 6 })
     .map((list) => list.sort((a, b) => a - b));
@@ -317,10 +321,10 @@ function scenarioOf(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
   );
 }
 
-/** Any valid scenario of `toy`. */
+/** Generates any valid scenario for the `toy` algorithm. */
 export const scenarios: fc.Arbitrary<Scenario> = nodes.chain(scenarioOf);
 
-/** Any content a link can have. */
+/** Generates valid share link contents. */
 export const linkContents: fc.Arbitrary<LinkContent> = fc
   .tuple(
     scenarios,
@@ -339,7 +343,7 @@ export const linkContents: fc.Arbitrary<LinkContent> = fc
       { nil: undefined },
     ),
   )
-  // Through JSON once, so that every object is as JSON makes it.
+  // Round-trip through JSON, so that the objects match what `JSON.parse` returns.
   .map(
     ([scenario, at, made, answer]) =>
       JSON.parse(

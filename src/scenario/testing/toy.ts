@@ -1,6 +1,6 @@
 /**
- * Two algorithms that exist only as descriptions, for the tests of the schema: one with a parameter of
- * every shape, one that can do nothing. They never run.
+ * Two stub algorithms for validation tests: one with parameters of many shapes, and one with no
+ * optional features. They are never run.
  */
 import type { Algorithm, Face, Part } from '../../engine/protocol';
 
@@ -40,7 +40,7 @@ const able: Part = {
   actions: { resign: nothing, transfer: nothing },
 };
 
-/** Takes everything a scenario can say. */
+/** A stub that supports every scenario feature. */
 export const toy: Algorithm = {
   id: 'toy',
   version: 3,
@@ -97,7 +97,7 @@ export const toy: Algorithm = {
   face,
 };
 
-/** Has no parameters, cannot be seated, takes no requests. */
+/** A stub with no parameters and no support for an initial state or client requests. */
 export const bare: Algorithm = {
   ...toy,
   id: 'bare',

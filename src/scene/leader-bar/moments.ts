@@ -1,4 +1,4 @@
-/** The marks of the strip: each beat of a run as one. */
+/** Converts each key event of a run into a marker for the leader bar. */
 import { BEATS, staysMarked } from '../../narration/beat';
 import type { Beat } from '../../narration/beat';
 import { beatsOf } from '../../narration/beats';
@@ -7,10 +7,12 @@ import type { Moment } from './stripTypes';
 
 const known = new WeakMap<readonly Beat[], readonly Moment[]>();
 
-/** Beats do not change once told: a long run grows by the few that are new. */
+/** Key events are immutable, so a growing run needs markers only for its new events. */
 const ofBeat = new WeakMap<Beat, Moment>();
 
-/** The marks of the run so far; the same list while nothing was added. */
+/**
+ * Returns the markers for the run so far. The array keeps its identity until a key event is added.
+ */
 export function moments(run: RunView): readonly Moment[] {
   const beats = beatsOf(run).all;
   let marks = known.get(beats);

@@ -1,35 +1,41 @@
 /**
- * Reigns as bands, times without a leader as gaps, and crowds where reigns follow each other too fast to
- * be drawn one by one: however long and restless a run, no more is drawn than there is room for. Pure.
+ * Computes the leader bar's bands for leadership periods, gaps for times without a leader, and
+ * churn regions where leaders change too fast to draw individually. The output is bounded by the
+ * bar's width, however long the run is.
  */
 import type { Micros } from '../../engine/protocol';
 import type { Reign } from '../../session/types';
 import type { Band, Crowd, Gap, Scale, Shared, StripInput } from './stripTypes';
 
-/** A reign is never drawn narrower than this; in a crowd, three of them begin in every such cell. */
+/**
+ * Minimum width of a leadership band. A cell of this width in which three or more periods start
+ * counts as churn.
+ */
 export const LEAST_REIGN_PX = 3;
 const CROWDED = 3;
 
-/** How many tints and how many patterns tell leaders apart: together enough for 24 nodes. */
+/**
+ * Numbers of colors and patterns for distinguishing leaders. Together they give 24 combinations.
+ */
 export const TINTS = 6;
 export const PATTERNS = 4;
 
-/** Width that a name of so many letters needs in a band, at 13 px. */
+/** Estimates the width that a node name needs in a band at a 13 px font size. */
 const labelPx = (name: string): number => 8 + name.length * 8;
-/** Room for what a band or a gap means, behind the name or without one, px. */
+/** Widths needed for the explanatory text of a band or gap, excluding any node name. */
 const MEANING_PX = 104;
 const NOBODY_PX = 76;
 const AT_ONCE_PX = 96;
 const OUTDATED_PX = 190;
 
-/** A stretch of time in which the same reigns stand. */
+/** A time range during which the set of leaders does not change. */
 export interface Piece {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly reigns: readonly Reign[];
 }
 
-/** The run cut where a reign begins or ends; one walk through both. */
+/** Splits the run at every start and end of a leadership period, in a single sweep. */
 export function cutPieces(reigns: readonly Reign[], spanUs: Micros): Piece[] {
   const ends = reigns.flatMap(({ fromUs, toUs }) => [fromUs, toUs ?? spanUs]);
   const cuts = [...new Set([0, ...ends, spanUs])]
@@ -49,7 +55,9 @@ export function cutPieces(reigns: readonly Reign[], spanUs: Micros): Piece[] {
   });
 }
 
-/** Where at least three reigns begin within the width of one. */
+/**
+ * Finds the regions where at least three leadership periods start within the minimum band width.
+ */
 export function crowdsOf(reigns: readonly Reign[], { spanUs, widthPx }: StripInput): Crowd[] {
   const counts = new Map<number, number>();
   for (const { fromUs } of reigns) {
@@ -70,7 +78,9 @@ export function crowdsOf(reigns: readonly Reign[], { spanUs, widthPx }: StripInp
   return crowds;
 }
 
-/** True for what lies wholly inside a crowd; the crowds are in order and apart. */
+/**
+ * True if the range lies entirely within a churn region. The regions must be sorted and disjoint.
+ */
 export function isInside(crowds: readonly Crowd[], x: number, endX: number): boolean {
   let low = 0;
   let high = crowds.length;
@@ -84,10 +94,12 @@ export function isInside(crowds: readonly Crowd[], x: number, endX: number): boo
   return crowd !== undefined && x >= crowd.x && endX <= crowd.x + crowd.width;
 }
 
-/** Neighbouring pieces of a reign in the same row are one band. */
+/**
+ * Builds the leadership bands, merging adjacent intervals of one period that are in the same row.
+ */
 export function bandsOf(pieces: readonly Piece[], input: StripInput, x: Scale): Band[] {
   const bands: (Band & { readonly reign: Reign; readonly endUs: Micros })[] = [];
-  /** Place of the last band of each reign. */
+  /** Index of the most recent band of each leadership period. */
   const lasts = new Map<Reign, number>();
   const indices = new Map(input.nodes.map((id, index) => [id, index]));
   for (const piece of pieces) {
@@ -120,7 +132,7 @@ export function bandsOf(pieces: readonly Piece[], input: StripInput, x: Scale): 
   }
   const widest = new Map<Reign, Band>();
   for (const band of bands) {
-    // A band of half the height has no room for a name.
+    // A band that shares its height with another is too short for a name.
     if (band.rows > 1) continue;
     if (band.width > (widest.get(band.reign)?.width ?? 0)) widest.set(band.reign, band);
   }
@@ -133,7 +145,9 @@ export function bandsOf(pieces: readonly Piece[], input: StripInput, x: Scale): 
   });
 }
 
-/** Spans in which the same several lead, where there is room for their names. */
+/**
+ * Returns the intervals with several simultaneous leaders that are wide enough to show their names.
+ */
 export function sharedOf(
   pieces: readonly Piece[],
   { frontierUs, spanUs, canBothLead }: StripInput,

@@ -1,11 +1,15 @@
 /**
- * Who believes that it leads and does not reign: lines above the bands of the strip, and where its words have room. Pure.
+ * Computes the leader bar's lines and labels for nodes that believe they lead but are not the
+ * established leader.
  */
 import type { Fact, NodeId, Micros } from '../../engine/protocol';
 import type { Reign } from '../../session/types';
 import type { Band, BeliefLine, Scale, StripInput } from './stripTypes';
 
-/** Self-belief minus reigns of the same node; after a crash in it, hatched until the restart. */
+/**
+ * Returns the times when a node believed it led, minus its actual leadership periods. If the node
+ * crashed with that belief, a hatched line continues until its restart.
+ */
 export function beliefLines(input: StripInput, x: Scale): BeliefLine[] {
   const { reigns, selfBeliefs, facts, spanUs, nodes } = input;
   const known = new Set(nodes);
@@ -37,7 +41,10 @@ export function beliefLines(input: StripInput, x: Scale): BeliefLine[] {
   return lines;
 }
 
-/** The reigns of each node; one node's never overlap, so they are in order of both their ends. */
+/**
+ * Groups leadership periods by node. One node's periods never overlap, so each list is sorted by
+ * both start and end.
+ */
 function byLeader(reigns: readonly Reign[]): ReadonlyMap<NodeId, readonly Reign[]> {
   const byNode = new Map<NodeId, Reign[]>();
   for (const reign of reigns) {
@@ -48,7 +55,7 @@ function byLeader(reigns: readonly Reign[]): ReadonlyMap<NodeId, readonly Reign[
   return byNode;
 }
 
-/** Place of the first reign that ends after `us`. */
+/** Returns the index of the first leadership period that ends after `us`. */
 function firstAfter(reigns: readonly Reign[], us: Micros, spanUs: Micros): number {
   let low = 0;
   let high = reigns.length;
@@ -61,8 +68,9 @@ function firstAfter(reigns: readonly Reign[], us: Micros, spanUs: Micros): numbe
 }
 
 /**
- * When each node that crashed was up again, by the instant of the crash: the end of the strip if never. Facts
- * are in the order of events, and a node may crash and restart within one instant.
+ * Maps each node and crash time to the restart time, or to the end of the bar if the node never
+ * restarted. Relies on facts being in event order, because a crash and a restart can share a
+ * timestamp.
  */
 function falls(facts: readonly Fact[], spanUs: Micros) {
   const backOf = new Map<NodeId, Map<Micros, Micros>>();
@@ -82,19 +90,24 @@ function falls(facts: readonly Fact[], spanUs: Micros) {
   return backOf;
 }
 
-/** Words behind the name of another's reign: who believes that it leads. */
+/**
+ * A label for a node that believes it leads, placed after the actual leader's name in that leader's
+ * band.
+ */
 export interface Believer {
   readonly node: NodeId;
   readonly x: number;
-  /** Where its belief ends. */
+  /** X coordinate at which the node's belief ends. */
   readonly endX: number;
 }
 
-/** Room for whose reign it is, and for what a believer believes, px. */
+/** Widths reserved for the actual leader's label and for the self-declared leader's label. */
 const NAME_PX = 140;
 const BELIEVES_PX = 192;
 
-/** Each line once, in the first band that has room for its words behind the name. */
+/**
+ * Labels each belief line once, in the first band that has enough space after the leader's name.
+ */
 export function believersOf(
   lines: readonly BeliefLine[],
   bands: readonly Band[],

@@ -1,4 +1,7 @@
-/** Shows that the strip says who reigned when: alone, doubled, nobody, and believers without a reign. */
+/**
+ * Tests that the leader bar shows single leaders, overlapping leaders, leaderless gaps and
+ * self-declared leaders.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Fact } from '../../engine/protocol';
 import { algorithm as raft } from '../../algorithms/raft/index';
@@ -40,8 +43,8 @@ const picture = (more: Partial<StripInput>) =>
     ...more,
   });
 
-describe('the span', () => {
-  it('doubles when it is reached and not before', () => {
+describe("time span", () => {
+  it("doubles exactly when the run reaches its end", () => {
     expect(spanFor(0)).toBe(2 * S);
     expect(spanFor(2 * S - 1)).toBe(2 * S);
     expect(spanFor(2 * S)).toBe(4 * S);
@@ -49,19 +52,19 @@ describe('the span', () => {
   });
 });
 
-it('marks round instants, of an hour in whole minutes', () => {
+it("puts ticks at round times, in whole minutes for an hour-long run", () => {
   expect(picture({}).ticks.map(({ us }) => us / S)).toEqual([0, 1, 2, 3]);
   const spanUs = 4096 * S;
   const { ticks } = picture({ spanUs, frontierUs: spanUs, widthPx: 1200 });
   expect(ticks.map(({ us }) => us / S / 60)).toEqual(Array.from({ length: 14 }, (_, k) => 5 * k));
 });
 
-describe('reigns', () => {
-  it('hatches the whole strip while nobody has led', () => {
+describe("leadership periods", () => {
+  it("shows one full-width gap before any leader is elected", () => {
     expect(picture({}).gaps).toEqual([{ x: 0, width: 400, fromUs: 0, toUs: null, said: true }]);
   });
 
-  it('draws a reign, the gap after it and the next reign to the end', () => {
+  it("draws a period, the gap after it, and an ongoing period to the end", () => {
     const { bands, gaps } = picture({ reigns: [reign('n2', 0.5, 1), reign('n3', 2, null)] });
     expect(bands.map(({ node, x, width, rows }) => [node, x, width, rows])).toEqual([
       ['n2', 50, 50, 1],
@@ -73,7 +76,7 @@ describe('reigns', () => {
     ]);
   });
 
-  it('doubles where two reigns overlap and only there', () => {
+  it("splits into two rows only where two periods overlap", () => {
     const { bands, gaps } = picture({ reigns: [reign('n1', 0, 3), reign('n5', 1, 2)] });
     expect(bands.map(({ node, x, width, row, rows }) => [node, x, width, row, rows])).toEqual([
       ['n1', 0, 100, 0, 1],
@@ -85,7 +88,7 @@ describe('reigns', () => {
     expect(bands.filter(({ label }) => label === 'n1')).toHaveLength(1);
   });
 
-  it('names all who lead at once, and says so where there is room', () => {
+  it("names simultaneous leaders and adds an explanation if it fits", () => {
     const at = (from: number) =>
       picture({ reigns: [reign('n1', 0, null), reign('n2', from, null)] }).shared;
     expect(at(1)).toMatchObject([
@@ -95,7 +98,7 @@ describe('reigns', () => {
     expect(at(3.8)).toEqual([]);
   });
 
-  it('says who believes that it leads in the band of another, where there is room', () => {
+  it("labels a self-declared leader in the actual leader's band if it fits", () => {
     const two = (to: number | null, knownX: number) => {
       const { lines, bands } = picture({
         widthPx: 800,
@@ -109,23 +112,23 @@ describe('reigns', () => {
     expect(two(null, 400)).toEqual([]);
   });
 
-  it('keeps a very short reign visible, without its name', () => {
+  it("keeps a very short period visible, without a name", () => {
     const { bands } = picture({ reigns: [reign('n4', 1, 1.001)] });
     expect(bands[0]).toMatchObject({ width: 3, label: null });
   });
 
-  it('writes a name only once it is seen whole', () => {
+  it("shows a name only once it fits within the simulated time", () => {
     const reigns = [reign('n4', 1, null)];
     expect(picture({ reigns, frontierUs: 1.2 * S }).bands[0]?.label).toBeNull();
     expect(picture({ reigns, frontierUs: 1.3 * S }).bands[0]).toMatchObject({
       label: 'n4',
       said: false,
     });
-    // What the band means, once there is room for that too.
+    // The explanatory text appears once there is space for it too.
     expect(picture({ reigns, frontierUs: 2.4 * S }).bands[0]?.said).toBe(true);
   });
 
-  it('gives each of five nodes its own tint and pattern', () => {
+  it("gives each of five nodes a distinct color and pattern", () => {
     const { bands } = picture({
       reigns: ['n1', 'n2', 'n3', 'n4', 'n5'].map((node, k) => reign(node, k * 0.5, k * 0.5 + 0.5)),
     });
@@ -133,23 +136,23 @@ describe('reigns', () => {
   });
 });
 
-describe('crowds', () => {
-  it('stand for reigns of which three begin within the width of one', () => {
-    // Four reigns within 10 ms, one px of this strip; before and after them a long one.
+describe("leader churn regions", () => {
+  it("replace three or more periods that start within the minimum band width", () => {
+    // Four periods within 10 ms, which is 1 px on this bar, between two long periods.
     const short = [1, 1.002, 1.004, 1.006].map((from, k) => reign(`n${k + 1}`, from, from + 0.001));
     const { bands, gaps, crowds } = picture({
       reigns: [reign('n5', 0, 0.5), ...short, reign('n2', 2, null)],
     });
     expect(crowds).toEqual([{ x: 99, width: 3, count: 4 }]);
     expect(bands.map(({ node }) => node)).toEqual(['n5', 'n2']);
-    // The time without a leader around them is still told.
+    // The leaderless gaps around the churn region are still shown.
     expect(gaps.map(({ x, width }) => [x, width].map((px) => Number(px.toFixed(3))))).toEqual([
       [50, 50],
       [100.7, 99.3],
     ]);
   });
 
-  it('leave two rivals of one instant alone, and what lasts longer than the crowd', () => {
+  it("do not absorb two simultaneous leaders or a period that outlasts the region", () => {
     expect(picture({ reigns: [reign('n1', 1, 3), reign('n5', 1.001, 2)] }).crowds).toEqual([]);
     const { bands } = picture({
       reigns: [reign('n1', 1, 3), reign('n2', 1.001, 1.002), reign('n3', 1.003, 1.004)],
@@ -157,7 +160,7 @@ describe('crowds', () => {
     expect(bands.filter(({ node }) => node === 'n1').at(-1)).toMatchObject({ label: 'n1' });
   });
 
-  it('bound what is drawn, and how long it takes, however many reigns there are', () => {
+  it("bound the number of shapes, however many periods there are", () => {
     const reigns = Array.from({ length: 20_000 }, (_, k) =>
       reign(`n${(k % 5) + 1}`, k / 5000, (k + 0.5) / 5000, k),
     );
@@ -170,7 +173,7 @@ describe('crowds', () => {
     expect(bands.length + gaps.length + lines.length).toBeLessThan(20);
   });
 
-  it('hide no piece that is wide enough, against a naive cut', () => {
+  it("hide no band outside them, compared with a naive implementation", () => {
     const reigns = Array.from({ length: 300 }, (_, k) => {
       const from = ((k * 7919) % 3989) / 1000;
       return reign(`n${(k % 5) + 1}`, from, from + (k % 11) / 40, k);
@@ -190,14 +193,14 @@ describe('crowds', () => {
   });
 });
 
-describe('believers', () => {
-  it('draws no line for who reigns', () => {
+describe("self-declared leaders", () => {
+  it("draws no line for an established leader", () => {
     expect(
       picture({ reigns: [reign('n1', 1, 2)], selfBeliefs: [belief('n1', 1, 2)] }).lines,
     ).toEqual([]);
   });
 
-  it('draws the belief that outlives the reign', () => {
+  it("draws a line where the belief extends beyond the leadership period", () => {
     const { lines } = picture({ reigns: [reign('n1', 1, 2)], selfBeliefs: [belief('n1', 0.9, 3)] });
     expect(lines.map(({ x, width, down }) => [x, width, down])).toEqual([
       [90, 10, false],
@@ -205,7 +208,7 @@ describe('believers', () => {
     ]);
   });
 
-  it('hatches it once the believer is down, until it restarts', () => {
+  it("hatches the line from a crash until the restart", () => {
     const facts: Fact[] = [
       { event: 5, us: 3 * S, fact: 'crashed', node: 'n1' },
       { event: 9, us: 3.5 * S, fact: 'up', node: 'n1' },
@@ -221,7 +224,7 @@ describe('believers', () => {
     ]);
   });
 
-  it('does not hatch it where the believer is back within the same instant', () => {
+  it("does not hatch the line if the node restarts at the time of the crash", () => {
     const facts: Fact[] = [
       { event: 5, us: 3 * S, fact: 'crashed', node: 'n1' },
       { event: 6, us: 3 * S, fact: 'up', node: 'n1' },
@@ -231,7 +234,7 @@ describe('believers', () => {
   });
 });
 
-describe('marks', () => {
+describe("key event markers", () => {
   const x = (us: number): number => us;
   const moment = (kind: Moment['kind'], us: number, always = true): Moment => ({
     kind,
@@ -244,7 +247,7 @@ describe('marks', () => {
   const shown = (mark: Mark | undefined): readonly (readonly [string, number])[] | undefined =>
     mark?.signs.map(({ kind, count }) => [kind, count]);
 
-  it('merge within 12 px: of one kind with their count, of several with the sign for anything', () => {
+  it("merge within 12 px, with a count for one kind and a generic icon for mixed kinds", () => {
     const at = (...kinds: readonly Moment['kind'][]): readonly (readonly [string, number])[] => {
       const [mark, ...others] = mergeMarks(
         kinds.map((kind, index) => moment(kind, 100 + 2 * index)),
@@ -256,7 +259,7 @@ describe('marks', () => {
     };
     expect(at('leader', 'leader')).toEqual([['leader', 2]]);
     expect(at('lost', 'mend', 'mend')).toEqual([['other', 3]]);
-    // One crash and two other things are no three crashes.
+    // A crash grouped with two other events must not be shown as three crashes.
     expect(at('lost', 'crash', 'mend')).toEqual([
       ['crash', 1],
       ['other', 2],
@@ -277,7 +280,7 @@ describe('marks', () => {
     ]);
   });
 
-  it('stand clear of each other, with all their signs and their counts', () => {
+  it("do not overlap, including their icons and counts", () => {
     const kinds = ['crash', 'election', 'leader', 'tear', 'mend', 'violation'] as const;
     for (let step = 1; step < 40; step++) {
       const crowd = kinds.flatMap((kind, k) => [
@@ -301,27 +304,27 @@ describe('marks', () => {
     }
   });
 
-  it('let the tries of one election stand behind its winner', () => {
+  it("omit the icons of election attempts next to a more important event", () => {
     const [mark] = mergeMarks([moment('election', 50, false), moment('leader', 55)], x, 400);
     expect(shown(mark)).toEqual([['leader', 1]]);
     const [won] = mergeMarks([moment('fault', 48), moment('election', 50, false)], x, 400);
     expect(shown(won)).toEqual([['fault', 1]]);
   });
 
-  it('stay whole at both ends', () => {
+  it("are not clipped at either end of the bar", () => {
     const marks = mergeMarks([moment('fault', 0), moment('fault', 400)], x, 400);
     expect(marks.map((mark) => mark.x)).toEqual([MERGE_PX / 2, 400 - MERGE_PX / 2]);
   });
 });
 
-it('scrubs finer the higher the finger is', () => {
+it("scrubs more finely as the pointer moves above the bar", () => {
   expect(scrubShare(0)).toBe(1);
   expect(scrubShare(24)).toBe(1);
   expect(scrubShare(56)).toBe(0.5);
   expect(scrubShare(300)).toBeLessThan(0.12);
 });
 
-it('shows nobody leading for exactly as long as the summary says', () => {
+it("shows leaderless gaps that add up to the summary's leaderless time", () => {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'raft',

@@ -1,7 +1,6 @@
 /**
- * The reign strip as numbers: what is drawn where, from the facts of the run. Pure; the component only
- * paints it. Everything is placed on one linear scale from 0 to the span; nothing here moves while
- * the playhead does, except when the span doubles.
+ * Computes the leader bar's geometry from the facts of a run. Everything is placed on one linear
+ * time scale, so nothing moves during playback except when the time span doubles.
  */
 import { ticks } from 'd3';
 import type { Micros } from '../../engine/protocol';
@@ -11,17 +10,17 @@ import { bandsOf, crowdsOf, cutPieces, gapsOf, isInside, sharedOf } from './stri
 import { beliefLines } from './stripBeliefs';
 import type { Mark, MarkSign, Moment, Scale, StripInput, StripPicture } from './stripTypes';
 
-/** The first span; it doubles when the run reaches its end. */
+/** The leader bar's initial time span, which doubles whenever the run reaches its end. */
 export const FIRST_SPAN_US = 2_000_000;
 
 const MINUTE_US = 60_000_000;
 
-/** Marks nearer than this become one; further signs and a count take more room. */
+/** Markers closer than this are grouped. Extra icons and counts widen a group. */
 export const MERGE_PX = 12;
 export const SIGN_PX = 10;
 const COUNT_PX = 20;
 
-/** The smallest doubled span that the run has not outgrown. */
+/** Returns the smallest doubling of the initial span that extends past the simulated time. */
 export function spanFor(frontierUs: Micros): Micros {
   let span = FIRST_SPAN_US;
   while (span <= frontierUs) span *= 2;
@@ -48,22 +47,25 @@ export function stripPicture(input: StripInput): StripPicture {
   };
 }
 
-/** About so many round instants; of a long run, round in minutes. */
+/** Returns about `count` round tick times. For long runs they are round numbers of minutes. */
 function ticksOf(spanUs: Micros, count: number): Micros[] {
   const unitUs = spanUs > 4 * MINUTE_US ? MINUTE_US : 1;
   return ticks(0, spanUs / unitUs, count).map((at) => at * unitUs);
 }
 
-/** With more signs than this side by side, none has its count: they would take too much of the strip. */
+/** A group with more icons than this omits their counts, which would take too much of the bar. */
 const COUNTED_SIGNS = 2;
 
-/** Those of a group that have a sign: what is always marked, else all. */
+/**
+ * Returns the markers that determine a group's icons: those flagged `always`, or all of them if
+ * none is.
+ */
 const toldOf = (members: readonly Moment[]): readonly Moment[] =>
   members.some(({ always }) => always) ? members.filter((one) => one.always) : members;
 
 /**
- * What a group shows: a sign for each grave kind, and one for the rest: its own if it is of one kind, else the one
- * for anything. The tries of an election are not told apart from what they led to.
+ * Builds a group's icons: one per severe kind, and one for the rest, which is generic if their
+ * kinds differ. Election attempts get no icon of their own next to their outcome.
  */
 function signsOf(members: readonly Moment[]): readonly MarkSign[] {
   const told = toldOf(members);
@@ -87,18 +89,21 @@ function signsOf(members: readonly Moment[]): readonly MarkSign[] {
   });
 }
 
-/** Room of a group on the strip: its signs side by side, with their counts. */
+/** Returns the width of a group's icons and counts, in px. */
 function widthOf(signs: readonly MarkSign[]): number {
   const last = signs.at(-1);
   return MERGE_PX + (last === undefined ? 0 : last.dx + (last.counted ? COUNT_PX : 0));
 }
 
-/** Marks within the room of a group, 12 px at least, join it; grave kinds stay visible. */
+/**
+ * Merges each marker into the previous group if it falls within that group's width (at least 12
+ * px). Severe kinds keep their own icon.
+ */
 export function mergeMarks(moments: readonly Moment[], x: Scale, widthPx: number): Mark[] {
-  // Whole at both ends of the strip.
+  // Clamps the position so that the marker is not clipped at either end of the bar.
   const placeOf = ({ us }: Moment): number =>
     Math.min(widthPx - MERGE_PX / 2, Math.max(MERGE_PX / 2, x(us)));
-  /** Where the first of them stands that has a sign. */
+  /** A group is positioned at its first marker that has an icon. */
   const beginOf = (members: readonly Moment[]): number => {
     const [first] = toldOf(members);
     return first === undefined ? 0 : placeOf(first);
@@ -113,13 +118,16 @@ export function mergeMarks(moments: readonly Moment[], x: Scale, widthPx: number
   }
   return groups.map((members) => {
     const signs = signsOf(members);
-    // Whole at the right end too, with all its signs.
+    // Keeps all of the group's icons inside the right end of the bar.
     const end = Math.max(MERGE_PX / 2, widthPx - widthOf(signs) + MERGE_PX / 2);
     return { x: Math.min(beginOf(members), end), signs, moments: members };
   });
 }
 
-/** How much of a sideways move counts: all of it on the strip, less the further up the finger is. */
+/**
+ * Returns the fraction of a horizontal drag that moves the playhead: 1 on the bar, and less as the
+ * pointer moves above it.
+ */
 export function scrubShare(risePx: number): number {
   const beyond = Math.max(0, risePx - 24);
   return 1 / (1 + beyond / 32);

@@ -1,15 +1,15 @@
-/** What the reign strip is made of: its input, and what is drawn where, in px. Types only. */
+/** Types for the leader bar's input and its computed layout. Positions are in px. */
 import type { Fact, NodeId, Phrase, Micros } from '../../engine/protocol';
 import type { Sign, SignLook } from '../../narration/beat';
 import type { Reign, SelfBelief } from '../../session/types';
 
-/** One beat to be marked. */
+/** A key event to mark on the leader bar. */
 export interface Moment {
   readonly kind: Sign;
   readonly us: Micros;
-  /** Event to jump to: the number of events handled once the beat has happened. */
+  /** The seek target: the number of events handled once the key event has happened. */
   readonly event: number;
-  /** False: it may stand behind a count whatever its kind. */
+  /** If false, the marker may be absorbed into a group without its own icon, whatever its kind. */
   readonly always: boolean;
   readonly phrase: Phrase;
 }
@@ -17,20 +17,23 @@ export interface Moment {
 export interface StripInput {
   readonly reigns: readonly Reign[];
   readonly selfBeliefs: readonly SelfBelief[];
-  /** For crashes and restarts of nodes that believed they led. */
+  /** Used to find the crashes and restarts of nodes that believed they were the leader. */
   readonly facts: readonly Fact[];
   readonly moments: readonly Moment[];
   readonly spanUs: Micros;
-  /** How far the run is known: a name is written only where it is seen whole. */
+  /** The end of the simulated part of the run. A name is shown only if it fits before this time. */
   readonly frontierUs: Micros;
   readonly widthPx: number;
-  /** Whether reigns that overlap can each decide something; absent: they can. */
+  /** Returns whether overlapping leaders can each make decisions. If omitted, they can. */
   readonly canBothLead?: (reigns: readonly Reign[]) => boolean;
-  /** In list order: decides tints and patterns. */
+  /** Node IDs in list order, which determines each leader's color and pattern. */
   readonly nodes: readonly NodeId[];
 }
 
-/** A piece of a reign. Where `rows` > 1 reigns overlap and share the height. */
+/**
+ * A piece of a leadership period. If `rows` is above 1, several periods overlap and share the bar's
+ * height.
+ */
 export interface Band {
   readonly node: NodeId;
   readonly attempt: number;
@@ -38,78 +41,83 @@ export interface Band {
   readonly width: number;
   readonly row: number;
   readonly rows: number;
-  /** 1..6 */
+  /** Color index, from 1 to 6. */
   readonly tint: number;
-  /** 0..3; 0 is plain. */
+  /** Fill pattern index, from 0 (none) to 3. */
   readonly pattern: number;
-  /** The whole reign; null while it lasts. */
+  /** Start and end of the whole leadership period. `toUs` is null while the period is ongoing. */
   readonly fromUs: Micros;
   readonly toUs: Micros | null;
-  /** The name, on the one piece of each reign that has room for it. */
+  /** The leader's name, set only on the one piece of each period that has space for it. */
   readonly label: string | null;
-  /** There is room for what the band means, too: that this node leads. */
+  /** True if there is also space for the text that says the node leads. */
   readonly said: boolean;
 }
 
-/** A span in which several lead at once: their bands are too low for names. */
+/**
+ * A period with several simultaneous leaders. It gets one label, because the individual bands are
+ * too short for names.
+ */
 export interface Shared {
-  /** The newest reign last. */
+  /** The leaders, with the most recent last. */
   readonly nodes: readonly NodeId[];
-  /** Only the last of them can decide anything. */
+  /** True if only the last leader can make decisions, and the others are stale. */
   readonly outdated: boolean;
   readonly x: number;
   readonly width: number;
-  /** Null while it lasts. */
+  /** Null while the overlap is ongoing. */
   readonly toUs: Micros | null;
-  /** There is room to say that they lead at once, not for their names alone. */
+  /** True if there is space for explanatory text as well as the names. */
   readonly said: boolean;
 }
 
-/** A span without a leader. */
+/** A period without an established leader. */
 export interface Gap {
   readonly x: number;
   readonly width: number;
-  /** From when to when nobody is seated; null while it lasts. */
+  /** Start and end of the leaderless period. `toUs` is null while it is ongoing. */
   readonly fromUs: Micros;
   readonly toUs: Micros | null;
-  /** There is room to say so. */
+  /** True if there is space for the "no leader" label. */
   readonly said: boolean;
 }
 
-/** A stretch in which reigns follow each other too fast to be drawn singly. */
+/** A region of the bar where leaders change too quickly to be drawn individually. */
 export interface Crowd {
   readonly x: number;
   readonly width: number;
-  /** Reigns that begin in it. */
+  /** Number of leadership periods that start in the region. */
   readonly count: number;
 }
 
-/** A node that believes it leads though it does not reign. */
+/** A period in which a node believes it leads but is not the established leader. */
 export interface BeliefLine {
   readonly node: NodeId;
   readonly x: number;
   readonly width: number;
-  /** It is down: its belief died with it, drawn hatched until it restarts. */
+  /**
+   * True if the node crashed while it held the belief. The line is hatched until the node restarts.
+   */
   readonly down: boolean;
   readonly row: number;
 }
 
-/** One sign of a mark: what it is, and how many of it there are. */
+/** One icon in a marker group, with the number of key events it represents. */
 export interface MarkSign {
   readonly kind: Sign;
   readonly look: SignLook;
   readonly count: number;
-  /** From the middle of the mark's first sign, px. */
+  /** Offset from the center of the group's first icon, in px. */
   readonly dx: number;
-  /** The count is written behind it. */
+  /** True if the count is shown after the icon. */
   readonly counted: boolean;
 }
 
 export interface Mark {
   readonly x: number;
-  /** Gravest first: every grave kind, and what else there is. */
+  /** One icon per severe kind, most severe first, then one for all other kinds. */
   readonly signs: readonly MarkSign[];
-  /** The beats it stands for, in order. */
+  /** The key events in this group, in order. */
   readonly moments: readonly Moment[];
 }
 
@@ -128,5 +136,5 @@ export interface StripPicture {
   readonly ticks: readonly Tick[];
 }
 
-/** Px of an instant. */
+/** Converts a time to an x coordinate in px. */
 export type Scale = (us: Micros) => number;

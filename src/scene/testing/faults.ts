@@ -1,10 +1,12 @@
-/** What is wrong with a picture, in words: for the tests of layouts. Never used by the product. */
+/** A test helper that finds layout problems in a scene. */
 import { distanceToBox, inside, overlap } from '../geometry';
 import { geometryOf } from '../geometryOf';
 import { jagged } from '../tear';
 import type { Scene } from '../types';
 
-/** Every fault of a picture, in words. */
+/**
+ * Describes every clipped, overlapping or undersized label, and every node that is hard to click.
+ */
 export function faults(scene: Scene, width: number): readonly string[] {
   const { boxes, hits } = geometryOf(scene);
   const found: string[] = [];

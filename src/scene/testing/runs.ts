@@ -1,6 +1,6 @@
 /**
- * Runs and views for the tests of scene, render and stage: real sessions of real algorithms, and a
- * stage of a given size. Never used by the product.
+ * Test fixtures for the scene, render and stage code: sessions of real algorithms, and view
+ * options.
  */
 import { loadWithWorkload } from '../../scenario/withWorkload';
 import type { Scenario } from '../../scenario/types';
@@ -8,7 +8,7 @@ import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import type { SceneView } from '../types';
 
-/** A session of a scenario, checked by nobody. */
+/** Creates a session without property checkers. Defaults to Raft with five nodes. */
 export async function sessionOf(scenario: Partial<Scenario> = {}): Promise<Session> {
   const whole: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', ...scenario };
   const algorithm = await loadWithWorkload(whole.algorithm, whole.workload?.kind);
@@ -16,7 +16,7 @@ export async function sessionOf(scenario: Partial<Scenario> = {}): Promise<Sessi
   return createSession(whole, algorithm, undefined, () => []);
 }
 
-/** A way of looking at a run: Focus, nothing selected, on a desktop stage unless told otherwise. */
+/** Creates view options that default to Focus mode, no selection and a desktop-sized stage. */
 export function viewOf(more: Partial<SceneView> = {}): SceneView {
   return {
     width: 1280,
@@ -35,7 +35,10 @@ export function viewOf(more: Partial<SceneView> = {}): SceneView {
   };
 }
 
-/** Five nodes: the leader crashes at 1 s, the network is torn at 2 s and healed at 3 s. */
+/**
+ * A scenario in which the leader crashes at 1 s, and the network is partitioned at 2 s and healed
+ * at 3 s.
+ */
 export const EVENTFUL: Partial<Scenario> = {
   network: { loss: 0.05 },
   commands: [

@@ -1,6 +1,9 @@
-/** A view of a run or a node in which some properties read otherwise. For tests only. */
+/** A test helper that overrides some properties of an object, such as a run or a node. */
 
-/** `target` as it is, but for the given properties: each is made from what it really is. */
+/**
+ * Returns a proxy for `target`. Each override receives the property's real value and returns its
+ * replacement.
+ */
 export function seenAs<T extends object>(
   target: T,
   own: { readonly [K in keyof T]?: (real: T[K]) => T[K] },

@@ -1,7 +1,7 @@
 /**
- * A toy service with everything a face can show: stores that keep a queue and grant a lease, clients
- * that stand in it, a bank with a door. It stands in no registry; what it looks like comes from its face
- * alone. Times are fixed, so that a test can say what must be seen when. Never used by the product.
+ * A test-only algorithm that uses every presentation feature: stores that keep a queue and grant a
+ * lease, clients that wait in the queue, and a bank that checks fencing tokens. It is not in the
+ * registry. Its timing is fixed, so tests can assert what is visible when.
  */
 import type {
   Algorithm,
@@ -22,7 +22,9 @@ import { seenAs } from './seenAs';
 export const STORES: readonly NodeId[] = ['n1', 'n2', 'n3'];
 export const CLIENTS: readonly NodeId[] = ['n4', 'n5'];
 export const BANK: NodeId = 'n6';
-/** How long a store keeps its lease, and how long a leader wrongly believes in it. */
+/**
+ * The lease duration according to a store, and the longer duration that the leader wrongly assumes.
+ */
 export const KEPT_US = 500_000;
 export const BELIEVED_US = 700_000;
 
@@ -277,7 +279,7 @@ const KIND_OF: { readonly [id: NodeId]: string } = {
   n6: 'bank',
 };
 
-/** The run with nodes of three kinds: scenarios cannot ask for these yet. */
+/** Returns a view of the run with three node kinds, which scenarios cannot specify yet. */
 export function withKinds(session: Session): RunView {
   return seenAs<RunView>(session, {
     world: (world: WorldView): WorldView =>
@@ -291,7 +293,9 @@ export function withKinds(session: Session): RunView {
   });
 }
 
-/** A session of the toy: three stores, two clients and a bank, every message 10 ms on its way. */
+/**
+ * Creates a session with three stores, two clients and a bank, and a fixed message delay of 10 ms.
+ */
 export function toySession(algorithm: Algorithm = toyAlgorithm, nodes = 6): Session {
   return createSession(
     { v: 2, algorithm: 'toy', nodes, seed: '1', network: { delayMs: 10 } },

@@ -1,11 +1,14 @@
-/** Shows that the bins count what was sent, at every width, however the run grew and whatever is hidden. */
+/**
+ * Tests that the histogram counts sent messages correctly at every bin width, with filters, and as
+ * the run grows.
+ */
 import { describe, expect, it } from 'vitest';
 import { Bins, levelFor, TILE_BINS } from './bins';
 import { TimelineIndex } from './messageIndex';
 import { EVENTFUL, sessionOf } from '../testing/runs';
 
-describe('bins', () => {
-  it('hold what a plain count holds, also after the run has grown', async () => {
+describe("MessageHistogram", () => {
+  it("matches a naive count, including after the run grows", async () => {
     const session = await sessionOf(EVENTFUL);
     session.seekUs(700_000);
     const index = new TimelineIndex(session, session.revision);
@@ -52,7 +55,7 @@ describe('bins', () => {
     expect(counted).toBeGreaterThan(1000);
   });
 
-  it('are powers of two, as narrow as can still be seen', () => {
+  it("uses the narrowest visible power-of-two bin width", () => {
     for (const spanUs of [10_000, 400_000, 3_600_000_000]) {
       const level = levelFor(spanUs, 1200, 2);
       const px = (2 ** level / spanUs) * 1200;

@@ -1,13 +1,13 @@
 /**
- * How many messages each node sent in each bin of time: what is drawn where single lines would be a
- * grey mass. Bins are powers of two of a microsecond, kept in tiles of 256, so that panning counts
- * nothing twice and a run that grows is counted once.
+ * Counts the messages that each node sent per time bin, for zoom levels at which individual lines
+ * would be unreadable. Bin widths are powers of two in microseconds. Bins are cached in tiles of
+ * 256, so panning or extending the run never counts a message twice.
  */
 import type { Micros } from '../../engine/protocol';
 import type { TimelineIndex } from './messageIndex';
 
 export const TILE_BINS = 256;
-/** Tiles kept at most; beyond that all are thrown away and those in sight are made again. */
+/** At this many cached tiles, the cache is cleared and the visible tiles are rebuilt. */
 const TILES_MAX = 128;
 
 export interface Tile {
@@ -15,11 +15,11 @@ export interface Tile {
   readonly fromUs: Micros;
   /** Counts by lane, then bin: `counts[lane * TILE_BINS + bin]`. */
   readonly counts: Uint32Array;
-  /** The first message not yet looked at. */
+  /** Send index of the first message that has not been counted yet. */
   next: number;
 }
 
-/** The power of two of the narrowest bin that is at least `leastPx` wide. */
+/** Returns the base-2 exponent of the narrowest bin that is at least `minBinPx` wide. */
 export function levelFor(spanUs: Micros, widthPx: number, leastPx: number): number {
   const wanted = (spanUs * leastPx) / Math.max(1, widthPx);
   let level = 0;
@@ -33,13 +33,16 @@ export class Bins {
 
   constructor(private readonly index: TimelineIndex) {}
 
-  /** Forgets what was counted under another choice of kinds. */
+  /** Clears the cached counts if the message filter has changed. */
   under(key: string): void {
     if (key !== this.key) this.tiles.clear();
     this.key = key;
   }
 
-  /** The tiles that cover [fromUs, toUs] at a level, counted as far as the index reaches. */
+  /**
+   * Returns the tiles that cover [fromUs, toUs] at a bin level, counting all messages indexed so
+   * far.
+   */
   cover(
     level: number,
     fromUs: Micros,

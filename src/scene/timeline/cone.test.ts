@@ -1,6 +1,6 @@
 /**
- * Shows that the lit past and future are those of vector clocks, computed here the long way round over
- * whole random runs, for every kind of event; and that a message never leads to what did not hear it.
+ * Tests the causal cone against vector clocks computed over whole random runs, and checks that a
+ * lost message has no causal effect.
  */
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../session/types';
@@ -8,13 +8,13 @@ import { Cone, isStep } from './cone';
 import { TimelineIndex } from './messageIndex';
 import { EVENTFUL, sessionOf } from '../testing/runs';
 
-/** Everything that happened before an event: its clock, and the commands among its causes. */
+/** An event's causal history: its vector clock, and the commands that precede it. */
 interface Clock {
   readonly steps: readonly number[];
   readonly commands: ReadonlySet<number>;
 }
 
-/** Clocks of all steps: the latest step of each node known, merged along messages (Mattern 1989). */
+/** Computes the vector clock of every step, merging clocks along messages (Mattern 1989). */
 function clocksOf(session: Session, index: TimelineIndex): Map<number, Clock> {
   const { trace, world } = session;
   const last = world.ids.map((): Clock => ({
@@ -58,8 +58,8 @@ const RUNS = [
   { algorithm: 'bully', seed: '4', nodes: 6 },
 ];
 
-describe.each(RUNS)('the cone of events in a run of $algorithm, seed $seed', (run) => {
-  it('is what vector clocks say', async () => {
+describe.each(RUNS)("causal cone in a $algorithm run with seed $seed", (run) => {
+  it("matches vector clocks", async () => {
     const session = await sessionOf({ ...EVENTFUL, ...run });
     session.seekUs(3_500_000);
     const index = new TimelineIndex(session, session.revision);
@@ -92,7 +92,7 @@ describe.each(RUNS)('the cone of events in a run of $algorithm, seed $seed', (ru
     expect(lit).toBeGreaterThan(300);
   });
 
-  it('gives a command no past, and the future of those it touched', async () => {
+  it("gives a command no past, and the future of the nodes it affected", async () => {
     const session = await sessionOf({ ...EVENTFUL, ...run });
     session.seekUs(3_500_000);
     const index = new TimelineIndex(session, session.revision);
@@ -113,8 +113,8 @@ describe.each(RUNS)('the cone of events in a run of $algorithm, seed $seed', (ru
   });
 });
 
-describe('messages in the cone', () => {
-  it('lights a lost message after its sending, and nothing through it', async () => {
+describe("messages in the causal cone", () => {
+  it("includes a lost message in its sender's future but propagates nothing through it", async () => {
     const session = await sessionOf(EVENTFUL);
     session.seekUs(3_500_000);
     const index = new TimelineIndex(session, session.revision);
@@ -139,7 +139,7 @@ describe('messages in the cone', () => {
     expect(lost).toBeGreaterThan(5);
   });
 
-  it('says the same however far it is asked to look first', async () => {
+  it("gives the same result when extended incrementally", async () => {
     const session = await sessionOf(EVENTFUL);
     session.seekUs(2_500_000);
     const index = new TimelineIndex(session, session.revision);

@@ -1,32 +1,32 @@
 /**
- * The causal past and future of one event: what could have led to it and what it could have led to,
- * by the order of each node's own steps and by messages that were handled (Lamport, "Time, Clocks, and
- * the Ordering of Events in a Distributed System", 1978). Looked for only as far as it is asked about.
+ * The causal past and future of an event under the happened-before relation, which follows each
+ * node's step order and the messages it handled (Lamport, "Time, Clocks, and the Ordering of Events
+ * in a Distributed System", 1978). The cone is computed lazily.
  *
- * On each node the past is a beginning of its steps and the future an end of them, so one number per
- * node holds either. A command comes from outside: it has no past, and its future begins with the next
- * step of each node it touched. A message that ended unhandled leads to nothing.
+ * On each node, the past is a prefix of its steps and the future is a suffix, so one number per
+ * node represents each. A command is external: it has no past, and its future starts at the next
+ * step of each node it affected. A dropped message has no future.
  */
 import type { EventKind } from '../../engine/protocol';
 import type { TimelineIndex } from './messageIndex';
 
 export type Lit = 'self' | 'past' | 'future' | 'none';
 
-/** Events looked at in one direction at most: beyond that nothing lights up. */
+/** Maximum number of events scanned in each direction. Events beyond that are not highlighted. */
 const REACH_MAX = 400_000;
 
 const NEVER = 0x7fffffff;
 
-/** True for the kinds of event in which a node handled something. */
+/** True for event kinds in which a node runs a handler. */
 export function isStep(kind: EventKind): boolean {
   return kind !== 'drop' && kind !== 'arrive' && kind !== 'command';
 }
 
 export class Cone {
-  /** On each node the last step of the past, and the first of the future. */
+  /** For each node, the last step in the causal past and the first step in the causal future. */
   private readonly latest: Int32Array;
   private readonly first: Int32Array;
-  /** Commands that sent a message of the past themselves (a copy made by hand). */
+  /** Commands that themselves sent a message in the causal past, such as a manual duplicate. */
   private readonly senders = new Set<number>();
   private low: number;
   private high: number;
@@ -57,7 +57,7 @@ export class Cone {
     }
   }
 
-  /** Looks back as far as event `to`, and on as far as event `until` (exclusive). */
+  /** Extends the computed range back to event `to` and forward to event `until` (exclusive). */
   reach(to: number, until: number): void {
     const back = Math.max(0, to, this.event - REACH_MAX);
     while (this.low > back) this.lookBack(--this.low);
@@ -65,7 +65,10 @@ export class Cone {
     while (this.high < on) this.lookOn(this.high++);
   }
 
-  /** What an event is to the one asked about, as far as has been looked. */
+  /**
+   * Returns an event's causal relation to the cone's origin, or `none` if it is outside the
+   * computed range.
+   */
   of(event: number): Lit {
     if (event === this.event) return 'self';
     if (event < this.low || event >= this.high) return 'none';
@@ -78,7 +81,10 @@ export class Cone {
     return event >= (this.first[lane] as number) ? 'future' : 'none';
   }
 
-  /** The same of a message: past if it was handled in the past, future if it was sent there. */
+  /**
+   * Returns a message's causal relation to the origin: past if it was handled in the causal past,
+   * future if it was sent in the causal future.
+   */
   ofSend(sent: number): Lit {
     if (sent < 0) return 'none';
     const { trace } = this.index.run;
@@ -119,7 +125,10 @@ export class Cone {
     }
   }
 
-  /** A command is a cause if a node it touched stepped in the past after it. */
+  /**
+   * A command is in the causal past if a node that it affected took a later step that is in the
+   * past.
+   */
   private isCause(command: number): boolean {
     if (this.senders.has(command)) return true;
     return this.index.targetsOf(command).some((lane) => (this.latest[lane] as number) > command);

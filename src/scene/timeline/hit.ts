@@ -1,6 +1,6 @@
 /**
- * What lies under a pointer on the timeline, and which event is the next one on a lane: found from the
- * trace and the last picture. Pure.
+ * Hit testing and keyboard navigation for the timeline, based on the trace and the most recent
+ * timeline scene.
  */
 import type { TimelineKinds } from './messageKinds';
 import type { TimelineIndex } from './messageIndex';
@@ -13,10 +13,10 @@ export type TimelineHit =
   | { readonly on: 'mark'; readonly event: number; readonly until: number }
   | { readonly on: 'message'; readonly sent: number };
 
-/** Events looked at on either side of the pointer. */
+/** Maximum number of events scanned on each side of the pointer. */
 const LOOK_MAX = 4000;
 
-/** How far a finger or a mouse may miss, px. */
+/** The distance by which a pointer may miss an event or a line and still hit it, in px. */
 export interface Reach {
   readonly event: number;
   readonly line: number;
@@ -30,7 +30,10 @@ interface Known {
   readonly kinds: TimelineKinds;
 }
 
-/** True if the event is shown on this lane: a step of its node, or a command that touched it. */
+/**
+ * True if the event is shown on this lane, as a step of the lane's node or as a command that
+ * affected the node.
+ */
 export function isOnLane({ index, kinds }: Known, event: number, lane: number): boolean {
   const { trace } = index.run;
   const kind = trace.kind(event);
@@ -40,7 +43,9 @@ export function isOnLane({ index, kinds }: Known, event: number, lane: number): 
   return sent < 0 || kinds.shows(sent, index.types[index.type[sent] as number] as string);
 }
 
-/** The next event of a lane after (step 1) or before (step -1) an event; null if none is near. */
+/**
+ * Returns the next (`step` 1) or previous (`step` -1) event on a lane, or null if there is none.
+ */
 export function nextOnLane(known: Known, event: number, lane: number, step: 1 | -1): number | null {
   const { events } = known.index;
   for (let at = event + step; at >= 0 && at < events; at += step) {
@@ -49,7 +54,7 @@ export function nextOnLane(known: Known, event: number, lane: number, step: 1 | 
   return null;
 }
 
-/** The event of a lane that is nearest in time to an instant. */
+/** Returns the event on a lane that is closest to the given time. */
 export function nearestOnLane(known: Known, us: number, lane: number): number | null {
   const { trace } = known.index.run;
   const at = Math.min(known.index.events, trace.countAt(us));
@@ -59,7 +64,7 @@ export function nearestOnLane(known: Known, us: number, lane: number): number | 
   return us - trace.timeUs(before) <= trace.timeUs(after) - us ? before : after;
 }
 
-/** What is under (x, y); marks first, then events, then lines. */
+/** Returns the item at (x, y). Key event markers take priority, then events, then message lines. */
 export function timelineHit(
   picture: TimelinePicture,
   known: Known,
@@ -114,7 +119,10 @@ function eventAt(plot: Plot, known: Known, x: number, y: number, reach: Reach): 
   return best === null ? null : { on: 'event', event: best, lane };
 }
 
-/** Distance of a point from a line with its knee. */
+/**
+ * Returns the distance from a point to a message line, including the horizontal segment after its
+ * bend.
+ */
 function distance(line: Line, x: number, y: number): number {
   const { x1, y1, kneeX, x2, y2 } = line;
   const first = toSegment(x, y, x1, y1, kneeX, y2);

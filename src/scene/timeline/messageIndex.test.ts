@@ -1,4 +1,7 @@
-/** Shows that the index says of every message what the trace says, however it was built, and finds all that fly. */
+/**
+ * Tests that the message index agrees with the trace however it is built, and finds every message
+ * in flight.
+ */
 import { describe, expect, it } from 'vitest';
 import { TimelineIndex } from './messageIndex';
 import { EVENTFUL, sessionOf } from '../testing/runs';
@@ -20,8 +23,8 @@ async function eventful() {
   return session;
 }
 
-describe('the index of messages', () => {
-  it('agrees with the trace on every message, also when built bit by bit', async () => {
+describe("TimelineMessageIndex", () => {
+  it("agrees with the trace on every message, even when built incrementally", async () => {
     const session = await eventful();
     const whole = new TimelineIndex(session, session.revision);
     expect(whole.extend(Infinity)).toBe(true);
@@ -47,7 +50,7 @@ describe('the index of messages', () => {
     }
   });
 
-  it('finds every message on its way in a window, and no other', async () => {
+  it("finds exactly the messages in flight during a window", async () => {
     const session = await eventful();
     const { trace } = session;
     const index = new TimelineIndex(session, session.revision);
@@ -66,7 +69,7 @@ describe('the index of messages', () => {
     }
   });
 
-  it('knows whom a command touched', async () => {
+  it("returns the nodes that a command affected", async () => {
     const session = await eventful();
     const index = new TimelineIndex(session, session.revision);
     index.extend(Infinity);

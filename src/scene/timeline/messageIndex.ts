@@ -1,44 +1,47 @@
 /**
- * A packed index of the messages of a run for the timeline (a space-time diagram): who sent what, where
- * and how it ended, and which were on their way at any instant. Built bit by bit from the trace, so
- * that no frame pays for a whole run; a fork makes it anew. It draws nothing.
+ * A compact index of a run's messages for the timeline (a space-time diagram): sender, receiver,
+ * outcome, and which messages were in flight at any time. The index is built incrementally from the
+ * trace, so no frame processes a whole run. A fork needs a new index.
  */
 import type { Fate, Micros } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 
-/** The open messages are written down every so many events. */
+/** Number of events between snapshots of the in-flight messages. */
 const CHECKPOINT_EVERY = 1024;
 
 const FATES: readonly Fate[] = [
   ...(['flying', 'waiting', 'delivered', 'lost', 'cut', 'crashed', 'blocked', 'byHand'] as const),
 ];
 
-/** What was on its way just before an event. */
+/** The messages that were in flight just before an event. */
 interface Checkpoint {
   readonly events: number;
   readonly sends: number;
   readonly open: Int32Array;
 }
 
-/** Nodes an event of this many commands touched; none for an event that is no command. */
+/** The shared, empty target list for events that are not commands. */
 const NOBODY: readonly number[] = [];
 
 export class TimelineIndex {
-  /** Events taken in; everything below reaches to here. */
+  /** Number of events indexed so far. All other fields cover only these events. */
   events = 0;
-  /** Messages taken in. */
+  /** Number of messages indexed so far. */
   sends = 0;
-  /** Sender and receiver, by position among all actors. */
+  /** Each message's sender and receiver, as lane indexes. */
   from = new Uint8Array(1024);
   to = new Uint8Array(1024);
-  /** Index into `types`. */
+  /** Each message's type, as an index into `types`. */
   type = new Uint8Array(1024);
   sentUs = new Float64Array(1024);
   sentBy = new Int32Array(1024);
-  /** Event at which it ended, or at which it reached a busy node; -1: not yet, or never. */
+  /**
+   * The event at which each message ended, and the one at which it reached a busy node. -1 if that
+   * has not happened.
+   */
   end = new Int32Array(1024);
   arrived = new Int32Array(1024);
-  /** Wire names of messages, in order of appearance. */
+  /** Message type names, in order of first appearance. */
   readonly types: string[] = [];
   private fates = new Uint8Array(1024);
   private readonly open = new Set<number>();
@@ -54,7 +57,7 @@ export class TimelineIndex {
     this.laneOf = new Map(run.world.ids.map((id, lane) => [id, lane]));
   }
 
-  /** Takes in at most `most` more events; true when it knows all there are. */
+  /** Indexes up to `maxEvents` more events. Returns true once the whole trace is indexed. */
   extend(most: number): boolean {
     const { trace, facts } = this.run;
     const goal = Math.min(trace.length, this.events + most);
@@ -126,23 +129,26 @@ export class TimelineIndex {
     this.fates = wider(this.fates);
   }
 
-  /** Position of a node among all actors; -1 if there is none of that name. */
+  /** Returns a node's lane index, or -1 for an unknown node. */
   lane(id: string): number {
     return this.laneOf.get(id) ?? -1;
   }
 
-  /** How it ended, as far as the index reaches; `waiting` in the inbox of a busy node. */
+  /**
+   * Returns a message's outcome as far as it is indexed. `waiting` means that it is in a busy
+   * node's inbox.
+   */
   fate(sent: number): Fate {
     if ((this.end[sent] as number) < 0 && (this.arrived[sent] as number) >= 0) return 'waiting';
     return FATES[this.fates[sent] as number] as Fate;
   }
 
-  /** Lanes that the command of this event touched; empty for any other event. */
+  /** Returns the lanes that a command event affected, or an empty list for any other event. */
   targetsOf(event: number): readonly number[] {
     return this.targets.get(event) ?? NOBODY;
   }
 
-  /** How many messages had been sent by `us`, that instant included. */
+  /** Returns the number of messages sent at or before `us`. */
   sendsUntil(us: Micros): number {
     let low = 0;
     let high = this.sends;
@@ -154,7 +160,10 @@ export class TimelineIndex {
     return low;
   }
 
-  /** The first message that the event sent; those of one event follow one another. */
+  /**
+   * Returns the index of the first message that an event sent. The messages of one event have
+   * consecutive indexes.
+   */
   firstSendOf(event: number): number {
     let low = 0;
     let high = this.sends;
@@ -166,7 +175,7 @@ export class TimelineIndex {
     return low;
   }
 
-  /** Visits every message on its way at some instant of [fromUs, toUs], in sending order. */
+  /** Visits every message that is in flight at any time in [fromUs, toUs], in send order. */
   crossing(fromUs: Micros, toUs: Micros, visit: (sent: number) => void): void {
     const { trace } = this.run;
     const firstEvent = Math.min(this.events, trace.countAt(fromUs - 1));

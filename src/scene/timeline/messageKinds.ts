@@ -1,16 +1,16 @@
 /**
- * What kind each message of the timeline is: its word, its outline, whether it only recurs. The trace
- * holds types only, and a vote granted looks unlike one refused; so contents are looked at as they
- * come by, or a few at a time by replay, and remembered as one number.
+ * Classifies timeline messages by label, shape and whether they are routine. The trace stores only
+ * message types, but a granted vote must look different from a rejected one. So payloads are
+ * inspected in flight, or a few at a time by replay, and each result is stored as a number.
  */
 import type { AnyMessage, MessageFace } from '../../engine/protocol';
 import type { Flight, RunView } from '../../session/types';
 import { looksOf, looksOfSent } from '../messageLooks';
 import { formatMessageLabel } from '../../narration/messageName';
 
-/** One kind of message, as a person tells it from others. */
+/** A kind of message as the user sees it, such as a granted or a rejected vote. */
 export interface Kind {
-  /** Stands for it in lists and in what is hidden. */
+  /** Identifies the kind in lists and in the set of hidden kinds. */
   readonly key: string;
   readonly type: string;
   readonly face: MessageFace;
@@ -18,19 +18,22 @@ export interface Kind {
 }
 
 export class TimelineKinds {
-  /** Kinds in the order in which they were first seen. Number 0 is "not looked at yet". */
+  /**
+   * Kinds in order of first appearance. A kind's ID is its index plus 1, and ID 0 means
+   * unclassified.
+   */
   readonly all: Kind[] = [];
-  /** How many messages have been looked at. */
+  /** Number of messages classified so far. */
   known = 0;
   private kinds = new Uint8Array(1024);
   private hidden: ReadonlySet<string> = new Set();
   private readonly hiddenTypes = new Set<string>();
-  /** For messages on their way: when each would arrive at the speed it flies. */
+  /** The expected arrival time of each in-flight message, by send index. */
   private readonly arrives = new Map<number, number>();
 
   constructor(private readonly run: RunView) {}
 
-  /** Number of the kind of a message; 0 while it is not known. */
+  /** Returns a message's kind ID, or 0 if it has not been classified. */
   of(sent: number): number {
     return this.kinds[sent] ?? 0;
   }
@@ -39,12 +42,15 @@ export class TimelineKinds {
     return this.all[this.of(sent) - 1] ?? null;
   }
 
-  /** When a message would arrive, as the stage knew it while it flew; else when it is due. */
+  /**
+   * Returns the arrival time that the stage used while the message was in flight, or else its due
+   * time.
+   */
   arrivesUs(sent: number): number {
     return this.arrives.get(sent) ?? this.run.trace.sent(sent).dueUs;
   }
 
-  /** Looks at the messages that are on their way now: their contents are at hand. */
+  /** Classifies the messages currently in flight, whose payloads are available without a replay. */
   note(flights: readonly Flight[]): void {
     for (const { sent, message, arrivesUs } of flights) {
       if (this.of(sent) === 0) this.learn(sent, message);
@@ -60,7 +66,7 @@ export class TimelineKinds {
     return formatMessageLabel(kind.face.carries === undefined ? kind : looksOfSent(this.run, sent));
   }
 
-  /** Looks a message up by replay. */
+  /** Classifies a message by replaying the run to recover its payload. */
   resolve(sent: number): void {
     if (this.of(sent) === 0) this.learn(sent, this.run.message(sent));
   }
@@ -79,14 +85,17 @@ export class TimelineKinds {
     this.known += 1;
   }
 
-  /** Chooses what is not shown, by the keys of kinds. */
+  /** Sets the hidden message kinds, by key. */
   hide(keys: ReadonlySet<string>): void {
     this.hidden = keys;
     this.hiddenTypes.clear();
     for (const { key, type } of this.all) if (keys.has(key)) this.hiddenTypes.add(type);
   }
 
-  /** False for a hidden kind, and for a message that may be of one: it is shown once it is known. */
+  /**
+   * Returns false for a message of a hidden kind, and for an unclassified message that might be of
+   * one.
+   */
   shows(sent: number, type: string): boolean {
     if (this.hidden.size === 0) return true;
     const kind = this.kind(sent);

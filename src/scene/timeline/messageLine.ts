@@ -1,7 +1,7 @@
 /**
- * One message as a line: from where and when it was sent to where and when it ended. A lost one ends in
- * mid-way, one that met a cut stops at the tear and waits there for its end, one that waits in an inbox
- * has a tail; one on its way reaches no further than is known.
+ * Builds the timeline line for one message, from its send to its end. A lost message ends midway, a
+ * blocked one stops at the partition until it is dropped, and one in an inbox gets a tail. An
+ * in-flight message extends only to the end of the simulated time.
  */
 import type { TimelineIndex } from './messageIndex';
 import type { TimelineKinds } from './messageKinds';
@@ -17,7 +17,10 @@ interface Sources {
   readonly kinds: TimelineKinds;
 }
 
-/** Where it ended: share of the way, when it got that far, when it was over. */
+/**
+ * The end of a message line: the fraction of the distance covered, when the message got there, and
+ * when it ended.
+ */
 interface Ending {
   readonly end: LineEnd;
   readonly share: number;
@@ -26,7 +29,10 @@ interface Ending {
   readonly waitsUs: number;
 }
 
-/** What never arrived stops this far short of the other lane, so that its mark stands free. */
+/**
+ * An undelivered message stops at this fraction of the distance to the receiver's lane, so that its
+ * end icon stays clear of the lane.
+ */
 const SHORT = 0.9;
 
 export function lineOf(
@@ -93,7 +99,9 @@ function endingOf(from: Sources, sent: number, changes: readonly LinkChange[]): 
   }
 }
 
-/** At the tear, where it waited for its end; or at the receiver, if it was past the tear by then. */
+/**
+ * Ends the line at the partition, or near the receiver if the message had already passed the gap.
+ */
 function cutOff(
   { index, run }: Sources,
   sent: number,
@@ -115,7 +123,10 @@ function cutOff(
   };
 }
 
-/** As far as it has come by what is known; at a cut it stops. */
+/**
+ * Ends the line at the message's position at the end of the simulated time. A cut link stops it
+ * midway.
+ */
 function flying({ run, index, kinds }: Sources, sent: number): Ending {
   const sentUs = index.sentUs[sent] as number;
   const nowUs = run.frontier.us;

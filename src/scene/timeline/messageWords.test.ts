@@ -1,6 +1,6 @@
 /**
- * Shows that words on the timeline keep clear of each other, of arrows' heads and, where they can, of lines;
- * that a crowd of one kind is counted, and parts again when there is room.
+ * Tests that timeline labels avoid each other, arrowheads and lanes, and that crowded messages of
+ * one kind share a counted label until there is space.
  */
 import { describe, expect, it } from 'vitest';
 import { textWidth } from '../fontMetrics';
@@ -57,7 +57,10 @@ function line(kind: Kind, from: number, x1: number, to: number, x2: number): Lin
   };
 }
 
-/** A candidate on lane 3 asks four others within so many px, and all say yes. */
+/**
+ * Creates lines for a candidate on lane 3 that asks four nodes for votes and receives four grants.
+ * Each message spans about `spread` px.
+ */
 function election(spread: number): readonly Line[] {
   const others = [0, 1, 2, 4];
   const asks = others.map((to, k) => line(VOTE, 3, 600, to, 600 + spread + k * 3));
@@ -87,7 +90,7 @@ function expectClear(words: readonly Words[], lines: readonly Line[]): void {
   });
 }
 
-describe('the words of messages', () => {
+describe("timeline message labels", () => {
   it('are not cut off by the edge of the plot', () => {
     const lines = election(20);
     const dx = PLOT.left + 10 - Math.min(...lines.map(({ x1 }) => x1));
@@ -105,7 +108,7 @@ describe('the words of messages', () => {
       expect(left < PLOT.left && right > PLOT.left).toBe(false);
   });
 
-  it('part where there is room: one for each', () => {
+  it("label each message separately when there is space", () => {
     const lines = election(420);
     const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual([
@@ -115,7 +118,7 @@ describe('the words of messages', () => {
     expectClear(words, lines);
   });
 
-  it('are counted in a knot, tied to where they set out and where they arrive', () => {
+  it("share a counted label when crowded, with a callout to the common endpoint", () => {
     const lines = election(18);
     const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual(['4 × Vote for me?', '4 × Yes']);
@@ -125,7 +128,7 @@ describe('the words of messages', () => {
     expect(asked?.sinceX).toBe(600);
   });
 
-  it('name each message once, counted or alone, at every zoom between', () => {
+  it("count no message twice at any zoom level", () => {
     for (let spread = 6; spread < 300; spread += 7) {
       const lines = election(spread);
       const { words } = place(lines);
@@ -140,7 +143,7 @@ describe('the words of messages', () => {
     }
   });
 
-  it('keep clear of the mark at which another message ended between the lanes', () => {
+  it("avoid the icon of a message that was lost between lanes", () => {
     const gapY = (laneY(0) + laneY(1)) / 2;
     const lost: Line = {
       ...line(BEAT, 0, 600, 1, 700),
@@ -155,13 +158,13 @@ describe('the words of messages', () => {
     expectClear(words, lines);
   });
 
-  it('are none for what only recurs, and the picked one is named whatever it is', () => {
+  it("are omitted for routine messages unless selected", () => {
     const lines = [line(BEAT, 0, 100, 1, 160), { ...line(BEAT, 0, 300, 1, 420), picked: true }];
     const { words } = place(lines);
     expect(words.map(({ text, strong }) => [text, strong])).toEqual([['heartbeat', true]]);
   });
 
-  it('stay where they are when later messages come', () => {
+  it("do not move when later messages are added", () => {
     const early = election(260);
     const late = [line(VOTE, 0, 1150, 2, 1180), line(YES, 2, 1160, 0, 1186)];
     const before = place(early).words;
@@ -170,8 +173,8 @@ describe('the words of messages', () => {
   });
 });
 
-describe('the room', () => {
-  it('knows which lines go through a box', () => {
+describe("LabelObstacleMap", () => {
+  it("sums the weights of the lines that cross a box", () => {
     const room = new Room();
     room.line({ owner: 1, x1: 0, y1: 0, x2: 100, y2: 100, weight: 1 });
     room.line({ owner: 2, x1: 0, y1: 90, x2: 100, y2: 90, weight: 0.25 });
@@ -182,7 +185,7 @@ describe('the room', () => {
     expect(room.crossed(boxAt(-30, 0, 20, 10))).toBe(0);
   });
 
-  it('has no place twice', () => {
+  it("reports an occupied area as not free", () => {
     const room = new Room();
     room.take(boxAt(50, 50, 20, 10));
     expect(room.isFree(boxAt(60, 55, 20, 10))).toBe(false);

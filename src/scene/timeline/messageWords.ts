@@ -1,8 +1,8 @@
 /**
- * The words of messages on the timeline. Each stands on its line, between two lanes, where it touches no
- * other word, no end of a message and as few lines as can be; else beside its line, tied to it. Where
- * messages of one kind that set out or arrive together find no room, one word counts them: "3 × OK";
- * zoomed in, they part again. What finds no room at all is left out, never shrunk.
+ * Places message labels on the timeline. A label goes on its line between two lanes, clear of other
+ * labels and line ends and crossing as few lines as possible, or else beside the line with a
+ * callout. Simultaneous messages of one kind that do not fit share a label such as "3 × OK". A
+ * label that fits nowhere is omitted, never shrunk.
  */
 import { textWidth } from '../fontMetrics';
 import type { Box } from './room';
@@ -11,34 +11,34 @@ import type { TimelineView, Line, Plot, Words } from './types';
 
 export const LANES_FONT_PX = 13;
 export const LINE_PX = 17;
-/** Rows lower than this have no room for words between them. */
+/** Shorter rows have no space for labels between the lanes. */
 const WORDS_FROM_PX = 30;
-/** With more lines than this, words would be a wall. */
+/** With more labeled lines than this, no labels are shown, because they would hide the diagram. */
 const WORDED_MAX = 140;
-/** With more lines than this only those with words are kept clear of. */
+/** With more lines than this, labels avoid only the lines that are themselves labeled. */
 const KEPT_CLEAR_MAX = 400;
-/** Half of what a span of leadership takes around its lane. */
+/** Half the height reserved around a lane for a leadership span. */
 const LANE_HALF_PX = 7;
-/** From the middle of a lane to the middle of a word beside it. */
+/** Distance from a lane's center to the center of a label beside it. */
 export const BESIDE_PX = LANE_HALF_PX + LINE_PX / 2;
-/** What an arrow's head, a cross or a tear takes at the end of a line. */
+/** Size reserved for the arrowhead or drop icon at the end of a line. */
 const END_PX = 12;
-/** The outline near the start of a line that tells a story. */
+/** Size reserved for the message shape near the start of a non-routine line. */
 const SHAPE_PX = 15;
 const SHAPE_AT_PX = 16;
-/** Between a word and the line it is tied to. */
+/** Distance between a callout label and its line. */
 const TIE_PX = 12;
-/** A word beside its line is worth this much less than one on it. */
+/** Extra cost of placing a label beside its line instead of on it. */
 const TIED = 0.5;
-/** Rather no word than one that covers more than this. */
+/** A label is omitted if its best position costs at least this much. */
 const COVERED_MAX = 1.1;
 const QUIET_WEIGHT = 0.25;
-/** Messages that arrive so close together arrive together. */
+/** Messages that arrive within this distance of each other can share a label. */
 const TOGETHER_PX = 56;
-/** Lanes that a word for several may lie away from where they meet. */
+/** Maximum number of lanes between a shared label and the point where its lines meet. */
 const REACH_LANES = 3;
 
-/** A word looking for its place. */
+/** A label to be placed, with the lines that it describes. */
 interface Wish {
   readonly text: string;
   readonly lines: readonly Line[];
@@ -52,7 +52,7 @@ interface Spot {
   readonly cost: number;
 }
 
-/** The words, and what is taken on the drawing once they stand. */
+/** Returns the placed labels, and the obstacle map including them. */
 export function placeMessages(
   lines: readonly Line[],
   plot: Plot,
@@ -77,7 +77,10 @@ export function placeMessages(
   return place(wishes, plot, makeRoom(), true);
 }
 
-/** Picked and lit first, then as they were sent: what comes later moves nothing. */
+/**
+ * Sorts selected and highlighted lines first, then by send order, so that later messages never move
+ * earlier labels.
+ */
 function inOrder(lines: readonly Line[]): readonly Line[] {
   const rank = ({ picked, light }: Line): number => (picked ? 2 : 0) + (light === 2 ? 1 : 0);
   return [...lines].sort((a, b) => rank(b) - rank(a) || a.sent - b.sent);
@@ -98,7 +101,7 @@ function wishOf(
   return { text, lines, strong: picked };
 }
 
-/** Everything that is drawn and that a word should leave alone. */
+/** Builds the map of everything on the timeline that a label should avoid. */
 function roomOf(lines: readonly Line[], plot: Plot): Room {
   const room = new Room();
   for (const { sent, kind, light, x1, y1, kneeX, x2, y2 } of lines) {
@@ -112,7 +115,7 @@ function roomOf(lines: readonly Line[], plot: Plot): Room {
     const at = { x: x1 + (kneeX - x1) * share, y: y1 + (y2 - y1) * share };
     room.take(boxAt(at.x, at.y, SHAPE_PX, SHAPE_PX));
   }
-  // The playhead's own end of the drawing and the row of signs stay free.
+  // Keeps labels out of the marker row above the plot and the axis below it.
   room.take({ left: -Infinity, right: Infinity, top: -Infinity, bottom: plot.top - 6 });
   room.take({ left: -Infinity, right: Infinity, top: plot.bottom + 4, bottom: Infinity });
   return room;
@@ -178,7 +181,10 @@ function cheapest(
   return best;
 }
 
-/** Middles of the gaps between lanes that a line goes through, those nearest its middle first. */
+/**
+ * Returns y coordinates in the gaps between lanes that a line crosses, nearest to the line's
+ * midpoint first.
+ */
 function gaps({ y1, y2 }: Line, { top, rowPx }: Plot): readonly number[] {
   const [low, high] = y1 < y2 ? [y1, y2] : [y2, y1];
   const found: number[] = [];
@@ -194,7 +200,10 @@ function gaps({ y1, y2 }: Line, { top, rowPx }: Plot): readonly number[] {
     .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle) || a - b);
 }
 
-/** On its line in each gap; then beside it, tied to it. */
+/**
+ * Lists positions for one message's label: on the line in each lane gap, then beside the line with
+ * a callout.
+ */
 function alone(line: Line, plot: Plot, width: number, mayTie: boolean): readonly Spot[] {
   const { x1, y1, kneeX, y2 } = line;
   const at = gaps(line, plot).map((y) => ({ y, x: x1 + ((kneeX - x1) * (y - y1)) / (y2 - y1) }));
@@ -209,14 +218,14 @@ function alone(line: Line, plot: Plot, width: number, mayTie: boolean): readonly
   ];
 }
 
-/** Where several set out from, or arrive: a word beside that place, tied to it. */
+/** Lists positions for a shared label, near the point where its lines start or end. */
 function hubs({ lines }: Wish, { rowPx }: Plot, width: number): readonly Spot[] {
   const [first] = lines as readonly [Line, ...Line[]];
   const isOut = lines.every(({ x1, y1 }) => x1 === first.x1 && y1 === first.y1);
   const hub = isOut
     ? { x: first.x1, y: first.y1 }
     : { x: Math.max(...lines.map(({ x2 }) => x2)), y: first.y2 };
-  // Lines leave to the right and come from the left: the other side is free.
+  // Lines leave to the right and arrive from the left, so the opposite side is tried first.
   const sides = isOut ? [-1, 1] : [1, -1];
   const spots: Spot[] = [];
   for (let lane = 0; lane < REACH_LANES; lane++) {
@@ -231,7 +240,10 @@ function hubs({ lines }: Wish, { rowPx }: Plot, width: number): readonly Spot[] 
   return spots;
 }
 
-/** Lines of one kind that set out together, or else arrive together, if one of them found no room. */
+/**
+ * Groups lines of one kind that were sent together, or else arrive together, if any of their labels
+ * did not fit.
+ */
 function together(lines: readonly Line[], failed: ReadonlySet<Line>): readonly (readonly Line[])[] {
   const free = lines.filter(({ picked }) => !picked);
   const groups: Line[][] = [];

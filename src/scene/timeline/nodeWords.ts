@@ -1,6 +1,6 @@
 /**
- * The words at the left of the timeline and along them: names of nodes, the tries (terms, ballots) they go
- * through. Words of messages are placed in `messageWords.ts`, and first.
+ * Places the timeline's lane labels: node names on the left, and attempts (terms or ballots) along
+ * the lanes. Message labels are placed first and take priority.
  */
 import type { RunView } from '../../session/types';
 import { textWidth } from '../fontMetrics';
@@ -11,15 +11,20 @@ import type { TimelineSpans } from './spans';
 import type { TimelineView, Plot, Words } from './types';
 
 const NAME_FONT_PX = 15;
-/** Rows lower than this have no room for words between them. */
+/** Shorter rows have no space for attempt labels between the lanes. */
 const TRIES_FROM_PX = 26;
-/** A name and a try under it take this much; half of it each. */
+/** Row height needed for a node name with an attempt label below it. */
 const TWO_LINES_PX = 30;
-/** Where the word of a try may begin, from the instant it began: at once, or where there is room. */
+/**
+ * An attempt label that does not fit where the attempt starts is moved right in steps of this size.
+ */
 const TRY_STEP_PX = 28;
 const TRY_STEPS = 12;
 
-/** Names at the left, the leaders' and the selected one's first where not all fit. */
+/**
+ * Places node names on the left. If they do not all fit, the selected node and the leaders take
+ * priority.
+ */
 export function placeNames(
   spans: TimelineSpans,
   run: RunView,
@@ -58,7 +63,10 @@ export function placeNames(
   return names;
 }
 
-/** The try a node is in where the window begins, if there is room for it under the name. */
+/**
+ * Returns the label for a node's attempt at the start of the window, or null if it does not fit
+ * under the name.
+ */
 function firstTry(spans: TimelineSpans, id: string, plot: Plot, view: TimelineView): string | null {
   if (plot.rowPx < TWO_LINES_PX) return null;
   const { fromUs } = plot.window;
@@ -68,8 +76,9 @@ function firstTry(spans: TimelineSpans, id: string, plot: Plot, view: TimelineVi
 }
 
 /**
- * "term 2" beside the lane where it begins, or a little later where no arrow crosses it; never later than
- * it lasts. What holds already where the window begins stands under the name.
+ * Places labels such as "term 2" beside the lane where each attempt starts, or further right to
+ * avoid arrows, but never past the attempt's end. An attempt that started before the window is
+ * shown under the node's name instead.
  */
 export function placeTries(
   spans: TimelineSpans,
@@ -86,7 +95,7 @@ export function placeTries(
   run.world.ids.forEach((id, lane) => {
     const middle = plot.top + (lane + 0.5) * plot.rowPx;
     const tries = spans.tries(id, fromUs, fromUs + spanUs).filter(({ us }) => us >= fromUs);
-    // The latest tells most: it has the first choice.
+    // The latest attempt is the most informative, so it is placed first.
     for (let at = tries.length - 1; at >= 0; at--) {
       const { us, attempt } = tries[at] as (typeof tries)[number];
       const text = view.attempt(attempt);
@@ -97,7 +106,7 @@ export function placeTries(
       const y = middle - BESIDE_PX;
       const x = tryX(sinceX + 4, end, y, text, room);
       if (x === null) continue;
-      // A pole down to its own lane: the next one is as near.
+      // A callout line points to the label's own lane, because the lane above is just as close.
       const tie = { x: x - 3, y: middle };
       words.push({ text, x, y, align: 'left', strong: false, muted: true, sinceX, tie });
     }
@@ -105,7 +114,10 @@ export function placeTries(
   return words;
 }
 
-/** The first place above its lane that is free and that no line crosses; null if there is none. */
+/**
+ * Finds and reserves the first free position above the lane that no line crosses. Returns null if
+ * there is none.
+ */
 function tryX(from: number, end: number, y: number, text: string, room: Room): number | null {
   const width = textWidth(text, LANES_FONT_PX);
   for (let step = 0; step < TRY_STEPS; step++) {

@@ -1,6 +1,6 @@
 /**
- * Shows that the timeline draws what happened and nothing else: every line against the trace, its end by its
- * fate, nothing beyond what is known; words that never touch; marks each alone; what a pointer finds.
+ * Tests that the timeline matches the trace and shows nothing beyond the simulated time. Also
+ * covers label overlaps, markers, highlighting and hit testing.
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../scenario/types';
@@ -58,7 +58,7 @@ const ENDS: { readonly [fate: string]: readonly LineEnd[] } = {
   flying: ['flying'],
 };
 
-/** A run in which messages end in every way there is. */
+/** Creates a run that contains every possible message outcome. */
 async function everyFate(): Promise<Session> {
   const session = await sessionOf({
     ...EVENTFUL,
@@ -79,8 +79,8 @@ async function everyFate(): Promise<Session> {
   return session;
 }
 
-describe('lines', () => {
-  it('run from their sending to their end, with the mark of their fate', async () => {
+describe("message lines", () => {
+  it("run from send to end, with the icon for their outcome", async () => {
     const run = await everyFate();
     const sources = sourcesOf(run);
     const seen = new Set<string>();
@@ -106,7 +106,7 @@ describe('lines', () => {
     for (const fate of Object.keys(ENDS)) expect(seen, fate).toContain(fate);
   });
 
-  it('are all there are in the window', async () => {
+  it("include every message in the window", async () => {
     const run = await everyFate();
     const sources = sourcesOf(run);
     const picture = timelinePicture(sources, viewOf(900_000, 500_000));
@@ -118,7 +118,7 @@ describe('lines', () => {
     expect(picture.lines.map(({ sent }) => sent)).toEqual(wanted);
   });
 
-  it('end nowhere beyond what is known', async () => {
+  it("never extend beyond the simulated time", async () => {
     const run = await sessionOf({ seed: '5' });
     run.seekUs(400_000);
     while (run.flights().length < 2) run.stepForward();
@@ -130,7 +130,7 @@ describe('lines', () => {
     for (const { x } of picture.dots) expect(x).toBeLessThan(edge);
   });
 
-  it('of hidden kinds are not drawn', async () => {
+  it("are not drawn for hidden message kinds", async () => {
     const run = await sessionOf({ seed: '5' });
     run.seekUs(600_000);
     const sources = sourcesOf(run);
@@ -142,7 +142,7 @@ describe('lines', () => {
     expect(after).toEqual(before.filter(({ kind }) => kind?.key !== key));
   });
 
-  it('become bands where they would be too many, and marks stay single', async () => {
+  it("become histograms when there are too many, while key event markers remain", async () => {
     const busy: Partial<Scenario> = {
       nodes: 9,
       params: { heartbeatMs: 5, electionTimeoutMs: [150, 300] },
@@ -165,8 +165,8 @@ describe('lines', () => {
   });
 });
 
-describe('words', () => {
-  it('never touch each other', async () => {
+describe("timeline labels", () => {
+  it("never overlap", async () => {
     const run = await everyFate();
     const sources = sourcesOf(run);
     let seen = 0;
@@ -200,8 +200,8 @@ describe('words', () => {
   });
 });
 
-describe('what is lit', () => {
-  it('is the cone; all else is dim', async () => {
+describe("highlighting", () => {
+  it("highlights the causal cone and dims everything else", async () => {
     const run = await everyFate();
     const plain = sourcesOf(run);
     const event = run.trace.countAt(1_250_000);
@@ -219,8 +219,8 @@ describe('what is lit', () => {
   });
 });
 
-describe('a pointer', () => {
-  it('finds every dot, and lines between the lanes', async () => {
+describe("hit testing and navigation", () => {
+  it("finds every event dot, and message lines between the lanes", async () => {
     const run = await everyFate();
     const sources = sourcesOf(run);
     const picture = timelinePicture(sources, viewOf(940_000, 80_000));
@@ -243,7 +243,7 @@ describe('a pointer', () => {
     expect(onMark).toMatchObject({ on: 'mark', event: mark?.event });
   });
 
-  it('and a key find the next event of a node, never of another', async () => {
+  it("finds adjacent and nearest events only on the given node's lane", async () => {
     const run = await everyFate();
     const sources = sourcesOf(run);
     const { trace } = run;

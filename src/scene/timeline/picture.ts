@@ -1,6 +1,6 @@
 /**
- * One picture of the timeline: the window of time turned into lines, spans, marks and words. A pure
- * function of what has been computed and how it is looked at; painted elsewhere.
+ * Builds the timeline's display list for a time window: message lines, spans, markers and labels.
+ * The result is a pure function of the indexed run and the view settings.
  */
 import { ticks } from 'd3';
 import type { RunView } from '../../session/types';
@@ -31,17 +31,20 @@ import { placeMessages } from './messageWords';
 import { placeNames, placeTries } from './nodeWords';
 import { linkChanges } from '../flightProgress';
 
-/** More lines than this become bands. */
+/** With more lines than this, histograms are drawn instead. */
 export const LINES_MAX = 4000;
-/** More messages than this are not even looked at one by one to see how many are hidden. */
+/**
+ * With more messages than this in the window, histograms are drawn without first checking how many
+ * are hidden.
+ */
 const FILTER_MAX = 40_000;
 const DOTS_MAX = 6000;
 const LEAST_SPAN_PX = 3;
 const LEAST_MARK_GAP_PX = 10;
-/** Room of the sign of a beat, and how far one may stand beside its instant. */
+/** Width of a key event marker, and how far it may be shifted from its time to avoid a neighbor. */
 const SIGN_PX = 13;
 const NUDGE_MAX_PX = 40;
-/** Room for names, marks, the axis. */
+/** Margins for node names, key event markers and the time axis. */
 const LEFT_PX = 72;
 const LEFT_NARROW_PX = 52;
 const NARROW_PX = 640;
@@ -50,7 +53,7 @@ const TOP_PX = 26;
 const BOTTOM_PX = 24;
 const TICK_ROOM_PX = 96;
 
-/** What is known of a run for its lanes. */
+/** The run and its indexes, from which the timeline is built. */
 export interface TimelineSources {
   readonly run: RunView;
   readonly index: TimelineIndex;
@@ -121,7 +124,7 @@ export function timelinePicture(from: TimelineSources, view: TimelineView): Time
   };
 }
 
-/** The messages drawn as lines, in sending order; null if they are too many. */
+/** Returns the messages to draw as lines, in send order, or null if there are too many. */
 function chosen({ index, kinds }: TimelineSources, plot: Plot): readonly number[] | null {
   const { fromUs, spanUs } = plot.window;
   const count = index.sendsUntil(fromUs + spanUs) - index.sendsUntil(fromUs - 1);
@@ -206,7 +209,10 @@ function spansOf({ run, spans }: TimelineSources, plot: Plot): readonly SpanMark
   return marks;
 }
 
-/** Faults, elections and violations each alone; what may be merged keeps its distance. */
+/**
+ * Builds the key event markers. Faults, elections and violations always get one. Minor events are
+ * skipped if they are too close to the previous marker.
+ */
 function marksIn({ run, cone, index }: TimelineSources, plot: Plot): readonly BeatMark[] {
   const found: BeatMark[] = [];
   let lastX = -Infinity;
@@ -262,7 +268,7 @@ function bandsOf(
   });
 }
 
-/** Round instants, so far apart that their words never touch. */
+/** Returns round tick times, spaced so that their labels never overlap. */
 function ticksOf(plot: Plot, view: TimelineView): TimelinePicture['ticks'] {
   const { fromUs, spanUs } = plot.window;
   const wanted = Math.max(2, Math.floor((plot.right - plot.left) / TICK_ROOM_PX));
@@ -280,7 +286,7 @@ function ticksOf(plot: Plot, view: TimelineView): TimelinePicture['ticks'] {
   });
 }
 
-/** The ends of the loop that lie in the window. */
+/** Returns the ends of the playback loop that lie within the window. */
 function loopOf(plot: Plot, { loop }: TimelineView): readonly LoopMark[] {
   const { fromUs, spanUs } = plot.window;
   const mark = (name: 'A' | 'B', us: number | null, inward: 1 | -1): readonly LoopMark[] =>

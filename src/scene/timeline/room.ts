@@ -1,6 +1,6 @@
 /**
- * What is taken on the drawing of the timeline: boxes that no word may touch, lines that a word had better
- * not cross. Pure arithmetic in px; what is placed where is decided by whoever asks.
+ * Tracks the obstacles for timeline label placement: boxes that a label must not overlap, and lines
+ * that it should avoid. Coordinates are in px.
  */
 
 export interface Box {
@@ -11,17 +11,16 @@ export interface Box {
 }
 
 interface Segment {
-  /** Whose it is: a word does not cross its own line. */
+  /** The message that this line belongs to. A label may cover its own line. */
   readonly owner: number;
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /** How much it matters that a word covers it. */
+  /** The cost of covering this line with a label. */
   readonly weight: number;
 }
 
-/** A box around a middle. */
 export function boxAt(x: number, y: number, width: number, height: number): Box {
   return {
     left: x - width / 2,
@@ -34,7 +33,7 @@ export function boxAt(x: number, y: number, width: number, height: number): Box 
 const touch = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-/** True if a line goes through a box (Liang and Barsky). */
+/** Tests whether a segment passes through a box, using Liang-Barsky clipping. */
 function goesThrough({ x1, y1, x2, y2 }: Segment, box: Box): boolean {
   let from = 0;
   let to = 1;
@@ -71,7 +70,9 @@ export class Room {
     return true;
   }
 
-  /** The weights of all lines that go through a box, those of its owners apart. */
+  /**
+   * Sums the weights of all lines that pass through a box, except those that belong to `owners`.
+   */
   crossed(box: Box, owners: readonly number[] = []): number {
     let sum = 0;
     for (const one of this.segments) {

@@ -1,11 +1,15 @@
 /**
- * How each node stood over time, for the timeline: leading, standing for it, down, paused; and the tries
- * (terms, ballots) it opened or believed in. Grows with the run's facts; a fork makes it anew.
+ * Records each node's status over time for the timeline (leader, candidate, down, paused), and the
+ * attempts (terms or ballots) that it started or accepted. The history grows with the run's facts.
+ * A fork needs a new history.
  */
 import type { Attempt, Fact, NodeId, Micros } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 
-/** `leads`: seated; `claims`: believes that it leads, without the mandate; `stands`: wants to lead. */
+/**
+ * `leads` is an established leader, `claims` believes it leads without meeting the leadership rule,
+ * and `stands` is a candidate.
+ */
 export type Standing = 'leads' | 'claims' | 'stands' | 'plain' | 'down';
 
 export interface Span {
@@ -14,7 +18,7 @@ export interface Span {
   readonly paused: boolean;
 }
 
-/** From this instant on the node's attempt is another one. */
+/** The time at which a node moved to a new attempt. */
 export interface Try {
   readonly us: Micros;
   readonly attempt: Attempt;
@@ -30,7 +34,7 @@ interface Stand {
   readonly tries: Try[];
 }
 
-/** How many of these, ascending by instant, lie at or before `us`. */
+/** Counts the items at or before `us` in a list that is sorted by time. */
 function until<T>(list: readonly T[], us: Micros, usOf: (one: T) => Micros): number {
   let low = 0;
   let high = list.length;
@@ -54,13 +58,13 @@ export class TimelineSpans {
     }
   }
 
-  /** Takes in what the run has added. */
+  /** Processes the facts that the run has added since the last call. */
   extend(): void {
     const { facts } = this.run;
     for (; this.facts < facts.length; this.facts++) this.take(facts[this.facts] as Fact);
   }
 
-  /** Visits the spans of a node in [fromUs, toUs]; the last one ends at `endUs`. */
+  /** Visits a node's spans that overlap [fromUs, toUs]. The node's final span ends at `endUs`. */
   visit(
     node: NodeId,
     fromUs: Micros,
@@ -77,13 +81,13 @@ export class TimelineSpans {
     }
   }
 
-  /** How a node stood at an instant. */
+  /** Returns a node's status span at the given time. */
   at(node: NodeId, us: Micros): Span {
     const spans = this.stands.get(node)?.spans ?? [];
     return spans[Math.max(0, until(spans, us, (span) => span.fromUs) - 1)] as Span;
   }
 
-  /** The changes of attempt of a node in [fromUs, toUs], and the last one before. */
+  /** Returns a node's attempt changes in [fromUs, toUs], plus the last one before that range. */
   tries(node: NodeId, fromUs: Micros, toUs: Micros): readonly Try[] {
     const tries = this.stands.get(node)?.tries ?? [];
     const first = Math.max(0, until(tries, fromUs, (one) => one.us) - 1);

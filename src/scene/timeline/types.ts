@@ -1,11 +1,11 @@
-/** What the timeline is when they are drawn: numbers, words and their places. Types only. */
+/** Types for the timeline's display list and view settings. */
 import type { Sign, SignLook } from '../../narration/beat';
 import type { Kind } from './messageKinds';
 import type { Standing } from './spans';
 import type { Micros } from '../../engine/protocol';
 import type { Window } from './window';
 
-/** Where things stand on the drawing, px. */
+/** The timeline's size and the bounds of its plot area, in px. */
 export interface Plot {
   readonly width: number;
   readonly height: number;
@@ -17,24 +17,27 @@ export interface Plot {
   readonly window: Window;
 }
 
-/** How a message ended, or where it is: each has a mark of its own. */
+/** The ways in which a message line can end. Each has its own icon. */
 export const LINE_ENDS = [
   ...(['flying', 'delivered', 'lost', 'tear', 'down', 'blocked', 'byHand', 'waiting'] as const),
 ] as const;
 export type LineEnd = (typeof LINE_ENDS)[number];
 
-/** 0 dimmed, 1 as ever, 2 lit. */
+/** 0 is dimmed, 1 is normal and 2 is highlighted. */
 export type Light = 0 | 1 | 2;
 
 export interface Line {
   readonly sent: number;
   readonly x1: number;
   readonly y1: number;
-  /** Where it turns level, held by a cut; equal to the end where it does not. */
+  /**
+   * X coordinate where the line turns horizontal because a cut blocks the message. Equal to `x2`
+   * otherwise.
+   */
   readonly kneeX: number;
   readonly x2: number;
   readonly y2: number;
-  /** It waits in the inbox up to here; equal to `x2` where it does not. */
+  /** X coordinate where the message's wait in the inbox ends. Equal to `x2` if it did not wait. */
   readonly waitsX: number;
   readonly kind: Kind | null;
   readonly end: LineEnd;
@@ -63,41 +66,47 @@ export interface SpanMark {
 export interface BeatMark {
   readonly event: number;
   readonly until: number;
-  /** Where it happened, and where its sign stands: beside its neighbour's, not on it. */
+  /**
+   * `x` is the event's time. `signX` is where its icon is drawn, shifted if needed to avoid the
+   * previous icon.
+   */
   readonly x: number;
   readonly signX: number;
   readonly sign: Sign;
   readonly look: SignLook;
-  /** Heights at which the nodes it is about stand; empty: it is about the whole. */
+  /** Y coordinates of the affected nodes. Empty for cluster-wide events. */
   readonly ys: readonly number[];
   readonly light: Light;
 }
 
-/** A word on the drawing; its box touches no other, and no end of a message. */
+/** A timeline label, placed so that it overlaps no other label and no end of a message line. */
 export interface Words {
   readonly text: string;
   readonly x: number;
-  /** Middle of the letters. */
+  /** Vertical center of the text. */
   readonly y: number;
   readonly align: 'left' | 'center' | 'right';
   readonly strong: boolean;
   readonly muted: boolean;
-  /** Written small where others of its list are not. */
+  /** True to use a smaller font than the other labels in the same list. */
   readonly small?: boolean;
-  /** Where the instant lies that it tells of; absent: where the word stands. */
+  /** X coordinate of the event that the label describes. Defaults to `x`. */
   readonly sinceX?: number;
-  /** Where a line from the word leads: what it is about. */
+  /** The point that the label's callout line leads to. */
   readonly tie?: { readonly x: number; readonly y: number };
 }
 
-/** One end of the loop, and towards which side it goes on (1: later). */
+/**
+ * One end of the playback loop. `inward` is 1 if the loop extends to later times, and -1 if to
+ * earlier ones.
+ */
 export interface LoopMark {
   readonly name: 'A' | 'B';
   readonly x: number;
   readonly inward: 1 | -1;
 }
 
-/** How much one node sent, bin by bin: heights 0..1. */
+/** A histogram of the messages that one node sent. Heights range from 0 to 1. */
 export interface Band {
   readonly y: number;
   readonly binPx: number;
@@ -109,46 +118,49 @@ export interface TimelinePicture {
   readonly plot: Plot;
   readonly rows: readonly number[];
   readonly lines: readonly Line[];
-  /** Instead of lines where they would be too many. */
+  /** Histograms that replace the message lines when there are too many to draw. */
   readonly bands: readonly Band[];
   readonly dots: readonly Dot[];
   readonly spans: readonly SpanMark[];
   readonly marks: readonly BeatMark[];
-  /** Words that scroll with time, and those that stand. */
+  /** `words` are the labels that scroll with time, and `names` are the fixed lane labels. */
   readonly words: readonly Words[];
   readonly names: readonly Words[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
   readonly playheadX: number;
-  /** The marks of the loop that are in sight, and the part of the window that is repeated. */
+  /** The ends of the playback loop that are within the window. */
   readonly loop: readonly LoopMark[];
-  /** Where what is known ends. */
+  /** X coordinate of the end of the simulated part of the run. */
   readonly knownX: number;
-  /** Something is lit, so all else is dim. */
+  /** True if a causal cone is highlighted, so everything else is dimmed. */
   readonly dims: boolean;
   readonly us: Micros;
-  /** The event that has the keyboard's attention. */
+  /** Position of the event that has keyboard focus, or null. */
   readonly cursor: { readonly x: number; readonly y: number } | null;
-  /** Messages in sight whose kind is not known yet. */
+  /** Send indexes of the visible messages that have not been classified yet. */
   readonly unknown: readonly number[];
 }
 
-/** How the timeline is looked at. */
+/** The timeline's view settings: visible window, size, selection and formatters. */
 export interface TimelineView {
   readonly window: Window;
   readonly width: number;
   readonly height: number;
-  /** Index of the message picked out, or null. */
+  /** Send index of the selected message, or null. */
   readonly message: number | null;
-  /** The event that the keyboard stands on. */
+  /** The event that has keyboard focus, or null. */
   readonly cursor: { readonly lane: number; readonly event: number } | null;
   readonly selectedNode: string | null;
-  /** Stands for what is hidden; counts are kept as long as it stays. */
+  /** Identifies the current message filter. Histogram counts stay cached until it changes. */
   readonly hiddenKey: string;
-  /** An instant on the axis, where ticks lie so far apart. */
+  /** Formats an axis label, given the interval between ticks. */
   readonly axis: (us: Micros, stepUs: Micros) => string;
-  /** The word for a try with its number ("term 2"); empty where the algorithm does not count them. */
+  /**
+   * Formats an attempt number, such as "term 2". Returns an empty string if the algorithm does not
+   * number its attempts.
+   */
   readonly attempt: (attempt: number) => string;
   readonly initials: boolean;
-  /** The marks between which play repeats, us. */
+  /** Start and end of the playback loop. */
   readonly loop: { readonly fromUs: Micros | null; readonly toUs: Micros | null };
 }

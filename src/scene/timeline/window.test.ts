@@ -1,4 +1,7 @@
-/** Shows the windows: what each preset covers, that zoom keeps its place, that the playhead rides at 75 %. */
+/**
+ * Tests the timeline's window presets, zooming, panning, and keeping the playhead at 75% of the
+ * width.
+ */
 import { describe, expect, it } from 'vitest';
 import {
   eased,
@@ -14,8 +17,8 @@ import {
 } from './window';
 import { EVENTFUL, sessionOf } from '../testing/runs';
 
-describe('presets', () => {
-  it('flight covers forty mean delays, the playhead at its riding place', async () => {
+describe("window presets", () => {
+  it("flight spans 40 mean delays, with the playhead at its anchor", async () => {
     const run = await sessionOf({ seed: '1' });
     run.seekUs(2_000_000);
     const window = presetWindow('flight', run, 4_000_000);
@@ -23,7 +26,7 @@ describe('presets', () => {
     expect(shareOf(window, 2_000_000)).toBeCloseTo(RIDE, 6);
   });
 
-  it('election covers the last fault and two routine periods after the acceptance', async () => {
+  it("election spans from the last fault to two heartbeat periods after the election ends", async () => {
     const run = await sessionOf(EVENTFUL);
     run.seekUs(1_450_000);
     const election = run.elections.findLast(({ startUs }) => startUs >= 1_000_000);
@@ -35,7 +38,7 @@ describe('presets', () => {
     expect(fromUs + spanUs).toBeCloseTo((election?.endUs ?? 0) + 2 * routineUs, 0);
   });
 
-  it('election without a fault is the first one; run is what the strip shows', async () => {
+  it("election shows the first election if there is no fault, and run matches the leader bar", async () => {
     const run = await sessionOf({ seed: '1' });
     run.seekUs(700_000);
     const { fromUs, spanUs } = presetWindow('election', run, 2_000_000);
@@ -45,7 +48,7 @@ describe('presets', () => {
   });
 });
 
-it('an election that has not ended leaves the playhead where it will ride', async () => {
+it("keeps the playhead at its anchor during an unfinished election", async () => {
   const run = await sessionOf({
     nodes: 3,
     commands: [
@@ -61,10 +64,10 @@ it('an election that has not ended leaves the playhead where it will ride', asyn
   expect(shareOf(window, 1_950_000)).toBeCloseTo(RIDE, 2);
 });
 
-describe('moving', () => {
+describe("zooming and panning", () => {
   const window = { fromUs: 1_000_000, spanUs: 400_000 };
 
-  it('zooms around an instant, between ten milliseconds and an hour', () => {
+  it("zooms around a fixed time, limited to between 10 ms and one hour", () => {
     for (const factor of [0.1, 0.5, 1.6, 8]) {
       const next = zoomed(window, factor, 1_300_000);
       if (next.fromUs > 0) {
@@ -75,12 +78,12 @@ describe('moving', () => {
     expect(zoomed(window, 1e9, 1_300_000).spanUs).toBe(MOST_SPAN_US);
   });
 
-  it('pans by shares, never before the start', () => {
+  it("pans by a fraction of the span, but not before time 0", () => {
     expect(panned(window, 0.5).fromUs).toBe(1_200_000);
     expect(panned(window, -10).fromUs).toBe(0);
   });
 
-  it('comes to ride at three quarters and stays there', () => {
+  it("eases the playhead to 75% of the window and keeps it there", () => {
     let ride = 0.95;
     for (let frame = 0; frame < 60; frame++) ride = eased(ride, 16);
     expect(ride).toBeCloseTo(RIDE, 2);
@@ -88,7 +91,7 @@ describe('moving', () => {
     expect(eased(0.2, 16)).toBe(RIDE);
   });
 
-  it('follows a playhead that was sent elsewhere, and only then', () => {
+  it("scrolls only when the playhead leaves the window", () => {
     expect(withInstant(window, 1_399_000)).toBe(window);
     for (const us of [10_000, 3_000_000]) {
       const share = shareOf(withInstant(window, us), us);

@@ -1,7 +1,4 @@
-/**
- * The window of time that the timeline shows: its presets, zoom and pan, and how the playhead rides in it.
- * Pure arithmetic; nothing here knows the page.
- */
+/** The timeline's visible time window: presets, zooming, panning and following the playhead. */
 import type { Micros } from '../../engine/protocol';
 import { beatsOf } from '../../narration/beats';
 import { BEATS } from '../../narration/beat';
@@ -15,13 +12,13 @@ export interface Window {
 
 export type Preset = 'flight' | 'election' | 'run';
 
-/** From ten milliseconds to an hour. */
+/** The window's span ranges from 10 ms to one hour. */
 export const LEAST_SPAN_US = 10_000;
 export const MOST_SPAN_US = 3_600_000_000;
 
-/** Where the playhead rides while the run plays, as a share of the window. */
+/** The playhead's position during playback, as a fraction of the window's width. */
 export const RIDE = 0.75;
-/** How fast a playhead that starts further right comes to ride there, ms. */
+/** Time constant for easing a playhead that starts further right back to its anchor position. */
 const EASE_MS = 150;
 const FLIGHT_DELAYS = 40;
 const EDGE_SHARE = 0.04;
@@ -34,19 +31,22 @@ function windowOf(fromUs: Micros, spanUs: Micros): Window {
   return { fromUs: Math.max(0, fromUs), spanUs: clampSpan(spanUs) };
 }
 
-/** Zooms by a factor (2: twice as much time) around an instant, which keeps its place. */
+/**
+ * Scales the span by `factor` (2 shows twice as much time), keeping `aroundUs` at the same
+ * position.
+ */
 export function zoomed({ fromUs, spanUs }: Window, factor: number, aroundUs: Micros): Window {
   const span = clampSpan(spanUs * factor);
   const share = (aroundUs - fromUs) / spanUs;
   return windowOf(aroundUs - share * span, span);
 }
 
-/** Moves by a share of the window (1: one whole window later). */
+/** Shifts the window by a fraction of its span. A value of 1 moves it one full window later. */
 export function panned({ fromUs, spanUs }: Window, share: number): Window {
   return windowOf(fromUs + share * spanUs, spanUs);
 }
 
-/** Forty mean delays, the playhead at its riding place. */
+/** Returns a window that spans 40 mean network delays, with the playhead at its anchor position. */
 function flightWindow(run: RunView): Window {
   const spanUs = clampSpan(FLIGHT_DELAYS * run.delayUs.mean);
   return windowOf(run.playhead.us - RIDE * spanUs, spanUs);
@@ -54,7 +54,10 @@ function flightWindow(run: RunView): Window {
 
 const FAULTS: readonly Sign[] = ['crash', 'tear', 'fault'];
 
-/** From the last fault before an election to two routine periods after its acceptance. */
+/**
+ * Returns a window from the last fault before an election to two heartbeat periods after the
+ * election ends.
+ */
 function electionWindow(run: RunView): Window {
   const { us } = run.playhead;
   const { routineUs } = run.algorithm.face.periods(run.params);
@@ -69,36 +72,43 @@ function electionWindow(run: RunView): Window {
   );
   const fromUs = Math.min(startUs, fault?.us ?? startUs);
   const endUs = election?.endUs ?? null;
-  // One that has not ended: the playhead stands where it will ride.
+  // For an election still in progress, the span is chosen to put the playhead at its anchor
+  // position.
   const soFarUs = Math.max((us - fromUs) / (RIDE - EDGE_SHARE), FLIGHT_DELAYS * run.delayUs.mean);
   const spanUs = endUs === null ? soFarUs : (endUs + 2 * routineUs - fromUs) / (1 - EDGE_SHARE);
   return windowOf(fromUs - EDGE_SHARE * spanUs, spanUs);
 }
 
-/** The window of a preset as the run stands. `runSpanUs`: what the strip shows. */
+/** Returns a preset's window for the run's current state. `runSpanUs` is the leader bar's span. */
 export function presetWindow(preset: Preset, run: RunView, runSpanUs: Micros): Window {
   if (preset === 'flight') return flightWindow(run);
   if (preset === 'election') return electionWindow(run);
   return windowOf(0, runSpanUs);
 }
 
-/** Where the playhead rides now: from where it is to `RIDE` within a few tenths of a second. */
+/**
+ * Eases the playhead's position in the window back to `PLAYHEAD_ANCHOR_FRACTION` within a few
+ * tenths of a second.
+ */
 export function eased(ride: number, elapsedMs: number): number {
   if (ride <= RIDE) return RIDE;
   return RIDE + (ride - RIDE) * Math.max(0, 1 - elapsedMs / EASE_MS);
 }
 
-/** The window in which the playhead stands at this share of it. */
+/** Returns a window of the same span with time `us` at the fraction `anchor` of its width. */
 export function riding({ spanUs }: Window, us: Micros, ride: number): Window {
   return windowOf(us - ride * spanUs, spanUs);
 }
 
-/** The share of the window at which an instant lies; outside of it below 0 or above 1. */
+/**
+ * Returns a time's position as a fraction of the window. Times outside the window give values below
+ * 0 or above 1.
+ */
 export function shareOf({ fromUs, spanUs }: Window, us: Micros): number {
   return (us - fromUs) / spanUs;
 }
 
-/** A playhead that was sent out of the window takes it along. */
+/** Moves the window to include `us`, or returns it unchanged if that time is already visible. */
 export function withInstant(window: Window, us: Micros): Window {
   const share = shareOf(window, us);
   if (share >= 0 && share <= 1) return window;

@@ -11,7 +11,7 @@ import type { Session } from '../types';
 export interface AlgorithmVariant {
   readonly name: string;
   readonly algorithm: Algorithm;
-  /** The keys of a document that select it. */
+  /** The scenario keys that select this variant. */
   readonly base: { readonly algorithm: string; readonly params: { readonly variant?: string } };
 }
 
@@ -38,7 +38,7 @@ export async function openDocument(document: object): Promise<Session> {
   return createSession(scenario, algorithm);
 }
 
-/** The same, run to its `untilMs`. */
+/** Validates a document like a file and runs it to its `untilMs`. */
 export async function runDocument(document: object): Promise<Session> {
   const { scenario, algorithm } = await openDocument(document);
   return runToEnd(scenario, algorithm);

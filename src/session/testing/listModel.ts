@@ -1,14 +1,13 @@
 /**
- * The model of a session that forks, undoes and redoes: a plain list of commands and a position. The
- * truth about it is a fresh run of the list. It knows nothing of keyframes, snapshots or truncation.
- * For tests only.
+ * A reference model for testing fork, undo and redo: a plain command list and a position, evaluated
+ * by a fresh run. It uses no keyframes, snapshots or truncation.
  */
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm, Fact } from '../../engine/protocol';
 import { assemble } from '../../scenario/assemble';
 import type { Command, Deed, Scenario } from '../../scenario/types';
 
-/** A whole run of a list of commands. */
+/** The recorded result of a complete run of one command list. */
 export interface Truth {
   /** Hash after 0, 1, 2 ... events. */
   readonly hashes: readonly string[];
@@ -29,7 +28,7 @@ interface Change {
   readonly after: Place;
 }
 
-/** Runs of the same commands are made once: what comes of them is the same. */
+/** Runs are deterministic, so identical scenarios are computed once and cached. */
 const KNOWN_MAX = 400;
 const known = new Map<string, Truth>();
 
@@ -44,7 +43,7 @@ function knownRun(scenario: Scenario, algorithm: Algorithm): Truth {
   return run;
 }
 
-/** A fresh run from zero to the end. */
+/** Computes a fresh run from start to end. */
 export function freshRun(scenario: Scenario, algorithm: Algorithm): Truth {
   const kernel = new Kernel(assemble(scenario, algorithm));
   const facts: Fact[] = [];
@@ -62,7 +61,10 @@ export class ListModel {
   place: Place;
   readonly done: Change[] = [];
   readonly undone: Change[] = [];
-  /** Fresh runs by the list they are of: a list is never changed, only replaced. */
+  /**
+   * Reference runs keyed by command list. Lists are replaced rather than mutated, so identity is a
+   * safe key.
+   */
   private readonly runs = new Map<readonly Command[], Truth>();
 
   constructor(
@@ -101,7 +103,10 @@ export class ListModel {
     if (this.place.event > 0) this.seekEvent(this.place.event - 1);
   }
 
-  /** A hand command here: those done later by hand are gone, what the script says stays. */
+  /**
+   * Adds a manual command at the current position, dropping later manual commands and keeping
+   * scripted ones.
+   */
   act(deed: Deed): void {
     const { scenario, commands, event, us } = this.place;
     const { times, facts } = this.truth;
@@ -120,13 +125,16 @@ export class ListModel {
     };
     const before = this.place;
     this.place = { scenario, commands: [...commands.slice(0, kept), command], event, us };
-    // The script's own commands of this place come first: it stands after its own.
+    // Scripted commands at the same position run first, so move to just after the new command.
     const fired = this.truth.facts.find((fact) => fact.fact === 'command' && fact.index === kept);
     if (fired !== undefined) this.seekEvent(fired.event + 1);
     this.remember(before);
   }
 
-  /** Other acts of a person than before; it stands at the same instant, after all that happens at it. */
+  /**
+   * Replaces the manual commands. The position stays at the same time, after all events at that
+   * time.
+   */
   amend(byPerson: readonly Command[]): void {
     const before = this.place;
     const { commands, us } = before;
@@ -142,7 +150,7 @@ export class ListModel {
 
   open(scenario: Scenario): void {
     const before = this.place;
-    // A list of its own, even if the same scenario is opened twice.
+    // Copy the list, so that opening the same scenario twice gives distinct lists.
     this.place = { scenario, commands: [...(scenario.commands ?? [])], event: 0, us: 0 };
     this.remember(before);
   }

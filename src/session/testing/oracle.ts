@@ -1,6 +1,6 @@
 /**
- * A naive player to compare the real one with: it keeps nothing and computes everything from zero with
- * the session's own commands. For tests only.
+ * A test oracle for the session. It caches nothing and recomputes each run from the start with the
+ * session's commands.
  */
 import { Kernel } from '../../engine/kernel';
 import type { Fact, Step } from '../../engine/protocol';
@@ -8,7 +8,7 @@ import { Trace } from '../../engine/trace';
 import { assemble } from '../../scenario/assemble';
 import type { Session } from '../types';
 
-/** What a run from zero comes to after so many events. */
+/** The state of a fresh run after a given number of events. */
 export interface Naive {
   readonly kernel: Kernel;
   readonly trace: Trace;
@@ -16,7 +16,9 @@ export interface Naive {
   readonly steps: readonly Step[];
 }
 
-/** Runs the session's scenario from zero for `events` events. Throws if it has not so many. */
+/**
+ * Runs the session's scenario from the start for `events` events. Throws if the run ends earlier.
+ */
 export function fromZero(session: Session, events: number): Naive {
   const spec = assemble(session.toScenario(), session.algorithm);
   const kernel = new Kernel(spec);
@@ -30,12 +32,12 @@ export function fromZero(session: Session, events: number): Naive {
   return { kernel, trace, facts, steps };
 }
 
-/** All that a world shows, as plain values. */
+/** Converts a kernel's world to plain values for comparison. */
 export function shown({ kernel }: { readonly kernel: Kernel }): unknown {
   return portrait(kernel.view);
 }
 
-/** A world as plain values, for comparing. */
+/** Converts a world view to plain values for comparison. */
 export function portrait(world: Session['world']): unknown {
   return {
     us: world.us,
@@ -49,7 +51,7 @@ export function portrait(world: Session['world']): unknown {
   };
 }
 
-/** Every event and send of a trace, for comparing. */
+/** Converts all events and sends of a trace to plain values for comparison. */
 export function pages(trace: Session['trace']): unknown {
   return {
     events: Array.from({ length: trace.length }, (_, event) => trace.event(event)),

@@ -1,4 +1,4 @@
-/** The columns of the table of faults: whatever the registry has. For tests only. */
+/** Builds the columns of the fault table from the algorithm registry. For tests only. */
 import { loadAlgorithm, registry } from '../../algorithms/registry';
 import { properties as engineProperties } from '../../properties/engine';
 import { loadProperties } from '../../properties/registry';

@@ -1,28 +1,31 @@
 /**
- * What theory lets one expect of each algorithm under each class of fault, as data, and why some cells come out
- * otherwise: `subjects/<id>/faults.ts`. Nothing is measured here. `H` holds, `S` nobody leads, `V` violated, `B` two
- * lead for a bounded time, `X` refused; `?`: theory does not say whether anybody leads.
+ * The theoretical result for each algorithm and fault class, and the reasons why some measured
+ * results differ. `H`: the properties hold. `S`: no leader. `V`: violated. `B`: two leaders for a
+ * bounded time. `X`: the scenario is rejected. `?`: theory does not say whether there is a leader.
  */
 import { findInFolder } from '../../lib/findInFolder';
 import { SUBJECTS } from '../subjects';
 
-/** The rows in the order in which the lists name them. */
+/** The row order of every list of expected results. */
 const ROWS: readonly string[] = ['minority-crash', 'majority-crash', 'crash-restart', 'disk-lost']
   .concat(['loss', 'duplicate', 'delay', 'partition', 'one-way', 'pause'])
   .concat(['drift-inside', 'drift-beyond', 'jump', 'duplicate-ids']);
 
-/** Which columns a list is for: the beginning of their names, the longest that fits. One entry for each row. */
+/**
+ * `columns` is a prefix of column names, and the longest matching prefix wins. `letters` has one
+ * comma-separated entry per row.
+ */
 export type Expected = readonly [columns: string, letters: string];
 
-/** Why a cell comes out otherwise than expected. */
+/** Explains why a measured result differs from the theoretical one. */
 export interface Reason {
-  /** Beginning of the names of the columns. */
+  /** A prefix of the names of the affected columns. */
   readonly columns: string;
   readonly row: string;
   readonly why: string;
 }
 
-/** What the file of an algorithm gives. */
+/** The exports of an algorithm's fault expectations module. */
 interface Faults {
   readonly expected: readonly Expected[];
   readonly reasons?: readonly Reason[];
@@ -34,10 +37,10 @@ const files = import.meta.glob<Faults>(
 );
 const all = SUBJECTS.flatMap((id) => findInFolder(files, id) ?? []);
 
-/** Each must be needed: the test says which is not. */
+/** A test fails if any of these reasons is unused. */
 export const reasons: readonly Reason[] = all.flatMap((one) => one.reasons ?? []);
 
-/** The letters that are expected of a cell; null: nothing is said of this column. */
+/** Returns the expected result code for a table cell, or null if the column has no expectations. */
 export function expectedOf(column: string, row: string): string | null {
   const lists = all.flatMap(({ expected }) => expected);
   const fitting = lists.filter(([name]) => `${column} `.startsWith(`${name} `));
@@ -45,19 +48,19 @@ export function expectedOf(column: string, row: string): string | null {
   return best?.[1].split(', ')[ROWS.indexOf(row)] ?? null;
 }
 
-/** True if what was measured is what is expected. */
 export function agrees(measured: string, expected: string): boolean {
   const [safety = '', live = ''] = measured.split(' ');
   const [wanted = '', wantedLive = ''] = expected.split(' ');
-  // Two may believe that they lead and nothing come of it: that is no overlap of reigns yet.
+  // `b` satisfies both `H` and `B`: two nodes believed that they led, but their leadership periods
+  // did not overlap.
   const family: { readonly [letter: string]: string } = { H: 'Hb', B: 'Bb', V: 'V', X: 'X' };
   const isSafety = (family[wanted] ?? '').includes(safety);
-  // What happens to leading once a claim is broken is not said.
+  // Once safety is violated, liveness is not compared.
   const isOpen = wantedLive === '?' || safety === 'V';
   return isSafety && (isOpen || (wantedLive === 'S') === (live !== ''));
 }
 
-/** Why a cell comes out otherwise; null if nothing is said. */
+/** Returns the most specific reason for a table cell, or null if there is none. */
 export function reasonFor(column: string, row: string): Reason | null {
   const fitting = reasons.filter(
     (one) => one.row === row && `${column} `.startsWith(`${one.columns} `),

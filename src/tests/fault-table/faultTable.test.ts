@@ -1,7 +1,7 @@
 /**
- * The table of docs/faults.md is what runs give. Here one row of each column is measured again, another one for
- * each column; with CONCLAVE_DEEP=1 (`npm run test:deep`) the whole table is. UPDATE_FAULTS=1 as well
- * writes it anew; alone it measures only the cells that the table does not have yet, and adds them.
+ * Checks the table in docs/faults.md against real runs. By default, one cell per column is
+ * measured. CONCLAVE_DEEP=1 (`npm run test:deep`) measures all cells. UPDATE_FAULTS=1 adds missing
+ * cells or, with CONCLAVE_DEEP=1, rewrites the whole table.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -29,19 +29,19 @@ const all = registered.filter(
 );
 const names = all.map(({ id }) => id);
 
-/** What nothing excuses: a claim that is broken though all that it assumes held. */
+/** Returns the properties that were violated although their assumptions held. */
 function bugs(measured: Measured): readonly string[] {
   return measured.refused ? [] : measured.outcomes.flatMap((outcome) => outcome.bugs);
 }
 
-/** Measures a cell, which must show no bug. */
+/** Measures a table cell, asserts that it shows no bug, and returns its result code. */
 function letters(column: Column, row: FaultRow): string {
   const measured = measure(column, row);
   expect(bugs(measured), keyOf(column.id, row.id)).toEqual([]);
   return lettersOf(measured);
 }
 
-/** Every cell, measured unless it is known. */
+/** Measures every cell that is not in `known`. */
 function cells(known: Cells = new Map()): Cells {
   const found = new Map<string, string>();
   for (const column of all) {
@@ -60,21 +60,21 @@ beforeAll(() => {
   writeFileSync(PAGE, written);
 }, 600_000);
 
-describe('the table of faults', () => {
+describe("fault table", () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
     const wanted = all.flatMap(({ id }) => faultRows.map((row) => keyOf(id, row.id)));
     expect([...shown.keys()].sort()).toEqual(wanted.sort());
     for (const shownLetters of shown.values()) expect(shownLetters).toMatch(/^([HBbV]( [Sf])?|X)$/);
   });
 
-  it('has expectations of every column, one for each row', () => {
+  it("has an expected result for every cell", () => {
     const missing = names.filter((column) =>
       faultRows.some(({ id }) => (expectedOf(column, id) ?? '') === ''),
     );
     expect(missing).toEqual([]);
   });
 
-  it('says nothing that it does not explain, and explains nothing that is not so', () => {
+  it("explains every deviation from theory and has no unused explanations", () => {
     const needed = new Set<unknown>();
     for (const column of names) {
       for (const { id } of faultRows) {
@@ -93,10 +93,10 @@ describe('the table of faults', () => {
   });
 
   it.each(part(all.map((column, index) => [column.id, index] as const)))(
-    '%s: a row of it comes out as shown',
+    "%s: a sampled cell matches the docs",
     (_id, index) => {
       const column = all[index];
-      // Another row for each column; the last, which is refused, costs nothing anywhere.
+      // Sample a different row for each column. Skip the last row, which only tests validation.
       const row = faultRows[(index * 5 + 3) % (faultRows.length - 1)];
       if (column === undefined || row === undefined) throw new Error('no such cell');
       expect(letters(column, row)).toBe(shown.get(keyOf(column.id, row.id)));
@@ -114,7 +114,7 @@ describe('the table of faults', () => {
   }
 
   it.runIf(isDeep && !isUpdate)(
-    'comes out as shown, every cell',
+    "matches the docs in every cell",
     () => {
       const measured = cells();
       expect([...measured]).toEqual([...measured.keys()].map((key) => [key, shown.get(key)]));
@@ -123,7 +123,7 @@ describe('the table of faults', () => {
   );
 });
 
-describe('the letters', () => {
+describe("result codes", () => {
   const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, reigns: 1 };
   const calm = { ...run, seatedTogether: false, believedTogether: false };
   const of = (...outcomes: readonly object[]): string =>
@@ -134,11 +134,11 @@ describe('the letters', () => {
       outcomes: outcomes.map((outcome) => ({ ...calm, ...outcome })),
     });
 
-  it('tell the worst of any run, and what most of them lacked', () => {
+  it("report the worst safety result and the majority liveness result", () => {
     expect(of({}, {})).toBe('H');
     expect(of({}, { believedTogether: true })).toBe('b');
     expect(of({}, { believedTogether: true, seatedTogether: true })).toBe('B');
-    // A claim that assumes something and broke without two leaders: nobody was misled by it.
+    // A conditional property that is violated without split brain does not count as a violation.
     expect(of({ brokenIf: ['G2'] }, {})).toBe('H');
     expect(of({ brokenIf: ['B3'], believedTogether: true }, {})).toBe('V');
     expect(of({ brokenMust: ['R4'] }, {})).toBe('V');
@@ -147,7 +147,7 @@ describe('the letters', () => {
     expect(lettersOf({ refused: true })).toBe('X');
   });
 
-  it('agree with what is expected, or not', () => {
+  it("are matched against the expected codes", () => {
     expect(agrees('b', 'H')).toBe(true);
     expect(agrees('b', 'B')).toBe(true);
     expect(agrees('H f', 'H S')).toBe(true);

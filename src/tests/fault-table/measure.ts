@@ -1,6 +1,7 @@
 /**
- * One cell of the table of faults, measured: a quiet cluster, the fault, and what came of it over some
- * seeds. The verdicts are those of the algorithm's own claims; nothing here knows an algorithm.
+ * Measures one cell of the fault table by injecting a fault into a stable cluster with several
+ * seeds. Verdicts come from the algorithm's own properties, so this code is independent of any
+ * algorithm.
  */
 import { variantFor } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
@@ -15,32 +16,43 @@ import { SelfBelievers } from '../../fuzz/coverage/facts';
 import { ObservedRun } from '../../fuzz/observed';
 import type { FaultRow, Quiet } from '../../lab/faultRows';
 
-/** A variant of an algorithm with what is claimed of it: one column. */
+/** One column of the table: an algorithm variant and its properties. */
 export interface Column {
-  /** `bully`, or `bully garcia-molina`. */
+  /** For example, `bully` or `bully garcia-molina`. */
   readonly id: string;
   readonly algorithm: Algorithm;
   readonly variant: string | null;
   readonly properties: readonly Property[];
 }
 
-/** What came of one run. */
 export interface Outcome {
-  /** Ids of claims about safety that broke: those that hold always, and those that assume something. */
+  /**
+   * The IDs of violated safety properties: unconditional ones here, and conditional ones in
+   * `brokenIf`.
+   */
   readonly brokenMust: readonly string[];
   readonly brokenIf: readonly string[];
-  /** Ids of those of them that nothing excuses: the algorithm here, or a claim about it, is wrong. */
+  /**
+   * The IDs of properties violated although their assumptions held. Either the implementation or
+   * the property is wrong.
+   */
   readonly bugs: readonly string[];
-  /** Two were seated at once; two believed at once that they lead. */
+  /**
+   * True if two established leaders existed at once. `believedTogether` is true if two nodes
+   * believed that they led at once.
+   */
   readonly seatedTogether: boolean;
   readonly believedTogether: boolean;
-  /** Share of the time in which somebody was seated, from some time after the fault on; from 0 to 1. */
+  /** The fraction of time with an established leader after the grace period, from 0 to 1. */
   readonly led: number;
-  /** Reigns that began in that time. */
+  /** The number of leadership periods that began after the grace period. */
   readonly reigns: number;
 }
 
-/** A cell: what was seen in so many seeds. `refused`: the validator does not let it run. */
+/**
+ * The outcomes of one table cell across its seeds. `refused` means that validation rejects the
+ * scenario.
+ */
 export type Measured =
   | { readonly refused: true }
   | {
@@ -52,20 +64,24 @@ export type Measured =
 
 export const SEEDS = 10;
 const NODES = 5;
-/** The quiet cluster must have a leader by then, in units. */
+/** The fault-free cluster must elect a leader within this many time units. */
 const PATIENCE = 20;
-/** The run ends so many units after the fault began. */
+/** The run ends this many time units after the fault begins. */
 const WATCHED = 8;
-/** Whether anybody leads is looked at from so many units after the fault on: noticing takes time. */
+/**
+ * Leadership is measured from this many time units after the fault, to allow for failure detection.
+ */
 const GRACE = 3;
-/** So many reigns in that time are no lasting ones. */
+/** With this many new leaders in the measured period, leadership counts as flapping. */
 const FLAPS = 3;
 
 function paramsOf({ variant }: Column): { readonly [name: string]: Json } {
   return variant === null ? {} : { variant };
 }
 
-/** The unit of a column's times: the longest it waits for anything that its variant declares. */
+/**
+ * A column's time unit is the longer of its variant's failure detection time and routine interval.
+ */
 function unitOf(column: Column): number {
   const variant = variantFor(column.algorithm, paramsOf(column));
   const given = Object.fromEntries(variant.params.map(({ name, default: usual }) => [name, usual]));
@@ -85,7 +101,10 @@ function scenarioOf(column: Column, seed: string, more: Partial<Scenario>): Scen
   };
 }
 
-/** Plays the cluster until it has a leader; what a row must know of it, or null if it never has one. */
+/**
+ * Runs the cluster until it has a leader and describes its state. Returns null if no leader is
+ * elected.
+ */
 function quietOf(column: Column, seed: string): Quiet | null {
   const unitMs = unitOf(column);
   const scenario = scenarioOf(column, seed, { untilMs: PATIENCE * unitMs });
@@ -104,7 +123,7 @@ function quietOf(column: Column, seed: string): Quiet | null {
   };
 }
 
-/** Two at once, and how long somebody was seated: followed event by event. */
+/** Replays the facts to detect overlapping leaders and to measure the time with a leader. */
 function leadingIn(facts: readonly Fact[], fromUs: Micros, endUs: Micros) {
   const believers = new SelfBelievers();
   const seats = new Set<NodeId>();
@@ -121,7 +140,7 @@ function leadingIn(facts: readonly Fact[], fromUs: Micros, endUs: Micros) {
   };
   let event = -1;
   for (const fact of facts) {
-    if (fact.event !== event) look(fact.us); // All that one event did is one instant.
+    if (fact.event !== event) look(fact.us); // The facts of one event take effect together, so the state is sampled only between events.
     event = fact.event;
     believers.note(fact);
     if (fact.fact === 'seated') {
@@ -148,7 +167,7 @@ function outcomeOf(run: ObservedRun, column: Column, quiet: Quiet): Outcome {
   return { brokenMust: ids('MUST'), brokenIf: ids('IF'), bugs, ...leading };
 }
 
-/** Plays one seed of a cell. */
+/** Returns null if the cluster elects no leader before the fault. */
 export function playCell(column: Column, row: FaultRow, seed: string): Outcome | null {
   const quiet = quietOf(column, seed);
   if (quiet === null) return null;
@@ -163,7 +182,6 @@ export function playCell(column: Column, row: FaultRow, seed: string): Outcome |
   return outcomeOf(run, column, quiet);
 }
 
-/** Measures a cell over its seeds. */
 export function measure(column: Column, row: FaultRow, seeds: number = SEEDS): Measured {
   const { mandate } = variantFor(column.algorithm, paramsOf(column));
   if (row.refused !== undefined) {
@@ -178,20 +196,26 @@ export function measure(column: Column, row: FaultRow, seeds: number = SEEDS): M
   return { refused: false, seeds, mandate, outcomes };
 }
 
-/** True if the claims of the algorithm were broken: one that always holds, or two led because of it. */
+/**
+ * True if an unconditional property was violated, or a conditional one in a run with split brain.
+ */
 function isViolated(outcome: Outcome): boolean {
   const { brokenMust, brokenIf, believedTogether } = outcome;
   return brokenMust.length > 0 || (brokenIf.length > 0 && believedTogether);
 }
 
-/** The letters of a cell: what was seen in any of its runs, and what most of them lacked. */
+/**
+ * The safety code reflects the worst run. The liveness code (`S` or `f`) is added if at least half
+ * of the runs show it.
+ */
 export function lettersOf(measured: Measured): string {
   if (measured.refused) return 'X';
   const { outcomes, seeds, mandate } = measured;
   const any = (holds: (outcome: Outcome) => boolean): boolean => outcomes.some(holds);
   const most = (holds: (outcome: Outcome) => boolean): boolean =>
     2 * (outcomes.filter(holds).length + seeds - outcomes.length) >= seeds;
-  // Where a majority or a grant makes a leader, an older reign that is not over yet has nobody behind it.
+  // When leadership requires a majority or a grant, an overlapping older leader has no support and
+  // does not count as a second leader.
   const isComponent = mandate === 'component';
   const together = isComponent && any(({ seatedTogether }) => seatedTogether) ? 'B' : 'b';
   const split = any(({ believedTogether }) => believedTogether) ? together : 'H';

@@ -1,10 +1,13 @@
-/** The table of faults as Markdown: cells as measured, and what differs from theory. Measures nothing. */
+/**
+ * Formats the measured fault table as Markdown, with notes on the differences from theory, and
+ * parses it back.
+ */
 import { agrees, expectedOf, reasonFor } from './expected';
 import { faultRows } from '../../lab/faultRows';
 import { TABLE_HEAD, keyOf } from '../../lab/faultTable';
 import type { Cells } from '../../lab/faultTable';
 
-/** Everything below the head. */
+/** Returns the generated part of the document, starting at the marker. */
 export function tableText(names: readonly string[], cells: Cells): string {
   const lines = [
     TABLE_HEAD,

@@ -1,7 +1,7 @@
 /**
- * One scenario, one trace, for ever: every golden run has the hashes that are written down, is the same
- * when repeated, and does not care who looks on or what its clocks read. UPDATE_GOLDEN=1 writes the
- * hashes anew: only for a change of behaviour that is meant, with a new version number.
+ * A scenario must always produce the same trace. Every golden run must match its stored hashes, be
+ * repeatable, and be independent of observers and clock offsets. UPDATE_GOLDEN=1 rewrites the
+ * hashes: use it only for an intended behavior change, together with a version bump.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -35,7 +35,10 @@ import { part } from '../../lib/testing/amount';
 
 const FILE = new URL('./golden-hashes.json', import.meta.url);
 
-/** What the file holds: the versions that made the hashes, and the hashes by scenario. */
+/**
+ * The contents of `golden-hashes.json`: the versions that produced the hashes, and the hashes by
+ * scenario name.
+ */
 interface Written {
   readonly made: { readonly [what: string]: number };
   readonly runs: { readonly [name: string]: Quarters };
@@ -51,7 +54,7 @@ function specNamed(name: string): RunSpec {
   return spec;
 }
 
-/** The versions of what computes the golden runs. */
+/** Returns the current versions of the engine, algorithms and workloads. */
 function allVersions(): Written['made'] {
   const algorithms = [...specs.values()].map(({ algorithm }) => algorithm);
   return {
@@ -73,7 +76,7 @@ beforeAll(async () => {
   ({ made, runs: written } = JSON.parse(readFileSync(FILE, 'utf8')) as Written);
 }, 60_000);
 
-/** Everything that someone who looks on could attach, in all mixtures. */
+/** Returns an observer for the trace, for the facts, for the steps, and for all three. */
 function observers(spec: RunSpec): readonly (readonly [string, Observer])[] {
   const trace = () => new Trace(spec.actors.map(({ id }) => id));
   const facts = (): Fact[] => [];
@@ -87,7 +90,7 @@ function observers(spec: RunSpec): readonly (readonly [string, Observer])[] {
   ];
 }
 
-/** What a page asks for while it plays, and a person who looks into things. */
+/** Performs the seeks and reads that the UI does during playback and inspection. */
 function readAll(session: Session, draws: Stream): void {
   const { event } = session.playhead;
   session.seekEvent(draws.between(0, event));
@@ -100,7 +103,7 @@ function readAll(session: Session, draws: Stream): void {
   session.seekEvent(event);
 }
 
-/** The first event in which another run of a golden scenario differs from this one. */
+/** Repeats a golden scenario and describes the first event that differs from `run`. */
 function whereItParts(name: string, run: RunRecord): string {
   const other = comparedRecord(recordRun(specNamed(name)));
   const divergence = firstDivergence(comparedRecord(run), other);
@@ -108,7 +111,7 @@ function whereItParts(name: string, run: RunRecord): string {
 }
 
 describe('the golden scenarios', () => {
-  it('are many, differently named, of each algorithm, and all written down', () => {
+  it("have unique names and stored hashes, and cover every algorithm and workload", () => {
     const names = GOLDEN.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     expect(Object.keys(written)).toEqual(names);
@@ -124,11 +127,11 @@ describe('the golden scenarios', () => {
     }
   });
 
-  it('were written down by these versions', () => {
+  it("were recorded by the current versions", () => {
     expect(made).toEqual(allVersions());
   });
 
-  it('do every command there is to some effect, for each algorithm that has it', () => {
+  it("exercise every command that Raft and Bully support", () => {
     for (const id of ['raft', 'bully']) {
       const done = new Set<string>();
       for (const { name, scenario } of GOLDEN) {
@@ -156,7 +159,7 @@ describe('the golden scenarios', () => {
     const spec = specNamed(name);
     const golden = written[name] ?? { events: 0, hashes: [] };
     const first = quartersOf(spec, golden.events);
-    // A hash that is the same at the end was the same after every event.
+    // The hash is cumulative, so equal final hashes imply equal hashes after every event.
     const again = recordRun(spec);
     const isSame = again.hashes.at(-1) === first.hashes[3] && again.lines.length === first.events;
     expect(isSame ? 'the same twice' : whereItParts(name, again)).toBe('the same twice');
@@ -167,8 +170,8 @@ describe('the golden scenarios', () => {
   });
 });
 
-describe('nothing but the scenario decides a golden run', () => {
-  it('whoever looks on', () => {
+describe("a golden run depends only on its scenario", () => {
+  it("is the same with any observer", () => {
     for (const { name } of part(GOLDEN)) {
       const spec = specNamed(name);
       const golden = written[name];
@@ -178,7 +181,7 @@ describe('nothing but the scenario decides a golden run', () => {
     }
   });
 
-  it('whoever plays it, reads it and goes back and forth in it', { timeout: 120_000 }, async () => {
+  it("is the same when a session seeks back and forth and inspects it", { timeout: 120_000 }, async () => {
     const draws = new Stream('reader');
     for (const { scenario } of part(GOLDEN)) {
       await loadProperties(scenario.algorithm, scenario.workload?.kind);
@@ -195,7 +198,7 @@ describe('nothing but the scenario decides a golden run', () => {
     }
   });
 
-  it('whether it comes as a document or as a link', async () => {
+  it("is the same when loaded from a share link", async () => {
     for (const { name, scenario } of part(GOLDEN)) {
       const { algorithm } = specNamed(name);
       const link = encodeLink({ scenario, made: versionsNow(algorithm) });
@@ -207,7 +210,7 @@ describe('nothing but the scenario decides a golden run', () => {
     }
   });
 
-  it('whatever its clocks read at the start', () => {
+  it("is the same with any initial clock offsets", () => {
     const draws = new Stream('offsets');
     for (const { name } of part(GOLDEN)) {
       const spec = specNamed(name);
@@ -219,7 +222,8 @@ describe('nothing but the scenario decides a golden run', () => {
         }
         const moved = quartersOf({ ...spec, clocks }, written[name]?.events);
         const what = `${name}, round ${round}`;
-        // Its record bears times that nobody compares: they are in messages, and so in the hash.
+        // Kubernetes leases contain timestamps that are never compared but are sent in messages, so
+        // they change the hash.
         const isStamped = spec.algorithm.id === 'kubernetes';
         if (isStamped) expect(moved.events, what).toBe(written[name]?.events);
         else expect(moved, what).toEqual(written[name]);

@@ -1,6 +1,6 @@
 /**
- * The golden scenarios made ready to run, and their hashes computed: in whatever engine this is
- * executed in. Knows nothing of files or browsers.
+ * Runs the golden scenarios and computes their hashes. Uses no file or browser APIs, so it works in
+ * any JavaScript engine.
  */
 import type { RunSpec } from '../../engine/spec';
 import { assemble } from '../../scenario/assemble';
@@ -12,12 +12,12 @@ import { quartersOf } from './quarters';
 import type { GoldenScenario } from './scenarios';
 import { GOLDEN } from './scenarios';
 
-/** A golden run by its name. */
+/** The checkpoint hashes of a golden run, with its name. */
 export interface NamedQuarters extends Quarters {
   readonly name: string;
 }
 
-/** Checks the scenario as a link's would be and makes it ready. Rejects if it is refused. */
+/** Validates the scenario like a share link and assembles its run. Rejects if it is invalid. */
 export async function goldenSpec({ name, scenario }: GoldenScenario): Promise<RunSpec> {
   const loaded = await loadDocument(scenario, 'link');
   if (!loaded.ok) {
@@ -27,7 +27,10 @@ export async function goldenSpec({ name, scenario }: GoldenScenario): Promise<Ru
   return assemble(loaded.value.scenario, loaded.value.algorithm);
 }
 
-/** The hashes of every golden run, in order; `expected`: the events each should have, by place. */
+/**
+ * Computes the hashes of every golden run, in order. `expected` holds each run's expected event
+ * count, by index.
+ */
 export async function goldenQuarters(
   expected: readonly (number | undefined)[] = [],
 ): Promise<readonly NamedQuarters[]> {
@@ -39,7 +42,10 @@ export async function goldenQuarters(
   return all;
 }
 
-/** A golden run event by event, for finding the first that differs. Rejects for an unknown name. */
+/**
+ * Records every event of a golden run, to locate the first divergence. Rejects if the name is
+ * unknown.
+ */
 export async function goldenRecord(name: string): Promise<RunRecord> {
   const one = GOLDEN.find((golden) => golden.name === name);
   if (one === undefined) throw new Error(`There is no golden scenario ${name}`);

@@ -1,12 +1,12 @@
 /**
- * Runs that any algorithm can be put through, without the algorithm: faults of nodes and links, hands on
- * single messages and timers, holds. The quieter ones are in `troubles.ts`.
+ * Algorithm-independent golden scenarios that exercise commands: node and link faults, commands on
+ * single messages and timers, and holds.
  */
 import type { Trouble } from './troubles';
 
 const EVERYBODY = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** Nodes that crash, forget, sleep and read wrong clocks. */
+/** Crashes, disk loss, pauses and clock faults. */
 const NODES: readonly Trouble[] = [
   {
     name: 'messages wait for a crashed node',
@@ -72,7 +72,7 @@ const NODES: readonly Trouble[] = [
   },
 ];
 
-/** Links that are cut, joined and changed. */
+/** Links that are cut, restored and reconfigured. */
 const LINKS: readonly Trouble[] = [
   {
     name: 'cut apart and healed',
@@ -136,7 +136,7 @@ const LINKS: readonly Trouble[] = [
   },
 ];
 
-/** What a person does to single messages and timers, and when. */
+/** Commands on single messages and timers, holds, and command ordering. */
 const HANDS: readonly Trouble[] = [
   {
     name: 'hands on single messages',
@@ -209,7 +209,7 @@ const HANDS: readonly Trouble[] = [
   },
 ];
 
-/** Everything at a time. */
+/** Many kinds of faults in one run. */
 const STORMS: readonly Trouble[] = [
   {
     name: 'a storm',

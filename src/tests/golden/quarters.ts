@@ -1,27 +1,27 @@
 /**
- * The hashes of a run after each quarter of its events. Two engines that agree on them have computed
- * the same run, event for event; where they do not, the first wrong quarter says where to look.
+ * Trace hashes after each quarter of a run's events. If two engines agree on them, they computed
+ * the same run. Otherwise, the first mismatch narrows down where they diverge.
  */
 import { Kernel } from '../../engine/kernel';
 import type { Observer } from '../../engine/world';
 import type { RunSpec } from '../../engine/spec';
 
-/** What is written down of a golden run. */
+/** The data stored for a golden run. */
 export interface Quarters {
-  /** Events of the whole run. */
+  /** The total number of events in the run. */
   readonly events: number;
-  /** Hashes after 25, 50, 75 and 100 % of them, rounded down. */
+  /** The trace hashes after 25, 50, 75 and 100% of the events, rounded down. */
   readonly hashes: readonly string[];
 }
 
-/** The number of events after which each quarter of a run ends. */
+/** Returns the event count at the end of each quarter of a run. */
 export function quarterEvents(events: number): readonly number[] {
   return [1, 2, 3, 4].map((quarter) => Math.floor((events * quarter) / 4));
 }
 
 /**
- * Runs to the end. Where the quarters end depends on `expected`, the events the run should have; without
- * it the run is made twice. Hashes past the end are those of the end.
+ * The checkpoints are placed using `expected`, the expected event count. Without it, an extra run
+ * counts the events. Checkpoints past the end get the final hash.
  */
 export function quartersOf(
   spec: RunSpec,
@@ -45,7 +45,7 @@ function eventsOf(spec: RunSpec): number {
   return kernel.events;
 }
 
-/** `null` if the two are the same, else in words how far they agree. */
+/** Describes where the two runs diverge, or returns null if they match. */
 export function differenceOf(golden: Quarters, found: Quarters): string | null {
   const ends = quarterEvents(golden.events);
   const wrong = golden.hashes.findIndex((hash, quarter) => hash !== found.hashes[quarter]);

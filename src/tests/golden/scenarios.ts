@@ -1,14 +1,13 @@
 /**
- * The golden scenarios: the runs whose hashes are written down in `golden-hashes.json` and must come
- * out the same everywhere and for ever. Documents as a link holds them; nothing here runs them. They are in
- * `subjects/`: one file for each algorithm and each workload.
+ * Collects the golden scenarios of every algorithm and workload. Their hashes are stored in
+ * `golden-hashes.json`, and must be the same on every platform and in every release.
  */
 import { findInFolder } from '../../lib/findInFolder';
 import type { Scenario } from '../../scenario/types';
 import { SUBJECTS } from '../subjects';
 import type { Trouble } from './troubles';
 
-/** A scenario under a name of its own: `raft: slow disks`, `payments on raft: a key`. */
+/** A scenario with a unique name, such as `raft: slow disks` or `payments on raft: a key`. */
 export interface GoldenScenario {
   readonly name: string;
   readonly scenario: Scenario;
@@ -21,7 +20,7 @@ const files = import.meta.glob<{ readonly golden: readonly Trouble[] }>(
   },
 );
 
-/** All of them, algorithm by algorithm, then workload by workload. */
+/** Ordered by algorithm, followed by the workloads. */
 export const GOLDEN: readonly GoldenScenario[] = SUBJECTS.flatMap((id) =>
   (findInFolder(files, id)?.golden ?? []).map(({ algorithm = id, ...trouble }) => ({
     name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${trouble.name}`,

@@ -1,17 +1,12 @@
-/**
- * Runs that any algorithm can be put through, without the algorithm: sizes, networks, disks and clocks.
- * Those that live by their commands are in `handTroubles.ts`; `scenarios.ts` makes golden scenarios of
- * them all. Plain documents.
- */
+/** Algorithm-independent golden scenarios that vary the cluster size, network, disks and clocks. */
 import type { Scenario } from '../../scenario/types';
 
-/** A scenario that may leave open which algorithm it runs: that whose trouble it is. */
+/** A named scenario. `algorithm` defaults to the algorithm whose golden list contains it. */
 export type Trouble = Omit<Scenario, 'v' | 'algorithm'> & {
   readonly name: string;
   readonly algorithm?: string;
 };
 
-/** Small clusters and large ones. */
 const SIZES: readonly Trouble[] = [
   {
     name: 'one node alone',
@@ -70,7 +65,7 @@ const SIZES: readonly Trouble[] = [
   },
 ];
 
-/** Every distribution of delays, and what else links can do to messages. */
+/** Every delay distribution, plus loss, duplication, ordering and per-link rules. */
 const NETWORKS: readonly Trouble[] = [
   {
     name: 'every delay the same',
@@ -128,7 +123,7 @@ const NETWORKS: readonly Trouble[] = [
   },
 ];
 
-/** Disks, clocks, timers and seats. */
+/** Disks, clocks, initial timers and an initial leader. */
 const MACHINES: readonly Trouble[] = [
   {
     name: 'slow disks',

@@ -1,14 +1,17 @@
-/** All mutants there are, and the table that says in how many seeds the swarm found each. */
+/**
+ * Collects all algorithm and engine mutants, and formats the table of how often fuzzing detects
+ * each.
+ */
 import { findInFolder } from '../../lib/findInFolder';
 import { registry } from '../../algorithms/registry';
 import { engineMutants } from './engine';
 import type { Hunted } from './hunt';
 import type { Mutant } from '../../fuzz/mutation/types';
 
-/** What the file of an algorithm gives. */
+/** The exports of an algorithm's mutants module. */
 interface Mutants {
   readonly mutants: readonly Mutant[];
-  /** In how many seeds the swarm has to find each. */
+  /** Fuzzing must detect each of these mutants within this many seeds. */
   readonly seeds?: number;
 }
 
@@ -23,10 +26,9 @@ export const collection: readonly Mutant[] = [
   ...engineMutants,
 ];
 
-/** How many seeds the swarm has to find a mutant. */
 const SEEDS = 200;
 
-/** How many seeds the swarm has to find this one. */
+/** Returns the number of seeds within which fuzzing must detect the mutant. */
 export function seedsFor({ of }: Mutant): number {
   return fileOf(of)?.seeds ?? SEEDS;
 }
@@ -37,12 +39,12 @@ export const TABLE_HEAD = [
   '| --- | --- | --- | --- | --- | --- |',
 ].join('\n');
 
-/** The columns of a row that need no hunt. */
+/** Formats the table columns that do not depend on search results. */
 export function labelOf({ of, id, breaks, noticedBy }: Mutant): string {
   return `| ${of} | ${id} | ${breaks} | ${noticedBy.join(', ')} |`;
 }
 
-/** The row of a mutant, as Markdown. */
+/** Formats a mutant's search result as a Markdown table row. */
 export function rowOf({ mutant, tried, found, firstSeed, firstBy, by }: Hunted): string {
   const first = firstSeed === null ? 'never' : `seed ${firstSeed}, ${firstBy.join(', ')}`;
   const counts = by.map(({ id, seeds }) => `${id} ${seeds}`).join(', ');

@@ -1,6 +1,6 @@
 /**
- * The engine with one mistake each, put into a method of one of its classes for the time of a run. What
- * they break is what every algorithm and every claim stands on.
+ * Engine mutants. Each patches one bug into an engine method for the duration of a run, breaking a
+ * guarantee that all algorithms and properties rely on.
  */
 import type { Actor, Flying, TimerSlot } from '../../engine/actor';
 import { Commands } from '../../engine/commands';
@@ -13,10 +13,10 @@ import { World } from '../../engine/world';
 import type { Item } from '../../engine/world';
 import type { Mutant } from '../../fuzz/mutation/types';
 
-/** A method with a mistake: gets the object, the sound method, and what it was called with. */
+/** A buggy replacement that receives the object, the original method and its arguments. */
 type Wrong<S, A extends unknown[], R> = (self: S, sound: (...args: A) => R, ...args: A) => R;
 
-/** Replaces a method while a run is played, and puts the sound one back whatever happens. */
+/** Replaces a method during a run, and restores the original even if the run throws. */
 function patching<S extends object, A extends unknown[], R>(
   prototype: S,
   method: string,
@@ -46,7 +46,10 @@ function mutant(
   return { id, of: 'engine', breaks, noticedBy, exhibit };
 }
 
-/** One message in so many is mistreated where all would be too plain. */
+/**
+ * Some bugs affect only one message in this many, because affecting all would be too easy to
+ * detect.
+ */
 const SOME = 16;
 const isSome = (flying: Flying): boolean => flying.sent >= 0 && flying.number % SOME === 0;
 
@@ -67,7 +70,7 @@ const fifoBroken = patching<Links, [number, number], number>(
   (self, _sound, link, us) => self.noteDue(link, us),
 );
 
-/** A message that should not be handled now is, if `isMistaken`. */
+/** Delivers a message that should not be delivered now, whenever `shouldDeliver` is true. */
 function handlesWrongly(
   isMistaken: (stepper: Stepper, actor: Actor, flying: Flying) => boolean,
 ): Mutant['exhibit'] {
@@ -185,7 +188,7 @@ const timerLostInPause = patching<DueCheck, [Actor, Item], boolean>(
   },
 );
 
-/** Sends of all runs since the program began: what no run may depend on. */
+/** Counts sends across all runs in the process. No correct run may depend on such state. */
 let sendsEver = 0;
 
 const luckOfThePast = patching<Effects, [Flying], void>(

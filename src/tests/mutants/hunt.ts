@@ -1,6 +1,6 @@
 /**
- * Lets the swarm loose on a mutant: in how many of its seeds is the mistake found, and by whom. The
- * trials are those of the sound algorithm, drawn once for all its mutants.
+ * Fuzzes a mutant to find out which seeds and properties detect its bug. The trials are generated
+ * once from the correct algorithm and shared by all its mutants.
  */
 import type { Algorithm } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
@@ -10,25 +10,24 @@ import { runTrial } from '../../fuzz/trial';
 import type { TrialOutcome } from '../../fuzz/trial';
 import type { Mutant } from '../../fuzz/mutation/types';
 
-/** What came of a hunt. */
 export interface Hunted {
   readonly mutant: Mutant;
-  /** Seeds that were tried. */
+  /** The number of seeds that were tried. */
   readonly tried: number;
-  /** In how many of them one of those who must notice it did. */
+  /** The number of seeds in which at least one of the `noticedBy` checks failed. */
   readonly found: number;
-  /** The first such seed, from 1; null: never. */
+  /** The first seed that detected the bug, counting from 1, or null if none did. */
   readonly firstSeed: number | null;
-  /** Who noticed it in that seed, in the order in which the mutant names them. */
+  /** The checks that failed in that seed, in the order of `noticedBy`. */
   readonly firstBy: readonly string[];
-  /** In how many seeds each of them did, in the same order. */
+  /** The number of detecting seeds per check, in the order of `noticedBy`. */
   readonly by: readonly { readonly id: string; readonly seeds: number }[];
 }
 
-/** The trials of an algorithm by number, from 1, each drawn when it is first asked for. */
+/** Generates an algorithm's trials on demand and caches them by number. */
 export class Trials {
   private readonly drawn = new Map<number, Trial>();
-  /** What the sound algorithm itself was found to break, by trial: no merit of a mutant. */
+  /** The failures of the unmutated algorithm, by trial. They do not count as detecting a mutant. */
   private readonly known = new Map<number, ReadonlySet<string>>();
 
   constructor(
@@ -37,7 +36,7 @@ export class Trials {
     private readonly firstSeed = 1,
   ) {}
 
-  /** Trial number `number`, from 1. */
+  /** Trials are numbered from 1. */
   at(number: number): Trial {
     let trial = this.drawn.get(number);
     if (trial === undefined) {
@@ -47,7 +46,7 @@ export class Trials {
     return trial;
   }
 
-  /** What this trial breaks without any mistake: nothing, if all is as it should be. */
+  /** Returns the checks that fail in this trial without a mutant. Normally, no property does. */
   withoutMistake(number: number): ReadonlySet<string> {
     let broken = this.known.get(number);
     if (broken === undefined) {
@@ -58,14 +57,14 @@ export class Trials {
   }
 }
 
-/** The properties that broke, and the verdict on the trial as a whole. */
+/** Returns the IDs of the violated properties, plus the trial's overall verdict. */
 function brokenIn({ broken, verdict }: TrialOutcome): ReadonlySet<string> {
   return new Set<string>([...broken.map(({ id }) => id), verdict]);
 }
 
 /**
- * Runs a mutant on the trials 1 to `seeds`. `untilFound`: only until it is found, beginning with that trial
- * and coming to those before it last.
+ * Runs a mutant on trials 1 to `seeds`. If `untilFound` is set, starts at that trial, wraps around,
+ * and stops at the first detection.
  */
 export function hunt(
   mutant: Mutant,

@@ -1,9 +1,9 @@
 /**
- * The mutants are found: the swarm finds every mutant within its seeds, and nothing of a mistake is left
- * behind. Each hunt begins with the seed that the table of README.md names, and ends at the first find; `npm run unit`
- * hunts every third of them. With CONCLAVE_DEEP=1 (`npm run test:deep`) it goes through all seeds, prints the table and holds
- * that of README.md against it. UPDATE_MUTANTS=1 as well writes it anew; alone it hunts only the mutants that the
- * table does not have yet, and adds them.
+ * Fuzzing must detect every mutant within its seed budget, and no mutant may leak into later runs.
+ * Each search starts at the seed listed in README.md and stops at the first detection. `npm run
+ * unit` checks every third mutant. CONCLAVE_DEEP=1 (`npm run test:deep`) runs all seeds, prints the
+ * table and compares it with README.md. UPDATE_MUTANTS=1 adds missing rows or, with
+ * CONCLAVE_DEEP=1, rewrites the table.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -25,7 +25,7 @@ const README = new URL('./README.md', import.meta.url);
 const trials = new Map<string, Trials>();
 const rows: string[] = [];
 
-/** Engine mutants are tried on Raft: it uses all that the engine has. */
+/** Engine mutants run with Raft, which uses every engine feature. */
 const playedBy = (of: string): string => (of === 'engine' ? 'raft' : of);
 
 async function algorithmOf(id: string): Promise<Algorithm> {
@@ -40,7 +40,7 @@ beforeAll(async () => {
   }
 }, 60_000);
 
-/** The table as README.md shows it, row by row. */
+/** Returns the rows of the table in README.md. */
 function shownRows(): readonly string[] {
   const text = readFileSync(README, 'utf8');
   const start = text.indexOf(TABLE_HEAD);
@@ -52,17 +52,17 @@ function shownRows(): readonly string[] {
         .split('\n');
 }
 
-/** The row that says where a mutant is found; undefined: there is none, or it is about another mistake. */
+/** Returns undefined if the table has no up-to-date row for the mutant. */
 function shownRow(mutant: Mutant): string | undefined {
   return shown.find((one) => one.startsWith(`${labelOf(mutant)} seed `));
 }
 
-/** The seed in which the table says that a mutant is first found; the first one where it says nothing. */
+/** Returns the first detecting seed listed in the table, or 1 if none is listed. */
 function shownSeed(mutant: Mutant): number {
   return Number(/\| seed (\d+), /.exec(shownRow(mutant) ?? '')?.[1] ?? 1);
 }
 
-/** Writes the table anew. */
+/** Rewrites the table in README.md. */
 function writeRows(): void {
   const text = readFileSync(README, 'utf8');
   const start = text.indexOf(TABLE_HEAD);
@@ -72,7 +72,7 @@ function writeRows(): void {
 
 const shown = shownRows();
 
-describe('the swarm finds', () => {
+describe("fuzzing detects", () => {
   it.each(
     (isUpdate ? collection : part(collection)).map(
       (mutant) => [mutant.of, mutant.id, mutant] as const,
@@ -96,8 +96,8 @@ describe('the swarm finds', () => {
   );
 });
 
-describe('the collection', () => {
-  it('has at least five mutants of each algorithm and of the engine, each with a name of its own', () => {
+describe("the mutant list", () => {
+  it("has unique IDs and at least five mutants for each algorithm and the engine", () => {
     for (const of of [...COMPLETE_ALGORITHMS, 'engine']) {
       expect(collection.filter((mutant) => mutant.of === of).length, of).toBeGreaterThanOrEqual(5);
     }
@@ -105,7 +105,7 @@ describe('the collection', () => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it('is described by the table of README.md, row by row', () => {
+  it("matches the table in README.md", () => {
     if (isDeep) process.stdout.write(`\n${TABLE_HEAD}\n${rows.join('\n')}\n\n`);
     if (isUpdate) writeRows();
     const now = shownRows();
@@ -117,7 +117,7 @@ describe('the collection', () => {
   });
 });
 
-describe('no mistake outlives its run', () => {
+describe("mutants do not leak into later runs", () => {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'raft',
@@ -138,7 +138,7 @@ describe('no mistake outlives its run', () => {
   };
 
   it.each(engineMutants.map((mutant) => [mutant.id, mutant] as const))(
-    '%s, not even if the run throws',
+    "%s is removed even if the run throws",
     async (_id, mutant) => {
       const raft = await algorithmOf('raft');
       const before = hashOf(raft);
@@ -150,7 +150,7 @@ describe('no mistake outlives its run', () => {
     },
   );
 
-  it('the algorithm that a mutant was made of is as it was', async () => {
+  it("the original algorithm is left unchanged", async () => {
     const raft = await algorithmOf('raft');
     const before = hashOf(raft);
     for (const mutant of collection.filter(({ of }) => of === 'raft')) {

@@ -1,4 +1,7 @@
-/** Cells and swarm find every mistake in a workload, on Raft; the sound one shows nothing in the same runs. */
+/**
+ * Fault experiments or fuzzing on Raft must detect every workload mutant, and the original workload
+ * must pass the same runs.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findInFolder } from '../../lib/findInFolder';
@@ -43,7 +46,7 @@ async function hunted(id: string): Promise<string> {
   const properties = (await loadProperties('raft', mutant.of)).filter(({ id: name }) =>
     mutant.noticedBy.includes(name),
   );
-  // What only a fault at the right instant shows is looked for where the cells put it.
+  // Some bugs need a precisely timed fault, so try the fault experiments first.
   for (const cell of cellsOf(mutant.of)) {
     for (const isFaulty of [true, false]) {
       const scenario = cell.scenario('1', isFaulty);
@@ -58,21 +61,21 @@ async function hunted(id: string): Promise<string> {
     const trial = drawTrial(algorithm, String(seed));
     const found = runTrial(trial, broken, properties).broken.map((one) => one.id);
     if (found.length === 0) continue;
-    // No merit of the mutant if the sound one breaks it too.
+    // The detection counts only if the original workload passes the same trial.
     expect(runTrial(trial, algorithm, properties).broken, `seed ${seed}`).toEqual([]);
     return found[0] ?? '';
   }
   return `not found in ${SEEDS} seeds`;
 }
 
-it('every mistake is listed in README.md', () => {
+it("lists every workload mutant in README.md", () => {
   const text = readFileSync(new URL('./README.md', import.meta.url), 'utf8');
   for (const { of, id, breaks, noticedBy } of mutants) {
     expect(text).toContain(`| ${of} | ${id} | ${breaks} | ${noticedBy.join(', ')} |\n`);
   }
 });
 
-describe('the swarm finds', () => {
+describe("fuzzing detects", () => {
   it.each(mutants.map(({ of, id, noticedBy }) => [of, id, noticedBy] as const))(
     '%s: %s',
     async (_of, id, noticedBy) => {

@@ -1,6 +1,6 @@
 /**
- * When the first of several election timers rings that were all started together: D. Ongaro's thesis,
- * chapter 9. Read off the timers that Raft itself arms at the start of a run, over many seeds.
+ * Checks when the first of several election timers that start together fires, against chapter 9 of
+ * D. Ongaro's thesis. Uses the timers that Raft sets at startup, over many seeds.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
@@ -20,7 +20,9 @@ beforeAll(async () => {
 
 const known = new Map<number, readonly number[]>();
 
-/** The first of the timers of `servers`, as a fraction of the range, for each seed. */
+/**
+ * Returns the earliest timeout among `servers` for each seed, as a fraction of the timeout range.
+ */
 function firsts(servers: number): readonly number[] {
   const found = known.get(servers) ?? drawFirsts(servers);
   known.set(servers, found);
@@ -44,21 +46,21 @@ function mean(values: readonly number[]): number {
 }
 
 describe('the first of s timers', () => {
-  it.each([2, 4, 8])('O-E1: of %i rings within a quarter of the range with 1 - (3/4)^s', (s) => {
+  it.each([2, 4, 8])("O-E1: with s = %i, fires in the first quarter of the range with probability 1 - (3/4)^s", (s) => {
     let late = 1;
     for (let i = 0; i < s; i++) late *= 0.75;
     const share = mean(firsts(s).map((first) => (first <= 0.25 ? 1 : 0)));
     expect(Math.abs(share - (1 - late))).toBeLessThan(3 * Math.sqrt((late * (1 - late)) / SEEDS));
   });
 
-  it.each([2, 4, 8])('O-E2: of %i rings on average after 1/(s + 1) of the range', (s) => {
+  it.each([2, 4, 8])("O-E2: with s = %i, fires after 1/(s + 1) of the range on average", (s) => {
     const found = firsts(s);
     const average = mean(found);
     const spread = Math.sqrt(mean(found.map((first) => (first - average) * (first - average))));
     expect(Math.abs(average - 1 / (s + 1))).toBeLessThan(3 * (spread / Math.sqrt(SEEDS)));
   });
 
-  it('O-E2: half of the time the first of four rings before 0.159 of the range', () => {
+  it("O-E2: with s = 4, has a median of 0.159 of the range", () => {
     const share = mean(firsts(4).map((first) => (first <= 0.159 ? 1 : 0)));
     expect(Math.abs(share - 0.5)).toBeLessThan(3 * Math.sqrt(0.25 / SEEDS));
   });

@@ -1,15 +1,15 @@
 /**
- * Published numbers (O-...) and published test cases (C-...) by id, from the folders of `subjects/`. A test
- * is named after what it reproduces: that is how `oracles.test.ts` finds it.
+ * Collects every algorithm's published results (O-...) and published test cases (C-...). A test
+ * that reproduces one must have its ID in the title.
  */
 import { findInFolder } from '../../lib/findInFolder';
 import { SUBJECTS } from '../subjects';
 
-/** One published figure or case. */
+/** A published result or test case. */
 export interface Oracle {
   readonly id: string;
   readonly what: string;
-  /** Why no test reproduces it. */
+  /** The reason why no test reproduces this oracle. */
   readonly left?: string;
 }
 

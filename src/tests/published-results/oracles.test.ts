@@ -1,6 +1,6 @@
 /**
- * Every published figure and case is reproduced by a test that bears its id, or is listed with the reason
- * why not. docs/figures.md shows which is where; UPDATE_ORACLES=1 writes it anew.
+ * Every published result and test case must be reproduced by a test that names its ID, or have a
+ * reason why not. docs/figures.md lists them, and UPDATE_ORACLES=1 regenerates that list.
  */
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +16,10 @@ const TABLE_HEAD = [
   '| --- | --- | --- |',
 ].join('\n');
 
-/** The test files that name an id in a title (any text in quotes), by id. Paths from `src` on. */
+/**
+ * Maps each oracle ID to the test files that mention it in a string literal. Paths are relative to
+ * `src`.
+ */
 function named(): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
@@ -47,19 +50,19 @@ function rowOf({ id, what, left = '' }: Oracle): string {
   return `| ${id} | ${what} | ${where === '' ? `not: ${left}` : where} |`;
 }
 
-describe('published figures and cases', () => {
-  it('each is reproduced by a test that bears its id, or its absence is explained', () => {
+describe("published results and test cases", () => {
+  it("each have a test with their ID or a reason for its absence", () => {
     const missing = all.filter(({ id, left }) => !tests.has(id) && left === undefined);
     expect(missing).toEqual([]);
   });
 
-  it('nothing is called missing that is there, and nothing is listed twice', () => {
+  it("have unique IDs and no outdated reasons", () => {
     expect(all.filter(({ id, left }) => left !== undefined && tests.has(id))).toEqual([]);
     const ids = all.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it('are listed in docs/figures.md, row by row', () => {
+  it("match the table in docs/figures.md", () => {
     const text = readFileSync(PAGE, 'utf8');
     const kept = text.slice(0, text.indexOf(TABLE_HEAD));
     const wanted = `${kept}${TABLE_HEAD}\n${all.map(rowOf).join('\n')}\n`;

@@ -1,7 +1,7 @@
 /**
- * Published figures and what the lab makes of the same set-ups: the scenarios of the library that say
- * a figure in their text still give it. Seeds are fixed, so a pass is a pass; the bounds are three
- * standard deviations of what so many runs of the published distribution would give.
+ * Reproduces published results, and checks the numbers that library scenarios quote. Seeds are
+ * fixed, so the tests are deterministic. Tolerances are three standard deviations for this number
+ * of runs.
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm } from '../../engine/protocol';
@@ -28,36 +28,36 @@ function rowsOf(scenario: Scenario, algorithm: Algorithm, runs: number): readonl
   return rows;
 }
 
-/** How far a share may be from `p` among so many runs. */
+/** The allowed deviation of an observed fraction from the probability `p`. */
 const shareTolerance = (p: number, runs: number): number => 3 * Math.sqrt((p * (1 - p)) / runs);
 
-/** The share of the rows of which this is true. */
+/** Returns the fraction of rows that satisfy the predicate. */
 const share = (rows: readonly LabRow[], isTrue: (row: LabRow) => boolean): number =>
   rows.filter(isTrue).length / rows.length;
 
 const RUNS = 1000;
 
-describe('the downtime of the Raft paper, section 9.3 and Figure 16', () => {
+describe("downtime in the Raft paper, section 9.3 and Figure 16", () => {
   const scenario = fromLibrary(raft, 'published-downtime');
 
-  it('150-155 ms: half of the crashes leave no leader for more than 287 ms', () => {
+  it("150-155 ms: the median downtime is 287 ms", () => {
     const rows = rowsOf(scenario, raft, RUNS);
     const longer = share(rows, ({ downtimeMs }) => (downtimeMs ?? 0) > 287);
     expect(Math.abs(longer - 0.5)).toBeLessThan(shareTolerance(0.5, RUNS));
-    // What the text of the scenario says of us.
+    // The scenario's description quotes this value.
     expect(Math.round(report(rows, RUNS).measures.downtimeMs.p50 ?? 0)).toBe(287);
-    // About half of the shortest timeout, and then a round of votes.
+    // The minimum is about half of the shortest timeout, plus one round of voting.
     expect(report(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
   });
 
-  it('150-200 ms: of a thousand crashes none takes longer than the paper\u2019s 513 ms', () => {
+  it("150-200 ms: none of 1,000 crashes exceeds the paper’s 513 ms", () => {
     const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
     const { downtimeMs } = report(rowsOf(wider, raft, RUNS), RUNS).measures;
     expect(downtimeMs.max).toBeLessThan(513);
     expect(downtimeMs.p50).toBeLessThan(200);
   });
 
-  it('150 ms and no chance at all: votes split for more than ten seconds, as in the paper', () => {
+  it("150 ms without randomization: split votes last over ten seconds, as in the paper", () => {
     const fixed = {
       ...scenario,
       params: { ...scenario.params, electionTimeoutMs: 150 },
@@ -70,29 +70,30 @@ describe('the downtime of the Raft paper, section 9.3 and Figure 16', () => {
 });
 
 describe('the first of several timers: the Raft thesis, section 9.1', () => {
-  // From the crash at 1 ms: the last heartbeat came 0.9 ms before it, and the votes take 0.2 ms.
+  // Relative to the crash at 1 ms, the last heartbeat arrived 0.9 ms earlier, and voting takes 0.2
+  // ms.
   const OFFSET_MS = -0.9 + 0.2;
   const rows = rowsOf(fromLibrary(raft, 'first-timeout'), raft, RUNS);
   const waited = rows.map(({ electedMs }) => (electedMs ?? 0) - OFFSET_MS - 150);
 
-  it('rings on average after 1/(s+1) of the range: of four timers after a fifth', () => {
+  it("fires after 1/(s+1) of the range on average, which is a fifth for four timers", () => {
     const mean = waited.reduce((sum, ms) => sum + ms, 0) / RUNS;
-    // The first of four on [0, 1] has the variance 4/150.
+    // The minimum of four uniform values on [0, 1] has variance 4/150.
     const tolerance = 3 * 150 * Math.sqrt(4 / 150 / RUNS);
     expect(Math.abs(mean - 150 / 5)).toBeLessThan(tolerance);
     const { downtimeMs } = report(rows, RUNS).measures;
     expect((downtimeMs.mean ?? 0).toFixed(1)).toBe('180.7');
   });
 
-  it('rings within a quarter of the range in 1 - (3/4)^4 of all cases', () => {
+  it("fires in the first quarter of the range with probability 1 - (3/4)^4", () => {
     const p = 1 - 0.75 * 0.75 * 0.75 * 0.75;
     const early = waited.filter((ms) => ms <= 150 / 4).length / RUNS;
     expect(Math.abs(early - p)).toBeLessThan(shareTolerance(p, RUNS));
   });
 });
 
-describe('the messages of Bully, worst case', () => {
-  it('are n² - n - 1 whatever the delays: 10 questions, 6 answers, 3 announcements for five', () => {
+describe("Bully's worst-case message count", () => {
+  it("is n² - n - 1 for any delays: 10 ELECTION, 6 OK and 3 COORDINATOR for five nodes", () => {
     for (const { messages, winner } of rowsOf(fromLibrary(bully, 'lowest-notices'), bully, 200)) {
       expect(messages).toEqual({ ELECTION: 10, OK: 6, COORDINATOR: 3 });
       expect(winner).toBe('n4');
@@ -100,7 +101,7 @@ describe('the messages of Bully, worst case', () => {
   });
 });
 
-describe('O-R3: the messages of Chang-Roberts, on average over all orders of the ids', () => {
+describe("O-R3: the mean message count of Chang-Roberts over all ID orders", () => {
   const ring900 = (nodes: number): Scenario => ({
     v: 2,
     algorithm: 'ring',
@@ -115,7 +116,7 @@ describe('O-R3: the messages of Chang-Roberts, on average over all orders of the
     const mean = counts.reduce((sum, count) => sum + count, 0) / RUNS;
     const squares = counts.reduce((sum, count) => sum + (count - mean) * (count - mean), 0);
     const harmonic = Array.from({ length: n }, (_, k) => 1 / (k + 1)).reduce((a, b) => a + b, 0);
-    // Three standard deviations of the mean of so many runs: 0.16 messages for five nodes.
+    // Three standard errors of the mean, which is 0.16 messages for five nodes.
     const tolerance = 3 * Math.sqrt(squares / (RUNS - 1) / RUNS);
     expect(Math.abs(mean - n * harmonic)).toBeLessThan(tolerance);
     expect(tolerance).toBeLessThan(0.06 * n);

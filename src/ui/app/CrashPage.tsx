@@ -1,6 +1,6 @@
 /**
- * What stands when the page as a whole has failed: the run is safe in memory, so the ways to carry it
- * away come first (file, link), then the ways back, and starting over comes last.
+ * The fallback shown when the whole page fails to render. The run is still in memory, so the
+ * options to save it come first, then retry and reload, and starting over comes last.
  */
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -9,7 +9,7 @@ import { useApp } from '../state/context/app';
 import { Press } from '../components/Press';
 
 export interface CrashPageProps {
-  /** Shows the page again. */
+  /** Tries to render the page again. */
   readonly again: () => void;
   readonly error: unknown;
 }

@@ -1,4 +1,4 @@
-/** The frame of every dialog: focus stays inside, Esc and a click beside it close it. */
+/** The modal container for all dialogs. It traps focus and closes on Esc or an outside click. */
 import { X } from 'lucide-react';
 import type { ComponentType, ReactNode } from 'react';
 import { Dialog, Heading, Modal, ModalOverlay } from 'react-aria-components';

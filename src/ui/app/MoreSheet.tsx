@@ -1,6 +1,6 @@
 /**
- * What the title row has no room for on a narrow screen: nodes, seed and every way it offers on a wide
- * one. Changes nothing by itself.
+ * The overflow dialog for narrow screens. It contains the node count, the seed and the actions that
+ * the header shows on wide screens.
  */
 import type { ReactNode } from 'react';
 import type { PageActId } from '../state/actions/pageActs';

@@ -1,6 +1,6 @@
 /**
- * The name of what is open, in the title row and on the tab: the document's own, behind which stands all it
- * says of itself; without one the page's.
+ * Shows the scenario's name in the header and the browser tab. Clicking the name opens the
+ * scenario's description. An unnamed scenario shows the app name instead.
  */
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';

@@ -1,7 +1,7 @@
 /**
- * The page: title row, stage, caption with the one next thing, strip and transport; the panel behind
- * its tab, dialogs and notices above. Only arranges; each part finds what it needs by itself and fails
- * by itself.
+ * The page layout: header, cluster view, caption and suggestion, leader bar, playback toolbar,
+ * details panel, dialogs and notifications. Each section gets its own data and has its own error
+ * boundary.
  */
 import type { ReactNode } from 'react';
 import { Suspense } from 'react';
@@ -59,7 +59,7 @@ export function Page(): ReactNode {
   );
 }
 
-/** One cluster, or what is wrong with what was to be opened. */
+/** Shows a single cluster, or the error page if a link or file could not be opened. */
 function Alone({ trouble }: { readonly trouble: Trouble | null }): ReactNode {
   const { t } = useTranslation();
   return (
@@ -90,7 +90,7 @@ function Alone({ trouble }: { readonly trouble: Trouble | null }): ReactNode {
   );
 }
 
-/** What of the view decides how the page is arranged. */
+/** Exposes the view state that affects layout as data attributes for CSS. */
 function Frame({ children }: { readonly children: ReactNode }): ReactNode {
   const { stores } = useApp();
   const isDocked = useDocked();
@@ -121,7 +121,7 @@ function PresentationControls(): ReactNode {
   );
 }
 
-/** The cluster, what is said of it, and what is behind its tabs. */
+/** The cluster view with its caption, panels and timeline. */
 function Cluster(): ReactNode {
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
@@ -157,7 +157,7 @@ function Cluster(): ReactNode {
   );
 }
 
-/** The cluster in words; `seen`: in place of the picture. */
+/** Describes the cluster in text. With `seen`, the text is visible and replaces the drawing. */
 function InWords({ seen = false }: { readonly seen?: boolean }): ReactNode {
   return (
     <ErrorBoundary instead={() => null}>

@@ -1,6 +1,6 @@
 /**
- * The edge tab that opens the details, and the frame they stand in: at the right of the stage on a
- * wide screen, a sheet from below on a narrow one. What is inside loads on first use.
+ * The edge tab that opens the details panel, and the panel's container: a sidebar on wide screens
+ * and a bottom sheet on narrow ones. The content loads on first use.
  */
 import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -47,7 +47,9 @@ export function PanelDock(): ReactNode {
   );
 }
 
-/** A lesson stands where the details do; they lie over it until they are closed. */
+/**
+ * The lesson shares its position with the details panel, which hides the lesson while it is open.
+ */
 export function LessonPlace(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();

@@ -1,6 +1,6 @@
 /**
- * The edge tab that opens the timeline (a space-time diagram), and the place where they stand: between
- * the caption and the strip. What is inside loads on first use.
+ * The edge tab that opens the timeline (a space-time diagram), and the timeline's container between
+ * the caption and the leader bar. The content loads on first use.
  */
 import type { ReactNode } from 'react';
 import { Suspense, useEffect, useRef } from 'react';
@@ -17,7 +17,7 @@ export function TimelineTab(): ReactNode {
   const open = useStore(stores.view, ({ timeline }) => timeline);
   const tab = useRef<HTMLButtonElement>(null);
   const wasOpen = useRef(open);
-  // What had the focus went with the timeline: it goes back to what opens them.
+  // If closing the timeline removed the focused element, move focus back to the tab.
   useEffect(() => {
     const isLost = document.activeElement === null || document.activeElement === document.body;
     if (wasOpen.current && !open && isLost) tab.current?.focus();

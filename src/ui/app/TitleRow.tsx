@@ -1,6 +1,6 @@
 /**
- * The title row: what runs (algorithm, nodes, seed) and the ways to other runs. On a narrow screen all
- * but the algorithm move into the set-up dialog.
+ * The page header: algorithm, node count, seed and the main actions. On narrow screens, everything
+ * but the algorithm moves into the More dialog.
  */
 import { Ellipsis } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -47,7 +47,6 @@ export function TitleRow(): ReactNode {
   );
 }
 
-/** The ways to other runs, to other people, to other looks. */
 function Ways(): ReactNode {
   const { stores } = useApp();
   const dialog = useStore(pageStore, (state) => state.dialog);

@@ -1,6 +1,6 @@
 /**
- * What stands in place of the stage when a link or a file cannot be opened: what is wrong, where, what
- * to do, and the ways on. The run that was there stays untouched behind it.
+ * Replaces the cluster view when a link or file cannot be opened. It lists each problem with its
+ * location and a hint, and offers ways to continue. The current run is not changed.
  */
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
@@ -13,7 +13,7 @@ import { Press } from '../components/Press';
 
 addPageTexts(troubleTexts);
 
-/** Problems shown before the rest is only counted. */
+/** Further problems are only counted. */
 const SHOWN = 4;
 
 export function TroublePage({ trouble }: { readonly trouble: Trouble }): ReactNode {

@@ -1,4 +1,4 @@
-/** What the page does once it has come to rest and has all its parts: it can be printed, and is kept on the device. */
+/** Enables printing and offline use once the page is idle and all lazy modules have loaded. */
 import type { App } from '../state/context/app';
 import { keepOnDevice } from '../features/offline/keep';
 import { bindPrinting } from '../features/print/printing';

@@ -1,6 +1,6 @@
 /**
- * What stands when the page could not even start: no React, no texts, nothing that could be what failed.
- * The run that this browser remembers can be taken along as a link before anything is tried again.
+ * The error screen for a failure during startup. It uses plain DOM calls, because React may be what
+ * failed. It shows a link to the last run so that the user can save it before retrying.
  */
 import i18next from 'i18next';
 import { recall } from '../lib/storage';

@@ -1,6 +1,6 @@
 /**
- * Shows that every key the page asks for by name is in the catalogue, and that every family of keys
- * made at run time has members. Reads the sources, so a forgotten text is found before a person does.
+ * Scans the UI sources to check that every literal i18n key has a text, and that every dynamic key
+ * prefix matches at least one text.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -78,7 +78,7 @@ const has = (key: string): boolean =>
     Object.hasOwn(catalogue, one),
   );
 
-/** The sources of the page, tests and catalogues apart. */
+/** Reads all source files in a folder, excluding tests. */
 function sources(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
@@ -90,31 +90,31 @@ function sources(folder: string): readonly string[] {
 }
 
 const all = sources(join(import.meta.dirname, '..')).join('\n');
-/** Keys of the page begin with a lower-case word and a dot. */
+/** UI keys start with a lowercase word and a dot. */
 const NAMED = /(?:\bt\(|\bkey: |Key: |, )'([a-z]+\.[\w.]+)'/g;
 const MADE = /\bt\(\s*`([a-z]+\.[\w.]*)\$\{/g;
 
-describe('the catalogue', () => {
-  it('has every key that is asked for by name', () => {
+describe("the text catalog", () => {
+  it("contains every literal key in the sources", () => {
     const asked = [...all.matchAll(NAMED)].map(([, key]) => key!);
     expect(asked.length).toBeGreaterThan(100);
     expect([...new Set(asked)].filter((key) => !has(key))).toEqual([]);
   });
 
-  it('has members for every family of keys made at run time', () => {
+  it("contains a key for every dynamic key prefix", () => {
     const families = [...all.matchAll(MADE)].map(([, prefix]) => prefix!);
     expect(families.length).toBeGreaterThan(8);
     const keys = Object.keys(catalogue);
     expect(families.filter((prefix) => !keys.some((key) => key.startsWith(prefix)))).toEqual([]);
   });
 
-  it('has words for every intervention and every kind of mark', () => {
+  it("has a label for every action and every marker", () => {
     const marks = SIGN_NAMES.map((kind) => `strip.${kind}`);
     const deeds = [...INTERVENTIONS, ...ACTS].map(({ labelKey }) => labelKey);
     expect([...marks, ...deeds].filter((key) => !has(key))).toEqual([]);
   });
 
-  it('speaks calmly: no exclamation mark, no key twice', () => {
+  it("has no exclamation marks or duplicate keys", () => {
     expect(Object.values(catalogue).filter((text) => text.includes('!'))).toEqual([]);
     const all = [
       page,

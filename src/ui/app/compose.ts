@@ -1,6 +1,6 @@
 /**
- * Puts the page's machinery together: frame loop, player, controls, ways in and out, address bar. No
- * React; main.tsx mounts what uses it.
+ * Wires together the frame loop, player, controls, run I/O and URL synchronization. Does not use
+ * React.
  */
 import { registry } from '../../algorithms/registry';
 import type { Session } from '../../session/types';
@@ -29,7 +29,7 @@ import { createHands } from '../state/context/hands';
 import { noteLeaving, takeLeaving } from '../lib/storage';
 import { createStores } from '../state/stores/stores';
 
-/** Wall ms from the first moving frame to the first write of the address. */
+/** Wall-clock delay between the first animated frame and the first URL write. */
 const SETTLED_MS = 400;
 
 const MODES: Modes = {
@@ -39,22 +39,22 @@ const MODES: Modes = {
   openSpeakerNotes: notes,
 };
 
-/** Calls back after wall ms; returns what prevents it. */
+/** Calls `callback` after `ms` of wall-clock time. Returns a function that cancels the call. */
 function later(ms: number, callback: () => void): () => void {
   const timer = window.setTimeout(callback, ms);
   return () => window.clearTimeout(timer);
 }
 
-/** The address bar: what we last wrote or opened, so that our own writes are not opened again. */
+/** Tracks the fragment last written or opened, so that the page does not reopen its own writes. */
 interface Address {
   fragment: string;
-  /** Raised with every write that was asked for: a slow one never overtakes a later one. */
+  /** Incremented for each requested write, so that a slow write cannot overwrite a later one. */
   turn: number;
 }
 
 export interface Composed {
   readonly app: App;
-  /** Opens what the address says, or starts; then follows the address. */
+  /** Opens the run in the URL, or starts the default one, and then listens for URL changes. */
   begin(): Promise<void>;
 }
 
@@ -72,7 +72,7 @@ export function composeApp(session: Session): Composed {
     isOpen: () => isOpen,
     restoreAddress: () => {
       writeFragment('replace', address.fragment);
-      // What was done last may not have been written yet.
+      // The latest edit may not have been written to the URL yet.
       controls.changed('edited');
     },
     onOpened: (entry) => {
@@ -84,7 +84,8 @@ export function composeApp(session: Session): Composed {
   const sync = createAddressSync({
     now: () => performance.now(),
     later,
-    // Where a paused run stands is true at once, and an entry one leaves keeps it.
+    // A paused run always includes its position, so that the history entry keeps it after
+    // navigation.
     write: (how, withPlace) => {
       if (isAddressed(stores.lesson.getState())) return;
       void writeRun(ways, address, how, withPlace || !stores.player.getState().playing);
@@ -111,7 +112,8 @@ export function composeApp(session: Session): Composed {
     },
     drawSeed,
   });
-  // The codec loads with the first write: the first moving frame does not wait for it.
+  // The first write loads the link codec. It is deferred so that it does not delay the first
+  // animated frame.
   const writeFirst = (): void => {
     if (window.location.hash.length <= 1) sync.edited();
   };
@@ -138,7 +140,7 @@ export function composeApp(session: Session): Composed {
     } else if (hash.length > 1) {
       const left = takeLeaving(hash);
       await ways.openLink(left ?? hash, left === null ? 'keep' : 'again');
-      // The start scenario stands behind a link that could not be opened; it is nobody's work.
+      // After a failed link, the default scenario is loaded but does not count as the user's work.
       isOpen = pageStore.getState().trouble === null;
     } else {
       isOpen = true;
@@ -151,7 +153,7 @@ export function composeApp(session: Session): Composed {
   return { app, begin };
 }
 
-/** A reload in the middle of play comes back to where it was. */
+/** Lets a reload during playback resume at the same position. */
 function notePlaceWhenLeaving(ways: Ways): void {
   window.addEventListener('pagehide', () => {
     const fragment = pageStore.getState().trouble === null ? ways.addressAtOnce() : null;
@@ -159,12 +161,12 @@ function notePlaceWhenLeaving(ways: Ways): void {
   });
 }
 
-/** Remembers the fragment that stands open, unless it could not be opened. */
+/** Records the fragment as the current one, unless opening it failed. */
 function took(address: Address, hash: string): void {
   if (pageStore.getState().trouble === null) address.fragment = hash;
 }
 
-/** Writes the run into the address; the codec loads with the first write. */
+/** The first call loads the link codec. */
 async function writeRun(
   ways: Ways,
   address: Address,
@@ -178,17 +180,20 @@ async function writeRun(
   writeFragment(how, made);
 }
 
-/** Browsers refuse too many writes; the next one comes anyway. */
+/** Browsers throw when the history is updated too often. A later write makes up for it. */
 function writeFragment(how: 'push' | 'replace', fragment: string): void {
   try {
     if (how === 'push') window.history.pushState(null, '', fragment);
     else window.history.replaceState(null, '', fragment);
   } catch {
-    // Nothing is lost: the run is in memory and the next edit writes it again.
+    // The run is still in memory, and the next edit writes the URL again.
   }
 }
 
-/** Marks the first painted frame in which the playhead moved: what the size budget measures up to. */
+/**
+ * Sets `data-moving` on the first frame in which the playhead moves. The size budget counts
+ * everything loaded up to that point.
+ */
 function markMoving(frames: FrameLoop, session: Session, then: () => void): void {
   const root = document.documentElement;
   let firstUs: number | null = null;

@@ -1,6 +1,6 @@
 /**
- * The parts of the page that load on first use and are fetched ahead once the page has come to rest.
- * A part that fails to load is tried again at the next use; nothing of the run is lost.
+ * Components that load on first use and are prefetched once the page is idle. A failed load is
+ * retried on the next use and does not affect the run.
  */
 import type { App } from '../state/context/app';
 import { loadLinkCodec } from '../state/persistence/opening';
@@ -30,7 +30,7 @@ const parts = {
   answers: () => import('../features/grading/AnswersSheet'),
 };
 
-/** The lecturer's own window, which is a page of its own. */
+/** The speaker notes window is a separate page. */
 export const loadNotes = () => import('../features/present/NotesPage');
 
 export const Timeline = lazyPart(async () => (await parts.timeline()).Timeline);
@@ -44,11 +44,11 @@ export const PromisesSheet = lazyPart(async () => (await parts.compare()).Promis
 export const AnswersSheet = lazyPart(async () => (await parts.answers()).AnswersSheet);
 export const ExportSheet = lazyPart(async () => (await parts.export()).ExportSheet);
 
-/** Fetches everything else while nothing else is to be done. */
+/** Prefetches all lazy modules when the browser is idle. */
 export function prefetchWhenIdle(app: App): void {
   const fetchAll = async (): Promise<void> => {
     await fetchingAhead(Object.values(parts));
-    // What did not come is tried with the next page.
+    // If this fails, the next page load tries again.
     const last = await parts.atRest().catch(() => null);
     await last?.restWith(app);
   };

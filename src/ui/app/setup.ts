@@ -1,4 +1,4 @@
-/** The words of the page: what it says before a panel or a dialog is opened. */
+/** Initializes i18next with the texts of the main page. */
 import { pageActTexts } from '../state/actions/pageActs';
 import { noticeTexts } from '../../i18n/en/notices';
 import { page } from '../../i18n/en/page';
@@ -7,7 +7,7 @@ import { stage } from '../../i18n/en/stage';
 import type { Texts } from '../../i18n/words';
 import { startWords } from '../../i18n/words';
 
-/** What the page says before a panel or a dialog is opened. */
+/** The texts needed before any panel or dialog is opened. */
 const catalogue: Texts = {
   ...page,
   ...shortWords,
@@ -16,7 +16,6 @@ const catalogue: Texts = {
   ...noticeTexts,
 };
 
-/** Makes `t` work for the page. */
 export function startI18n(narration: Texts): void {
   startWords(catalogue, narration);
 }

@@ -1,14 +1,14 @@
-/** What a screen reader hears of the run, kept apart from the caption one sees: one announcement for a beat. */
+/** Announces each key event to screen readers, separately from the visible caption. */
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
-/** Least wall ms between two announcements while playing. */
+/** Minimum wall-clock time between announcements during playback. */
 const ANNOUNCE_EVERY_MS = 4000;
 
 /**
- * The live region: polite, never more often than every 4 s while playing, at once when paused. Nothing
- * new (null) takes nothing back: what waits for its turn is still said.
+ * A polite live region. Updates are throttled during playback and immediate while paused. A null
+ * `text` does not cancel a pending announcement.
  */
 export function Announcer({
   text,

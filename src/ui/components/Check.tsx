@@ -1,4 +1,4 @@
-/** A choice that is on or off, large enough for a finger. */
+/** A labeled checkbox with a touch-sized target. */
 import type { ReactNode } from 'react';
 import './check.css';
 

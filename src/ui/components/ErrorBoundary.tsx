@@ -1,7 +1,7 @@
 /**
- * Keeps a failure where it happened: what is inside fails alone, says so, and can be shown again.
- * `Part` is the fence of an ordinary part of the page; around the whole page `instead` offers to save
- * the run first. What fails outside of React (a frame, an observer) reaches its fence by `useFail`.
+ * Error boundaries that isolate a failure and offer a retry. `SectionBoundary` wraps one section of
+ * the page. Errors thrown outside React, such as in frame callbacks or observers, reach a boundary
+ * through `useThrowToBoundary`.
  */
 import type { ReactNode } from 'react';
 import { Component, useState } from 'react';
@@ -11,7 +11,7 @@ import { Press } from './Press';
 
 interface Props {
   readonly children: ReactNode;
-  /** What stands there instead; `again` tries once more. */
+  /** Rendered after an error. Calling `retry` renders the children again. */
   readonly instead: (again: () => void, error: unknown) => ReactNode;
 }
 
@@ -38,16 +38,16 @@ export class ErrorBoundary extends Component<Props, State> {
 }
 
 interface PartProps {
-  /** Names it in what is said: the last part of a key `part.*`. */
+  /** Selects the i18n key `part.<name>`, which names the section in the error message. */
   readonly name: string;
   readonly children: ReactNode;
-  /** Shown beside what is said, if the part has a plainer form. */
+  /** A simpler version of the section, shown next to the error message. */
   readonly plain?: ReactNode;
-  /** How to do without it, if it can be put away. */
+  /** If set, the error message has a Close button that calls this. */
   readonly onClose?: () => void;
 }
 
-/** A part of the page that fails alone. */
+/** An error boundary for one section of the page, with a standard message and a retry button. */
 export function Part({ name, children, plain, onClose }: PartProps): ReactNode {
   const { t } = useTranslation();
   return (
@@ -78,7 +78,7 @@ export function Part({ name, children, plain, onClose }: PartProps): ReactNode {
   );
 }
 
-/** Hands an error to the fence around the component that calls this. */
+/** Returns a function that rethrows an error in the nearest error boundary. */
 export function useFail(): (error: unknown) => void {
   const [, set] = useState<null>(null);
   const [fail] = useState(() => (error: unknown) => {

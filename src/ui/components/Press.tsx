@@ -1,32 +1,32 @@
 /**
- * The one button of the page: at least 24 px, with a name, its keys, and a reason when it cannot be
- * pressed. A disabled one stays focusable, so that its reason can be read.
+ * The app's button component: at least 24 px, with an accessible name and an optional shortcut. A
+ * disabled button stays focusable so that users can read why it is disabled.
  */
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Shortcut } from '../lib/keys';
 
 export interface PressProps {
-  /** Its accessible name. */
+  /** The accessible name. */
   readonly label: string;
   readonly onPress: () => void;
   readonly icon?: LucideIcon;
   readonly iconSize?: number;
-  /** Shown beside the icon; without it the button is its icon only. */
+  /** Shown next to the icon. Without children, the button is icon-only. */
   readonly children?: ReactNode;
-  /** Stands under the icon on a phone, where nothing explains it by resting on it. */
+  /** A short label shown under the icon on phones, which have no hover tooltips. */
   readonly word?: string;
-  /** The keys that do the same. */
+  /** The keyboard shortcut for the same action. */
   readonly shortcut?: Shortcut;
-  /** Longer than the name; default: the name. */
+  /** The tooltip text. Defaults to `label`. */
   readonly tip?: string;
-  /** Why it cannot be pressed now; null: it can. */
+  /** Why the button is disabled, or null if it is enabled. */
   readonly reason?: string | null;
   readonly pressed?: boolean;
   readonly expanded?: boolean;
   readonly className?: string;
   readonly autoFocus?: boolean;
-  /** Sends the form it stands in; `onPress` comes first. */
+  /** Submits the enclosing form after calling `onPress`. */
   readonly submits?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A part of the page that loads on first use. Unlike React's own `lazy` it can be tried again: a part
- * that failed to load stays failed until `tryFailedParts` is called, which is what "try again" does.
+ * Components that load on first use. Unlike with `React.lazy`, a failed load can be retried: the
+ * "Try again" button calls `resetFailedLazyComponents`.
  */
 import type { ComponentType, ReactNode } from 'react';
 import { createElement, use } from 'react';
@@ -8,20 +8,22 @@ import { createStore } from 'zustand/vanilla';
 import { reloadOnce } from '../lib/staleParts';
 
 /**
- * Raised with every part that has come. What React tries again by itself gives way to every other change, so on a slow
- * machine a sheet would not open while the run plays: who shows one looks here.
+ * Counts the lazy components that have loaded. Subscribe to force a render: React retries Suspense
+ * at low priority, so on a slow machine a dialog would never open during playback.
  */
 export const arrivals = createStore<{ readonly count: number }>(() => ({ count: 0 }));
 
 const failed = new Set<() => void>();
 
-/** Lets every part that could not be loaded be asked for anew. */
+/** Makes every component that failed to load try again on its next render. */
 export function tryFailedParts(): void {
   for (const forget of failed) forget();
   failed.clear();
 }
 
-/** The component that `load` brings, shown inside a Suspense and an ErrorFence. */
+/**
+ * Wraps the component that `load` resolves to. Render it inside `Suspense` and an `ErrorBoundary`.
+ */
 export function lazyPart<P extends object>(
   load: () => Promise<ComponentType<P>>,
 ): (props: P) => ReactNode {

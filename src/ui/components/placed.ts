@@ -1,6 +1,6 @@
 /**
- * Puts a menu or a card right beside what it belongs to and leaves it there: it moves only when it would
- * leave the stage or cover what it belongs to. On a narrow screen the style sheet puts it at the foot.
+ * Positions a menu or card next to its anchor. It moves again only if it would overflow the cluster
+ * view or cover the anchor. On narrow screens, CSS docks it at the bottom instead.
  */
 import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
@@ -8,26 +8,28 @@ import type { Belongs } from '../../scene/placeBox';
 import { fits, placeBox, placeList } from '../../scene/placeBox';
 import type { Point, Scene } from '../../scene/types';
 
-/** Below this width it is a sheet at the foot of the page; the style sheets say the same. */
+/**
+ * Below this width, a popover becomes a bottom sheet. Must match the breakpoint in the stylesheets.
+ */
 export const FOOT_BELOW_PX = 640;
-/** The tabs at the right edge of the stage, while no panel covers them. */
+/** The tabs take this space at the right edge of the cluster view unless a panel covers them. */
 const TABS_PX = 44;
 
-/** Width that is free of panel and tabs. */
+/** Returns the width that is not covered by the panel or the edge tabs. */
 export function freeWidth(scene: Scene, width: number): number {
   return width === scene.width && window.innerWidth >= FOOT_BELOW_PX ? width - TABS_PX : width;
 }
 
 export interface PlaceProps {
   readonly scene: () => Scene | null;
-  /** Room it may use: the stage less an open panel. */
+  /** The width of the cluster view, minus any open panel. */
   readonly width: number;
-  /** Changes with what it belongs to. */
+  /** Must change whenever the anchor changes. */
   readonly subject: string;
-  /** Changes with its size. */
+  /** Must change whenever the popover's size changes. */
   readonly inside: string;
   readonly belongs: (scene: Scene) => Belongs;
-  /** A list may become shorter, and scroll, to stand right beside what it belongs to. */
+  /** Whether the popover may shrink and scroll in order to fit next to its anchor. */
   readonly scrolls: boolean;
 }
 

@@ -1,11 +1,13 @@
-/** Copying for people: links as whole addresses, and a way that still works where the browser refuses the new one. */
+/** Helpers for copying share links, with a fallback for browsers that block the Clipboard API. */
 
-/** The whole address with this fragment. */
+/** Returns the page's absolute URL with the given fragment. */
 export function addressOf(fragment: string): string {
   return window.location.href.split('#')[0] + fragment;
 }
 
-/** Copies what stands in a field. False: the browser lets nobody; then it is selected, to be copied by hand. */
+/**
+ * Returns false if the browser blocks copying. The text is then left selected for the user to copy.
+ */
 export async function copyFrom(
   field: HTMLInputElement | HTMLTextAreaElement | null,
 ): Promise<boolean> {
@@ -15,9 +17,9 @@ export async function copyFrom(
   } catch {
     const focused = document.activeElement;
     field?.select();
-    // The old way still works where the new one is blocked.
+    // `execCommand` still works in some places where the Clipboard API is blocked.
     const isCopied = document.execCommand('copy');
-    // The field may be one that nobody sees.
+    // Restore focus, because the field may be hidden.
     if (isCopied && focused instanceof HTMLElement) focused.focus();
     return isCopied;
   }

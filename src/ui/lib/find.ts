@@ -1,29 +1,29 @@
 /**
- * Finds lines by what was typed, the best first: for the palette and the library. A word is found as a word, as the
- * beginning of one, or with a letter wrong. Pure.
+ * Ranked text search for the command palette and the scenario library. Matches whole words,
+ * prefixes and words with a typo.
  */
 import type { SearchResult } from 'minisearch';
 import MiniSearch from 'minisearch';
 
-/** What a line is found by. */
+/** The searchable text of an item. */
 export interface Findable {
   readonly title: string;
-  /** Words that find it too, but say less. */
+  /** Additional keywords, which rank lower than the title. */
   readonly more?: string;
-  /** Below 1: stands behind others that fit as well. */
+  /** A value below 1 ranks the item after others that match equally well. */
   readonly weight?: number;
 }
 
-/** From this length on a word may have a letter wrong, and an ending more or less. */
+/** Typo tolerance and stemming do not apply to words shorter than this. */
 const LONG = 4;
 
-/** `fence`, `fenced` and `fencing` are one word. */
+/** Maps `fence`, `fenced` and `fencing` to the same term. */
 function stem(word: string): string {
   const plain = word.toLowerCase();
   return plain.length > LONG ? plain.replace(/(ing|ed|es|e|s)$/, '') : plain;
 }
 
-/** How many of the words that were typed are found; with a letter wrong each counts half. */
+/** A fuzzy match counts as half a term. */
 function found({ terms, queryTerms }: SearchResult): number {
   return queryTerms.reduce(
     (sum, typed) => sum + (terms.some((term) => term.startsWith(typed)) ? 1 : 0.5),
@@ -32,8 +32,8 @@ function found({ terms, queryTerms }: SearchResult): number {
 }
 
 /**
- * Looks through `lines`. Nothing typed: all, as they are. `every`: each word must be found, as in a command; else those
- * lines stand first in which most are.
+ * Returns a search function over `items`. An empty query returns all items in order. If
+ * `matchAllTerms` is false, items that match the most terms come first.
  */
 export function finder<T>(
   lines: readonly T[],
@@ -45,7 +45,7 @@ export function finder<T>(
     processTerm: stem,
     searchOptions: {
       combineWith: every ? 'AND' : 'OR',
-      // The title of a scenario says more than any number of words about it.
+      // In the library, a match in the title outweighs any number of matches in the description.
       boost: { title: every ? 4 : 100 },
       prefix: true,
       fuzzy: (word) => (word.length >= LONG ? 0.25 : false),

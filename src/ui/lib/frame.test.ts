@@ -1,9 +1,12 @@
-/** Shows that there is one loop, that it sleeps when nothing asks for frames, and forgets hidden time. */
+/**
+ * Tests the frame loop: callback order, idling when no frames are requested, and discarding time
+ * spent in a hidden tab.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Frame } from './frame';
 import { createFrameLoop, LONGEST_FRAME_MS } from './frame';
 
-/** A browser that paints when told to. */
+/** Creates a frame loop whose frames are triggered manually. */
 function browser() {
   let nowMs = 1000;
   let hidden = false;
@@ -29,7 +32,7 @@ function browser() {
   return {
     loop,
     reported,
-    /** Lets `ms` pass and paints if a frame was asked for; false if none was. */
+    /** Advances time by `ms` and runs the requested frame. Returns false if none was requested. */
     paint(ms: number): boolean {
       nowMs += ms;
       const run = asked;
@@ -44,8 +47,8 @@ function browser() {
   };
 }
 
-describe('the loop', () => {
-  it('runs player, picture and after in that order, once a frame', () => {
+describe("the frame loop", () => {
+  it("runs the player, picture and after phases in order, once per frame", () => {
     const { loop, paint } = browser();
     const ran: string[] = [];
     loop.on('after', () => void ran.push('after'));
@@ -55,7 +58,7 @@ describe('the loop', () => {
     expect(ran).toEqual(['player', 'picture', 'after']);
   });
 
-  it('goes on without a callback that throws, and tells whoever owns it', () => {
+  it("continues after a callback throws, and reports the error to its handler", () => {
     const { loop, paint, reported } = browser();
     const told: unknown[] = [];
     let ran = 0;
@@ -75,7 +78,7 @@ describe('the loop', () => {
     expect(reported.map(String)).toEqual(['Error: nobody’s', 'Error: nobody’s']);
   });
 
-  it('sleeps when nobody wants another frame and wakes when asked', () => {
+  it("goes idle when no frame is requested, and resumes on invalidate", () => {
     const { loop, paint } = browser();
     loop.on('picture', () => false);
     expect(paint(16)).toBe(true);
@@ -86,7 +89,7 @@ describe('the loop', () => {
     expect(paint(16)).toBe(false);
   });
 
-  it('measures from frame to frame, and nothing over a sleep', () => {
+  it("measures the time between frames, excluding idle time", () => {
     const { loop, paint } = browser();
     let left = 2;
     const frames: number[] = [];
@@ -102,7 +105,7 @@ describe('the loop', () => {
     expect(frames).toEqual([0, 17, 0]);
   });
 
-  it('counts a long frame as a tenth of a second', () => {
+  it("caps a long frame at 100 ms", () => {
     const { loop, paint } = browser();
     const frames: number[] = [];
     loop.on('player', ({ elapsedMs }) => {
@@ -130,7 +133,7 @@ describe('the loop', () => {
     expect(frames).toEqual([0, 0, 16]);
   });
 
-  it('lets a callback go', () => {
+  it("stops calling a callback after it is removed", () => {
     const { loop, paint } = browser();
     let count = 0;
     const off = loop.on('picture', () => void (count += 1));

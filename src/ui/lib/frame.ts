@@ -1,49 +1,57 @@
 /**
- * The one animation-frame loop of the page. Whoever draws registers a callback here; nobody else asks
- * the browser for frames. It runs while someone wants frames (the run plays, something glides) and
- * sleeps otherwise; a hidden tab stops it and the time spent hidden is thrown away.
+ * The page's only `requestAnimationFrame` loop. All drawing code registers callbacks here. The loop
+ * runs only while a callback requests frames. It stops in a hidden tab and discards the time spent
+ * hidden.
  */
 
-/** One painted picture. */
 export interface Frame {
-  /** Wall ms of this frame, from the browser; only differences mean anything. */
+  /** The browser's timestamp for this frame. Only differences between timestamps are meaningful. */
   readonly wallMs: number;
-  /** Wall ms since the previous frame, at most 100; 0 for the first after a sleep. */
+  /**
+   * Wall-clock time since the previous frame, capped at `MAX_FRAME_MS`. Zero for the first frame
+   * after the loop was idle.
+   */
   readonly elapsedMs: number;
 }
 
 type FrameFailed = ((error: unknown) => void) | undefined;
 
-/** Draws; returns true to ask for another frame after this one. */
+/** Return true to request another frame. */
 export type FrameCallback = (frame: Frame) => boolean | void;
 
-/** `player` moves the playhead, `picture` draws from it, `after` reports what was drawn. */
+/**
+ * Phases run in this order: `player` moves the playhead, `picture` draws, and `after` reports what
+ * was drawn.
+ */
 export type FrameStage = 'player' | 'picture' | 'after';
 
 export interface FrameLoop {
   /**
-   * Registers a callback; returns what takes it off again. If it throws, it is taken off and `failed` is
-   * told; without `failed` the browser reports the error. Either way the others go on.
+   * Registers a callback and returns a function that removes it. If the callback throws, it is
+   * removed and `onError` is called. Without `onError`, the browser reports the error. Other
+   * callbacks still run.
    */
   on(stage: FrameStage, callback: FrameCallback, failed?: (error: unknown) => void): () => void;
-  /** Asks for one frame even if nothing plays. Cheap; may be called any number of times. */
+  /** Requests one frame, even while paused. Repeated calls are cheap. */
   invalidate(): void;
-  /** Stops for good. */
+  /** Stops the loop permanently. */
   close(): void;
 }
 
-/** What the loop needs of the browser, so that tests can be the browser. */
+/** The browser APIs that the loop uses, so that tests can replace them. */
 export interface FramePort {
   request(callback: (wallMs: number) => void): number;
   cancel(handle: number): void;
   hidden(): boolean;
-  /** Calls back when the tab is hidden or shown; returns what stops it. */
+  /** Calls `callback` when the tab is hidden or shown. Returns a function that unsubscribes. */
   onVisibility(callback: () => void): () => void;
-  /** An error that nobody handles. */
+  /** Reports an unhandled error. */
   report?(error: unknown): void;
 }
 
-/** The longest step of wall time that one frame may stand for: a woken tab must not jump. */
+/**
+ * Caps the elapsed time of one frame, so that playback does not jump after the tab was suspended.
+ */
 export const LONGEST_FRAME_MS = 100;
 
 const STAGES: readonly FrameStage[] = ['player', 'picture', 'after'];
@@ -109,7 +117,6 @@ export function createFrameLoop(port: FramePort): FrameLoop {
   };
 }
 
-/** The browser as it is. */
 export function browserFrames(): FramePort {
   return {
     request: (callback) => requestAnimationFrame(callback),

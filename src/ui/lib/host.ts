@@ -1,8 +1,10 @@
-/** Where the page comes from. */
+/** Detects how the page is hosted. */
 
-/** True for the page as one file: nothing stands beside it that could be framed or kept. */
+/**
+ * The single-file build has no companion files, so embedding and offline caching are unavailable.
+ */
 export const isOneFile: boolean = import.meta.env.CONCLAVE_ONE_FILE === true;
 
-/** True if this very machine serves it, which no other can reach at that address. */
+/** True if the page's URL works only on this machine. */
 export const isOwnMachine = (): boolean =>
   /^(localhost|127\.[\d.]+|\[::1\])$/.test(window.location.hostname);

@@ -1,11 +1,11 @@
-/** Long work on the page is done a little at a time, so that the page answers meanwhile. */
+/** Splits long work on the main thread into short slices, so that the page stays responsive. */
 
-/** Wall ms at a time. */
+/** Wall-clock duration of one slice. */
 const SLICE_MS = 12;
 
 /**
- * Calls `goOn` until it says that it is done. `isWanted` is asked between the slices and at the end. Gives false if
- * nobody wants it any more.
+ * Calls `step` until it returns true. Checks `isStillNeeded` between slices and at the end, and
+ * resolves to false if the work was canceled.
  */
 export async function inSlices(
   goOn: () => boolean,

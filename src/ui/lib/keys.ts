@@ -3,23 +3,23 @@
  * they are bound. Which there are is said in `state/actions/pageActs.ts`.
  */
 
-/** The keys of something that can be done. Bindings are in tinykeys' words. */
+/** The keys that trigger an action, in tinykeys syntax. */
 export interface Keyed {
-  /** Any of them does it. The first is written on buttons, the second beside it on the help sheet. */
+  /** Buttons show the first key. The Shortcuts dialog shows the first two. */
   readonly keys: readonly string[];
-  /** Bindings that do the same and are told nowhere. */
+  /** Additional keys that work but are not displayed. */
   readonly aliases?: readonly string[];
-  /** Written instead of the first key, for a row of them. */
+  /** Displayed instead of the first key, for a range such as `1 … 9`. */
   readonly shown?: string;
 }
 
-/** The keys of something, written. */
+/** A shortcut formatted for display. */
 export interface Shortcut {
-  /** As written on the help sheet and on buttons. */
+  /** The label used on buttons and in the Shortcuts dialog. */
   readonly shown: string;
-  /** Another key that does the same; written on the sheet only. */
+  /** A second key for the same action, shown only in the Shortcuts dialog. */
   readonly also: string;
-  /** As `aria-keyshortcuts` wants it. */
+  /** The value for `aria-keyshortcuts`. */
   readonly aria: string;
 }
 
@@ -33,7 +33,7 @@ const SHOWN: { readonly [key: string]: string } = {
   '-': '−',
 };
 
-/** The keys that are pressed together. */
+/** Splits a binding into the keys that are pressed together. */
 function parts(binding: string): readonly string[] {
   return binding
     .split(/\+(?=.)/)
@@ -55,17 +55,20 @@ export function shortcutOf({ keys, shown }: Keyed): Shortcut {
   };
 }
 
-/** A letter, digit or sign without a modifier but Shift: can be switched off (WCAG 2.1.4). */
+/**
+ * True for a character key with no modifier except Shift. Users must be able to disable these (WCAG
+ * 2.1.4).
+ */
 export function isSingle(binding: string): boolean {
   return /^(Shift\+)?(.|Digit\d|Numpad\w+)$/.test(binding);
 }
 
-/** What is asked about a key press: enough to decide whether the page's keys rest. */
+/** The details of a key press that `shouldIgnoreShortcut` needs. */
 export interface Pressed {
   readonly key: string;
   readonly defaultPrevented: boolean;
   readonly isComposing: boolean;
-  /** True if the focused element or one around it matches the selector. */
+  /** True if the focused element or one of its ancestors matches the selector. */
   readonly within: (selector: string) => boolean;
 }
 
@@ -75,7 +78,7 @@ const ARROWED = '[role=tablist], [role=radiogroup], [role=grid], [role=tree]';
 const PRESSED =
   'input[type=checkbox], input[type=radio], button, a[href], summary, [role=tab], [role=switch], [role=option]';
 
-/** True if the page leaves this key press to the element that has the focus. */
+/** True if the focused element should handle this key press instead of the page. */
 export function keysRest(press: Pressed): boolean {
   if (press.defaultPrevented || press.isComposing) return true;
   if (press.key === 'Escape') return press.within('[role=dialog], [role=alertdialog], dialog');
@@ -87,8 +90,8 @@ export function keysRest(press: Pressed): boolean {
 }
 
 /**
- * The map tinykeys takes. `go` does what a key of `acts` means. `rests` is asked at each press, `singles`
- * whether single letters are on.
+ * Builds the key map for tinykeys. `shouldIgnore` and `areSingleKeysEnabled` are checked on every
+ * key press.
  */
 export function bindings<A extends Keyed>(
   acts: readonly A[],

@@ -1,6 +1,6 @@
 /**
- * A name so long that two devices never draw the same. Not `randomUUID`: a page at a plain network address, as a class
- * opens it, has none.
+ * Generates an ID that is long enough to be unique across devices. `crypto.randomUUID` is
+ * unavailable over plain HTTP, which is how a class on a local network loads the page.
  */
 export function newKey(): string {
   return [...crypto.getRandomValues(new Uint8Array(8))]

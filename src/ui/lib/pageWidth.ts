@@ -1,16 +1,15 @@
-/** How wide the page is to the style sheets: px at the usual text size, fewer where text is larger. */
+/** Measures the page as the stylesheets do: larger text reduces the effective width. */
 
-/** The text size browsers start from, px. */
 const USUAL_TEXT_PX = 16;
 
-/** Asking makes the browser lay out all that a frame has just written, so it is not asked in each. */
+/** Reading the font size forces a layout, so the result is cached across frames. */
 const ASK_EVERY_MS = 500;
 
 let asked = { atMs: -Infinity, scale: 1 };
 
 /**
- * How many times its usual size a person has set text to, as it was at most so many wall ms ago; 1 if
- * that cannot be told.
+ * Returns the user's text size relative to the default, or 1 if unknown. The value may be up to
+ * `maxAgeMs` old.
  */
 export function textScale(oldestMs = ASK_EVERY_MS): number {
   const atMs = performance.now();
@@ -20,17 +19,18 @@ export function textScale(oldestMs = ASK_EVERY_MS): number {
   return asked.scale;
 }
 
-/** The width that `@container page` compares with, in px of the usual text size. */
+/** Returns the width that `@container page` queries see, in px at the default text size. */
 export function pageWidth(): number {
   return window.innerWidth / textScale();
 }
 
-/** A phone, upright or on its side, or a page of that size because text is large. */
+/**
+ * True on a phone in either orientation, or when large text makes the page effectively that small.
+ */
 export function isSmallPage(): boolean {
   return pageWidth() < 640 || isSideways();
 }
 
-/** A phone on its side. */
 export function isSideways(): boolean {
   return pageWidth() >= 640 && window.innerHeight / textScale() < 480;
 }

@@ -1,4 +1,4 @@
-/** Hands something to the browser as a file. */
+/** Saves a blob or text as a file through the browser's download mechanism. */
 export function saveBlob(name: string, blob: Blob): void {
   const url = URL.createObjectURL(blob);
   const link = document.createElement('a');

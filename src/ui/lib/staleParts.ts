@@ -1,28 +1,28 @@
 /**
- * Parts of the page that are gone from the server: it was deployed anew since this page was opened. One
- * reload brings the new page, with the run at its place; if that does not help, it is said and no more.
+ * Handles chunks that are missing because a new version was deployed after the page loaded. The
+ * page reloads once and keeps the run's position. If that does not help, it only shows an error.
  */
 import { isReloadTried, noteReload } from './storage';
 
 let isAhead = false;
 
-/** Fetches parts that nobody has asked for yet: a failure here is no reason to reload. */
+/** Loads chunks before they are needed. A failure here does not trigger a reload. */
 export async function fetchingAhead(parts: readonly (() => Promise<unknown>)[]): Promise<void> {
   isAhead = true;
   const all = await Promise.allSettled(parts.map((part) => part()));
   isAhead = false;
-  // This page is whole: if it grows stale one day, that is another day's reload.
+  // All chunks loaded, so allow one more reload for a future deployment.
   if (all.every(({ status }) => status === 'fulfilled')) noteReload(false);
 }
 
-/** Reloads for a part that is missing, but once. Offline there would be no page to reload. */
+/** Reloads the page at most once. Does nothing offline, where the reload would fail. */
 export function reloadOnce(): void {
   if (!navigator.onLine || isReloadTried()) return;
-  // Without a memory of the reload there could be no end of reloads.
+  // Reload only if the attempt could be recorded. Otherwise the page could reload forever.
   if (noteReload(true)) window.location.reload();
 }
 
-/** Listens for parts that are missing; those that are only fetched ahead can be done without. */
+/** Reloads the page when a chunk fails to load, unless the chunk was only being prefetched. */
 export function reloadForStaleParts(): void {
   window.addEventListener('vite:preloadError', () => {
     if (!isAhead) reloadOnce();

@@ -7,7 +7,7 @@ export type Slot = 'theme' | 'singleKeys' | 'plainLabels' | 'work' | 'kept' | 'l
 
 const nameOf = (slot: Slot): string => `conclave.${slot}`;
 
-/** What was remembered, or null. */
+/** Returns null if the value is missing or storage is unavailable. */
 export function recall(slot: Slot): string | null {
   try {
     return window.localStorage.getItem(nameOf(slot));
@@ -16,7 +16,7 @@ export function recall(slot: Slot): string | null {
   }
 }
 
-/** Remembers; false if this browser does not let us. */
+/** Returns false if storage is full or unavailable. */
 export function remember(slot: Slot, value: string): boolean {
   try {
     window.localStorage.setItem(nameOf(slot), value);
@@ -28,16 +28,18 @@ export function remember(slot: Slot, value: string): boolean {
 
 const LEAVING = 'conclave.leaving';
 
-/** Notes, as the page goes, which link says where it stood; for this tab only. */
+/** Saves a link to the current position as the page unloads. Applies to this tab only. */
 export function noteLeaving(address: string, fragment: string): void {
   try {
     window.sessionStorage.setItem(LEAVING, JSON.stringify([address, fragment]));
   } catch {
-    // Then a reload plays from the start: the run itself is in the address.
+    // A reload then plays from the start. The run itself is still in the URL.
   }
 }
 
-/** The link that was noted when this tab last left `address`, once; null if there is none. */
+/**
+ * Returns and clears the link saved when this tab last left `address`, or null if there is none.
+ */
 export function takeLeaving(address: string): string | null {
   try {
     const noted: unknown = JSON.parse(window.sessionStorage.getItem(LEAVING) ?? 'null');
@@ -51,7 +53,7 @@ export function takeLeaving(address: string): string | null {
 
 const RELOADED = 'conclave.reloaded';
 
-/** True if this tab was already reloaded for a part that is missing. */
+/** True if this tab has already reloaded because of a missing chunk. */
 export function isReloadTried(): boolean {
   try {
     return window.sessionStorage.getItem(RELOADED) !== null;
@@ -60,7 +62,7 @@ export function isReloadTried(): boolean {
   }
 }
 
-/** Notes that reload, or that it has done its work; false if this browser does not let us. */
+/** Sets or clears the reload flag. Returns false if storage is unavailable. */
 export function noteReload(tried: boolean): boolean {
   try {
     if (tried) window.sessionStorage.setItem(RELOADED, 'yes');
@@ -73,17 +75,17 @@ export function noteReload(tried: boolean): boolean {
 
 const PRESENTING = 'conclave.presenting';
 
-/** Notes, as the page goes, what is presented in this tab; null: nothing any more. */
+/** Saves what this tab is presenting as the page unloads. Null clears it. */
 export function notePresenting(what: string | null): void {
   try {
     if (what === null) window.sessionStorage.removeItem(PRESENTING);
     else window.sessionStorage.setItem(PRESENTING, what);
   } catch {
-    // Then a reload shows the page as ever, and the lesson is opened by hand.
+    // A reload then shows the normal page, and the user has to reopen the lesson.
   }
 }
 
-/** What was presented in this tab when its page went; null: nothing. */
+/** Returns what this tab was presenting when the page unloaded, or null. */
 export function recallPresenting(): string | null {
   try {
     return window.sessionStorage.getItem(PRESENTING);

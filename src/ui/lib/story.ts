@@ -1,6 +1,6 @@
 /**
- * What narration tells, put into words of the page's language: captions, marks, the words of a beat.
- * The one place where keys of a `Phrase` meet i18next.
+ * Translates narration (captions, markers and key events) into the page's language. This is the
+ * only place where `Phrase` keys are passed to i18next.
  */
 import type { i18n as I18n } from 'i18next';
 import { useTranslation } from 'react-i18next';
@@ -11,7 +11,10 @@ import { spaceOf } from '../../i18n/words';
 
 const PREFIX = `${NAMESPACE}:`;
 
-/** Puts keys into words: narration's own by their prefix, all others in the algorithm's namespace. */
+/**
+ * Looks up prefixed keys in the narration namespace, and all other keys in the algorithm's
+ * namespace.
+ */
 export function translator(i18n: I18n, algorithm: Algorithm): Translate {
   return (key, values) =>
     key.startsWith(PREFIX)
@@ -19,7 +22,6 @@ export function translator(i18n: I18n, algorithm: Algorithm): Translate {
       : i18n.t(key, { ns: spaceOf(algorithm), ...values });
 }
 
-/** Puts phrases of this run into words. */
 export function useWords(algorithm: Algorithm): (phrase: Phrase) => string {
   const { i18n } = useTranslation();
   return (phrase) => say(phrase, translator(i18n, algorithm));

@@ -1,8 +1,8 @@
-/** Shows which times one may type. */
+/** Tests parsing and formatting of times in text fields. */
 import { expect, it } from 'vitest';
 import { timeTyped, usIn } from './typed';
 
-it('reads an instant in ms, or with its unit', () => {
+it("parses a time in ms or with a unit", () => {
   expect(['2060.7', '2,060.7 ms', '2.5 s', '1 min', '0'].map(usIn)).toEqual([
     2_060_700, 2_060_700, 2_500_000, 60_000_000, 0,
   ]);
@@ -10,7 +10,7 @@ it('reads an instant in ms, or with its unit', () => {
   expect(none.map(usIn)).toEqual(Array(8).fill(null));
 });
 
-it('writes a time so that it is read as the same', () => {
+it("formats a time so that it parses back to the same value", () => {
   expect([1, 500, 1000, 1500, 1240, 0.001, 7_200_000].map(timeTyped)).toEqual([
     '1 ms',
     '500 ms',

@@ -1,4 +1,4 @@
-/** Shows that a figure which can mean two things is asked about, and no other. */
+/** Tests that only ambiguous numbers produce an error message. */
 import type { TFunction } from 'i18next';
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
@@ -12,13 +12,13 @@ let unclear: typeof Unclear;
 beforeAll(async () => {
   startWords(page, texts);
   unclear = await import('./unclear');
-  // Another test may have begun the words anew after this module was loaded.
+  // Another test may have reinitialized i18next after this module was loaded.
   const { typedTexts } = await import('../../i18n/en/typed');
   i18next.addResourceBundle('en', 'page', typedTexts, true, true);
   t = i18next.t;
 });
 
-it('asks which of two figures is meant', () => {
+it("reports both meanings of an ambiguous number", () => {
   const asked = '“1,5” could mean 1.5 or 15. Enter the value you intended.';
   expect(unclear.askedOf(t, '20', ' 1,5 ')).toBe(asked);
   expect(unclear.askedOf(t, '1,5 s')).toBe(
@@ -27,7 +27,7 @@ it('asks which of two figures is meant', () => {
   expect(unclear.askedOf(t, '1,500', '1500 ms', 'soon', '')).toBeNull();
 });
 
-it('asks whether a comma parts two figures of a list', () => {
+it("reports a comma that could also separate two list items", () => {
   expect(unclear.askedOfList(t, '0, 1,500')).toBe(
     '“1,500” could mean 1500 or 1, 500. Enter the value you intended.',
   );

@@ -1,4 +1,4 @@
-/** Asks what was meant where a typed figure can mean two things: `1,5` is 1.5 to some and a slip for 15 to others. */
+/** Error messages for ambiguous numbers. For example, `1,5` can mean 1.5 or be a typo for 15. */
 import type { TFunction } from 'i18next';
 import { figureIn, figuresIn, meaningsOf } from '../../scenario/figure';
 import { typedTexts } from '../../i18n/en/typed';
@@ -8,7 +8,7 @@ addPageTexts(typedTexts);
 
 const UNIT = /\s*[a-z]+\s*$/i;
 
-/** The question about the first of these texts that is unclear; null: none is. */
+/** Returns a message about the first ambiguous text, or null if there is none. */
 export function askedOf(t: TFunction, ...texts: readonly string[]): string | null {
   for (const typed of texts) {
     const [one, other] = meaningsOf(typed.replace(UNIT, '')) ?? [];
@@ -17,7 +17,7 @@ export function askedOf(t: TFunction, ...texts: readonly string[]): string | nul
   return null;
 }
 
-/** The same about a list of figures, in which a comma may also part two of them. */
+/** Like `getAmbiguousNumberError`, but for a list, where a comma may also separate two numbers. */
 export function askedOfList(t: TFunction, text: string): string | null {
   const typed = figuresIn(text).find((one) => typeof one === 'string' && figureIn(one) !== null);
   if (typeof typed !== 'string') return null;

@@ -1,6 +1,6 @@
 /**
- * The orchestrator: API servers, workers that look after them, and a leader that looks after the workers.
- * Why somebody must watch the watcher. Start reading at `worker.ts`; see README.md.
+ * The orchestrator workload: workers monitor API servers, and the leader monitors the workers. It
+ * shows why monitors need monitoring too. Start reading at the worker's handlers; see README.md.
  */
 import type { Workload } from '../types';
 import { face } from './presentation/visuals';

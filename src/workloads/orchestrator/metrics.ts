@@ -1,7 +1,7 @@
-/** What the orchestrator came to: how much of the time its API servers served. From facts alone. */
+/** Orchestrator metrics, such as API server uptime, computed from a run's facts. */
 import type { Fact, NodeId, Micros, WorldView } from '../../engine/protocol';
 
-/** Spans in which a node was down, or told to stop, up to `us`, added up. */
+/** Returns the total time up to `us` in which a node was crashed or switched off. */
 function downUs(node: NodeId, facts: readonly Fact[], us: Micros): Micros {
   let total = 0;
   let since: Micros | null = null;
@@ -10,7 +10,7 @@ function downUs(node: NodeId, facts: readonly Fact[], us: Micros): Micros {
     if (!('node' in fact) || fact.node !== node) continue;
     const isOff = fact.fact === 'role' && fact.role === 'switchedOff';
     if (fact.fact === 'crashed' || isOff) since ??= fact.us;
-    // A node that was started again serves until it is told to stop.
+    // A restarted node serves until it is ordered to stop.
     const isBack = fact.fact === 'up' || (fact.fact === 'role' && fact.role === 'inService');
     if (!isBack || since === null) continue;
     total += fact.us - since;
@@ -19,15 +19,16 @@ function downUs(node: NodeId, facts: readonly Fact[], us: Micros): Micros {
   return since === null ? total : total + us - since;
 }
 
-/** Nodes that came up again without a command. */
+/** Counts the restarts that no command caused. */
 function respawned(facts: readonly Fact[]): number {
   const commanded = new Set(facts.flatMap((fact) => (fact.fact === 'command' ? [fact.event] : [])));
   return facts.filter((fact) => fact.fact === 'up' && !commanded.has(fact.event)).length;
 }
 
 /**
- * `apiUptime`: share of all API servers' time in which they were up and served, 0 to 1. `apiDownMs`: the rest, added
- * up. `apisUp`: how many are up now. `respawns`: nodes of any kind that were started again.
+ * `apiUptime` is the fraction of total API server time spent serving, from 0 to 1, and `apiDownMs`
+ * is the remaining time. `apisUp` counts the API servers that are up now. `respawns` counts
+ * automatic restarts of any node.
  */
 export function figures(
   world: WorldView,

@@ -1,4 +1,4 @@
-/** The orchestrator's scenarios: what dies, and who notices. */
+/** Built-in orchestrator scenarios: different crashes, and which node detects them. */
 import type { Json, Preset } from '../../engine/protocol';
 
 type Some = { readonly [key: string]: Json };
@@ -34,7 +34,10 @@ const TWO_DIE: Json = [
   { atMs: 1100, do: 'crash', node: ['a1', 'a2', 'a3'] },
 ];
 
-/** A ring in which an election begins only when a leader is missed: there was none, so none is. */
+/**
+ * A ring that starts an election only when a leader fails. With no initial leader, it never elects
+ * one.
+ */
 const NOBODY_ASKS: Some = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
 
 export const presets: readonly Preset[] = [

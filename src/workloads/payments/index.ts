@@ -1,6 +1,7 @@
 /**
- * Payments: several servers between customers and a bank; only the leader may charge. Why one elects at
- * all, and what an election alone does not give. Start reading at `server.ts`; see README.md.
+ * The payments workload: several servers sit between customers and a bank, and only the leader may
+ * charge. It shows why leader election is needed, and why it is not enough. Start reading at the
+ * server's handlers; see README.md.
  */
 import type { Workload } from '../types';
 import { customerPart } from './protocol/customer';

@@ -1,12 +1,15 @@
-/** What the payments came to, from ground truth: what the bank did, what customers were told. */
+/** Payments metrics, computed from the actual state of the bank and the customers. */
 import type { WorldView } from '../../engine/protocol';
 import { total } from '../shared/counts';
 import type { BankState, CustomerState } from './protocol/types';
 
-/** Charges beyond the first of each invoice. */
+/** Every charge of an invoice after the first is a duplicate. */
 export const beyondFirst = (times: number): number => Math.max(0, times - 1);
 
-/** Counts of the whole run: `charges` and `doubleCharges` at the bank, `invoices` made, `paid` ones, `refused` charges. */
+/**
+ * Totals for the whole run: `charges` and `doubleCharges` at the bank, `invoices` created, invoices
+ * `paid`, and charges `refused`.
+ */
 export function figures(world: WorldView): { readonly [name: string]: number } {
   let charges = 0;
   let doubleCharges = 0;

@@ -1,6 +1,6 @@
 /**
- * The payments' scenarios: one cluster of three, one customer, and the same pause in the middle of a job
- * under each remedy, so that what each buys can be compared.
+ * Built-in payments scenarios with three servers and one customer. The same mid-job pause is
+ * repeated under each safeguard, so that the safeguards can be compared.
  */
 import type { Json, Preset } from '../../engine/protocol';
 
@@ -24,13 +24,15 @@ function preset(id: string, workload: Some, scenario: Some): Preset {
   };
 }
 
-/** The leader stops for a second between its check and its charge: the order came at 210 ms. */
+/**
+ * The leader pauses for one second between its check and its charge. The order arrived at 210 ms.
+ */
 const PAUSED: Some = {
   commands: [{ atMs: 240, do: 'pause', node: 'n1', forMs: 1000 }],
   untilMs: 3000,
 };
 
-/** It charges, and crashes before it hears that it has. */
+/** The leader sends its charge and crashes before the reply arrives. */
 const CRASHED: Some = {
   commands: [
     { atMs: 255, do: 'crash', node: 'n1' },
@@ -39,7 +41,10 @@ const CRASHED: Some = {
   untilMs: 3000,
 };
 
-/** A ring in which an election begins only when a leader is missed: there was none, so none is. */
+/**
+ * A ring that starts an election only when a leader fails. With no initial leader, it never elects
+ * one.
+ */
 const NOBODY_ASKS: Some = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
 
 export const presets: readonly Preset[] = [

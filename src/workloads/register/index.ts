@@ -1,6 +1,7 @@
 /**
- * The register: users read and write one value through the leader during faults; what a partition costs is
- * either answers or their truth. Start reading at `server.ts`; see README.md.
+ * The register workload: users read and write one value through the leader during faults. A
+ * partition costs either availability or consistency. Start reading at the server's handlers; see
+ * README.md.
  */
 import type { Workload } from '../types';
 import { face } from './presentation/visuals';

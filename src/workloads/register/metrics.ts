@@ -1,4 +1,4 @@
-/** What the register came to: what users were told, how often it was wrong, how long they waited in vain. */
+/** Register metrics: completed operations, stale reads, latency and unavailability. */
 import type { NodeId, WorldView } from '../../engine/protocol';
 import { toArray } from '../../lib/list';
 import { misfits } from '../../lib/linearize';
@@ -6,8 +6,8 @@ import type { Operation } from '../../lib/linearize';
 import type { UserState } from './protocol/types';
 
 /**
- * What all users saw, on the true clock. Their states hold readings of their own clocks: exact where none
- * of them was set or ran wrong.
+ * Returns all users' operations in simulation time. Users record local clock readings, so the
+ * result is exact only if no clock drifted or jumped.
  */
 function history(world: WorldView): readonly Operation[] {
   const operations: Operation[] = [];
@@ -29,15 +29,16 @@ function usersOf(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'user');
 }
 
-/** How long a user waited for an answer, on average; 0 where nobody got one. */
+/** Returns the mean latency of the answered operations, or 0 if there are none. */
 function meanWaitMs(answered: readonly Operation[]): number {
   const waited = answered.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0);
   return answered.length === 0 ? 0 : Math.round(waited / answered.length / 100) / 10;
 }
 
 /**
- * `reads` and `writes` that were answered, after `waitMs` on average; `staleReads`: answers that fit no order of all operations;
- * `failed`: operations without an answer; `unavailableMs`: how long users waited for those, added up.
+ * `reads` and `writes` count answered operations, and `waitMs` is their mean latency. `staleReads`
+ * counts reads that violate linearizability. `failed` counts unanswered operations, and
+ * `unavailableMs` is the total time spent waiting for them.
  */
 export function figures(world: WorldView): { readonly [name: string]: number } {
   const operations = history(world);
@@ -59,7 +60,7 @@ export function figures(world: WorldView): { readonly [name: string]: number } {
   };
 }
 
-/** The register is still unavailable if the latest operation of a live user got no answer. */
+/** The register is still unavailable if a live user's latest operation timed out. */
 export function listOngoing(world: WorldView): readonly string[] {
   const isFailing = usersOf(world).some((id) => {
     const { up, state } = world.node(id);

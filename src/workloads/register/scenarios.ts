@@ -1,4 +1,4 @@
-/** The register's scenarios: one partition under several ways to read. */
+/** Built-in register scenarios, which compare read modes under a partition and under load. */
 import type { Json, Preset } from '../../engine/protocol';
 
 type Some = { readonly [key: string]: Json };
@@ -23,13 +23,13 @@ function preset(id: string, workload: Some, commands: Json, scenario: Some = {})
   };
 }
 
-/** The leader and a user are on one side, all others on the other. */
+/** Isolates the leader and one user from all other nodes. */
 const SPLIT: Json = [
   { atMs: 1000, do: 'partition', groups: [['leader', 'u1'], ['rest']] },
   { atMs: 3000, do: 'heal' },
 ];
 
-/** Mostly reads, and more of them than one server can work on. */
+/** A read-heavy load that exceeds one server's capacity. */
 const MANY = { clients: 4, readRatio: 0.9, workMs: 45 } as const;
 
 export const presets: readonly Preset[] = [

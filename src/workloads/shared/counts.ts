@@ -1,6 +1,6 @@
 /**
- * Small whole numbers by position, 0 where none was put: plain JSON that shares its past, so that counting
- * one invoice of thousands copies one chunk and the spine.
+ * An immutable array of counters that default to 0, stored as plain JSON in chunks. An increment
+ * copies only one chunk and the list of chunks, even with thousands of invoices.
  */
 
 const CHUNK = 64;
@@ -9,12 +9,12 @@ export type Counts = readonly (readonly number[])[];
 
 export const NONE: Counts = [];
 
-/** The number at a position from 0. */
+/** `position` is zero-based. */
 export function countAt(counts: Counts, position: number): number {
   return counts[Math.floor(position / CHUNK)]?.[position % CHUNK] ?? 0;
 }
 
-/** The same with one more at a position. */
+/** Returns a copy with the counter at `position` increased by one. */
 export function counted(counts: Counts, position: number): Counts {
   const at = Math.floor(position / CHUNK);
   const chunks = counts.slice();
@@ -26,7 +26,7 @@ export function counted(counts: Counts, position: number): Counts {
   return chunks;
 }
 
-/** What all numbers give together, each first put through `of`. */
+/** Sums all counters, applying `transform` to each first. */
 export function total(counts: Counts, of: (count: number) => number = (count) => count): number {
   let sum = 0;
   for (const chunk of counts) for (const count of chunk) sum += of(count);

@@ -1,11 +1,11 @@
-/** The parameters of workloads as their lines are written, and how their values are read. */
+/** Helpers for declaring workload parameters and reading their values. */
 import type { OtherNode, ParamSpec, Micros } from '../../engine/protocol';
 import type { Given } from '../types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours: the longest duration that a scenario may specify. */
 const LONGEST_MS = 14_400_000;
 
-/** A time in ms. `prefix`: that of the workload's texts. */
+/** Declares a duration in milliseconds. `prefix` is the workload's translation key prefix. */
 export function time(prefix: string, name: string, ms: number, source: string): ParamSpec {
   return {
     name,
@@ -19,7 +19,7 @@ export function time(prefix: string, name: string, ms: number, source: string): 
   };
 }
 
-/** How many of something, within [min, max]. */
+/** Both bounds are inclusive. */
 export function count(
   prefix: string,
   name: string,
@@ -39,7 +39,6 @@ export function count(
   };
 }
 
-/** On or off. */
 export function flag(prefix: string, name: string, value: boolean, source: string): ParamSpec {
   return {
     name,
@@ -51,7 +50,7 @@ export function flag(prefix: string, name: string, value: boolean, source: strin
   };
 }
 
-/** One of some words, the first the default. */
+/** The first choice is the default. */
 export function choice(
   prefix: string,
   name: string,
@@ -69,12 +68,15 @@ export function choice(
   };
 }
 
-/** A time as handlers read it, in whole us. */
+/** Converts a parameter from milliseconds to whole microseconds. */
 export function usOf(given: Given, name: string): Micros {
   return Math.round(Number(given[name]) * 1000);
 }
 
-/** Nodes of one kind, numbered from 1 behind a letter; none where the count is unchecked nonsense. */
+/**
+ * Creates nodes of one kind, named with a letter and a number from 1. Returns none if the
+ * unvalidated count is invalid.
+ */
 export function numbered(letter: string, kind: string, value: unknown, max: number): OtherNode[] {
   const many = Number(value);
   const isKnown = Number.isSafeInteger(many) && many >= 0 && many <= max;

@@ -11,7 +11,10 @@ function isWorkloadRule(id: string, { node, world }: Step): boolean {
   return node !== null && world.node(node).candidate === id.startsWith('app:');
 }
 
-/** The pseudocode, conditions, sentences and texts of a workload. Text keys start with the workload's ID. */
+/**
+ * Builds a workload's pseudocode, conditions, captions and texts. Text keys start with the
+ * workload's ID.
+ */
 export function describeRules(workload: string, table: RuleTable, common?: Common) {
   // i18next would read the colon as a namespace separator.
   const toKey = (key: string): string => `${workload}.${key.replace('app:', '')}`;

@@ -1,4 +1,7 @@
-/** The summary of one of a workload's scenarios, played to its end with all properties watching. */
+/**
+ * Runs one of a workload's built-in scenarios to its end with all properties checked, and returns
+ * the summary.
+ */
 import type { Preset } from '../../engine/protocol';
 import { loadProperties } from '../../properties/registry';
 import { loadDocument } from '../../scenario/load';
@@ -11,7 +14,7 @@ export async function outcomeOf(presets: readonly Preset[], id: string): Promise
   return outcomeOfDocument(preset?.scenario);
 }
 
-/** The same of any scenario document. */
+/** Runs a scenario document to its end and returns the summary. */
 export async function outcomeOfDocument(document: unknown): Promise<Summary> {
   const loaded = await loadDocument(document, 'link');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));

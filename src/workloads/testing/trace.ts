@@ -22,7 +22,10 @@ export async function playDocument(
   return facts;
 }
 
-/** The trace of a workload on three Raft nodes with an established leader and few heartbeats. */
+/**
+ * Returns the trace of a workload on three Raft nodes with an established leader and few
+ * heartbeats.
+ */
 export async function traceOnRaft(scenario: object): Promise<string> {
   const document = {
     v: 2,

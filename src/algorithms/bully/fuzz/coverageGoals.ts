@@ -1,10 +1,13 @@
-/** What the swarm must show of Bully: elections at once, the highest back, an answer too late, two leaders. */
+/**
+ * Coverage goals for fuzzing Bully: concurrent elections, a restart of the highest node, a late OK
+ * and split brain.
+ */
 import type { Step } from '../../../engine/protocol';
 import type { RunFacts } from '../../../properties/types';
 import { Roles, applied, sight, together } from '../../../fuzz/coverage/lookouts';
 import type { Lookout, Sights } from '../../../fuzz/coverage/types';
 
-/** Who leads when the highest of all comes back. */
+/** True if the highest node restarts in this step while another node is the leader. */
 function isDeposed(run: RunFacts, step: Step): boolean {
   const ranked = run.candidates.slice().sort((a, b) => run.rank(b) - run.rank(a));
   const isBack = step.event.kind === 'restart' && step.node === ranked[0];

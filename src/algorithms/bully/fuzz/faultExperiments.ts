@@ -1,7 +1,7 @@
 /**
- * What faults do to the textbooks' Bully: each breaks one of the things it assumes. Left out: duplicates and reordering,
- * which may break it but need not, lost disks (it keeps nothing there) and the jump of a clock, which
- * moves no timer.
+ * Fault experiments for textbook Bully. Each fault violates one of the algorithm's assumptions. Not
+ * covered: duplication and reordering (which may or may not cause a violation), disk loss (Bully
+ * stores nothing) and clock jumps (which do not move timers).
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { originalCells } from './faultExperimentsGarciaMolina';
@@ -14,10 +14,10 @@ import {
 } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** IDs of the properties that must hold under any fault. */
 const ALWAYS = ['B4'];
 
-/** Five nodes that follow n5 and ping it often, so that runs may be short. */
+/** Five nodes with n5 as the initial leader. A short ping interval keeps the runs short. */
 function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return {
     v: 2,
@@ -35,7 +35,7 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
   return { algorithm: 'bully', properties: ALWAYS, unbroken: ALWAYS, ...rest };
 }
 
-/** The highest crashes: every election needs one. */
+/** Crashes the highest node to trigger an election. */
 const CRASH: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
 
 const torn = cell({
@@ -135,7 +135,7 @@ const returns = cell({
   isSeen: (run) => depositions(run, 0, 'n4') > 1,
 });
 
-/** Those who ask have clocks that run fast by so much. */
+/** Makes the clocks of n1 to n3, which wait for an OK, run fast by `ppm` parts per million. */
 function hasty(ppm: number): NonNullable<Scenario['clocks']> {
   return { n1: { ppm }, n2: { ppm }, n3: { ppm } };
 }
@@ -164,7 +164,7 @@ const lossy = cell({
   isSeen: (run) => ledTogether(run),
 });
 
-/** What faults do to Bully, in either form. */
+/** The fault experiments of both Bully variants. */
 export const cells: readonly Cell[] = [
   torn,
   slow,

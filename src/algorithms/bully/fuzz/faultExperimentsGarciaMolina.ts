@@ -1,7 +1,8 @@
 /**
- * What faults do to the paper's own Bully, which halts everybody before anybody leads: while its
- * assumptions hold never do two lead (B7), and each fault here breaks one of them. Left out for the same
- * reasons as in `bully.ts`: duplicates and reordering (its links rule them out), disks and clock jumps.
+ * Fault experiments for Garcia-Molina's original Bully algorithm. It halts all other nodes before a
+ * new coordinator takes over, so there are never two coordinators (B7) while its assumptions hold.
+ * Each fault here violates one assumption. Not covered: duplication and reordering (its links rule
+ * them out), disk loss and clock jumps.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import {
@@ -13,10 +14,10 @@ import {
 } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** IDs of the properties that must hold under any fault. */
 const ALWAYS = ['B9'];
 
-/** Five nodes that follow n5, which looks at them often. */
+/** Five nodes with n5 as the initial coordinator, which polls the other nodes frequently. */
 function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return {
     v: 2,
@@ -131,5 +132,4 @@ const returns = cell({
   isSeen: (run) => depositions(run, 0, 'n4') > 1,
 });
 
-/** What faults do to the paper's own form. */
 export const originalCells: readonly Cell[] = [torn, slow, paused, lossy, drift, oneWay, returns];

@@ -1,4 +1,7 @@
-/** Bully with one mistake each: all that a reader of the textbook can overlook. */
+/**
+ * Mutants of textbook Bully. Each has one bug that is easy to introduce when implementing the
+ * algorithm from the textbook.
+ */
 import type { Context, MessageContext } from '../../../engine/protocol';
 import { originalMutants } from './mutantsGarciaMolina';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -24,7 +27,7 @@ const lowerIgnored = onMessage('COORDINATOR', (handle) => (s, m, ctx) => {
   if (ctx.rank(ctx.from) > ctx.rank(ctx.self)) handle(s, m, ctx);
 });
 
-/** With the first question of an election, those below are asked too. */
+/** Also sends the first ELECTION message of an election to the nodes with lower IDs. */
 const asksEverybody = everywhere(TYPES, (ctx) => {
   let hasAsked = false;
   return disguised(ctx, {

@@ -1,11 +1,14 @@
-/** The paper's own Bully with one mistake each: all that a reader of its procedures can overlook. */
+/**
+ * Mutants of Garcia-Molina's original Bully algorithm. Each has one bug that is easy to introduce
+ * when implementing the paper's procedures.
+ */
 import type { NodeId, PartState } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { as, disguised, everywhere, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
 import type { Change } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-/** What the mistakes touch of a node's state. */
+/** The fields of a node's state that the mutants read or modify. */
 interface OriginalState extends PartState {
   s: string;
   c: NodeId | null;
@@ -19,7 +22,7 @@ const TYPES = CALLS.flatMap((type) => [type, `${type}Reply`]);
 
 const mutant = createMutantFactory('bully', { prefix: 'original-', variants: ['garcia-molina'] });
 
-/** A context on which messages of a type are not sent. */
+/** A mutation that never sends messages of the given type. */
 const never = (type: string): Change =>
   everywhere(TYPES, (ctx) =>
     disguised(ctx, {
@@ -29,7 +32,9 @@ const never = (type: string): Change =>
     }),
   );
 
-/** A context on which a timer is set otherwise; null: not at all. */
+/**
+ * A mutation that changes the duration of a timer. If `change` returns null, the timer is not set.
+ */
 const timing = (name: string, change: (us: number) => number | null): Change =>
   everywhere(TYPES, (ctx) =>
     disguised(ctx, {
@@ -61,7 +66,7 @@ const blindCheck = onMessage('AreYouNormalReply', (handle) => (state, message, c
   handle(state, { ...message, normal: true }, ctx);
 });
 
-/** It takes the answers of those it halted for granted, and leads after the first. */
+/** The candidate takes over after the first HaltReply, without halting the remaining nodes. */
 const leadsTooSoon = onMessage('HaltReply', (handle) => (state, message, ctx) => {
   const s = as<OriginalState>(state);
   s.calling = s.calling.slice(0, 1);

@@ -1,4 +1,7 @@
-/** Why whoever leads does, in both forms of Bully: by its number, and by the silence of those above it. */
+/**
+ * Explains why a node won the election in either Bully variant: it has the highest ID, or no higher
+ * node replied.
+ */
 import type { Face } from '../../../engine/protocol';
 
 export const electedBy: NonNullable<Face['electedBy']> = ({ node, world, began }) => {

@@ -1,6 +1,6 @@
 /**
- * The rule table of the textbook Bully algorithm: pseudocode, conditions and sentences. `i` is the node
- * itself and `j` is the sender. The handlers decide which rule applies.
+ * The rule table of the textbook Bully algorithm: pseudocode, conditions and captions. `i` is the
+ * node itself and `j` is the sender. The handlers decide which rule applies.
  */
 import type { Json, Micros, NodeId, Step, Values } from '../../../engine/protocol';
 import { shown } from '../../../sdk/conditions';
@@ -44,9 +44,9 @@ const withAnnouncement =
     return { text, value: `${age}; okWait ${okMs} ms; ${toUpperCase(status)}` };
   };
 
-// Values for sentences
+// Placeholder values for captions
 
-/** Longer lists are shortened to their first and last node. */
+/** Node lists longer than this are shortened to their first and last node. */
 const NAMES_MAX = 4;
 
 function formatNodes(nodes: readonly NodeId[]): string {
@@ -63,7 +63,7 @@ function findRecipients({ effects }: Step, type: string): readonly NodeId[] {
   return [...new Set(nodes)];
 }
 
-/** The values that any sentence may use. */
+/** Placeholder values that are available to every caption. */
 export function common({ step, before, params }: BullyStep): Values {
   // The first timeout of a run may be shorter than the configured one.
   const okWait = step.effects.find(
@@ -79,18 +79,24 @@ export function common({ step, before, params }: BullyStep): Values {
   };
 }
 
-/** Appends `Alone` to the name of a sentence if the new leader has no node to notify. */
+/** Appends `Alone` to a caption name if the new leader has no node to notify. */
 function markIfAlone(name: string, step: Step): string {
   return findRecipients(step, 'COORDINATOR').length === 0 ? `${name}Alone` : name;
 }
 
-/** What came of "start an election". EL1 to EL3 are described in the sentence of the rule that led to them. */
+/**
+ * Returns the outcome of "start an election". Rules EL1 to EL3 have no captions, so the rule that
+ * led to them describes the outcome.
+ */
 function getOutcome(step: Step): string {
   if (appliesRule(step, 'EL2')) return 'asks';
   return appliesRule(step, 'EL1') ? 'busy' : markIfAlone('wins', step);
 }
 
-/** How long the expired wait lasted on the local clock, which may have been set back. */
+/**
+ * The duration of the expired timeout on the local clock. Clamped to 0 because the clock may have
+ * been set back.
+ */
 function getWaitedMs({ before, after }: BullyStep): number {
   const nowUs = after.leader === null ? after.waitingSinceUs : (after.announcedUs ?? 0);
   return roundToMs(Math.max(0, nowUs - before.waitingSinceUs));

@@ -1,8 +1,7 @@
 /**
- * What the examples of Bully are called and what they show, in English. Both variants have all of them: an
- * example is listed whichever variant is open.
+ * The English titles and descriptions of the built-in Bully scenarios. Both variants include all of
+ * them, because every scenario is listed whichever variant is open.
  */
-/** Titles of the examples, and what each of them shows. */
 export const presetTexts = {
   'preset.leader-crashes.title': 'Leader crash',
   'preset.leader-crashes.watch':

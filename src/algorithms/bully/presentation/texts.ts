@@ -1,4 +1,4 @@
-/** The English labels and help texts of the textbook variant. The step sentences are in `rules.ts`. */
+/** The English labels and help texts of textbook Bully. Step captions are in the rule table. */
 import { electedTexts } from './electedBy';
 
 const words = {
@@ -21,7 +21,6 @@ const words = {
   'until.coordWait': 'time left to receive COORDINATOR',
 };
 
-/** Why a role changed. */
 const why = {
   'why.highest': 'it has the highest ID',
   'why.silence': 'no node with a higher ID replied',
@@ -61,7 +60,7 @@ const panel = {
     'The number of elections this node has initiated since it last started up. Only the simulator uses this counter.',
 };
 
-/** What it assumes, and where it differs from its source; the README says more. */
+/** The algorithm's assumptions and its deviations from the textbook. The README has the details. */
 const about = {
   'about.assumes.1':
     'The system is synchronous: message delays and processing times have known upper bounds, so a timeout proves that a node has crashed.',
@@ -75,7 +74,7 @@ const about = {
     'The algorithm has no terms. The attempt numbers in the summary are assigned by the simulator.',
 };
 
-/** The English texts of Bully by key. */
+/** All English texts of textbook Bully, by translation key. */
 export const en: { readonly [key: string]: string } = {
   toWin: 'A node wins if no node with a higher ID replies.',
   ...words,

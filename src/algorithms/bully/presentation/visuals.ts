@@ -1,6 +1,6 @@
 /**
- * How Bully looks: glyphs, pills, and the answer window that an OK snaps shut and silence lets run out.
- * Data and pure functions of a state; nothing is drawn here.
+ * The presentation of textbook Bully: role glyphs, message styles and the countdown of the OK
+ * timeout. This file holds only data and pure functions of node state, and draws nothing.
  */
 import type {
   AnyMessage,
@@ -23,7 +23,10 @@ const ELECTION: MessageFace = {
   shape: 'request',
   colour: 'ask',
 };
-/** An answer from above: neither yes nor no to the bid below, but word that somebody higher takes over. */
+/**
+ * Styled as neutral: OK is neither a grant nor a rejection, and only means that a higher node takes
+ * over the election.
+ */
 const OK: MessageFace = { word: 'word.ok', initial: 'OK', shape: 'answer', colour: 'quiet' };
 const COORDINATOR: MessageFace = {
   word: 'word.coordinator',

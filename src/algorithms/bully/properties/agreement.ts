@@ -1,6 +1,7 @@
 /**
- * Agreement: B1 (when all is quiet, everybody names the highest), B2 (in time), B5 (under a cut, each
- * side its own highest). What nodes believe is read from ground truth.
+ * Bully's agreement properties: B1 (in a stable cluster, all nodes follow the highest live node),
+ * B2 (they agree within a time bound) and B5 (each side of a partition follows its own highest
+ * node). Beliefs are read from the simulator's global state.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
@@ -9,7 +10,7 @@ import { ASSUMES, assumedOf, failingInside, surroundings } from './assumptions';
 import { detectionUs, highestLive, isOfElection, settlingUs } from './view';
 import type { Params } from './view';
 
-/** Facts that disturb a run: after them it needs time to settle. */
+/** Kinds of facts after which the cluster needs time to converge again. */
 const DISTURBING: readonly Fact['fact'][] = ['crashed', 'up', 'paused', 'resumed', 'links'];
 
 function isDisturbed(facts: readonly Fact[]): boolean {
@@ -18,21 +19,22 @@ function isDisturbed(facts: readonly Fact[]): boolean {
   );
 }
 
-/** True if something of an election, or a fault, happened in this step. */
 function isChange(step: Step, facts: readonly Fact[]): boolean {
   if (isOfElection(step.message?.type) || isDisturbed(facts)) return true;
   if (facts.some((fact) => fact.fact === 'belief')) return true;
   return step.effects.some((effect) => effect.do === 'send' && isOfElection(effect.message.type));
 }
 
-/** A live node that does not follow the highest of its group, and whom it follows. */
+/** A live node that does not follow the highest live node of its group. */
 export interface Dissent {
   readonly node: NodeId;
   readonly names: NodeId | null;
   readonly highest: NodeId;
 }
 
-/** The first node of the group that dissents; null if all agree. */
+/**
+ * Returns the first node that does not follow the group's highest live node, or null if all agree.
+ */
 function dissenter(world: WorldView, group: readonly NodeId[], run: RunFacts): Dissent | null {
   const highest = highestLive(world, group, run.rank);
   if (highest === null) return null;
@@ -52,7 +54,7 @@ function told(names: NodeId | null): string {
   return names === null ? 'has no coordinator' : `follows ${names}`;
 }
 
-/** Once a run has been quiet for as long as a dead leader can go unnoticed. */
+/** B1 is checked once the cluster has been idle for longer than the failure detection time. */
 export const quietAgreement: Property = {
   id: 'B1',
   kind: 'IF',
@@ -63,14 +65,17 @@ export const quietAgreement: Property = {
   start: (run) => {
     const around = surroundings(run.params as Params);
     const changed = history<'us', Micros>();
-    /** The instant of the change after which the quiet was looked at. */
+    /**
+     * The time of the last change that has been checked, so that each idle period is checked once.
+     */
     const looked = history<'us', Micros>();
     const contradiction = (world: WorldView): string => {
       const quietUs = detectionUs(around.waits.longest(), world.candidates.length);
       const isQuiet = world.us - (changed.get('us') ?? 0) > quietUs;
       if (!isQuiet || around.afloat() > 0) return '';
       const found = dissenter(world, run.candidates, run);
-      // Who still holds an election is not quiet: that is a matter of time (B2).
+      // A node that is still holding an election is not stable yet. B2 covers elections that take
+      // too long.
       if (found === null || found.names === null) return '';
       const leaders = run.candidates.filter((id) => isLeader(world, id));
       if (leaders.length === 2) {
@@ -99,7 +104,10 @@ export const quietAgreement: Property = {
   },
 };
 
-/** Follows disturbances and crashes, and finds the first group that has not settled in time. */
+/**
+ * Tracks faults and crashes, and reports the first group of nodes that has not agreed on a leader
+ * in time.
+ */
 export function settling(
   run: RunFacts,
   groupsOf: (world: WorldView) => readonly (readonly NodeId[])[],
@@ -134,7 +142,7 @@ export function settling(
       if (fresh > 0) at.set('crashes', now().crashes + fresh);
     }
     if (isChange(step, facts)) at.set('change', step.event.number);
-    // All agree again: the next election starts with a clean slate.
+    // Once all nodes agree again, earlier crashes no longer extend the time bound.
     const isSettled =
       facts.some(({ fact }) => fact === 'belief' || fact === 'role') &&
       firstDissent(step.world) === null;
@@ -159,7 +167,10 @@ export function settling(
   return { around, memory: [...around.memory, at], see, judge };
 }
 
-/** In time: detection, one wait for an answer and one for an announcement for each crash on the way. */
+/**
+ * The time bound of B2 is the detection time, plus an OK timeout and a COORDINATOR timeout for each
+ * crash during the election.
+ */
 export const timelyAgreement: Property = {
   id: 'B2',
   kind: 'IF',
@@ -178,7 +189,7 @@ export const timelyAgreement: Property = {
   },
 };
 
-/** True if inside each group all links are whole and between groups there are none. */
+/** True if all links within each group are up and all links between groups are down. */
 function isCleanCut(world: WorldView): boolean {
   const groupOf = new Map<NodeId, number>();
   world.groups.forEach((group, i) => group.forEach((id) => groupOf.set(id, i)));
@@ -190,7 +201,7 @@ function isCleanCut(world: WorldView): boolean {
   );
 }
 
-/** The first clean cut of a run, while it lasts. */
+/** B5 applies only to the first clean partition of a run, and only while that partition lasts. */
 export const agreementPerSide: Property = {
   id: 'B5',
   kind: 'IF',
@@ -201,7 +212,8 @@ export const agreementPerSide: Property = {
   start: (run) => {
     const cuts = history<'changes' | 'now', number>();
     const sides = (world: WorldView): readonly (readonly NodeId[])[] => {
-      // A later cut meets nodes that follow leaders of the earlier sides; nothing is claimed of it.
+      // In a later partition, nodes may still follow leaders from the earlier one, so B5 makes no
+      // guarantee.
       if (cuts.get('now') !== 1 || cuts.get('changes') !== 1) return [];
       return world.groups.map((group) => group.filter((id) => run.candidates.includes(id)));
     };

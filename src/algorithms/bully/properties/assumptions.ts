@@ -1,6 +1,6 @@
 /**
- * What Bully assumes of the world, and whether it held: delays that the waits allow for, links that
- * lose nothing, nodes that never pause. Read from what happened.
+ * Checks whether Bully's assumptions held during a run: delays fit within the timeouts, no messages
+ * are lost and no node pauses. The check uses what actually happened in the run.
  */
 import type { BullyParams, OriginalState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
@@ -14,25 +14,28 @@ export const ASSUMES =
   'Every reply arrives before its timeout, no messages are lost, the network is not partitioned, clocks run at the same rate, and no node pauses for long.';
 
 /**
- * What the ledger does not say: messages still on their way, waits that were ended or are held by hand,
- * how long the waits were.
+ * Tracks what the fault statistics do not: messages in flight, timers that were fired early or held
+ * manually, and timeout settings.
  */
 export interface Surroundings {
-  /** All that is remembered here, to be rewound with the checker it belongs to. */
+  /** The tracker's state, which must be rewound together with the checker that owns it. */
   readonly memory: readonly Rewindable[];
   see(step: Step): void;
-  /** Messages of an election that are on their way. */
+  /** The number of election messages in flight. */
   afloat(): number;
-  /** How long the waits have been: a person may change them during the run. */
+  /** The timeout settings so far. The user can change them during a run. */
   readonly waits: Waits;
-  /** Why silence proved nothing in this run; empty if it always did. */
+  /**
+   * Describes the manual action that made a timeout unreliable as proof of a crash. Empty if there
+   * was none.
+   */
   hastened(): string;
 }
 
-/** All settings of a run so far, the one that it began with first. */
+/** Every parameter set that the run has used, starting with the initial one. */
 interface Waits {
   all(): readonly Params[];
-  /** The longest that each wait has been: claims about time allow for it. */
+  /** The largest value that each timeout has had. Time bounds are computed from these values. */
   longest(): Params;
 }
 
@@ -62,7 +65,7 @@ function waitsOf(first: Params): Waits & { see(step: Step): void; memory: Rewind
 export function surroundings(params: Params): Surroundings {
   const waits = waitsOf(params);
   const count = history<'afloat', number>();
-  /** When the answer window of each node ends. */
+  /** The time at which each node's reply timeout is due. */
   const dues = history<NodeId, Micros>();
   const early = history<'why', string>();
   const holds = cell(false);
@@ -77,7 +80,10 @@ export function surroundings(params: Params): Surroundings {
     }
     count.set('afloat', (count.get('afloat') ?? 0) + change);
   };
-  /** The paper's form: a call that was ended before its time proves nothing of the one who is called. */
+  /**
+   * Garcia-Molina variant: a call that is forced to time out early does not prove that the callee
+   * is down.
+   */
   const noteCalls = (step: Step): void => {
     const { node, event, before } = step;
     if (node === null || before === null) return;
@@ -106,7 +112,8 @@ export function surroundings(params: Params): Surroundings {
     if (event.kind === 'timer' && event.timer?.name === 'pingWait') {
       const { leader, awaitingPong } = seen.before;
       const { shortcut } = step.params as BullyParams;
-      // Without the shortcut a wrong suspicion only costs messages: the leader is asked once more.
+      // Without the shortcut, a false suspicion only costs messages, because the leader is also
+      // sent ELECTION.
       const isWrong = leader !== null && leader !== node && step.world.node(leader).up;
       if (shortcut && isWrong && (!awaitingPong || step.byHand)) {
         early.set('why', `${node} was forced to suspect a coordinator that was still alive`);
@@ -135,10 +142,14 @@ export function surroundings(params: Params): Surroundings {
   };
 }
 
-/** Why an answer may come after the wait for it under these settings; empty if it cannot. */
+/**
+ * Explains why a reply could arrive after its timeout with these parameters. Empty if that cannot
+ * happen.
+ */
 function tooSlow(params: Params, ledger: Ledger): string {
   const { okWaitUs, coordinatorWaitUs } = params;
-  // A coordinator that is taken for dead too soon costs the paper's form an election, and no more.
+  // In the Garcia-Molina variant, a false suspicion only costs an extra election, so the ping
+  // timeout is not checked.
   const pingWaitUs = isOriginal(params) ? okWaitUs : params.pingWaitUs;
   const { slowestPpm, fastestPpm, pauseUsMax, delayUsMax: delayUs } = ledger;
   if (fastestPpm * 100 > slowestPpm * 101) return 'clocks ran at different rates';
@@ -154,14 +165,14 @@ function tooSlow(params: Params, ledger: Ledger): string {
   if (!isOriginal(params) && !fits(coordinatorWaitUs, okWaitUs + 2 * delayUs)) {
     return 'an election can take longer than the COORDINATOR timeout';
   }
-  // A node that does nothing for a while answers late, however fast the messages are.
+  // A paused node replies late, however fast the network is.
   if (pauseUsMax > 0 && !fits(Math.min(okWaitUs, pingWaitUs), 2 * delayUs + pauseUsMax)) {
     return `a node was paused for ${pauseUsMax / 1000} ms`;
   }
   return '';
 }
 
-/** Which assumption about a group of nodes failed first; empty if all held. */
+/** Describes the first unmet assumption other than "no partition". Empty if all of them held. */
 export function failingInside(ledger: Ledger, around: Surroundings): string {
   if (ledger.lost > 0) return 'a message was lost';
   if (ledger.duplicated > 0) return 'a message was duplicated';
@@ -174,7 +185,7 @@ export function failingInside(ledger: Ledger, around: Surroundings): string {
   return slow ?? around.hastened();
 }
 
-/** Whether everything Bully assumes held so far. */
+/** Reports whether all of Bully's assumptions have held so far. */
 export function assumedOf(ledger: Ledger, around: Surroundings): Assumed {
   const isCut = ledger.partitions > 0 || ledger.cut > 0;
   const why = isCut ? 'the network was partitioned' : failingInside(ledger, around);

@@ -1,6 +1,6 @@
 /**
- * B4: the rules that every node keeps whatever happens around it. Looked at step by step, against the
- * states and messages of the step and not against the rules it says it applied.
+ * Property B4: the rules that every Bully node must follow under any fault. Each step is checked
+ * against its states and messages, not against the rules that the handler reports.
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
@@ -12,7 +12,10 @@ import type { Stepped } from './view';
 
 type Rank = (id: NodeId) => number;
 
-/** Whoever declares itself had heard no answer from above in its window. */
+/**
+ * A node must not declare itself coordinator after a higher node has replied OK in the same
+ * election.
+ */
 function declares(step: Step, seen: Stepped, answered: History<NodeId, NodeId>): Breach | null {
   const { node, before, after } = seen;
   const from = answered.get(node);
@@ -25,7 +28,7 @@ function declares(step: Step, seen: Stepped, answered: History<NodeId, NodeId>):
   );
 }
 
-/** Remembers who answered in the window that is open. */
+/** Records which higher node has replied OK in each node's current election. */
 function noteAnswers(
   step: Step,
   seen: Stepped,
@@ -38,13 +41,16 @@ function noteAnswers(
   if (isAnswer && rank(step.from ?? '') > rank(node)) answered.set(node, step.from ?? '');
 }
 
-/** When a node asked those above it, by its own clock, and how long it must wait for an answer. */
+/** The local time at which a node sent ELECTION, and how long it must wait for an OK. */
 interface Question {
   readonly localUs: Micros;
   readonly waitUs: Micros;
 }
 
-/** Whoever declares itself after asking has waited its whole time, unless somebody cut it short. */
+/**
+ * A node must wait for the full OK timeout before declaring itself coordinator, unless the timer is
+ * fired manually.
+ */
 function waitsOut(step: Step, seen: Stepped, asked: History<NodeId, Question>): Breach | null {
   const { node, before, after } = seen;
   const question = asked.get(node);
@@ -57,8 +63,8 @@ function waitsOut(step: Step, seen: Stepped, asked: History<NodeId, Question>): 
 }
 
 /**
- * Remembers when the open question was asked. A clock that is set makes its reading worthless, and the
- * first timers of a run may be set to less by the scenario.
+ * Records when each node sent ELECTION. The record is unusable if the node's clock is set, and is
+ * skipped at startup because a scenario may shorten the first timers.
  */
 function noteQuestions(step: Step, seen: Stepped, asked: History<NodeId, Question>): void {
   const { node, after } = seen;
@@ -69,14 +75,17 @@ function noteQuestions(step: Step, seen: Stepped, asked: History<NodeId, Questio
   }
 }
 
-/** The timer that ends the wait a node is in, and what it waits for; null: it waits for nothing. */
+/**
+ * Returns the timer that should be running and the message the node is waiting for, or null if the
+ * node is not waiting.
+ */
 function waitOf({ after }: Stepped): { readonly timer: string; readonly what: string } | null {
   if (after.status === 'electing') return { timer: 'okWait', what: 'an OK' };
   if (after.status === 'waiting') return { timer: 'coordWait', what: 'a COORDINATOR message' };
   return after.awaitingPong ? { timer: 'pingWait', what: 'a PONG' } : null;
 }
 
-/** Who waits has a timer that ends the wait. */
+/** A node that is waiting for a message must have a timeout running. */
 function waitsForEver(step: Step, seen: Stepped): Breach | null {
   const wait = waitOf(seen);
   const { node } = seen;
@@ -85,7 +94,7 @@ function waitsForEver(step: Step, seen: Stepped): Breach | null {
   return breach(step, `${node} is waiting for ${wait.what} with no timeout`, [node]);
 }
 
-/** Who answers a question takes over, unless it has just been settled who leads. */
+/** A node that replies OK must start its own election, unless a leader has just been announced. */
 function shirks(step: Step, { node, before, after }: Stepped): Breach | null {
   const { from } = step;
   if (!handled(step, 'ELECTION') || from === null || !receivers(step, 'OK').includes(from)) {
@@ -103,7 +112,7 @@ function shirks(step: Step, { node, before, after }: Stepped): Breach | null {
   ]);
 }
 
-/** Answers and elections go up only: no question to a node below, no answer to one above. */
+/** ELECTION may be sent only to higher nodes, and OK only to a lower node in reply to ELECTION. */
 function addresses(step: Step, { node }: Stepped, rank: Rank): Breach | null {
   const asked = receivers(step, 'ELECTION').find((to) => rank(to) < rank(node));
   if (asked !== undefined)
@@ -123,7 +132,7 @@ function addresses(step: Step, { node }: Stepped, rank: Rank): Breach | null {
   return null;
 }
 
-/** A claim from below is never accepted, and answered with an election. */
+/** A node must respond to COORDINATOR from a lower node with an election, and never accept it. */
 function claims(step: Step, seen: Stepped, rank: Rank): Breach | null {
   const { node, before, after } = seen;
   const { from } = step;

@@ -1,6 +1,7 @@
 /**
- * B6: how many messages it takes to replace the highest node, counted from its crash until all agree.
- * With n nodes of which k is the lowest that starts an election, and m = n - k.
+ * Property B6: the number of messages needed to replace the highest node, counted from its crash
+ * until all nodes agree. In the formulas, n is the number of nodes, k is the lowest node that
+ * starts an election, and m = n - k.
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -9,20 +10,22 @@ import type { Assumed, Breach, Property, RunFacts } from '../../../properties/ty
 import { assumedOf, surroundings } from './assumptions';
 import { receivers } from './view';
 
-/** The count of one election. */
 interface Count {
   readonly ELECTION: number;
   readonly OK: number;
   readonly COORDINATOR: number;
-  /** Lowest rank of a node that began an election. */
+  /** The lowest rank among the nodes that started an election. */
   readonly lowest: number;
-  /** Who began one. */
+  /** The nodes that started an election. */
   readonly began: readonly NodeId[];
 }
 
 const NONE: Count = { ELECTION: 0, OK: 0, COORDINATOR: 0, lowest: Infinity, began: [] };
 
-/** Waiting for the crash; counting since; finished or spoiled: nothing more is claimed of the run. */
+/**
+ * `waiting`: before the crash. `counting`: after it. `over`: the count is complete or invalid, and
+ * nothing more is checked.
+ */
 type Phase = 'waiting' | 'counting' | 'over';
 
 function believers(world: WorldView, run: RunFacts, leader: NodeId): number {
@@ -43,7 +46,9 @@ function added(count: Count, step: Step, rank: RunFacts['rank']): Count {
   };
 }
 
-/** What the numbers must be if every node below the dead one begins at most one election. */
+/**
+ * The expected message counts if every node below the crashed leader starts at most one election.
+ */
 function expectedOf(run: RunFacts, lowest: number): Omit<Count, 'lowest' | 'began'> {
   const n = run.candidates.length;
   const m = run.candidates.filter((id) => run.rank(id) > lowest).length;
@@ -60,7 +65,9 @@ function compare(step: Step, count: Count, run: RunFacts): Breach | null {
   return null;
 }
 
-/** True for facts that no count allows for. */
+/**
+ * True if the facts include a restart, pause or link change, which the formulas do not allow for.
+ */
 function isSpoilt(facts: readonly Fact[]): boolean {
   return facts.some((fact) => ['up', 'paused', 'resumed', 'links'].includes(fact.fact));
 }
@@ -83,7 +90,10 @@ export const messageCounts: Property = {
     const [highest, second] = ranked;
     const isUsual = !params.shortcut && params.announceTo === 'lower';
 
-    /** The crash that is counted from: of the highest, while all follow it and all is quiet. */
+    /**
+     * Counting starts when the highest node crashes while all others follow it and no election
+     * message is in flight.
+     */
     const isTheCrash = (step: Step, facts: readonly Fact[]): boolean => {
       const crashed = facts.filter((fact) => fact.fact === 'crashed');
       const isHighest = crashed.length === 1 && crashed[0]?.node === highest;

@@ -1,7 +1,7 @@
 /**
- * What must hold of Bully, found by the id of the algorithm. The checkers know its states and messages
- * and nothing of its handlers; they stand beside, by what they look at. B4 and B6 are claims about the
- * textbooks' form, B7 to B10 about the paper's own, the others about both.
+ * The correctness properties of Bully, loaded by algorithm ID. The checkers read states and
+ * messages and do not depend on the handlers. B4 and B6 apply to the textbook variant, B7 to B10 to
+ * the Garcia-Molina variant, and the rest to both.
  */
 import { agreementPerSide, quietAgreement, timelyAgreement } from './agreement';
 import { conduct } from './conduct';

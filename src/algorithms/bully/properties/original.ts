@@ -1,6 +1,7 @@
 /**
- * What the paper promises of its own form, while its assumptions hold: B7 (its guarantee (a), agreement at
- * every instant), B8 (its guarantee (b), progress), B10 (what an election costs).
+ * Properties of the Garcia-Molina variant that hold under its assumptions: B7 (the paper's
+ * guarantee (a), agreement at all times), B8 (its guarantee (b), progress) and B10 (the number of
+ * calls in an election).
  */
 import type { OriginalParams, OriginalState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
@@ -17,7 +18,7 @@ function stateOf(world: WorldView, node: NodeId): OriginalState {
   return world.node(node).state as OriginalState;
 }
 
-/** NORMAL or REORGANIZATION: it has a coordinator. */
+/** A node has a coordinator in the NORMAL and REORGANIZATION states. */
 function belongs({ s }: OriginalState): boolean {
   return s !== 'ELECTION';
 }
@@ -51,7 +52,10 @@ export const sameCoordinator: Property = onlyIn('original', {
   },
 });
 
-/** The first live node of a group that is not NORMAL under the highest of it. */
+/**
+ * Returns the first live node that is not NORMAL with the group's highest live node as its
+ * coordinator.
+ */
 function idle(world: WorldView, group: readonly NodeId[], run: RunFacts): Dissent | null {
   const highest = highestLive(world, group, run.rank);
   if (highest === null) return null;
@@ -81,12 +85,12 @@ export const allNormal: Property = onlyIn('original', {
   },
 });
 
-/** What an election took so far. */
+/** The number of calls of each type that the election has made so far. */
 interface Count {
   readonly Halt: number;
   readonly NewCoordinator: number;
   readonly Ready: number;
-  /** How often the second highest has begun one. */
+  /** The number of elections that the second-highest node has started. */
   readonly begun: number;
 }
 

@@ -1,6 +1,7 @@
 /**
- * B3: two nodes may lead at once, even with every assumption met, but only for one message delay: a
- * node that comes back announces itself, and the one below learns of it when the message arrives.
+ * Property B3: two leaders may coexist even when all assumptions hold, but for at most one message
+ * delay. A restarted node announces itself immediately, and the lower leader steps down when the
+ * announcement arrives.
  */
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
@@ -9,13 +10,13 @@ import { ASSUMES, assumedOf, surroundings } from './assumptions';
 import { delayAllowedUs } from './view';
 import type { Params } from './view';
 
-/** A node that believes that it leads, and since when. */
+/** A node that believes it is the leader, and the time since which it has believed so. */
 interface Leading {
   readonly node: NodeId;
   readonly since: Micros;
 }
 
-/** Two that lead at once, and for how long they have. */
+/** Two simultaneous leaders and the duration of their overlap. */
 interface Overlap {
   readonly pair: readonly [NodeId, NodeId];
   readonly us: Micros;
@@ -25,7 +26,7 @@ interface Overlap {
 
 const NOBODY: readonly Leading[] = [];
 
-/** Who leads after these facts. The list is small: one node, while nothing is wrong. */
+/** Returns the leaders after applying the facts. The list normally has one entry. */
 function leadingAfter(
   leading: readonly Leading[],
   facts: readonly Fact[],
@@ -42,7 +43,7 @@ function leadingAfter(
   return now;
 }
 
-/** The pair that has led together for longest, up to `us`. */
+/** Returns the two leaders that have overlapped the longest as of this step. */
 function longestOverlap(leading: readonly Leading[], step: Step): Overlap | null {
   const { us, number } = step.event;
   const [first, second] = leading.slice().sort((a, b) => a.since - b.since);
@@ -71,7 +72,8 @@ export const shortOverlap: Property = {
       see: (step, facts) => {
         around.see(step);
         const before = who.get('leads') ?? NOBODY;
-        // An overlap that ends in this step lasted until now.
+        // Use the leaders from before the step, because an overlap that ends in this step lasted
+        // until now.
         const found = before.length < 2 ? null : longestOverlap(before, step);
         if (found !== null && found.us > (longest.get('overlap')?.us ?? 0)) {
           longest.set('overlap', found);

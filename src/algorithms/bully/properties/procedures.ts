@@ -1,6 +1,7 @@
 /**
- * B9: the procedures of the paper's form as every node keeps them whatever happens around it. Looked at
- * step by step, against the states and messages of the step and not against the rules it says it applied.
+ * Property B9: the procedures that every node of the Garcia-Molina variant must follow under any
+ * fault. Each step is checked against its states and messages, not against the rules that the
+ * handler reports.
  */
 import type { Call, NormalAnswer, OriginalParams, OriginalState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
@@ -12,14 +13,14 @@ import { handled, onlyIn, receivers, steppedOriginal } from './view';
 type Seen = NonNullable<ReturnType<typeof steppedOriginal>>;
 type Rank = RunFacts['rank'];
 
-/** An answer to the call that was open. */
+/** True if the step handles the reply to the node's pending call. */
 function isAnswer(step: Step, before: OriginalState, type: string): boolean {
   if (!handled(step, type) || before.stage === null) return false;
   const { call } = step.message as unknown as Call;
   return call === before.call && step.from === before.calling[0];
 }
 
-/** Whom a candidate has called since it began: those above it, and those below. */
+/** Records the higher and lower nodes that a candidate has called since its election started. */
 function noteCalls(step: Step, node: NodeId, called: History<NodeId, readonly NodeId[]>): void {
   for (const effect of step.effects) {
     if (effect.do === 'attempt') called.set(node, []);
@@ -29,7 +30,10 @@ function noteCalls(step: Step, node: NodeId, called: History<NodeId, readonly No
   }
 }
 
-/** Who appoints itself has called everybody since it began, and has halted itself. */
+/**
+ * Before becoming the coordinator, a node must have halted itself and called every other node in
+ * this election.
+ */
 function appoints(
   step: Step,
   { node, before, after }: Seen,
@@ -50,7 +54,7 @@ function appoints(
   return breach(step, `${node} became the coordinator without calling ${missed}`, [node, missed]);
 }
 
-/** Who is answered from above goes no further. */
+/** A candidate must abandon its election when a higher node replies. */
 function goesOn(step: Step, { node, before, after }: Seen): Breach | null {
   const isTold = before.stage === 'higher' && isAnswer(step, before, 'AreYouThereReply');
   if (!isTold || (after.stage === null && after.s === before.s)) return null;
@@ -61,7 +65,10 @@ function goesOn(step: Step, { node, before, after }: Seen): Breach | null {
   );
 }
 
-/** A coordinator is accepted only of the node that halted last, and a task only of the coordinator. */
+/**
+ * A node must stop on Halt, accept only the node that last halted it as coordinator, and accept a
+ * task only from its coordinator.
+ */
 function obeys(step: Step, { node, before, after }: Seen): Breach | null {
   const { from } = step;
   if (step.event.kind === 'start') return null;
@@ -87,10 +94,10 @@ function obeys(step: Step, { node, before, after }: Seen): Breach | null {
     : breach(step, `${node} received Halt from ${from ?? ''} but did not stop`, [node]);
 }
 
-/** The type of an answer is that of its call with this behind it. */
+/** The type of a reply is the type of its call followed by `Reply`. */
 const CALLS = ['AreYouThere', 'AreYouNormal', 'Halt', 'NewCoordinator', 'Ready'];
 
-/** Every call is answered at once and truly. */
+/** A node must reply to every call immediately and report its state truthfully. */
 function answers(step: Step, { node, before }: Seen): Breach | null {
   const type = CALLS.find((one) => handled(step, one));
   const { from } = step;
@@ -109,7 +116,10 @@ function answers(step: Step, { node, before }: Seen): Breach | null {
     : null;
 }
 
-/** Halt goes down, and only those who stopped are told who coordinates and what to do. */
+/**
+ * Halt may be sent only to lower nodes, and NewCoordinator and Ready only to nodes that have
+ * halted.
+ */
 function addresses(step: Step, { node, after }: Seen, rank: Rank): Breach | null {
   const up = receivers(step, 'Halt').find((to) => rank(to) > rank(node));
   if (up !== undefined)
@@ -123,7 +133,7 @@ function addresses(step: Step, { node, after }: Seen, rank: Rank): Breach | null
   ]);
 }
 
-/** The coordinator that hears that somebody is not normal holds an election. */
+/** A coordinator that learns that a node is not NORMAL must start an election. */
 function cares(step: Step, { node, before }: Seen): Breach | null {
   if (!isAnswer(step, before, 'AreYouNormalReply')) return null;
   const { normal } = step.message as unknown as NormalAnswer;
@@ -135,7 +145,7 @@ function cares(step: Step, { node, before }: Seen): Breach | null {
   );
 }
 
-/** The timer that a node must have: whatever it waits for ends. */
+/** Returns the timer that must be running in this state, so that the node never waits forever. */
 function waitOf({ stage, s, c }: OriginalState, node: NodeId): string {
   if (stage !== null) return stage === 'asking' ? 'pingWait' : 'callWait';
   if (s === 'ELECTION' || (c === node && s === 'REORGANIZATION')) return 'coordWait';
@@ -151,13 +161,15 @@ function waitsForEver(step: Step, { node, after }: Seen): Breach | null {
   ]);
 }
 
-/** When a node called, by its own clock, and how long it must wait for the answer. */
+/** The local time at which a node made a call, and how long it must wait for the reply. */
 interface Opened {
   readonly localUs: Micros;
   readonly waitUs: Micros;
 }
 
-/** A call that is given up was waited for, unless somebody cut it short. */
+/**
+ * A node must wait for the full call timeout before giving up, unless the timer is fired manually.
+ */
 function waitsOut(
   step: Step,
   { node, before }: Seen,

@@ -1,5 +1,6 @@
 /**
- * Reading a step of Bully as a checker needs it: plain states and messages, nothing of the handlers.
+ * Helpers that Bully's property checkers use to read states and messages from a step, and to
+ * compute time bounds. They do not depend on the handlers.
  */
 import type { BullyParams, BullyState, OriginalParams, OriginalState } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -8,29 +9,31 @@ import { readStep } from '../../../properties/steps';
 import type { Stepped as SteppedNode } from '../../../properties/steps';
 import { checkOnlyIf } from '../../../properties/inactive';
 
-/** Parameters of either form. */
+/** The parameters of either Bully variant. */
 export type Params = BullyParams | OriginalParams;
 
-/** True for the paper's own form. */
 export function isOriginal(params: object): params is OriginalParams {
   return 'variant' in params;
 }
 
-/** A claim about one form, which says nothing of the other. */
+/** Wraps a property so that it is checked in only one Bully variant. */
 export function onlyIn(form: 'textbook' | 'original', property: Property): Property {
   return checkOnlyIf((run) => isOriginal(run.params) === (form === 'original'), property);
 }
 
-/** The node of the paper's form that stepped, before and after; null if none did. */
+/**
+ * Returns the Garcia-Molina node that ran in this step with its state before and after, or null if
+ * no node ran.
+ */
 export const steppedOriginal = readStep<OriginalState>;
 
-/** A node that has just made a step. */
+/** A node with its state before and after a step. */
 export type Stepped = SteppedNode<BullyState>;
 
-/** The node that stepped, or null if none did. */
+/** Returns null if no node ran in this step. */
 export const stepped = readStep<BullyState>;
 
-/** True if the step handled a message of this type. */
+/** True if the step delivered a message of this type. */
 export function handled(step: Step, type: string): boolean {
   return step.event.kind === 'deliver' && step.message?.type === type;
 }
@@ -39,12 +42,12 @@ const ELECTION_TYPES: readonly string[] = ['ELECTION', 'OK', 'COORDINATOR']
   .concat(['Halt', 'NewCoordinator', 'Ready'])
   .concat(['HaltReply', 'NewCoordinatorReply', 'ReadyReply']);
 
-/** True for the messages of an election; false for pings and their answers. */
+/** True for election messages, and false for pings and their replies. */
 export function isOfElection(type: string | undefined): boolean {
   return type !== undefined && ELECTION_TYPES.includes(type);
 }
 
-/** To whom the step sent messages of this type, copies not counted twice. */
+/** The nodes to which the step sent a message of this type, without duplicates. */
 export function receivers(step: Step, type: string): readonly NodeId[] {
   const found: NodeId[] = [];
   for (const effect of step.effects) {
@@ -54,7 +57,7 @@ export function receivers(step: Step, type: string): readonly NodeId[] {
   return found;
 }
 
-/** Whom a group of nodes must agree on: its highest live node. */
+/** Returns null if every node in the group is down. */
 export function highestLive(
   world: WorldView,
   group: readonly NodeId[],
@@ -67,14 +70,14 @@ export function highestLive(
   return best;
 }
 
-/** One call of the paper's form to each of so many nodes, none of which answers. */
+/** The time it takes to call `nodes` nodes in sequence if every call times out. */
 function roundUs({ okWaitUs }: Params, nodes: number): Micros {
   return nodes * okWaitUs;
 }
 
 /**
- * How long a dead leader can go unnoticed. A hundredth is added for clocks that run a little slow. The
- * paper's form calls one after another, so that there it depends on how many there are.
+ * The longest time for which a leader crash can go undetected, plus 1% for slow clocks. The
+ * Garcia-Molina variant makes its calls sequentially, so its bound depends on the number of nodes.
  */
 export function detectionUs(params: Params, nodes: number): Micros {
   const { pingEveryUs, pingWaitUs } = params;
@@ -83,9 +86,9 @@ export function detectionUs(params: Params, nodes: number): Micros {
 }
 
 /**
- * How long a run may take to settle after the last fault, with `crashes` during the election. The paper's
- * form goes round four times in an election, and may find at the coordinator's next look that a node was
- * left out.
+ * The longest time that the cluster may take to agree after the last fault, given `crashes` crashes
+ * during the election. A Garcia-Molina election has four rounds of calls, and the coordinator's
+ * next check may find that a node was left out.
  */
 export function settlingUs(params: Params, crashes: number, nodes: number): Micros {
   const { okWaitUs, coordinatorWaitUs, pingEveryUs } = params;
@@ -98,7 +101,7 @@ export function settlingUs(params: Params, crashes: number, nodes: number): Micr
   return (crashes + 1) * (notice + coordinatorWaitUs + look + 2 * election);
 }
 
-/** The longest delay under which the answer window is long enough. */
+/** The longest message delay at which a round trip still fits within the reply timeout. */
 export function delayAllowedUs({ okWaitUs }: Params): Micros {
   return Math.floor(okWaitUs / 2);
 }

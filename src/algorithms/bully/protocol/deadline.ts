@@ -1,8 +1,8 @@
 /**
- * Deadlines are inclusive: a reply that arrives exactly when the wait for it ends still counts, as the bound
- * T = 2 Tm + Tp requires. The engine handles simultaneous events in the order in which they were scheduled,
- * so a timer comes before such a reply. At its deadline the timer is therefore set again for 0 ms, which puts
- * it behind the messages of that instant.
+ * Deadlines are inclusive: a reply that arrives exactly at the timeout still counts, as the bound T
+ * = 2 Tm + Tp requires. The engine handles simultaneous events in the order in which they were
+ * scheduled, so the timer would fire before such a reply. At its deadline the timer is therefore
+ * set again for 0 ms, which queues it behind the messages that arrive at the same time.
  */
 import type { Context, MessageMap, Micros } from '../../../engine/protocol';
 import type { Waiting } from './types';

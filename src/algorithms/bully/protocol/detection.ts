@@ -1,12 +1,12 @@
 /**
- * What a node does that takes its leader for dead. How it comes to that is not part of the election:
- * followers ping their leader (`shared/pinging.ts`).
+ * Handles a suspected leader failure in Bully. Failure detection is not part of the election
+ * algorithm, so followers use the shared ping-based detector.
  */
 import { onPingDue } from '../../shared/pinging';
 import { above, becomeLeader, openBid, startElection } from './election';
 import type { BullyContext, BullyState } from './types';
 
-/** Pings the leader, and records the deadline if that starts a wait for its answer. */
+/** Pings the leader and, if that starts the ping timeout, records its deadline. */
 export function onPingTimer(s: BullyState, ctx: BullyContext): void {
   const wasWaiting = s.awaitingPong;
   onPingDue(s, ctx);
@@ -14,7 +14,10 @@ export function onPingTimer(s: BullyState, ctx: BullyContext): void {
   s.deadline = { timer: 'pingWait', localUs: ctx.now + ctx.params.pingWaitUs };
 }
 
-/** The leader seems dead: a PING was not answered in time, or a person says so. */
+/**
+ * Runs when the node suspects its leader, because a PING timed out or the user fired the timeout
+ * manually.
+ */
 export function onSuspect(s: BullyState, ctx: BullyContext): void {
   ctx.rule('SU1');
   const { leader } = s;

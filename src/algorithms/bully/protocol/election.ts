@@ -1,13 +1,13 @@
 /**
- * The election itself: ask everyone above, and take silence for proof that they are dead. Start reading
- * at `startElection`. How a dead leader is noticed is in `detection.ts`.
+ * The Bully election: a node sends ELECTION to all higher nodes and assumes that they have crashed
+ * if none replies. Start reading at `startElection`.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { unwatch, watch } from '../../shared/pinging';
 import { startWait } from './deadline';
 import type { BullyContext, BullyMessageContext, BullyState, Coordinator } from './types';
 
-/** The nodes that outrank this one, in list order. */
+/** The nodes with a higher ID than this node, in list order. */
 export function above(ctx: BullyContext): readonly NodeId[] {
   return ctx.peers.filter((peer) => ctx.rank(peer) > ctx.rank(ctx.self));
 }
@@ -16,7 +16,10 @@ function below(ctx: BullyContext): readonly NodeId[] {
   return ctx.peers.filter((peer) => ctx.rank(peer) < ctx.rank(ctx.self));
 }
 
-/** Begins an election unless one is running. `why` is the reason of the role shown on the page. */
+/**
+ * Starts an election unless one is in progress. `why` is the reason that the UI shows for the role
+ * change.
+ */
 export function startElection(s: BullyState, why: string, ctx: BullyContext): void {
   if (ctx.when('EL1', s.status !== 'normal', { status: s.status })) return;
   const higherNodes = above(ctx);
@@ -38,17 +41,17 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
 }
 
 /**
- * True for one answer window after an announcement: a question that arrives now was asked before it.
- * Without this, every such question would begin an election anew, each of which asks everyone above:
- * measured, the messages of one start double with every node.
+ * True for one OK timeout after an announcement, when an incoming ELECTION was sent before that
+ * announcement. Without this check, each such message would start another election, and the
+ * measured message count at startup doubles with every added node.
  */
 function hasJustBeenDecided(s: BullyState, ctx: BullyContext): boolean {
   if (s.announcedUs === null) return false;
   const sinceUs = ctx.now - s.announcedUs;
-  return sinceUs >= 0 && sinceUs <= ctx.params.okWaitUs; // Below 0 the clock was set back.
+  return sinceUs >= 0 && sinceUs <= ctx.params.okWaitUs; // Negative if the clock was set back.
 }
 
-/** A node below asks whether anyone above it is alive. */
+/** Handles ELECTION, with which a lower node asks whether any higher node is alive. */
 export function onElection(s: BullyState, _m: object, ctx: BullyMessageContext): void {
   const { leader, status, announcedUs } = s;
   const { incumbent } = ctx.params;
@@ -66,7 +69,10 @@ export function onElection(s: BullyState, _m: object, ctx: BullyMessageContext):
   startElection(s, 'asked', ctx);
 }
 
-/** Somebody above is alive and takes over: wait to hear who leads. */
+/**
+ * Handles OK: a higher node is alive and takes over the election, so this node waits for
+ * COORDINATOR.
+ */
 export function onOk(s: BullyState, _m: object, ctx: BullyMessageContext): void {
   if (!ctx.when('OK1', s.status === 'electing', { status: s.status })) {
     ctx.rule('OK2');
@@ -79,14 +85,19 @@ export function onOk(s: BullyState, _m: object, ctx: BullyMessageContext): void 
   startWait(s, 'coordWait', ctx.params.coordinatorWaitUs, ctx);
 }
 
-/** The answer window ran out in silence: everyone above must be dead. */
+/**
+ * Handles the OK timeout: no higher node replied, so this node assumes that they have all crashed.
+ */
 export function onOkWait(s: BullyState, ctx: BullyContext): void {
   // A timer that is fired manually can find the node in any status.
   if (!ctx.when('WN1', s.status === 'electing', { status: s.status })) return;
   becomeLeader(s, 'silence', ctx);
 }
 
-/** Whoever answered has not announced a leader: it must have died since. */
+/**
+ * Handles the COORDINATOR timeout: the node that replied OK announced no leader, so it is assumed
+ * to have crashed.
+ */
 export function onCoordWait(s: BullyState, ctx: BullyContext): void {
   if (!ctx.when('CW1', s.status === 'waiting', { status: s.status })) return;
   s.status = 'normal';
@@ -105,7 +116,7 @@ export function onCoordinator(s: BullyState, m: Coordinator, ctx: BullyMessageCo
   follow(s, m.leader, 'announced', ctx);
 }
 
-/** Takes the lead and says so. */
+/** Makes this node the leader and announces it with COORDINATOR. */
 export function becomeLeader(s: BullyState, why: string, ctx: BullyContext): void {
   stopTimers(s, ctx);
   s.status = 'normal';
@@ -117,7 +128,7 @@ export function becomeLeader(s: BullyState, why: string, ctx: BullyContext): voi
   for (const node of told) ctx.send(node, { type: 'COORDINATOR', leader: ctx.self });
 }
 
-/** Accepts a leader and begins to watch it. */
+/** Accepts a leader and starts pinging it. */
 export function follow(s: BullyState, leader: NodeId, why: string, ctx: BullyContext): void {
   stopTimers(s, ctx);
   s.status = 'normal';
@@ -128,15 +139,14 @@ export function follow(s: BullyState, leader: NodeId, why: string, ctx: BullyCon
 }
 
 /**
- * Numbers what this node begins, for the page: Bully has no terms, so the number is made of the node's
- * place and its own count and is never sent. Different for every bid of every node.
+ * Gives this election an attempt number for the UI. Bully has no terms, so the number is derived
+ * from the node's index and its election count. It is unique across nodes and is never sent.
  */
 export function openBid(s: BullyState, ctx: BullyContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
 }
 
-/** Whatever this node waited for, it waits for no longer. */
 function stopTimers(s: BullyState, ctx: BullyContext): void {
   unwatch(s, ctx);
   ctx.cancelTimer('okWait');

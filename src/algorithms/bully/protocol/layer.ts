@@ -1,4 +1,4 @@
-/** The table of Bully's handlers: which message and which timer leads where. Start reading here. */
+/** Maps each message and timer of textbook Bully to its handler. Start reading here. */
 import type { Part } from '../../../engine/protocol';
 import { MESSAGES } from './messages';
 import { onPing, onPong } from '../../shared/pinging';

@@ -1,21 +1,23 @@
-/** What Bully's nodes say, in both of its variants: the fields of each message, in hash order. */
+/**
+ * The message schemas of both Bully variants. Fields are listed in the order in which they are
+ * hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 
 export const MESSAGES = {
   ELECTION: {},
   OK: {},
   COORDINATOR: {
-    /** Who leads from now on: always the sender itself. */
+    /** The new leader, which is always the sender. */
     leader: 'id',
   },
   PING: {},
   PONG: {},
 } as const;
 
-/** A call or a bare answer. Who calls is on the envelope. */
+/** The fields of every call and reply. The sender is part of the message envelope. */
 const CALL = { call: 'int' } as const;
 
-/** The messages of the paper's own variant. */
 export const ORIGINAL_MESSAGES = {
   AreYouThere: CALL,
   AreYouThereReply: CALL,
@@ -35,7 +37,10 @@ export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
   COORDINATOR: 'always',
 };
 
-/** `AreYouThere` is also how a follower pings its coordinator, which is not counted. */
+/**
+ * A follower also uses `AreYouThere` to ping its coordinator. Those pings do not count as election
+ * messages.
+ */
 export const ORIGINAL_ELECTION_MESSAGES: ElectionMessages<keyof typeof ORIGINAL_MESSAGES> = {
   AreYouThere: (_message, { after }) => (after as { stage?: string } | null)?.stage === 'higher',
   AreYouThereReply: 'reply',

@@ -1,8 +1,11 @@
-/** The parameters of Bully: what a scenario may say, and how it reaches the handlers. */
+/**
+ * The parameters that a scenario can set for Bully, and their conversion to the values that
+ * handlers read.
+ */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { BullyParams, OriginalParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours, the longest duration that a scenario may specify. */
 const LONGEST_MS = 14_400_000;
 
 function time(name: string, ms: number, source: string): ParamSpec {
@@ -67,7 +70,7 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** Validated parameters in milliseconds to what handlers read. */
+/** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
 export function resolveParams(given: { readonly [name: string]: Json }): BullyParams {
   const us = (name: string, usual: number): number =>
     Math.round(Number(given[name] ?? usual) * 1000);
@@ -82,7 +85,10 @@ export function resolveParams(given: { readonly [name: string]: Json }): BullyPa
   };
 }
 
-/** The parameters of the paper's own variant: the times alone, its other choices are the textbooks'. */
+/**
+ * The Garcia-Molina variant has only the timing parameters. The other options belong to the
+ * textbook variant.
+ */
 export const originalParams: readonly ParamSpec[] = [
   time(
     'okWaitMs',
@@ -94,7 +100,6 @@ export const originalParams: readonly ParamSpec[] = [
   time('pingWaitMs', 50, 'Garcia-Molina: the same timeout T as for any other call'),
 ];
 
-/** The same for the paper's own variant. */
 export function resolveOriginal(given: { readonly [name: string]: Json }): OriginalParams {
   const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveParams(given);
   return { variant: 'garcia-molina', okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs };

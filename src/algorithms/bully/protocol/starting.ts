@@ -1,9 +1,12 @@
-/** How a node begins: for the first time, after a crash, or in a cluster that has run before. */
+/**
+ * Startup handlers of textbook Bully: first start, restart after a crash, and starting with an
+ * initial leader.
+ */
 import type { Seating } from '../../../engine/protocol';
 import { above, becomeLeader, follow, openBid, startElection } from './election';
 import type { BullyContext, BullyState } from './types';
 
-/** Nothing is remembered, so start and restart are the same. */
+/** No state survives a crash, so a first start and a restart are the same. */
 export function onStart(s: BullyState, ctx: BullyContext): void {
   const higherNodes = above(ctx);
   if (ctx.when('ST1', higherNodes.length === 0, { higherNodes })) {
@@ -15,7 +18,7 @@ export function onStart(s: BullyState, ctx: BullyContext): void {
   startElection(s, 'started', ctx);
 }
 
-/** The scenario names a leader: all follow it, nobody has to say anything. */
+/** If the scenario sets an initial leader, every node adopts it without sending any message. */
 export function onSeat(s: BullyState, seating: Seating, ctx: BullyContext): void {
   const { leader } = seating;
   ctx.when('ST3', leader !== null);

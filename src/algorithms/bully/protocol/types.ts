@@ -1,131 +1,162 @@
 /**
- * The words of the Bully algorithm as data: what a node keeps, what it says, what it can be told. Types
- * only, so that checkers can read a state without knowing a handler. Names are those of the textbooks:
- * G. Coulouris et al., "Distributed Systems", chapter on elections; the algorithm is H.
- * Garcia-Molina's, "Elections in a Distributed Computing System", IEEE Trans. Computers C-31(1), 1982.
+ * State, message and parameter types of the Bully algorithm. This file has only types, so that
+ * checkers can read a state without importing handlers. Names follow G. Coulouris et al.,
+ * "Distributed Systems", chapter on elections. The algorithm is from H. Garcia-Molina, "Elections
+ * in a Distributed Computing System", IEEE Trans. Computers C-31(1), 1982.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { MESSAGES, ORIGINAL_MESSAGES } from './messages';
 
 /**
- * `electing`: asked everyone above and waits for an answer. `waiting`: was answered and waits to hear
- * who leads. `normal`: neither; then it leads or follows.
+ * `electing`: the node has sent ELECTION and is waiting for an OK. `waiting`: it has received an OK
+ * and is waiting for COORDINATOR. `normal`: it is the leader or a follower.
  */
 export type Status = 'normal' | 'electing' | 'waiting';
 
-/** All that a node keeps. Everything outside `stable` is lost in a crash. */
+/** The state of a Bully node. Everything outside `stable` is lost in a crash. */
 export interface BullyState extends Waiting {
-  /** The algorithm needs nothing on disk but the node's own id. */
+  /** The node's own ID is the only state that the algorithm needs on disk. */
   stable: { readonly id: NodeId };
   status: Status;
-  /** Whom this node takes for the leader; null exactly while it is electing or waiting. */
+  /** The leader according to this node. Null exactly while the node is electing or waiting. */
   leader: NodeId | null;
-  /** A follower: it has sent a PING that its leader has not answered yet. */
+  /** True while a follower is waiting for the leader to reply to a PING. */
   awaitingPong: boolean;
   /**
-   * Local time at which this node last said or heard in a COORDINATOR who leads; null: never since it
-   * started. Questions that are no older than one answer window belong to the election that ended then.
+   * The local time at which this node last sent or accepted COORDINATOR, or null if it has not
+   * since it started. An ELECTION that arrives within one OK timeout of this time belongs to the
+   * election that just ended.
    */
   announcedUs: Micros | null;
-  /** Local time at which its last wait for an answer or an announcement began. Told in sentences, decides nothing. */
+  /**
+   * The local time at which the node last started waiting for OK or COORDINATOR. Used only in
+   * captions.
+   */
   waitingSinceUs: Micros;
   /**
-   * How often this node has begun an election or taken the lead without one since it started.
-   * Bookkeeping for the page (it numbers attempts); the algorithm neither sends nor reads it.
+   * The number of elections that this node has started or won immediately since it started up. Used
+   * only to number attempts in the UI.
    */
   bids: number;
 }
 
-/** A node waits for one message at a time (see `deadline.ts`). */
+/** Tracks the deadline of the one message that a node is waiting for. See `deferTimeout`. */
 export interface Waiting {
-  /** The latest wait: its timer, and when it ends on the local clock. Null once that time is reached. */
+  /**
+   * The most recently started timeout and its deadline on the local clock. Null once the deadline
+   * is reached.
+   */
   deadline: { readonly timer: string; readonly localUs: Micros } | null;
 }
 
 export type BullyMessages = MessagesOf<typeof MESSAGES>;
 export type Coordinator = BullyMessages['COORDINATOR'];
 
-/** `pingWait` is the suspicion that the leader is dead. */
+/** When `pingWait` fires, the node suspects that the leader has crashed. */
 export type BullyTimer = 'ping' | 'pingWait' | 'okWait' | 'coordWait';
 
-/** Parameters as handlers read them: microseconds on the local clock. */
+/** Resolved parameters. Durations are in microseconds on the node's local clock. */
 export interface BullyParams {
-  /** How long silence from above must last before a node declares itself leader. */
+  /** How long a node waits for an OK before it declares itself leader. */
   readonly okWaitUs: Micros;
-  /** How long a node that was answered waits to hear who leads. */
+  /** How long a node that has received an OK waits for COORDINATOR. */
   readonly coordinatorWaitUs: Micros;
-  /** From one PING of a follower to the next. */
+  /** The interval between a follower's pings. */
   readonly pingEveryUs: Micros;
-  /** How long a PING may stay unanswered. */
+  /** How long a follower waits for a PONG. */
   readonly pingWaitUs: Micros;
-  /** A node does not ask a node that it has just found dead: it may win without asking anyone. */
+  /**
+   * If true, a node wins without sending ELECTION when the suspected leader is the only higher
+   * node.
+   */
   readonly shortcut: boolean;
-  /** Who hears of a new leader: the nodes below it, or all. */
+  /** Whether COORDINATOR is sent to the lower nodes or to all nodes. */
   readonly announceTo: 'lower' | 'all';
-  /** What a leader does when asked: hold an election of its own, or just say that it leads. */
+  /**
+   * How the current leader responds to ELECTION: by holding a new election, or by replying with
+   * COORDINATOR.
+   */
   readonly incumbent: 'election' | 'coordinator';
 }
 
 export type BullyContext = Context<BullyMessages, BullyTimer, BullyParams>;
 export type BullyMessageContext = MessageContext<BullyMessages, BullyTimer, BullyParams>;
 
-// ------------------------------------------------------- the paper's own variant (garcia-molina)
+// Garcia-Molina variant
 
-/** The states of the paper. Its fourth, DOWN, is a node that the kernel has crashed. */
+/**
+ * The node states in Garcia-Molina's paper. The fourth state, DOWN, is represented by a crashed
+ * node.
+ */
 export type OriginalStatus = 'ELECTION' | 'REORGANIZATION' | 'NORMAL';
 
 /**
- * What a node is calling others for, one after another; null: it calls nobody.
- * `higher` is anyone above alive? `halting` stop those below. `informing` tell them who coordinates.
- * `readying` hand out the task. `checking` the coordinator's periodic look. `asking` is my coordinator there?
+ * The purpose of a node's current sequence of calls, or null if it is making none. `higher`: check
+ * for a live higher node. `halting`: halt the lower nodes. `informing`: announce the new
+ * coordinator. `readying`: distribute the task. `checking`: run the coordinator's periodic check.
+ * `asking`: check that the coordinator is alive.
  */
 export type Stage = 'higher' | 'halting' | 'informing' | 'readying' | 'checking' | 'asking' | null;
 
-/** All that a node of the paper's variant keeps, by the paper's names. Everything outside `stable` is lost in a crash. */
+/**
+ * The state of a Garcia-Molina node, using the paper's variable names. Everything outside `stable`
+ * is lost in a crash.
+ */
 export interface OriginalState extends Waiting {
   stable: { readonly id: NodeId };
-  /** Its state. */
+  /** The node's status. */
   s: OriginalStatus;
-  /** The coordinator according to this node; null: it knows of none. */
+  /** The coordinator according to this node, or null if it knows of none. */
   c: NodeId | null;
-  /** The node that halted it last, itself included: to that one alone it yields. */
+  /**
+   * The node that last halted this one, possibly itself. No other node is accepted as coordinator.
+   */
   h: NodeId | null;
-  /** The task that the coordinator handed out: here, the nodes that it counts on. */
+  /**
+   * The task assigned by the coordinator. Here it is the list of nodes that the coordinator
+   * believes are up.
+   */
   d: readonly NodeId[];
-  /** A candidate: who acknowledged its Halt. */
+  /** The nodes that have acknowledged this candidate's Halt. */
   up: readonly NodeId[];
   stage: Stage;
-  /** Who is called in this stage and was not called yet; the first is the one being called. */
+  /** The nodes left to call in this stage. The first is the current callee. */
   calling: readonly NodeId[];
-  /** The number of its last call: an answer with another number is late. */
+  /** The ID of the most recent call. A reply with a different ID is late. */
   call: number;
-  /** How often it has begun an election since it started. Bookkeeping for the page's records. */
+  /**
+   * The number of elections that this node has started since it started up. Used only to number
+   * attempts in the UI.
+   */
   bids: number;
 }
 
 export type OriginalMessages = MessagesOf<typeof ORIGINAL_MESSAGES>;
-/** A call or a bare answer. */
+/** A call or reply that carries only the call ID. */
 export type Call = OriginalMessages['Halt'];
 export type ReadyCall = OriginalMessages['Ready'];
 export type NormalAnswer = OriginalMessages['AreYouNormalReply'];
 
 /**
- * `callWait` ends a call without an answer; `pingWait` the question whether the coordinator is there (the
- * suspicion that it is dead); `silence` and `coordWait` are the paper's time-outs, in NORMAL or REORGANIZATION
- * and in ELECTION; `check` is the coordinator's period.
+ * `callWait` is the call timeout. `pingWait` is the timeout for AreYouThere to the coordinator.
+ * `silence` is the paper's timeout in NORMAL or REORGANIZATION, and `coordWait` its timeout in
+ * ELECTION. `check` triggers the coordinator's periodic check.
  */
 export type OriginalTimer = 'callWait' | 'pingWait' | 'silence' | 'coordWait' | 'check';
 
-/** Parameters of the paper's variant as handlers read them: microseconds on the local clock. */
+/**
+ * Resolved parameters of the Garcia-Molina variant. Durations are in microseconds on the node's
+ * local clock.
+ */
 export interface OriginalParams {
   readonly variant: 'garcia-molina';
-  /** How long a call may stay unanswered: the paper's T. */
+  /** The call timeout, which is T in the paper. */
   readonly okWaitUs: Micros;
-  /** How long a node may stand still in ELECTION. */
+  /** How long a node waits in the ELECTION state before it starts its own election. */
   readonly coordinatorWaitUs: Micros;
-  /** From one look of the coordinator at the others to the next. */
+  /** The interval between the coordinator's checks of the other nodes. */
   readonly pingEveryUs: Micros;
-  /** How long the coordinator may take to say that it is there. */
+  /** How long a follower waits for the coordinator to reply to AreYouThere. */
   readonly pingWaitUs: Micros;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What whole clusters do beyond the counted cases: announcements that overtake each other, pings under
- * odd parameters, authority, and sentences for everything that can happen.
+ * Cluster-level tests of Bully: reordered announcements, pings with unusual parameters, the
+ * effective leader and caption coverage.
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
@@ -16,8 +16,8 @@ import { examplesOf } from '../../../scenario/examples';
 
 const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
-describe('announcements that overtake each other', () => {
-  it('leave a node with a deposed leader until its next ping, which that leader does not answer', () => {
+describe("reordered COORDINATOR messages", () => {
+  it("leave a node following a stale leader until its next ping goes unanswered", () => {
     const run = playPreset('overtaken').to(280);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n5', 'n3>n5', 'n4>n5', 'n5>n5']);
 
@@ -32,7 +32,7 @@ describe('announcements that overtake each other', () => {
     expect(run.findings().every((finding) => finding.verdict === 'holds')).toBe(true);
   });
 
-  it('would leave it there for ever if whoever is alive answered (B1)', () => {
+  it("would leave the node with a stale leader forever if every live node replied to pings (B1)", () => {
     const polite = {
       ...bully,
       on: {
@@ -53,7 +53,7 @@ describe('announcements that overtake each other', () => {
 });
 
 describe('pings', () => {
-  it('find a dead leader even where they come faster than answers are waited for', () => {
+  it("detect a crashed leader even when the ping interval is shorter than the ping timeout", () => {
     const run = playScenario({
       ...base,
       initial: { leader: 'n5' },
@@ -64,7 +64,7 @@ describe('pings', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it('keep a healthy cluster as it is, however long', () => {
+  it("never trigger an election in a healthy cluster", () => {
     const run = playScenario({ ...base, initial: { leader: 'n5' } }).to(60_000);
 
     expect(run.sends('ELECTION')).toEqual([]);
@@ -73,8 +73,8 @@ describe('pings', () => {
   });
 });
 
-describe('authority', () => {
-  it('belongs to the leader whose orders reach most; nothing takes it from the other', () => {
+describe("effective leader", () => {
+  it("is the leader that can reach the most nodes, while the other leader keeps its role", () => {
     const run = playPreset('two-leaders').to(2000);
     const { view } = run.kernel;
 
@@ -82,13 +82,13 @@ describe('authority', () => {
     expect(run.in('leader')).toEqual(['n3', 'n5']);
   });
 
-  it("is nobody's while nobody is seated", () => {
+  it("is null while there is no established leader", () => {
     expect(authority(playPreset('leader-crashes').to(1000).kernel.view)).toBeNull();
   });
 });
 
-describe('start of all nodes at once', () => {
-  it.each([1, 2, 3, 9, 25])('%i nodes settle on the highest', (nodes) => {
+describe("simultaneous startup", () => {
+  it.each([1, 2, 3, 9, 25])("%i nodes elect the highest node", (nodes) => {
     const run = playScenario({ ...base, nodes }).to(3000);
 
     expect(run.in('leader')).toEqual([`n${nodes}`]);
@@ -98,8 +98,8 @@ describe('start of all nodes at once', () => {
   });
 });
 
-describe('questions that arrive after the announcement (ER3)', () => {
-  it.each([5, 9, 13, 25])('%i nodes: a start costs n² messages and no more', (nodes) => {
+describe("ELECTION messages that arrive after the announcement (ER3)", () => {
+  it.each([5, 9, 13, 25])("%i nodes send at most n² messages at startup", (nodes) => {
     const run = playScenario({ ...base, nodes }).to(900);
 
     const pairs = (nodes * (nodes - 1)) / 2;
@@ -108,8 +108,8 @@ describe('questions that arrive after the announcement (ER3)', () => {
     expect(run.sends('COORDINATOR')).toHaveLength(nodes - 1);
   });
 
-  it('do not keep a node out that came back too late to hear it', () => {
-    // n1 is back 1 ms after the announcement ended at it: its question is taken for an old one.
+  it("do not exclude a node that restarted too late to receive the announcement", () => {
+    // n1 restarts 1 ms after the announcement was dropped, so its ELECTION is treated as stale.
     const run = playScenario({
       ...base,
       initial: { leader: 'n5' },
@@ -128,7 +128,7 @@ describe('questions that arrive after the announcement (ER3)', () => {
   });
 });
 
-describe('sentences', () => {
+describe("captions", () => {
   const texts = algorithm.face.texts.en;
 
   function spoken(step: Step): string | null {
@@ -145,7 +145,7 @@ describe('sentences', () => {
     return null;
   }
 
-  it('every step of a node in every preset has one, complete', () => {
+  it("exist and are complete for every node step in every preset", () => {
     const said = new Set<string>();
     for (const { id } of examplesOf(algorithm)) {
       for (const step of playPreset(id).to(6000).steps) {
@@ -159,7 +159,7 @@ describe('sentences', () => {
     expect(said.size).toBeGreaterThan(60);
   });
 
-  it('says what happened and why', () => {
+  it("describe what happened and why", () => {
     const run = playPreset('lowest-notices').to(900);
     const said = run.steps.map(spoken);
 
@@ -174,7 +174,7 @@ describe('sentences', () => {
     ).toHaveLength(1);
   });
 
-  it('has a text for every reason a role can change, and no text that nobody says', () => {
+  it("cover every role change reason and include no unused text", () => {
     const whys = new Set<string>();
     const keys = new Set<string>();
     const note = (run: Played): void => {
@@ -213,7 +213,7 @@ describe('sentences', () => {
       note(run.to(8000));
     }
     note(playPreset('highest-returns').to(3000));
-    // Up to the instant of the late answer: its sentence reads the world as it is then.
+    // Stop at the late OK, because its caption reads the current cluster state.
     note(playPreset('short-wait').to(560));
     const commands: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 'n3' },
@@ -224,7 +224,7 @@ describe('sentences', () => {
       playScenario({ ...base, initial: { leader: 'n1' }, commands: commands.slice(2) }).to(3000),
     );
     note(playScenario({ ...base, initial: { leader: 'n5' }, commands }).to(3000));
-    // Waits that are ended by hand.
+    // Fire timeouts manually.
     const hasty: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 'n1' },
       { atMs: 101, do: 'timeout', node: 'n1', timer: 'okWait' },

@@ -1,4 +1,7 @@
-/** A message that arrives exactly at a deadline counts, for every wait of both variants. */
+/**
+ * Tests that a message arriving exactly at a deadline is accepted, for every timeout of both Bully
+ * variants.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadProperties } from '../../../properties/registry';
 import type { Command, Scenario } from '../../../scenario/types';
@@ -14,7 +17,7 @@ const FAILOVER: readonly Command[] = [
   { atMs: 100, do: 'timeout', node: 'n1' },
 ];
 
-/** Six nodes that follow n6. Every message takes 10 ms. */
+/** Runs six nodes with n6 as the initial leader. Every message takes 10 ms. */
 function run(params: NonNullable<Scenario['params']>, commands = FAILOVER): Summary {
   const scenario: Scenario = {
     v: 2,
@@ -41,7 +44,7 @@ describe('the textbook variant', () => {
     expect(summary.properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
   });
 
-  it('has split brain when okWait is one microsecond shorter, and says why', () => {
+  it("has split brain when okWait is one microsecond shorter, and reports the reason", () => {
     const summary = run({ okWaitMs: 19.999 });
     expect(summary.splitBrainMs).toBeGreaterThan(0);
     expect(summary.properties.find(({ id }) => id === 'B1')?.why).toContain('19.999 ms');
@@ -52,7 +55,7 @@ describe('the textbook variant', () => {
     expect(run({ pingWaitMs: 19.999 }, []).elections).not.toEqual([]);
   });
 
-  it('does not blame the algorithm if a command ends the wait for a PONG early', () => {
+  it("does not report a bug if a command fires the ping timeout early", () => {
     const summary = run({ shortcut: true }, [{ atMs: 1015, do: 'timeout', node: 'n5' }]);
     expect(summary.splitBrainMs).toBeGreaterThan(0);
     expect(summary.properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
@@ -77,7 +80,7 @@ describe('the Garcia-Molina variant', () => {
   });
 
   it('accepts a NewCoordinator that arrives at the deadline of a halted node', () => {
-    // Halting the four lower nodes takes 80 ms, and so each of them waits that long.
+    // Halting the four lower nodes takes 80 ms, so each of them waits that long.
     const commands = FAILOVER.with(1, { atMs: 100, do: 'timeout', node: 'n5' });
     const countRounds = (coordinatorWaitMs: number): number | undefined =>
       run({ variant, coordinatorWaitMs }, commands).elections[0]?.rounds;

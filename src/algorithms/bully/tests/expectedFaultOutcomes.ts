@@ -1,10 +1,15 @@
-/** What theory lets one expect of Bully under each fault, and why some cells come out otherwise. */
+/**
+ * The outcome that theory predicts for Bully under each fault, and the reasons why some observed
+ * outcomes differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
-  // Silence is proof of death: everything that makes a live node silent makes two leaders.
+  // A timeout counts as proof of a crash, so any fault that silences a live node causes split
+  // brain.
   ['bully textbook', 'H, H, B, H, V, V, V, V, V, V, H, V, H, X'],
-  // The same, but nobody leads before all others have stopped, and links neither double nor reorder.
+  // Like the textbook variant, but a node takes over only after halting all others, and links
+  // neither duplicate nor reorder messages.
   ['bully garcia-molina', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
 ];
 

@@ -1,10 +1,10 @@
-/** Bully in every trouble there is, and in its own, in both of its forms. */
+/** Golden scenarios for both Bully variants: the shared fault scenarios and Bully-specific ones. */
 import { HAND_TROUBLES } from '../../../tests/golden/handTroubles';
 import type { Trouble } from '../../../tests/golden/troubles';
 import { TROUBLES } from '../../../tests/golden/troubles';
 import { goldenOfOriginal } from './goldenScenariosGarciaMolina';
 
-/** Its variants, its own messages, timers and parameters. */
+/** Scenarios that exercise Bully's own options, messages, timers and parameters. */
 const OWN: readonly Trouble[] = [
   {
     name: 'the lowest notices',

@@ -1,4 +1,4 @@
-/** Golden runs of the paper's own Bully: its calls, its states, its timers. Plain documents. */
+/** Golden scenarios that exercise the calls, states and timers of the Garcia-Molina variant. */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const goldenOfOriginal: readonly Trouble[] = [

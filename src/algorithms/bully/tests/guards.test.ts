@@ -1,4 +1,7 @@
-/** The values beside Bully's rules in a few steps everybody knows; agreement at large is in conformance. */
+/**
+ * Tests the values shown for Bully's rule conditions in a few typical steps. The conformance suite
+ * checks the conditions in general.
+ */
 import { expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import { Driver } from '../../../engine/testing/driver';
@@ -7,7 +10,10 @@ import { algorithm } from '../index';
 
 const { guards = {} } = algorithm;
 
-/** `+ condition | values` for what holds, `- ...` for what does not. */
+/**
+ * Formats each condition as `+ condition | values` if it holds, or `- condition | values` if it
+ * does not.
+ */
 function said(step: Step | undefined, rule: string): readonly string[] | null {
   if (step === undefined) throw new Error('no such step');
   const found = guards[rule]?.(step) ?? null;
@@ -27,7 +33,7 @@ function findTimeout(node: string, timer: string): Step | undefined {
   );
 }
 
-it('says of a node that found its leader dead who is above it', () => {
+it("lists the higher nodes when a node suspects its leader", () => {
   const step = findTimeout('n2', 'pingWait');
   expect(said(step, 'SU1')).toEqual([]);
   expect(said(step, 'SU2')).toEqual(['- shortcut = true | false']);
@@ -38,13 +44,13 @@ it('says of a node that found its leader dead who is above it', () => {
   expect(said(step, 'EL3')).toEqual(['+ status = NORMAL | ', '- i has the highest ID | n3']);
 });
 
-it('says of silence that the answer was still waited for', () => {
+it("shows that the node was still electing when the OK timeout fired", () => {
   const step = findTimeout('n2', 'okWait');
   expect(said(step, 'WN1')).toEqual(['+ status = ELECTING | ']);
   expect(said(step, 'CW1')).toBeNull();
 });
 
-it('compares ranks when somebody announces itself', () => {
+it("compares IDs when a COORDINATOR message arrives", () => {
   const news = (from: string, to: string) =>
     driver.steps.find(
       (one) => one.message?.type === 'COORDINATOR' && one.from === from && one.node === to,
@@ -53,7 +59,7 @@ it('compares ranks when somebody announces itself', () => {
   expect(said(news('n3', 'n2'), 'CO2')).toEqual(['- ID of j < ID of i | 3 > 2']);
 });
 
-it('asks whether nobody is above a node that comes back', () => {
+it("shows that no node is higher when the highest node restarts", () => {
   const step = driver.steps.find(({ event }) => event.kind === 'restart');
   expect(said(step, 'ST1')).toEqual(['+ i has the highest ID | none']);
 });

@@ -1,6 +1,6 @@
 /**
- * The handlers one at a time: each test builds one node, hands it one message or timer, and looks at
- * what it became and what it asked for.
+ * Unit tests for the handlers of textbook Bully. Each test gives a single node a message or
+ * timeout, and checks its state and effects.
  */
 import { describe, expect, it } from 'vitest';
 import { one } from './one';
@@ -11,7 +11,7 @@ const electing = { status: 'electing', leader: null } as const;
 const waiting = { status: 'waiting', leader: null } as const;
 
 describe('ST: start and restart', () => {
-  it('ST1 the highest asks nobody and tells everybody', () => {
+  it("ST1 the highest node announces itself without sending ELECTION", () => {
     expect(one({ self: 'n5', nodes: 3 }).did).toEqual([]);
     expect(one({ self: 'n3', nodes: 3 }).start().did).toEqual([
       'ST1',
@@ -23,7 +23,7 @@ describe('ST: start and restart', () => {
     ]);
   });
 
-  it('ST2 any other asks those above, and only those', () => {
+  it("ST2 any other node sends ELECTION to the higher nodes only", () => {
     expect(one({ self: 'n3' }).start().did).toEqual([
       'ST2',
       'EL2',
@@ -36,13 +36,13 @@ describe('ST: start and restart', () => {
     ]);
   });
 
-  it('rank decides, not the place in the list', () => {
+  it("compares nodes by rank, not by list position", () => {
     const upsideDown = (id: string): number => 10 - Number(id.slice(1));
     const sent = one({ self: 'n3', rank: upsideDown }).start().did.slice(-3, -1);
     expect(sent).toEqual(['send n1 ELECTION', 'send n2 ELECTION']);
   });
 
-  it('ST3 a seated cluster says nothing; followers begin to ping', () => {
+  it("ST3 nodes adopt the initial leader without sending messages, and followers start the ping timer", () => {
     expect(one({ self: 'n5' }).seat('n5').did).toEqual([
       'ST3',
       'becomes leader (seated)',
@@ -59,7 +59,7 @@ describe('ST: start and restart', () => {
 });
 
 describe('ER: ELECTION', () => {
-  it('ER1 answers and starts an election of its own', () => {
+  it("ER1 replies OK and starts its own election", () => {
     const { did, s } = one({ self: 'n4', state: follower }).receive('n2', 'ELECTION');
 
     expect(did.slice(0, 3)).toEqual(['ER1', 'send n2 OK', 'EL2']);
@@ -70,7 +70,7 @@ describe('ER: ELECTION', () => {
   it.each([
     ['electing', electing],
     ['waiting', waiting],
-  ])('EL1 answers and nothing more while %s', (_, state) => {
+  ])("EL1 only replies OK while %s", (_, state) => {
     expect(one({ self: 'n4', state }).receive('n2', 'ELECTION').did).toEqual([
       'ER1',
       'send n2 OK',
@@ -78,7 +78,7 @@ describe('ER: ELECTION', () => {
     ]);
   });
 
-  it('EL3 the highest wins at once and tells everybody, also those who did not ask', () => {
+  it("EL3 the highest node wins immediately and notifies all nodes", () => {
     const { did } = one({ self: 'n3', nodes: 3, state: leading }).receive('n1', 'ELECTION');
 
     expect(did).toEqual([
@@ -93,22 +93,23 @@ describe('ER: ELECTION', () => {
     ]);
   });
 
-  it('ER3 a question that was asked before the last announcement starts nothing', () => {
+  it("ER3 an ELECTION sent before the last announcement does not start an election", () => {
     const told = one({ self: 'n4' }).receive('n5', 'COORDINATOR');
     told.receive('n2', 'ELECTION');
     expect(told.did.slice(-2)).toEqual(['ER3', 'send n2 OK']);
 
-    // The context of these tests stands at local time 0; after more than one window it is a new question.
+    // The local time in these tests is 0. An ELECTION more than one OK timeout after the
+    // announcement is not stale.
     const tie = one({ self: 'n4', state: { ...follower, announcedUs: -50_000 } });
     expect(tie.receive('n2', 'ELECTION').did).toContain('ER3');
     const later = one({ self: 'n4', state: { ...follower, announcedUs: -50_001 } });
     expect(later.receive('n2', 'ELECTION').did).toContain('EL2');
-    // A clock that was set back must not silence a node.
+    // Setting the clock back must not stop a node from holding elections.
     const setBack = one({ self: 'n4', state: { ...follower, announcedUs: 1 } });
     expect(setBack.receive('n2', 'ELECTION').did).toContain('EL2');
   });
 
-  it('ER2 with the switch a leader just says that it leads', () => {
+  it("ER2 the leader replies with COORDINATOR if incumbent is \"coordinator\"", () => {
     const params = { incumbent: 'coordinator' } as const;
     const leader = one({ self: 'n3', state: leading, params });
     expect(leader.receive('n1', 'ELECTION').did).toEqual(['ER2', 'send n1 COORDINATOR']);
@@ -118,8 +119,8 @@ describe('ER: ELECTION', () => {
   });
 });
 
-describe('OK: answers', () => {
-  it('OK1 an answer ends the bid', () => {
+describe("OK: replies to ELECTION", () => {
+  it("OK1 an OK ends the candidacy", () => {
     const { did, s } = one({ self: 'n2', state: electing }).receive('n4', 'OK');
 
     expect(did).toEqual(['OK1', 'becomes waiting (answered)', 'set coordWait 150']);
@@ -130,13 +131,13 @@ describe('OK: answers', () => {
     ['waiting', waiting],
     ['leading', { leader: 'n2' }],
     ['following', follower],
-  ])('OK2 an answer means nothing while %s', (_, state) => {
+  ])("OK2 ignores an OK while %s", (_, state) => {
     expect(one({ self: 'n2', state }).receive('n4', 'OK').did).toEqual(['OK2']);
   });
 });
 
-describe('WN, CW: waits that end', () => {
-  it('WN1 silence from above wins; those below are told', () => {
+describe("WN, CW: timeouts", () => {
+  it("WN1 wins if no higher node replies, and notifies the lower nodes", () => {
     expect(one({ self: 'n3', state: electing }).ring('okWait').did).toEqual([
       'WN1',
       'becomes leader (silence)',
@@ -146,24 +147,24 @@ describe('WN, CW: waits that end', () => {
     ]);
   });
 
-  it('WN1 with announceTo all everybody is told', () => {
+  it("WN1 notifies all nodes if announceTo is \"all\"", () => {
     const { did } = one({ self: 'n3', state: electing, params: { announceTo: 'all' } }).ring(
       'okWait',
     );
     expect(did.filter((line) => line.startsWith('send'))).toHaveLength(4);
   });
 
-  it('CW1 no announcement: asks again', () => {
+  it("CW1 starts a new election if no COORDINATOR arrives", () => {
     const { did } = one({ self: 'n3', state: { ...waiting, bids: 1 } }).ring('coordWait');
     expect(did.slice(0, 4)).toEqual([
       'CW1',
       'EL2',
-      'attempt 8', // Place 3 of 5, second bid: no other bid of any node has this number.
+      'attempt 8', // Node 3 of 5, second election: 1 * 5 + 3.
       'becomes electing (noAnnouncement)',
     ]);
   });
 
-  it('a wait that nobody is in means nothing', () => {
+  it("ignores a timeout that does not apply to the current status", () => {
     expect(one({ self: 'n3', state: follower }).ring('okWait').did).toEqual([]);
     expect(one({ self: 'n3', state: electing }).ring('coordWait').did).toEqual([]);
     expect(one({ self: 'n3', state: leading }).ring('ping').did).toEqual([]);
@@ -176,33 +177,33 @@ describe('CO: announcements', () => {
     ['leading', leading],
     ['electing', electing],
     ['waiting', waiting],
-  ])('CO1 one from above is accepted while %s', (_, state) => {
+  ])("CO1 accepts COORDINATOR from a higher node while %s", (_, state) => {
     const { did, s } = one({ self: 'n3', state }).receive('n5', 'COORDINATOR');
 
     expect(did).toEqual(['CO1', 'becomes follower (announced)', 'believes n5', 'set ping 1000']);
     expect(s).toMatchObject({ status: 'normal', leader: 'n5', awaitingPong: false });
   });
 
-  it('CO2 one from below is answered with an election', () => {
+  it("CO2 starts an election on COORDINATOR from a lower node", () => {
     const { did } = one({ self: 'n3', state: follower }).receive('n2', 'COORDINATOR');
     expect(did.slice(0, 2)).toEqual(['CO2', 'EL2']);
   });
 
-  it('CO2 the highest bullies the claimant at once', () => {
+  it("CO2 the highest node immediately overrides a lower coordinator", () => {
     const { did } = one({ self: 'n5', state: { leader: 'n5' } }).receive('n2', 'COORDINATOR');
     expect(did.slice(0, 2)).toEqual(['CO2', 'EL3']);
     expect(did).toContain('send n2 COORDINATOR');
   });
 });
 
-describe('PI, PO, SU: watching the leader', () => {
-  it('PI1 pings and gives the leader a deadline', () => {
+describe("PI, PO, SU: failure detection", () => {
+  it("PI1 pings the leader and starts the ping timeout", () => {
     const node = one({ self: 'n1', state: follower }).ring('ping');
     expect(node.did).toEqual(['PI1', 'send n5 PING', 'set pingWait 50', 'set ping 1000']);
     expect(node.s.awaitingPong).toBe(true);
   });
 
-  it('PI1 a second ping does not move the deadline of the first', () => {
+  it("PI1 a second ping does not extend the deadline of the first", () => {
     const node = one({ self: 'n1', state: { ...follower, awaitingPong: true } }).ring('ping');
     expect(node.did).toEqual(['PI1', 'send n5 PING', 'set ping 1000']);
   });
@@ -211,12 +212,12 @@ describe('PI, PO, SU: watching the leader', () => {
     ['leads', leading, 'PI2'],
     ['holds an election', electing, 'PI2'],
     ['follows another', follower, 'PI3'],
-  ])('a node that %s: rule %s', (_, state, rule) => {
+  ])("on PING, a node that %s applies rule %s", (_, state, rule) => {
     const { did } = one({ self: 'n3', state }).receive('n1', 'PING');
     expect(did).toEqual(rule === 'PI2' ? ['PI2', 'send n1 PONG'] : ['PI3']);
   });
 
-  it('PO1 only the leader is heard, and only while it is waited for', () => {
+  it("PO1 accepts a PONG only from the leader and only while waiting for one", () => {
     const expecting = { ...follower, awaitingPong: true };
     const node = one({ self: 'n1', state: expecting }).receive('n5', 'PONG');
     expect(node.did).toEqual(['PO1']);
@@ -225,7 +226,7 @@ describe('PI, PO, SU: watching the leader', () => {
     expect(one({ self: 'n1', state: follower }).receive('n5', 'PONG').did).toEqual(['PO2']);
   });
 
-  it('SU1 a silent leader is taken for dead, but asked once more all the same', () => {
+  it("SU1 suspects a silent leader but still sends it ELECTION", () => {
     const { did, s } = one({ self: 'n3', state: { ...follower, awaitingPong: true } }).ring(
       'pingWait',
     );
@@ -234,7 +235,7 @@ describe('PI, PO, SU: watching the leader', () => {
     expect(s.awaitingPong).toBe(false);
   });
 
-  it('SU2 with the shortcut the second highest asks nobody', () => {
+  it("SU2 with the shortcut, the second-highest node wins without sending ELECTION", () => {
     const params = { shortcut: true };
     const second = one({ self: 'n4', state: follower, params }).ring('pingWait');
     expect(second.did.slice(0, 4)).toEqual([

@@ -1,6 +1,6 @@
 /**
- * One node alone, for handler tests: a state to start from, a context that only writes down what is
- * asked of it, and a way to hand it one message or timer. For tests only.
+ * A test harness for a single Bully node. It starts from a given state, handles one message or
+ * timeout at a time, and records the effects in a mock context.
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
 import { resolveParams } from '../protocol/params';
@@ -13,7 +13,7 @@ import type {
   BullyTimer,
 } from '../protocol/types';
 
-/** What the node is given beside the defaults: it is `self` among n1..nN. */
+/** The node under test is `self`, in a cluster of nodes n1 to nN. */
 export interface Given {
   readonly self: NodeId;
   readonly nodes?: number;
@@ -22,7 +22,10 @@ export interface Given {
   readonly rank?: (id: NodeId) => number;
 }
 
-/** What a handler asked of the world, as short lines in order: `send n2 ELECTION`, `set okWait`. */
+/**
+ * A node under test. `effects` lists what its handlers did, in order, such as `send n2 ELECTION` or
+ * `set okWait 50`.
+ */
 export interface One {
   readonly s: BullyState;
   readonly did: readonly string[];
@@ -56,7 +59,7 @@ export function one(given: Given): One {
     reply: (message) => send(from, message),
     broadcast: (message) => env.peers.forEach((to) => send(to, message)),
     setTimer: (name, us) => write(`set ${name} ${us / 1000}`),
-    cancelTimer: () => undefined, // Handlers cancel freely; what counts is who is still armed.
+    cancelTimer: () => undefined, // Not recorded: handlers also cancel idle timers.
     random: { between: (lo) => lo },
     becomes: (role, why) => write(`becomes ${role} (${why})`),
     believes: (leader) => write(`believes ${leader ?? 'nobody'}`),

@@ -1,6 +1,7 @@
 /**
- * Published and derived numbers of the Bully algorithm: messages and times of one election, for every
- * size and every first detector. Delays are constant, so that counts and times are exact.
+ * Checks Bully against published and derived message counts and election times, for every cluster
+ * size and every node that can detect the crash first. Delays are constant, so the results are
+ * exact.
  */
 import { describe, expect, it } from 'vitest';
 import { Driver } from '../../../engine/testing/driver';
@@ -11,7 +12,7 @@ const OK_WAIT_MS = 50;
 
 type Params = { readonly [name: string]: boolean | string | number };
 
-/** A cluster of n that follows its highest, which has just crashed; nothing else is wrong. */
+/** A cluster of n nodes whose leader, the highest node, has just crashed. */
 function afterCrash(n: number, params: Params = {}): Driver {
   const cluster = new Driver(algorithm, {
     nodes: n,
@@ -23,12 +24,16 @@ function afterCrash(n: number, params: Params = {}): Driver {
   return cluster.do({ do: 'crash', node: `n${n}` });
 }
 
-/** Node k notices first. Runs until everybody has agreed, well before the next ping. */
+/**
+ * Node k detects the crash first. Runs until all nodes agree, and stops well before the next ping.
+ */
 function elected(n: number, k: number, params: Params = {}): Driver {
   return afterCrash(n, params).hup(`n${k}`).advance(400_000);
 }
 
-/** When the last live node learned who leads, in ms after the detection at 0. */
+/**
+ * The time at which the last live node learned of the leader, in ms after the crash was detected.
+ */
 function agreedMs(cluster: Driver, leader: string): number {
   const learned = cluster.facts.filter((fact) => fact.fact === 'belief' && fact.leader === leader);
   return Math.max(...learned.map((fact) => fact.us)) / 1000;
@@ -39,8 +44,8 @@ const cases = everySize.flatMap((n) =>
   Array.from({ length: n - 1 }, (_, i) => [n, i + 1] as const),
 );
 
-describe('O-B1, O-B2, O-B3: messages of one election', () => {
-  it.each(cases)('n = %i, n%i notices first', (n, k) => {
+describe("O-B1, O-B2, O-B3: message counts of one election", () => {
+  it.each(cases)("n = %i, n%i detects the crash first", (n, k) => {
     const m = n - k;
 
     const cluster = elected(n, k);
@@ -64,13 +69,13 @@ describe('O-B5: the best case', () => {
     expect(agreedMs(cluster, `n${n - 1}`)).toBe(DELAY_MS);
   });
 
-  it('takes no shortcut where a live node is above', () => {
+  it("does not take the shortcut if a higher node is alive", () => {
     expect(elected(5, 3, { shortcut: true }).counts()).toEqual(elected(5, 3).counts());
   });
 });
 
 describe('O-B6: the worst case', () => {
-  it.each(everySize)('n = %i: n² - n - 1 messages when the lowest notices', (n) => {
+  it.each(everySize)("n = %i: n² - n - 1 messages when the lowest node detects the crash", (n) => {
     const counts = elected(n, 1).counts();
 
     const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
@@ -78,8 +83,8 @@ describe('O-B6: the worst case', () => {
   });
 });
 
-describe('O-B9: the highest comes back', () => {
-  it.each(everySize)('n = %i: n - 1 announcements, no question, one delay', (n) => {
+describe("O-B9: restart of the highest node", () => {
+  it.each(everySize)("n = %i: n - 1 COORDINATOR messages, no ELECTION messages and one message delay", (n) => {
     const cluster = elected(n, n - 1);
     const before = cluster.counts();
 
@@ -96,8 +101,8 @@ describe('O-B9: the highest comes back', () => {
   });
 });
 
-describe('O-B10: time does not depend on the size', () => {
-  it.each(cases)('n = %i, n%i notices first', (n, k) => {
+describe("O-B10: election time does not depend on the cluster size", () => {
+  it.each(cases)("n = %i, n%i detects the crash first", (n, k) => {
     const cluster = elected(n, k);
 
     const wanted = k === n - 1 ? OK_WAIT_MS + DELAY_MS : DELAY_MS + OK_WAIT_MS + DELAY_MS;
@@ -112,7 +117,7 @@ describe('O-B12: a partition', () => {
     [5, 3],
     [7, 1],
     [10, 5],
-  ])('n = %i, the lowest %i cut off: two leaders, for ever', (n, size) => {
+  ])("n = %i, lowest %i nodes partitioned: the split brain is permanent", (n, size) => {
     const low = Array.from({ length: size }, (_, i) => `n${i + 1}`);
     const cluster = new Driver(algorithm, { nodes: n, leader: `n${n}`, timers: true });
     cluster.do({ do: 'partition', groups: [low, ['rest']] }).advance(3_000_000);
@@ -128,7 +133,7 @@ describe('O-B12: a partition', () => {
     }
   });
 
-  it('ends when somebody asks: the lower leader hears of the higher', () => {
+  it("the split brain ends when a node starts an election after the partition heals", () => {
     const cluster = new Driver(algorithm, { nodes: 5, leader: 'n5', timers: true });
     cluster.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] }).advance(3_000_000);
     cluster.heal().hup('n1').advance(1_000_000);
@@ -137,7 +142,7 @@ describe('O-B12: a partition', () => {
   });
 });
 
-describe('a window shorter than the round trip', () => {
+describe("an OK timeout shorter than the round trip", () => {
   it.each(everySize)('n = %i: at least two nodes announce themselves', (n) => {
     const cluster = new Driver(algorithm, {
       nodes: n + 1,

@@ -1,6 +1,6 @@
 /**
- * Runs of Bully for tests: a scenario from its document to a given instant, with every claim about
- * Bully checked on every event and judged as the page would. For tests only.
+ * Test helpers that run a Bully scenario up to a given time. Every property is checked on every
+ * event and evaluated as in the UI.
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
@@ -16,22 +16,22 @@ import { algorithm as bully } from '../index';
 import type { BullyState } from '../protocol/types';
 import { examplesOf } from '../../../scenario/examples';
 
-/** A run that has been played to an instant and can be played on. */
+/** A simulation run that a test can advance and inspect. */
 export interface Played {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   readonly monitor: Monitor;
-  /** Plays on to an instant, in ms. */
+  /** Advances the run to the given time in ms. */
   to(ms: number): Played;
   state(node: NodeId): BullyState;
-  /** Nodes in a role, in list order. */
+  /** The nodes that have the given role, in list order. */
   in(role: string): readonly NodeId[];
-  /** Whom each live node follows, in list order: `n1>n5`. */
+  /** Each live node and the leader it follows, in list order, formatted as `n1>n5`. */
   beliefs(): readonly string[];
-  /** Sends so far of a type, as `n1>n5@500` with the time in ms. */
+  /** The messages of this type sent so far, formatted as `n1>n5@500` with the time in ms. */
   sends(type: string): readonly string[];
-  /** Reigns begun so far, as `n5@500` with the time in ms. */
+  /** The leadership periods started so far, formatted as `n5@500` with the time in ms. */
   seated(): readonly string[];
   findings(): readonly Finding[];
   finding(id: string): Finding | undefined;
@@ -77,7 +77,7 @@ function monitorOf(spec: RunSpec, trace: Trace, checked: readonly Property[]): M
   return new Monitor(runFacts(spec), ppm, checked, sends);
 }
 
-/** Plays a run specification, checking every step. */
+/** Creates a run from a specification. Properties are checked on every step. */
 export function play(spec: RunSpec, checked: readonly Property[] = properties): Played {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
@@ -130,12 +130,12 @@ export function play(spec: RunSpec, checked: readonly Property[] = properties): 
   return played;
 }
 
-/** Plays a scenario document, with another build of Bully if one is given. */
+/** Creates a run from a scenario, optionally with a modified version of Bully. */
 export function playScenario(scenario: Scenario, algorithm: Algorithm = bully): Played {
   return play(assemble(scenario, algorithm));
 }
 
-/** A preset by id, opened through the same door as every scenario. */
+/** Creates a run from a preset, after validating it like any other scenario. */
 export function playPreset(id: string): Played {
   const preset = examplesOf(bully).find((one) => one.id === id);
   const checked = validate(preset?.scenario, bully, 'link');

@@ -1,6 +1,6 @@
 /**
- * What each preset promises in its `watch` text is what happens, no claim is broken that was not meant
- * to be, and every document passes the schema as strictly as a link.
+ * Checks that each Bully preset behaves as its description (`watch` text) says, violates only the
+ * intended properties, and passes the strict validation used for share links.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
@@ -17,7 +17,7 @@ const LESSONS: { readonly [preset: string]: readonly string[] } = {
 
 describe('presets', () => {
   it.each(examplesOf(algorithm).map((preset) => preset.id))(
-    '%s breaks nothing but what it teaches',
+    "%s violates only the properties that it demonstrates",
     (id) => {
       const run = playPreset(id).to(12_000);
 
@@ -31,7 +31,7 @@ describe('presets', () => {
     },
   );
 
-  it('leader-crashes: noticed at the next ping by all four, n4 is the only one not answered', () => {
+  it("leader-crashes: all four followers detect the crash at the next ping, and only n4 gets no OK", () => {
     const run = playPreset('leader-crashes').to(1049);
     expect(run.beliefs()).toEqual(['n1>n5', 'n2>n5', 'n3>n5', 'n4>n5']);
     expect(run.sends('ELECTION')).toEqual([]);
@@ -56,7 +56,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it('lowest-notices: 10 questions, 6 answers, 3 announcements', () => {
+  it("lowest-notices: sends 10 ELECTION, 6 OK and 3 COORDINATOR messages", () => {
     const run = playPreset('lowest-notices').to(900);
 
     expect(run.sends('ELECTION')).toHaveLength(10);
@@ -65,7 +65,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it('second-notices: three announcements and one delay, no question', () => {
+  it("second-notices: sends three COORDINATOR messages and no ELECTION, in one message delay", () => {
     const run = playPreset('second-notices').to(515);
 
     expect(run.sends('ELECTION')).toEqual([]);
@@ -73,7 +73,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it('answerer-dies: n3 waits 150 ms in vain, asks again, hears nothing and leads', () => {
+  it("answerer-dies: n3 times out after 150 ms, holds a second election and wins", () => {
     const run = playPreset('answerer-dies').to(669);
     expect(run.in('down')).toEqual(['n4', 'n5']);
     expect(run.state('n3').status).toBe('waiting');
@@ -87,7 +87,7 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n3', 'n2>n3', 'n3>n3']);
   });
 
-  it('slow-answer: n3 declares itself, n4 10 ms later, and both lead until n3 hears of it', () => {
+  it("slow-answer: n3 and n4 declare themselves 10 ms apart, and both lead until COORDINATOR reaches n3", () => {
     const run = playPreset('slow-answer').to(565);
     expect(run.in('leader')).toEqual(['n3', 'n4']);
     expect(run.sends('COORDINATOR').map((send) => send.replace(/>n\d/, ''))).toEqual([
@@ -107,11 +107,11 @@ describe('presets', () => {
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
-  it('short-wait: two announcements, the OK 20 ms too late, and the checks say why', () => {
+  it("short-wait: the OK arrives 20 ms late, two nodes announce themselves, and B3 reports the cause", () => {
     const run = playPreset('short-wait').to(555);
     expect(run.in('leader')).toEqual(['n3']);
 
-    // The sentence reads the world as it is at its step.
+    // The caption reads the current cluster state, so stop at its step.
     run.to(560);
     const late = run.steps.find(({ node, from, event, message }) => {
       return event.us === 560_000 && node === 'n3' && from === 'n4' && message?.type === 'OK';
@@ -139,7 +139,7 @@ describe('presets', () => {
     );
   });
 
-  it('two-leaders: each side its own, and healing changes nothing for ever (O-B12)', () => {
+  it("two-leaders: each side has its own leader, even after the partition heals (O-B12)", () => {
     const run = playPreset('two-leaders').to(2499);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
@@ -155,7 +155,7 @@ describe('presets', () => {
     expect(run.kernel.view.seats.map((seat) => seat.node)).toEqual(['n5', 'n3']);
   });
 
-  it('highest-returns: n5 asks nobody, and healthy n4 is deposed', () => {
+  it("highest-returns: n5 replaces the healthy n4 without sending ELECTION", () => {
     const run = playPreset('highest-returns').to(1199);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
     const elections = run.sends('ELECTION').length;

@@ -1,4 +1,4 @@
-/** Where the swarm hardly ever comes to by chance with Chubby, and what leads there. */
+/** Chubby coverage goals that random swarm runs rarely reach, with scenarios that reach them. */
 import type { Sights } from '../../../fuzz/coverage/types';
 import { crashesOutside } from './faultExperiments';
 

@@ -1,15 +1,16 @@
 /**
- * What faults do to Chubby: leases that outlast a promise, writes that outlast a lock, cells and clients left
- * alone for too long. Left out: emptied disks, which the wait after a restart hides for as long as a lease.
+ * Fault experiments for Chubby: leases that outlast a promise, writes that outlast a lock, and long
+ * outages. Wiped disks are omitted, because the restart wait hides their effect for one lease
+ * period.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { breaks, isLeaderless } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** Properties that must hold under every fault. */
 const SAFE = ['M1', 'C2', 'C3', 'C4', 'C5', 'C8'];
 
-/** Sessions at a tenth of the paper's times. */
+/** Session timings at one tenth of the paper's values. */
 const QUICK = {
   leaseMs: 600,
   renewEveryMs: 200,
@@ -19,7 +20,7 @@ const QUICK = {
   lockDelayMs: 2000,
 } as const;
 
-/** Five replicas, n1 their master, and two clients. */
+/** Builds a scenario with five replicas and two clients, in which n1 starts as the master. */
 function cellOf(
   seed: string,
   untilMs: number,
@@ -106,7 +107,7 @@ const given = cell({
   isSeen: ({ facts }) => facts.some((fact) => fact.fact === 'role' && fact.role === 'expired'),
 });
 
-/** A client crashes before it has a session, and comes back. */
+/** A client crashes before it has opened a session, then restarts. */
 export function crashesOutside(seed: string): Scenario {
   return cellOf(seed, 1000, [
     { atMs: 5, do: 'crash', node: 'c1' },
@@ -114,5 +115,4 @@ export function crashesOutside(seed: string): Scenario {
   ]);
 }
 
-/** What faults do to Chubby. */
 export const cells: readonly Cell[] = [drift, late, alone, given];

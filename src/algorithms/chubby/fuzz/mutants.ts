@@ -1,4 +1,7 @@
-/** Chubby with one mistake each: leases, waits, generations and jeopardy as one can get them wrong. */
+/**
+ * Chubby mutants. Each has one deliberate bug in leases, waits, lock generations or jeopardy
+ * handling.
+ */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
 import type { clientOf, replicaOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -26,7 +29,7 @@ const TYPES = [
 
 const mutant = createMutantFactory('chubby');
 
-/** The same for the part of the clients. */
+/** Creates a mutant that changes the client layer instead of the replica layer. */
 function clientMutant(
   id: string,
   breaks: string,
@@ -53,7 +56,7 @@ const promisesTwice = onMessage('VOTE_REQ', (handle) => (state, m, ctx) => {
   handle(s, m, ctx);
 });
 
-/** What a master sees of the time: its lease is never over. */
+/** Fakes the master's clock so that its lease never appears to expire. */
 function timeless<C extends Context>(state: ReplicaState, ctx: C): C {
   const { role, leaseEnd } = state;
   if (role !== 'master' || leaseEnd === null || ctx.now < leaseEnd) return ctx;

@@ -1,6 +1,7 @@
 /**
- * Chubby's rules: pseudocode, conditions and sentences. The handlers decide them. VR to WR cover voting and
- * replication, which the paper leaves to its consensus protocol; TK to CL are the paper's own.
+ * Chubby's rule table: pseudocode, conditions and captions. The handlers decide which rules apply.
+ * Rules VR to WR cover voting and replication, which the paper leaves to its consensus protocol; TK
+ * to CL come from the paper.
  */
 import type { Values } from '../../../engine/protocol';
 import { shown } from '../../../sdk/conditions';
@@ -53,7 +54,7 @@ const isServing: Condition = ({ stage }, { message }) => ({
   value: shown(stage),
 });
 
-/** What the master checks before it serves a call. */
+/** Conditions that the master checks before it serves a call. */
 const ADMITTED = {
   role: IS_MASTER,
   stage: isServing,
@@ -61,7 +62,7 @@ const ADMITTED = {
   session: 'the session is known',
 };
 
-/** What a client checks before it makes a call. */
+/** Conditions that a client checks before it makes a call. */
 const MAY_CALL = {
   safe: 'the session is safe',
   master: 'master is not none',
@@ -72,7 +73,7 @@ const KEEPS_LEADING = { of: 'RN4', if: describeRejections('a majority accepts it
 
 const ms = (us: number): number => Math.round(us) / 1000;
 
-/** The durations that any sentence may mention. */
+/** Returns the durations, in milliseconds, that any caption may use as placeholders. */
 export const readDurations = ({ params }: Told<unknown, ChubbyParams>): Values => ({
   leaseMs: ms(params.leaseUs),
   sessionLeaseMs: ms(params.sessionLeaseUs),

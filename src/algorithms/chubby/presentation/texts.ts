@@ -1,4 +1,7 @@
-/** All words of Chubby in English. Plain sentences; what happened and why, never more than the step did. */
+/**
+ * English text for Chubby. Captions state what happened and why, and never claim more than the step
+ * did.
+ */
 export const en: { readonly [key: string]: string } = {
   toWin: 'A replica becomes the master once a majority has voted for it.',
   'kind.replica': 'replica',
@@ -118,7 +121,7 @@ export const en: { readonly [key: string]: string } = {
   'why.lockLost': 'it no longer holds the lock',
   'why.released': 'it released the lock',
 
-  // What is said of a message that changes nothing any more.
+  // Captions for messages that cause no state change.
   'quiet.word.RENEW_ACK':
     '{{node}} receives RENEW_ACK from {{from}}, which promises not to elect a different master during the lease.',
   'quiet.word.WRITE_ACK':

@@ -1,6 +1,7 @@
 /**
- * How Chubby looks: the cell above and its clients below, leases as two arcs (what is promised outside,
- * what its holder trusts inside), each client tied to its master. Data and pure functions of a state.
+ * Chubby's presentation: the cell is drawn above its clients, a lease as two arcs (the grantor's
+ * promise outside, the holder's view inside), and each client with a line to its master. Contains
+ * only data and pure functions of state.
  */
 import type {
   AnyMessage,
@@ -31,7 +32,7 @@ function looks(
   return () => ({ word: `word.${word}`, initial, shape, colour });
 }
 
-/** A yes or a no, by one field of the message. */
+/** Styles a reply as a grant or a rejection, depending on one message field. */
 function answers(
   word: string,
   initial: string,
@@ -50,7 +51,7 @@ function answers(
   };
 }
 
-/** The same with a number that it carries. */
+/** Extends a message style with a number taken from the message. */
 function carrying(face: () => MessageFace, field: string): (message: AnyMessage) => MessageFace {
   return (message) => ({ ...face(), carries: Number(message[field]) });
 }
@@ -88,7 +89,7 @@ const messages: Face['messages'] = {
 
 const ROUTINE: readonly string[] = ['RENEW', 'RENEW_ACK'];
 
-// -------------------------------------------------------------------------------- ornaments
+// Decorations
 
 function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Ornament[] {
   const { leaseUs, lockDelayUs } = world.params as ChubbyParams;
@@ -111,7 +112,8 @@ function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Or
   if (s.role !== 'master' || s.leaseEnd === null) {
     const { belief, clock } = world.node(node);
     const isBound = s.promiseUntil !== null && s.promiseUntil > clock.localUs;
-    // Whom it is bound to, while it knows no master: until then nobody else is elected.
+    // While the replica knows of no master, show the node it has promised. It cannot vote for
+    // another until the promise expires.
     return isBound && s.promisedTo !== null && belief.leader === null
       ? [{ kind: 'backs', node: s.promisedTo, label: 'mark.promised' }]
       : [];
@@ -139,7 +141,7 @@ function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Or
   ];
 }
 
-/** The first instant from which no majority is left that promised this master anything. */
+/** Returns the time at which this master stops holding promises from a majority. */
 function promisedBy(
   master: NodeId,
   world: WorldView,
@@ -156,7 +158,10 @@ function promisedBy(
   return { untilUs: last.promiseUntil, clock: last.id };
 }
 
-/** While nobody leads: so many replicas are bound to the last master that nobody else finds a majority. */
+/**
+ * While there is no leader, returns the previous master's lease if enough replicas are still bound
+ * by it to block an election.
+ */
 function heldBy(world: WorldView): Held | null {
   const live = world.candidates.filter((id) => world.node(id).up);
   const bound = live.flatMap((id) => {
@@ -170,13 +175,16 @@ function heldBy(world: WorldView): Held | null {
   if (last === undefined || bound.some(({ of }) => of !== last.of)) return null;
   const { of, id: clock, untilUs } = last;
   const { up, state } = world.node(of);
-  // It asks for votes, and has some.
+  // The promises are votes for a current candidate, not a leftover lease.
   if (up && (state as ReplicaState).role === 'candidate') return null;
   const { leaseUs: wholeUs } = world.params as ChubbyParams;
   return { what: 'held.lease', of, until: { untilUs, clock }, wholeUs, label: 'mark.held' };
 }
 
-/** So many have restarted, and let what they may have promised run out, that the others are no majority. */
+/**
+ * Returns the restart wait that blocks an election, if so many replicas are waiting out possible
+ * promises that the rest are not a majority.
+ */
 function awaits({ candidates, node }: WorldView): Awaited | null {
   const live = candidates.filter((id) => node(id).up);
   const barred = live.flatMap((id) => {
@@ -214,7 +222,7 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
   return found;
 }
 
-/** True if the cell would turn the sequencer of this client away. */
+/** True if the cell would reject this client's sequencer. */
 function isTakenBack({ holds, session }: ClientState, world: WorldView): boolean {
   const master = authority(world)?.leader;
   if (master === undefined) return false;
@@ -222,7 +230,7 @@ function isTakenBack({ holds, session }: ClientState, world: WorldView): boolean
   return generation !== holds || holder !== session;
 }
 
-/** Until when the master of this client keeps its session. */
+/** Returns the time at which the master's lease for this client's session expires. */
 function keptBy(
   { master, session }: ClientState,
   world: WorldView,
@@ -233,7 +241,7 @@ function keptBy(
   return lease === undefined ? null : { untilUs: lease.endUs, clock: master };
 }
 
-// -------------------------------------------------------------------------------- variables
+// Variables
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
@@ -296,7 +304,7 @@ const client: KindFace = {
   glyph: 'client',
   word: 'kind.client',
   place: 'main',
-  // One number: that of the lock it holds.
+  // No badge: the only number shown on a client is the generation of its lock.
   badge: () => null,
   variables: clientVariables,
 };

@@ -1,4 +1,4 @@
-/** Chubby's claim about clients: who cannot trust its session does nothing (C5). */
+/** Chubby's client property: a client that cannot trust its session makes no calls (C5). */
 import type { Step } from '../../../engine/protocol';
 import { breach, remembering } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
@@ -6,7 +6,7 @@ import { clientOf, nowOf } from './view';
 
 const CALLS: readonly string[] = ['ACQUIRE', 'SET_CONTENTS', 'RELEASE'];
 
-/** The first call that the step made. */
+/** Returns the type of the first lock or write call sent in the step, or null. */
 function callOf({ effects }: Step): string | null {
   for (const effect of effects) {
     if (effect.do === 'send' && CALLS.includes(effect.message.type)) return effect.message.type;

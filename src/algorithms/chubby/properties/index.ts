@@ -1,6 +1,6 @@
 /**
- * What must hold of Chubby, found by the id of the algorithm. The checkers know its states and messages and
- * nothing of its handlers; they stand beside, by what they look at.
+ * Chubby's properties, loaded by algorithm ID. The checkers read only states and messages, never
+ * handlers, and are grouped into files by topic.
  */
 import { quietInJeopardy } from './clients';
 import { fencedWrites, lockDelay, nothingLate, risingGenerations } from './locks';

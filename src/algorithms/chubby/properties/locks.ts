@@ -1,6 +1,6 @@
 /**
- * Chubby's claims about the lock: its generations (C2), what is written under them (C3), the lock-delay (C4)
- * and what it is good for (C7).
+ * Chubby's lock properties: generation order (C2), fenced writes (C3), the lock-delay (C4) and its
+ * protection against late writes (C7).
  */
 import type { ChubbyParams, Sequenced } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
@@ -18,7 +18,7 @@ import {
   sends,
 } from './view';
 
-/** The generations that were answered for in one ballot. */
+/** The range of lock generations seen in the replies of one ballot. */
 interface Span {
   readonly ballot: number;
   readonly least: number;
@@ -26,8 +26,9 @@ interface Span {
 }
 
 /**
- * Takes in one more answer and says what contradicts it. An answer is given when a majority has the write,
- * so those of a later ballot come after all of an earlier one, whenever they are sent.
+ * Records a reply and describes any ordering conflict; returns '' if there is none. A reply is sent
+ * only once a majority has the write, so replies of a later ballot are ordered after all replies of
+ * an earlier ballot, regardless of send time.
  */
 function outOfOrder(spans: Cell<readonly Span[]>, ballot: number, generation: number): string {
   const own = spans.now.find((span) => span.ballot === ballot);
@@ -135,9 +136,15 @@ export const lockDelay: Property = {
   assumes: '',
   source: 'Burrows 2006, section 2.4: the lock-delay',
   start: () => {
-    /** By master in office: since when, on its clock, it has known that the holder was lost. */
+    /**
+     * For each active master, the local time at which it learned that the holder's session had
+     * expired.
+     */
     const since = history<NodeId, Micros>();
-    /** What its clock has shown at most since then: it may be set back once the delay is over. */
+    /**
+     * The highest clock reading of each master since the lock-delay began. A clock may be set back
+     * after the delay has ended.
+     */
     const latest = history<NodeId, Micros>();
     return remembering([since, latest], {
       see: (step) => {
@@ -176,9 +183,12 @@ export const nothingLate: Property = {
   source: 'Burrows 2006, section 2.4: the purpose of the lock-delay',
   start: (run) => {
     const released = cell<boolean>(false);
-    /** By generation: the session that was given the lock. */
+    /** Maps each generation to the session that was granted the lock. */
     const sessionOf = history<number, number>();
-    /** A late write came from a session that never held its generation; nothing worse came before. */
+    /**
+     * True if the first late write came from a session that never held its generation. Null until a
+     * late write arrives.
+     */
     const mistaken = cell<boolean | null>(null);
     return remembering([released, sessionOf, mistaken], {
       see: (step) => {
@@ -195,8 +205,9 @@ export const nothingLate: Property = {
         const { generation, session } = step.message as unknown as Sequenced;
         const { generation: newest, holder } = seen.before.stable.database;
         if (generation >= newest || holder === null) return null;
-        // LOCK names no session. A grant is answered once a majority has it, however long that takes: by
-        // then its session can be over, its lock-delay too, and its client in another session.
+        // LOCK does not name a session, and is sent only once a majority has stored the grant. By
+        // then the session and its lock-delay may have ended, and the client may have opened a new
+        // session.
         mistaken.now ??= session !== sessionOf.get(generation);
         const why = `a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
         return breach(step, why, [seen.node, ...(step.from === null ? [] : [step.from])]);

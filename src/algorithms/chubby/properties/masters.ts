@@ -1,4 +1,7 @@
-/** Chubby's claims about masters: one an epoch (M1), one valid lease at a time (C1), one in time (C6). */
+/**
+ * Chubby's master properties: one master per epoch (M1), one valid lease at a time (C1), and timely
+ * election (C6).
+ */
 import type { ChubbyParams, ReplicaState } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import { breach, cell, history, remembering } from '../../../properties/history';
@@ -41,7 +44,7 @@ export const oneValidLease: Property = {
   source:
     'Burrows 2006, section 2.1: replicas promise not to elect a different master during the lease',
   start: (run) => {
-    /** Who believes to be master. */
+    /** Replicas that believe they are the master. */
     const masters = cell<readonly NodeId[]>([]);
     const note = (step: Step): void => {
       const seen = replicaOf(step);
@@ -94,12 +97,12 @@ export const stopsInTime: Property = {
     }),
 };
 
-// ------------------------------------------------------------------------------------ progress
+// Liveness
 
-/** A master is there after so many leases with their back-off: votes may split now and then. */
+/** Election deadline, in lease-plus-backoff periods. It allows for occasional split votes. */
 const LEASES_TO_ELECT = 20;
 
-/** The replicas that are up, not paused, and linked both ways with all others of them. */
+/** Returns the largest group of connected replicas that are up and not paused. */
 function core(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
@@ -112,7 +115,7 @@ function core(world: WorldView): readonly NodeId[] {
   return largest;
 }
 
-/** Why no master can be expected; empty if one can. */
+/** Explains why no master can be elected; returns '' if one can. */
 function unfit(world: WorldView, voters: readonly NodeId[]): string {
   const live = core(world);
   if (live.length * 2 <= voters.length)
@@ -121,7 +124,10 @@ function unfit(world: WorldView, voters: readonly NodeId[]): string {
   return isWhole ? '' : 'the nodes in the majority are not fully connected';
 }
 
-/** Why messages, disks or clocks were not quick enough; empty if they were. */
+/**
+ * Explains why messages, disks or clocks were too slow for an election; returns '' if they were
+ * not.
+ */
 function tooSlow(params: ChubbyParams, ledger: Ledger): string {
   const { leaseUs, marginPpm, renewEveryUs, backoffUs } = params;
   const trustUs = leaseUs - (leaseUs / 1_000_000) * marginPpm;
@@ -133,7 +139,7 @@ function tooSlow(params: ChubbyParams, ledger: Ledger): string {
   return clocksFail(ledger, params);
 }
 
-/** True if the step lost a message that could have arrived. */
+/** True if the step dropped a message although its link and its receiver were up. */
 function losesMessage({ event, node, from, world }: Step): boolean {
   if (event.kind !== 'drop' || node === null || from === null) return false;
   return world.node(node).up && world.linked(from, node);

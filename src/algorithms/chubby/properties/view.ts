@@ -1,16 +1,19 @@
-/** Reading a step of Chubby as a checker needs it: plain states and messages, no handlers. */
+/**
+ * Typed accessors that Chubby's checkers use to read states and messages from a step, without
+ * importing handlers.
+ */
 import type { ChubbyMessages, ChubbyParams, ClientState, ReplicaState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
 import { findSends, readStepOfKind } from '../../../properties/steps';
 import type { SendFinder, Stepped } from '../../../properties/steps';
 
-/** The replica that stepped, or null if none did. */
+/** Returns null unless a replica took the step. */
 export function replicaOf(step: Step): Stepped<ReplicaState> | null {
   return readStepOfKind<ReplicaState>(step, 'replica');
 }
 
-/** The client that stepped, or null if none did. */
+/** Returns null unless a client took the step. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
   return readStepOfKind<ClientState>(step, 'client');
 }
@@ -19,27 +22,29 @@ export function paramsOf(step: Step): ChubbyParams {
   return step.params as ChubbyParams;
 }
 
-/** What a node's own clock shows in this step. */
+/** Returns the node's local clock reading in this step. */
 export function nowOf({ world }: Step, node: NodeId): Micros {
   return world.node(node).clock.localUs;
 }
 
-/** True for a master whose lease runs by its own clock. */
+/** True for a master whose lease has not expired by its own clock. */
 export function isValid({ role, leaseEnd }: ReplicaState, now: Micros): boolean {
   return role === 'master' && leaseEnd !== null && now < leaseEnd;
 }
 
-/** True for a master that has its epoch: from then on it counts. */
+/**
+ * True for a master that has committed its epoch. Checkers count it as a master from that point.
+ */
 export function isInOffice({ role, stage }: ReplicaState): boolean {
   return role === 'master' && (stage === 'keepalives' || stage === 'open');
 }
 
-/** What the step sent of one type; copies that a link makes are not counted. */
+/** Returns the messages of one type sent in the step, excluding duplicates made by the network. */
 export const sends: SendFinder<ChubbyMessages> = findSends;
 
-/** Why clocks were not what leases assume of them; empty if they were. */
+/** Explains how clock rates broke the lease assumption; returns '' if they did not. */
 export function clocksFail(ledger: Ledger, { marginPpm }: ChubbyParams): string {
-  // fastest / slowest <= 1 / (1 - margin)
+  // The assumption is fastest / slowest <= 1 / (1 - margin).
   if (ledger.fastestPpm * (1_000_000 - marginPpm) > ledger.slowestPpm * 1_000_000) {
     return 'clock rates differed by more than the drift margin';
   }
@@ -49,7 +54,7 @@ export function clocksFail(ledger: Ledger, { marginPpm }: ChubbyParams): string 
 export const DURABLE =
   'No disk is wiped, so promised ballots and the database survive every crash.';
 
-/** Why a promise made to a disk is worth nothing in this run; empty if it is. */
+/** Explains why persisted promises cannot be trusted in this run; returns '' if they can. */
 export function forgotten({ wiped }: Ledger): string {
   return wiped > 0 ? 'a disk was wiped, so a replica forgot its promises' : '';
 }

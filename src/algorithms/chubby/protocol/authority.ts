@@ -1,11 +1,12 @@
 /**
- * Who is master from ground truth: whose lease runs by its own clock. With clocks that keep their bound
- * there is at most one; of several the one of the highest ballot is named, since only it can still write.
+ * Determines the actual master from global state: the replica whose lease is valid by its own
+ * clock. There is at most one while clock drift stays in bounds. If there are several, the highest
+ * ballot wins, because only that master can still write.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import type { ReplicaState } from './types';
 
-/** The master whose lease runs and its ballot; null if there is none. */
+/** Returns the master with a valid lease and its ballot, or null if there is none. */
 export function authority(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {

@@ -1,6 +1,7 @@
 /**
- * What changes the database: the new epoch, sessions that begin and end, the lock and the file (2.4, 2.9).
- * Every one of these is a write, answered when a majority has it.
+ * Master handlers that update the database: the new epoch, opening and ending sessions, the lock
+ * and the file (sections 2.4 and 2.9). Each update is a write, and the reply is sent once a
+ * majority has stored it.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { change } from './renewing';
@@ -25,7 +26,7 @@ import type {
   Sequenced,
 } from './types';
 
-/** The first step of a new master: an epoch of its own, on the newest database of its voters. */
+/** A new master first writes a new epoch on top of the newest database among its voters. */
 export function onTakeOver(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('TK1', s.stage === 'elected', { stage: s.stage })) return;
   const { version, database } = s.newest;
@@ -48,7 +49,7 @@ export function onOpen(s: ReplicaState, m: Open, ctx: ReplicaMessageContext): vo
   change(s, { ...database, lastSession: session, sessions }, { to: client, message }, ctx);
 }
 
-/** A session whose lease is over ends; if it held the lock, the lock-delay begins. */
+/** Ends a session whose lease has expired. If the session held the lock, the lock-delay starts. */
 export function onSessionOver(s: ReplicaState, ctx: ReplicaContext, key: string): void {
   const lease = leaseOf(s, Number(key));
   if (lease === undefined) return;
@@ -78,12 +79,12 @@ function end(s: ReplicaState, { session, client }: Lease, ctx: ReplicaContext): 
   change(s, lost, answer, ctx);
 }
 
-/** True while the lock-delay of a lost holder runs. */
+/** True during the lock-delay that follows the expiry of the holder's session. */
 export function isDelayed(s: ReplicaState, now: number): boolean {
   return s.stable.database.delayed && isBefore(now, s.freeAt);
 }
 
-/** True if this session may have the lock: nobody has it, or it has it already. */
+/** True if the session already holds the lock, or the lock is free with no lock-delay. */
 function mayAcquire(s: ReplicaState, session: number, now: number): boolean {
   const { holder } = s.stable.database;
   return holder === session || (holder === null && !isDelayed(s, now));
@@ -110,7 +111,7 @@ function clientOf(database: Database, session: number | null): NodeId | null {
   return database.sessions.find((one) => one.session === session)?.client ?? null;
 }
 
-/** True if a sequencer still stands for the lock: of this generation, and held by this session. */
+/** True if the sequencer matches the lock's current generation and holder. */
 function isValid({ holder, generation }: Database, m: Sequenced): boolean {
   return holder === m.session && generation === m.generation;
 }
@@ -129,7 +130,7 @@ export function onSetContents(s: ReplicaState, m: Sequenced, ctx: ReplicaMessage
   change(s, { ...database, primary: ctx.from, writtenBy: generation }, answer, ctx);
 }
 
-/** An orderly release: the next one may have the lock at once. */
+/** After an explicit release, the lock is available immediately, with no lock-delay. */
 export function onRelease(s: ReplicaState, m: Sequenced, ctx: ReplicaMessageContext): void {
   if (!admits(s, m, ['LK5'], ctx)) return;
   const valid = isValid(s.stable.database, m);
@@ -138,7 +139,7 @@ export function onRelease(s: ReplicaState, m: Sequenced, ctx: ReplicaMessageCont
   change(s, { ...s.stable.database, holder: null, primary: null }, null, ctx);
 }
 
-/** The lock-delay is over: whoever waits may ask again. */
+/** When the lock-delay ends, notifies all sessions that they may request the lock again. */
 export function onLockDelayOver(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.freeAt === null) return;
   if (!ctx.when('LK7', ctx.now >= s.freeAt, { now: ctx.now, freeAt: s.freeAt })) {

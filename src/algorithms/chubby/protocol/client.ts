@@ -1,7 +1,8 @@
 /**
- * A client's library: finding the master, a session kept alive by KeepAlives, jeopardy and grace (2.8), and
- * the recipe by which clients elect a primary: all try to get the lock, who has it writes its name into the
- * file (2.4). Every call needs a session that is safe by the client's own clock.
+ * The Chubby client library: master lookup, sessions and KeepAlives, jeopardy and the grace period
+ * (section 2.8), and primary election, in which every client tries to acquire the lock and the
+ * holder writes its name to the file (section 2.4). Every call requires a session that is safe by
+ * the client's own clock.
  */
 import type { Micros } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
@@ -22,14 +23,14 @@ import type {
   WrongEpoch,
 } from './types';
 
-/** A program starts: it needs a session. */
+/** A client starts without a session, so it first locates the master. */
 export function onClientStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CS0');
   ctx.becomes('outside', 'started');
   seek(s, ctx);
 }
 
-/** Asks the next replica who is master. */
+/** Sends WHO_IS_MASTER to the next replica in turn. */
 function seek(s: ClientState, ctx: ClientContext): void {
   const replicas = ctx.of('replica');
   const to = replicas[s.asked % replicas.length];
@@ -41,7 +42,7 @@ function seek(s: ClientState, ctx: ClientContext): void {
   ctx.send(to, { type: 'WHO_IS_MASTER', number: s.number });
 }
 
-/** No answer came in time: whoever was asked may be gone. */
+/** No reply arrived in time. The replica may be down, so the client tries the next one. */
 export function onSeek(s: ClientState, ctx: ClientContext): void {
   seek(s, ctx);
 }
@@ -86,7 +87,10 @@ export function onMaster(s: ClientState, m: Located, ctx: ClientMessageContext):
   else keepAlive(s, ctx);
 }
 
-/** A session takes a write: longer each time, so that no slow cell is flooded. */
+/**
+ * Opening a session requires a write, so the timeout grows with each retry to avoid flooding a slow
+ * cell.
+ */
 function openWait(tries: number, { retryUs }: ChubbyParams): Micros {
   return retryUs * (4 << Math.min(tries, 3));
 }
@@ -101,7 +105,10 @@ function open(s: ClientState, ctx: ClientContext): void {
   ctx.send(s.master, { type: 'OPEN', number: s.number });
 }
 
-/** One KeepAlive is always at the master, which answers when the lease is nearly over. */
+/**
+ * The client always has one KeepAlive outstanding. The master replies when the lease is about to
+ * expire.
+ */
 function keepAlive(s: ClientState, ctx: ClientContext): void {
   if (s.master === null || s.session === null) return;
   s.seeking = false;
@@ -145,7 +152,7 @@ export function onOpened(s: ClientState, m: Opened, ctx: ClientMessageContext): 
   keepAlive(s, ctx);
 }
 
-/** Until when the answer to a KeepAlive lets it trust its session: counted from before the sending. */
+/** Computes the client's conservative lease end, measured from the time the KeepAlive was sent. */
 function trustedUntil(sentUs: Micros, m: KeepAliveReply, params: ChubbyParams): Micros {
   return sentUs + trusted(m.held + m.leaseLen, params);
 }
@@ -161,7 +168,8 @@ export function onKeepAliveReply(
   ctx.rule('CS5');
   s.redirects = 0;
   s.acks = m.events;
-  // A new master knows nothing of what old ones let it cache.
+  // Clear the cache after a failover: the new master does not know what earlier masters let the
+  // client cache.
   s.primary = m.events.includes(FAILOVER) ? null : m.primary;
   extend(s, trustedUntil(sentUs, m, ctx.params), ctx);
   const { holds, resting } = s;
@@ -187,12 +195,15 @@ function extend(s: ClientState, leaseEnd: Micros, ctx: ClientMessageContext): vo
   ctx.becomes(s.holds === null ? 'client' : 'primary', 'safe');
 }
 
-/** True while it may issue calls: not in jeopardy, and its lease not over by its own clock. */
+/**
+ * True if the client may make calls: it is not in jeopardy, and its lease is valid by its own
+ * clock.
+ */
 function isSafe(s: ClientState, now: Micros): boolean {
   return s.status === 'safe' && isBefore(now, s.leaseEnd);
 }
 
-/** Its lease is over by its own clock: nothing can be trusted until a master says otherwise. */
+/** When the local lease expires, the session is in jeopardy until a master extends it. */
 export function onClientLease(s: ClientState, ctx: ClientContext): void {
   if (s.leaseEnd === null || !ctx.given('CS6', s.status === 'safe', { status: s.status })) return;
   if (!ctx.when('CS6', ctx.now >= s.leaseEnd, { now: ctx.now, leaseEnd: s.leaseEnd })) {
@@ -218,7 +229,7 @@ export function onGrace(s: ClientState, ctx: ClientContext): void {
   expire(s, 'graceOver', ctx);
 }
 
-/** The session is gone, and with it the lock and everything opened. The program begins anew. */
+/** Drops the session, the lock and the cached data, then starts over by locating the master. */
 function expire(s: ClientState, why: string, ctx: ClientContext): void {
   s.status = 'expired';
   s.session = null;
@@ -245,7 +256,7 @@ export function onSessionExpired(
   expire(s, 'told', ctx);
 }
 
-/** A new master: the call is made once more with its epoch. */
+/** A new master has taken over, so the client resends its KeepAlive with the new epoch. */
 export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageContext): void {
   if (!ctx.given('CS10', s.session !== null, { session: s.session })) return;
   if (!ctx.when('CS10', m.epoch > s.epoch, { epoch: m.epoch, mine: s.epoch })) return;
@@ -253,7 +264,7 @@ export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageCo
   keepAlive(s, ctx);
 }
 
-// ----------------------------------------------------------------------------- lock and file
+// Lock and file
 
 function acquire(s: ClientState, ctx: ClientContext): void {
   const { master, session, epoch } = s;
@@ -262,7 +273,10 @@ function acquire(s: ClientState, ctx: ClientContext): void {
   if (canCall) ctx.send(master, { type: 'ACQUIRE', session, epoch });
 }
 
-/** True if an answer gives it the lock: it has a session, and does not hold this generation already. */
+/**
+ * True if the reply grants the lock, and the client has a session and does not already hold the
+ * lock.
+ */
 function isGranted(s: ClientState, m: Lock): boolean {
   return m.generation !== null && s.session !== null && s.holds === null;
 }
@@ -279,7 +293,7 @@ export function onLock(s: ClientState, m: Lock, ctx: ClientMessageContext): void
   setContents(s, ctx);
 }
 
-/** The primary writes its name into the file, with the sequencer that proves its lock. */
+/** The primary writes its name to the file, with the sequencer as proof that it holds the lock. */
 function setContents(s: ClientState, ctx: ClientContext): void {
   const { master, session, epoch, holds } = s;
   const canCall = master !== null && session !== null && holds !== null;
@@ -298,7 +312,7 @@ export function onContentsSet(s: ClientState, m: ContentsSet, ctx: ClientMessage
   if (s.status === 'safe') ctx.becomes('client', 'lockLost');
 }
 
-/** A person asks it to let go of the lock. */
+/** Handles the user action that releases the lock. */
 export function release(s: ClientState, _args: unknown, ctx: ClientContext): void {
   const { master, session, epoch, holds } = s;
   ctx.given('CL4', holds !== null, { holds });

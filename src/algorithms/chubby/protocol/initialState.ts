@@ -1,6 +1,6 @@
 /**
- * A cell that has run before: the scenario names its master, which everybody promised in the first ballot
- * and whose epoch is written everywhere. Clients begin as ever.
+ * Initializes a cell whose scenario names a master: every replica has promised that master in the
+ * first ballot and has stored its epoch. Clients start normally.
  */
 import type { Seating } from '../../../engine/protocol';
 import { announce, leaseFrom, nextBallot, onStart, promise } from './voting';

@@ -1,6 +1,6 @@
 /**
- * The tables of handlers: which message and which timer leads where, for replicas and for clients. Start
- * reading here, then `voting.ts`.
+ * Handler tables that map each message and timer to its handler, for replicas and for clients.
+ * Start reading here, then the voting handlers.
  */
 import type { Json, Part } from '../../../engine/protocol';
 import * as changing from './changing';
@@ -23,7 +23,7 @@ import type {
 } from './types';
 import * as voting from './voting';
 
-/** A handler before which a master whose lease is over stops. */
+/** Wraps a handler so that a master whose lease has expired steps down before the handler runs. */
 function timely<A extends readonly unknown[]>(
   handle: (s: ReplicaState, ...rest: A) => void,
   ctxAt: 0 | 1,

@@ -1,4 +1,7 @@
-/** What replicas and clients say: the fields of each message, in hash order. */
+/**
+ * Message schemas for replicas and clients. Fields are listed in the order in which they are
+ * hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/orNull';
 
@@ -17,7 +20,6 @@ const CALL = { session: 'int', epoch: 'int' } as const;
 /** A call that carries the sequencer of the lock. */
 const SEQUENCED = { ...CALL, generation: 'int' } as const;
 
-/** What clients ask and replicas handle. */
 export const TO_REPLICAS = {
   WHO_IS_MASTER: { number: 'int' },
   OPEN: { number: 'int' },
@@ -27,10 +29,11 @@ export const TO_REPLICAS = {
   RELEASE: SEQUENCED,
 } as const;
 
-/** What replicas say among themselves. */
 export const AMONG_REPLICAS = {
   VOTE_REQ: { ballot: 'int', candidate: 'id', leaseLen: 'int' },
-  /** Durable state goes with a vote, so that the new master knows what was written. */
+  /**
+   * A vote carries the voter's durable state, so that the new master learns every committed write.
+   */
   VOTE: {
     ballot: 'int',
     granted: 'bool',
@@ -40,18 +43,20 @@ export const AMONG_REPLICAS = {
     ...DATABASE,
   },
   RENEW: { ballot: 'int', round: 'int', leaseLen: 'int' },
-  /** `promised`: the highest ballot; above the master's, it takes no writes of it. */
+  /**
+   * `promised` is the sender's highest promised ballot. If it exceeds the master's ballot, the
+   * sender rejects that master's writes.
+   */
   RENEW_ACK: { ballot: 'int', round: 'int', version: 'int', promised: 'int' },
   WRITE: { ballot: 'int', version: 'int', ...DATABASE },
   WRITE_ACK: { ballot: 'int', version: 'int' },
 } as const;
 
-/** What replicas answer and clients handle. */
 export const TO_CLIENTS = {
   /** `number` echoes the request; null for a call on the lock or the file, which has none. */
   MASTER: { master: idOrNull, number: intOrNull },
   OPENED: { number: 'int', session: 'int', epoch: 'int', leaseLen: 'int' },
-  /** `held`: how long the master sat on the request, on its clock. */
+  /** `held` is how long the master held the request, by its own clock. */
   KEEPALIVE_REPLY: {
     number: 'int',
     leaseLen: 'int',
@@ -61,12 +66,17 @@ export const TO_CLIENTS = {
   },
   WRONG_EPOCH: { epoch: 'int' },
   SESSION_EXPIRED: { session: 'int' },
-  /** The answer to ACQUIRE; generation null: somebody else has the lock, or it is in its lock-delay. */
+  /**
+   * The reply to ACQUIRE. `generation` is null if another session holds the lock or a lock-delay is
+   * active.
+   */
   LOCK: { generation: intOrNull, holder: idOrNull },
   CONTENTS_SET: { generation: 'int', done: 'bool' },
 } as const;
 
-/** The election of the master. Replicas learn the result from `RENEW`, its heartbeat. */
+/**
+ * Messages of the master election. Replicas learn the result from `RENEW`, the master's heartbeat.
+ */
 export const ELECTION_MESSAGES: ElectionMessages<keyof typeof AMONG_REPLICAS> = {
   VOTE_REQ: 'always',
   VOTE: 'always',

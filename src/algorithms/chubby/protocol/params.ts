@@ -1,10 +1,10 @@
-/** The parameters of Chubby: what a scenario may say, and how it reaches the handlers. */
+/** Chubby's scenario parameters, and their conversion to the values that handlers read. */
 import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
 import type { ChubbyParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours: the longest duration that a scenario may specify. */
 const LONGEST_MS = 14_400_000;
-/** A cell and its clients are at most fifty nodes. */
+/** Keeps a cell and its clients within fifty nodes. */
 const CLIENTS_MAX = 20;
 
 function time(name: string, ms: number, source: string, min = 0.001): ParamSpec {
@@ -68,7 +68,7 @@ export const params: readonly ParamSpec[] = [
   ),
 ];
 
-/** The clients that a scenario asks for: c1, c2 ... Values may be unchecked. */
+/** Creates the clients c1, c2 and so on. The parameters may not have been validated yet. */
 export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
   const count = Number(given['clients']);
   const isKnown = Number.isSafeInteger(count) && count >= 0 && count <= CLIENTS_MAX;
@@ -80,20 +80,21 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
 
 const MILLION = 1_000_000;
 
-/** The part of a span that a holder trusts: the rest is left for clocks that run at other rates. */
+/** Shortens a duration to the part that a leaseholder may rely on, allowing for clock drift. */
 export function trusted(us: Micros, { marginPpm }: ChubbyParams): Micros {
   return Math.floor((us / MILLION) * (MILLION - marginPpm));
 }
 
 /**
- * A KeepAlive is held for three quarters of what is left of a lease after its holder has taken the margin
- * off the time held and off the new lease: so the answer comes before the old lease is over.
+ * A KeepAlive is held for three quarters of the lease that remains after the drift margin is
+ * deducted twice (from the hold time and from the new lease), so that the reply arrives before the
+ * old lease expires.
  */
 function holdOf(sessionLeaseUs: Micros, marginPpm: number): Micros {
   return Math.floor(((sessionLeaseUs / MILLION) * (MILLION - 2 * marginPpm) * 3) / 4);
 }
 
-/** Milliseconds to microseconds, once, when a run begins. */
+/** Converts milliseconds to microseconds, once at the start of a run. */
 export function resolveParams(given: { readonly [name: string]: Json }): ChubbyParams {
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
   const [lo = 0, hi = 0] = given['backoffMs'] as readonly number[];
@@ -109,7 +110,7 @@ export function resolveParams(given: { readonly [name: string]: Json }): ChubbyP
     graceUs: us('graceMs'),
     lockDelayUs: us('lockDelayMs'),
     holdUs: holdOf(sessionLeaseUs, marginPpm),
-    // 250 ms of a lease of 12 s.
+    // 250 ms for the default 12 s lease.
     retryUs: Math.max(1000, Math.floor(sessionLeaseUs / 48)),
   };
 }

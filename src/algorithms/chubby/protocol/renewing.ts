@@ -1,6 +1,6 @@
 /**
- * How a master keeps its lease, and how it keeps the replicas' databases alike: every write goes to all
- * and counts once a majority has it. Whole databases are sent, because they are small; the paper's
+ * Master lease renewal and database replication. Every write goes to all replicas and commits once
+ * a majority has stored it. A write carries the whole database, which is small; in the paper,
  * replicas agree on a log instead.
  */
 import type { NodeId } from '../../../engine/protocol';
@@ -23,13 +23,13 @@ import type {
 export function onRenewDue(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('RN1', s.role === 'master', { role: s.role })) return;
   announce(s, ctx);
-  // A cell of one is its own majority.
+  // In a single-replica cell, the master alone is a majority.
   extend(s, ctx);
 }
 
 /**
- * True if it follows the master that asks: it has promised nobody else that it would elect them. Whoever
- * has seen a higher ballot, in an election that came to nothing, follows as well, but takes no writes.
+ * True unless the replica has an active promise to another node. A replica that saw a higher ballot
+ * in a failed election still follows the master, but rejects its writes.
  */
 function mayFollow(s: ReplicaState, from: NodeId, now: number): boolean {
   return !isPromisedAway(s, from, now);
@@ -56,7 +56,7 @@ export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): 
   ctx.reply({ type: 'RENEW_ACK', ballot: m.ballot, round: m.round, version, promised });
 }
 
-/** The rounds with one more answer in the one that it belongs to. */
+/** Returns the renewal rounds with this acknowledgment added to its round. */
 function answered(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['rounds'] {
   return s.rounds.map((one) =>
     one.round === m.round && !one.acks.includes(from) ? { ...one, acks: [...one.acks, from] } : one,
@@ -92,18 +92,18 @@ export function onRenewAck(s: ReplicaState, m: RenewAck, ctx: ReplicaMessageCont
   }
 }
 
-/** Who takes no writes of this master, with one more answer. */
+/** Returns the replicas that reject this master's writes, updated with this acknowledgment. */
 function beyondWith(s: ReplicaState, m: RenewAck, from: NodeId): readonly NodeId[] {
   const others = s.beyond.filter((id) => id !== from);
   return m.promised > s.ballot ? [...others, from] : others;
 }
 
-/** True if no majority is left that takes the writes of this master. */
+/** True if the replicas that still accept this master's writes are not a majority. */
 function isBeyond({ beyond }: Pick<ReplicaState, 'beyond'>, all: readonly NodeId[]): boolean {
   return beyond.length > all.length - majority(all.length);
 }
 
-/** The newest round that a majority has answered. */
+/** Returns the newest renewal round that a majority has acknowledged. */
 function newestRound(
   s: ReplicaState,
   all: readonly NodeId[],
@@ -112,7 +112,10 @@ function newestRound(
   return done.at(-1) ?? null;
 }
 
-/** A round that a majority has answered extends the lease from before it was sent. */
+/**
+ * Once a majority acknowledges a round, the lease is extended, measured from the time the round was
+ * sent.
+ */
 function extend(s: ReplicaState, ctx: ReplicaContext): void {
   const done = newestRound(s, ctx.all);
   ctx.given('RN3', done !== null, { round: done?.round ?? null });
@@ -125,7 +128,7 @@ function extend(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.setTimer('lease', leaseEnd - ctx.now);
 }
 
-// ------------------------------------------------------------------------------------ writing
+// Replication
 
 function writeOf(s: ReplicaState): { readonly type: 'WRITE' } & Write {
   const { version, database } = s.stable;
@@ -133,8 +136,9 @@ function writeOf(s: ReplicaState): { readonly type: 'WRITE' } & Write {
 }
 
 /**
- * The master changes the database: on its own disk first, then on the others'. `answer` is given once a
- * majority has it. Once in a step, as the last thing of it: what follows would wait for the disk.
+ * Persists a new database on the master, then replicates it. `answer` is sent once a majority has
+ * stored it. Call this at most once per step, and last, because anything after it would wait for
+ * the disk.
  */
 export function change(
   s: ReplicaState,
@@ -153,7 +157,7 @@ export function change(
   ctx.broadcast(writeOf(s));
 }
 
-/** True if it takes this write: from the master it promised, and not older than what it has. */
+/** True if the write is from the promised ballot and is newer than the stored database. */
 function mayWrite(s: ReplicaState, m: Write): boolean {
   const { promisedBallot, acceptedBallot, version } = s.stable;
   if (m.ballot !== promisedBallot) return false;
@@ -170,7 +174,7 @@ export function onWrite(s: ReplicaState, m: Write, ctx: ReplicaMessageContext): 
   ctx.reply({ type: 'WRITE_ACK', ballot: m.ballot, version: m.version });
 }
 
-/** How far a majority has come, with one more acknowledgement. */
+/** Computes the version that a majority has stored, including this acknowledgment. */
 function committedWith(
   s: ReplicaState,
   m: WriteAck,

@@ -1,6 +1,6 @@
 /**
- * The master's side of sessions: who is master, KeepAlives that are held, what a new master lets through
- * and when (2.8, 2.9). Nothing here changes the database; that is `changing.ts`.
+ * The master's side of sessions: master lookup, held KeepAlives, and which calls a new master
+ * accepts at each stage of failover (sections 2.8 and 2.9). Nothing here changes the database.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
@@ -17,11 +17,11 @@ import type {
   WhoIsMaster,
 } from './types';
 
-/** What a session is told of the fail-over; it flushes its cache and says so. */
+/** Notifies a session of a failover. The client flushes its cache and acknowledges the event. */
 export const FAILOVER = 'failover';
-/** Everything is served again. */
+/** Notifies a session that the master serves all requests again. */
 export const OPEN_AGAIN = 'open';
-/** The lock can be had. */
+/** Notifies a session that the lock is available. */
 export const LOCK_FREE = 'lockFree';
 
 export function onWhoIsMaster(s: ReplicaState, m: WhoIsMaster, ctx: ReplicaMessageContext): void {
@@ -77,12 +77,11 @@ export function leaseOf(s: ReplicaState, session: number): Lease | undefined {
   return s.leases.find((lease) => lease.session === session);
 }
 
-/** Puts a changed lease in the place of the old one. */
 function put(s: ReplicaState, lease: Lease): void {
   s.leases = s.leases.map((one) => (one.session === lease.session ? lease : one));
 }
 
-/** A lease that begins now. */
+/** Grants a full session lease, starting now. */
 export function grantLease(
   s: ReplicaState,
   { session, client }: { readonly session: number; readonly client: NodeId },
@@ -113,7 +112,7 @@ export function onKeepAlive(s: ReplicaState, m: KeepAlive, ctx: ReplicaMessageCo
   take(s, { client: ctx.from, ...m }, m.acks, ctx);
 }
 
-/** A KeepAlive that the master may look at. */
+/** Validates a KeepAlive, then holds it or replies at once. */
 function take(
   s: ReplicaState,
   { client, session, epoch, number }: Parked,
@@ -131,13 +130,16 @@ function take(
   openIfAllKnow(s, ctx);
 }
 
-/** True if a held KeepAlive is to be answered now: the lease is nearly over, or there is something to say. */
+/**
+ * True if a held KeepAlive needs a reply now, because the lease is about to expire or an event is
+ * pending.
+ */
 function isDue(lease: Lease | undefined, now: Micros, { holdUs }: ChubbyParams): boolean {
   if (lease === undefined || lease.kept === null) return false;
   return lease.events.length > 0 || !isBefore(now, lease.fromUs + holdUs);
 }
 
-/** Lets a KeepAlive return, with a new lease. */
+/** Replies to the held KeepAlive and extends the session lease. */
 function answerKept(s: ReplicaState, session: number, ctx: ReplicaContext): void {
   const lease = leaseOf(s, session);
   const isHeld = lease !== undefined && lease.kept !== null;
@@ -171,7 +173,7 @@ export function onHoldOver(s: ReplicaState, ctx: ReplicaContext, key: string): v
   else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, key);
 }
 
-/** Something that every session should hear of: those that wait are answered at once. */
+/** Queues an event for every session, and replies immediately to the KeepAlives that are held. */
 export function tellAll(s: ReplicaState, event: string, ctx: ReplicaContext): void {
   s.leases = s.leases.map((lease) =>
     lease.events.includes(event) ? lease : { ...lease, events: [...lease.events, event] },
@@ -179,11 +181,11 @@ export function tellAll(s: ReplicaState, event: string, ctx: ReplicaContext): vo
   for (const { session } of s.leases) answerKept(s, session, ctx);
 }
 
-/** The epoch is written by a majority: sessions go on from here. */
+/** Restores the sessions once a majority has stored the new epoch. */
 export function onWritten(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('TK2', s.stage === 'epoch', { stage: s.stage })) return;
   s.stage = 'keepalives';
-  // As long as the old master may have granted: counted from now, which is later.
+  // Grant full leases starting now, so that they outlast any lease from the old master.
   for (const session of s.stable.database.sessions) grantLease(s, session, false, ctx);
   if (s.stable.database.delayed) {
     s.freeAt = ctx.now + ctx.params.lockDelayUs;
@@ -195,7 +197,7 @@ export function onWritten(s: ReplicaState, ctx: ReplicaContext): void {
   openIfAllKnow(s, ctx);
 }
 
-/** Every session has acknowledged the fail-over or is gone. */
+/** Starts serving all requests once every session has acknowledged the failover or expired. */
 export function openIfAllKnow(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.given('TK3', s.stage === 'keepalives', { stage: s.stage })) return;
   const count = s.leases.filter(({ acknowledged }) => acknowledged).length;
@@ -205,8 +207,9 @@ export function openIfAllKnow(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /**
- * True for a call that may go on: to a master that serves everything, of a session it knows, in its epoch.
- * Everything else is answered here. What carries a sequencer needs no session: that speaks for itself.
+ * True if the call may proceed: this replica is a master that serves all requests, the epoch is
+ * current and the session is known. Otherwise any error reply is sent here. A call with a sequencer
+ * needs no session check, because the sequencer is validated instead.
  */
 export function admits(
   s: ReplicaState,

@@ -1,4 +1,4 @@
-/** The states of replicas and clients at birth, and how they are copied. Nothing here decides anything. */
+/** Creates and copies replica and client states. Contains no protocol logic. */
 import type { Env } from '../../../engine/protocol';
 import type { ChubbyParams, ClientState, Database, Durable, ReplicaState } from './types';
 
@@ -21,7 +21,6 @@ const BLANK: Durable = {
   database: EMPTY,
 };
 
-/** A replica that has promised nothing and knows of no master. */
 export function initReplica(): ReplicaState {
   return {
     stable: { ...BLANK },
@@ -53,7 +52,6 @@ export function copyReplica(s: ReplicaState): ReplicaState {
   return { ...s, stable: { ...s.stable } };
 }
 
-/** A client that has no session. */
 export function initClient(env: Env<ChubbyParams>): ClientState {
   return {
     stable: { id: env.self },
@@ -80,7 +78,7 @@ export function copyClient(s: ClientState): ClientState {
   return { ...s, stable: { ...s.stable } };
 }
 
-/** What a message carries of a database: its fields in one plain object. */
+/** Copies only the database fields, from a database or from a message that carries one. */
 export function databaseOf(of: Database): Database {
   const { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy } = of;
   return { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy };

@@ -1,6 +1,6 @@
 /**
- * The words of Chubby as data: what replicas and clients keep, what they say, what they can be told. Types
- * only, so that checkers can read a state without knowing a handler.
+ * Chubby's state, message and parameter types. Types only, so that checkers can read state without
+ * importing handlers.
  */
 import type {
   Context,
@@ -12,54 +12,63 @@ import type {
 } from '../../../engine/protocol';
 import type { AMONG_REPLICAS, TO_CLIENTS, TO_REPLICAS } from './messages';
 
-// ------------------------------------------------------------------------------- the database
+// Database
 
-/** A session that the cell knows of. */
+/** An open session, as recorded in the database. */
 export interface Session {
   readonly session: number;
   readonly client: NodeId;
 }
 
 /**
- * What the cell keeps, the same on every replica that has the same version: the epoch, the sessions, and
- * one file with its lock.
+ * The replicated state: the epoch, the sessions, and one file with its lock. Identical on all
+ * replicas with the same version.
  */
 export interface Database {
-  /** Counts the masters that took over. */
+  /** Incremented by each new master. */
   readonly epoch: number;
-  /** Number of the newest session ever opened. */
+  /** The highest session number issued so far. */
   readonly lastSession: number;
   readonly sessions: readonly Session[];
-  /** The lock's generation number: raised each time it goes from free to held. */
+  /** The lock generation number, incremented each time the lock goes from free to held. */
   readonly generation: number;
-  /** The session that holds the lock; null: nobody. */
+  /** The session that holds the lock, or null if the lock is free. */
   readonly holder: number | null;
-  /** The holder was lost without letting go: nobody may have the lock before the lock-delay. */
+  /**
+   * True if the holder's session expired without a release, so the lock-delay must pass before the
+   * next grant.
+   */
   readonly delayed: boolean;
-  /** The file's contents: the name of the primary, written under the sequencer of this generation. */
+  /**
+   * The file contents: the primary's name. `writtenBy` is the lock generation under which it was
+   * written.
+   */
   readonly primary: NodeId | null;
   readonly writtenBy: number;
 }
 
-/** What a replica's disk holds. */
+/** The state that a replica keeps on disk. */
 export interface Durable {
-  /** The highest ballot it promised anything in, and to whom. */
+  /**
+   * The highest ballot in which the replica made a promise. `acceptedMaster` is the node it
+   * promised.
+   */
   readonly promisedBallot: number;
   readonly acceptedMaster: NodeId | null;
-  /** The ballot in which its database was written, and how many writes it holds. */
+  /** The ballot in which the database was last written. `version` counts the writes. */
   readonly acceptedBallot: number;
   readonly version: number;
   readonly database: Database;
 }
 
-// ----------------------------------------------------------------------------------- replicas
+// Replicas
 
-/** `waiting`: it restarted and may not vote yet. */
+/** A `waiting` replica has restarted and may not vote yet. */
 export type ReplicaRole = 'waiting' | 'replica' | 'candidate' | 'master';
 
 /**
- * How far a new master has come: `elected` nothing done yet, `epoch` its epoch is being written,
- * `keepalives` sessions may only renew, `open` everything is served.
+ * A new master's progress. `elected`: nothing is done yet. `epoch`: the new epoch is being
+ * replicated. `keepalives`: only KeepAlives are accepted. `open`: all requests are served.
  */
 export type Stage = 'elected' | 'epoch' | 'keepalives' | 'open';
 
@@ -68,30 +77,32 @@ export interface Ballotted {
   readonly granted: boolean;
 }
 
-/** A round of renewal that is still being answered. */
+/** A lease renewal round that is still collecting acknowledgments. */
 export interface Round {
   readonly round: number;
   readonly sentUs: Micros;
   readonly acks: readonly NodeId[];
 }
 
-/** The master's side of a session: nothing of it is on disk. */
+/** The master's in-memory state for a session. It is never persisted. */
 export interface Lease {
   readonly session: number;
   readonly client: NodeId;
-  /** On the master's clock: until then it promises to keep the session. */
+  /** The master keeps the session until this time, by its own clock. */
   readonly endUs: Micros;
-  /** When that was last extended. */
+  /** The time at which the lease was last extended. */
   readonly fromUs: Micros;
-  /** The client has said that it heard of the fail-over. */
+  /** True once the client has acknowledged the failover. */
   readonly acknowledged: boolean;
-  /** Its KeepAlive that is held, and since when; null: none. */
+  /**
+   * The KeepAlive that the master is holding and the time the hold began, or null if there is none.
+   */
   readonly kept: { readonly number: number; readonly sinceUs: Micros } | null;
-  /** What it has not been told yet. */
+  /** Events not yet sent to the client. */
   readonly events: readonly string[];
 }
 
-/** A KeepAlive that came before the epoch was written. */
+/** A KeepAlive that arrived before the new epoch was committed. */
 export interface Parked {
   readonly client: NodeId;
   readonly session: number;
@@ -99,7 +110,7 @@ export interface Parked {
   readonly number: number;
 }
 
-/** What is answered once a version of the database is written by a majority. */
+/** A reply to send once a majority has stored this database version. */
 export interface Answer {
   readonly version: number;
   readonly to: NodeId;
@@ -110,90 +121,109 @@ export interface Answer {
     | ({ readonly type: 'SESSION_EXPIRED' } & SessionExpired);
 }
 
-/** How far a replica's database is known to be, in this master's ballot. */
+/** The latest database version that a replica has acknowledged in this master's ballot. */
 export interface Synced {
   readonly node: NodeId;
   readonly version: number;
 }
 
-/** All that a replica keeps. Everything outside `stable` is lost in a crash. */
+/** A replica's state. Everything outside `stable` is lost in a crash. */
 export interface ReplicaState extends PartState {
   stable: { -readonly [K in keyof Durable]: Durable[K] };
   role: ReplicaRole;
-  /** The master it hears from; null: none that it knows of. */
+  /** The master as far as this replica knows, or null if unknown. */
   master: NodeId | null;
-  /** Until then, on its own clock, it elects nobody but `promisedTo`; null: it promised nothing. */
+  /**
+   * Until this local time, the replica votes only for `promisedTo`. Null if there is no promise.
+   */
   promiseUntil: Micros | null;
   promisedTo: NodeId | null;
-  /** Until then, on its own clock, it votes for nobody at all. */
+  /** Until this local time, the replica does not vote at all. */
   waitUntil: Micros | null;
-  /** The highest ballot it has heard of. */
+  /** The highest ballot that this replica has seen. */
   heard: number;
-  /** Candidate and master: its own ballot, when it asked for it, and who answered. */
+  /**
+   * Candidate and master only: the replica's own ballot, the time it requested votes, and the votes
+   * received.
+   */
   ballot: number;
   sentUs: Micros;
   votes: readonly Ballotted[];
-  /** The newest database among those of the votes. */
+  /** The newest database among the votes received. */
   newest: Durable;
-  /** Master: the end of its lease on its own clock; rounds of renewal under way. */
+  /** Master only: the local time at which the lease ends, and the renewal rounds in progress. */
   leaseEnd: Micros | null;
   round: number;
   rounds: readonly Round[];
   stage: Stage | null;
   synced: readonly Synced[];
-  /** Replicas that have promised a higher ballot and take no writes of this master. */
+  /** Replicas that have promised a higher ballot and therefore reject this master's writes. */
   beyond: readonly NodeId[];
-  /** The version that a majority has written. */
+  /** The latest database version that a majority has stored. */
   committed: number;
   answers: readonly Answer[];
   leases: readonly Lease[];
   parked: readonly Parked[];
-  /** On the master's clock: before that nobody may have the lock; null: there is no lock-delay. */
+  /** The end of the lock-delay by the master's clock, or null if no lock-delay is active. */
   freeAt: Micros | null;
 }
 
-// ------------------------------------------------------------------------------------ clients
+// Clients
 
-/** `outside`: it has no session yet. `jeopardy`: its lease is over by its own clock. */
+/**
+ * `outside`: the client has no session yet. `jeopardy`: the session lease has expired by the
+ * client's clock.
+ */
 export type ClientStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
 
-/** A request under way; its lease is counted from before the sending. */
+/** A request awaiting its reply. The resulting lease is measured from `sentUs`. */
 export interface Awaited {
   readonly number: number;
   readonly sentUs: Micros;
 }
 
-/** All that a client keeps: a library inside a program, which forgets everything when it crashes. */
+/**
+ * A client's state. The client is a library inside an application, so it loses its session in a
+ * crash.
+ */
 export interface ClientState extends PartState {
   stable: { readonly id: NodeId };
   status: ClientStatus;
   session: number | null;
   epoch: number;
-  /** The replica it takes for the master, and how many it has asked. */
+  /** The replica that the client believes is the master. `asked` counts the lookups sent. */
   master: NodeId | null;
   asked: number;
   seeking: boolean;
-  /** How often it has asked for a session in vain. */
+  /** The number of unanswered OPEN requests. */
   tries: number;
   /** Redirects since a master last answered; the back-off grows with them. */
   redirects: number;
-  /** Of its last OPEN or KEEPALIVE. WHO_IS_MASTER repeats it, so that replies to an earlier search do not match. */
+  /**
+   * The request number of the last OPEN or KEEPALIVE. WHO_IS_MASTER repeats it, so that replies to
+   * an earlier lookup do not match.
+   */
   number: number;
   awaited: Awaited | null;
-  /** On its own clock: until then it may trust its session; until then it waits in jeopardy. */
+  /** Local times at which the session lease and the grace period end. */
   leaseEnd: Micros | null;
   graceEnd: Micros | null;
-  /** The generation of the lock it holds: its sequencer; null: it holds none. */
+  /**
+   * The generation of the lock that the client holds (its sequencer), or null if it holds no lock.
+   */
   holds: number | null;
-  /** It has just let go of the lock: it leaves the next chance to others. */
+  /**
+   * True just after a release. The client skips one attempt to acquire, so that others get a
+   * chance.
+   */
   resting: boolean;
-  /** Who is the primary, from its cache; null: not known. */
+  /** The cached name of the primary, or null if unknown. */
   primary: NodeId | null;
-  /** Events it has been told and not yet acknowledged. */
+  /** Events received but not yet acknowledged. */
   acks: readonly string[];
 }
 
-// ----------------------------------------------------------------------------------- messages
+// Messages
 
 export type ReplicaMessages = MessagesOf<typeof AMONG_REPLICAS & typeof TO_REPLICAS>;
 export type VoteReq = ReplicaMessages['VOTE_REQ'];
@@ -219,7 +249,7 @@ export type ContentsSet = ClientMessages['CONTENTS_SET'];
 
 export type ChubbyMessages = ReplicaMessages & ClientMessages;
 
-/** `backoff` is the suspicion: it ends in an election. */
+/** `backoff` is the election timeout: the replica requests votes when it fires. */
 export type ReplicaTimer =
   | 'backoff'
   | 'promise'
@@ -231,26 +261,26 @@ export type ReplicaTimer =
   | 'session'
   | 'lockDelay';
 
-/** `seek`: it looks for the master. */
+/** `seek` is the master lookup timer. */
 export type ClientTimer = 'seek' | 'clientLease' | 'grace';
 
-// --------------------------------------------------------------------------------- parameters
+// Parameters
 
-/** Parameters as handlers read them: microseconds on the local clock. */
+/** Resolved parameters, as handlers read them. Durations are microseconds on the local clock. */
 export interface ChubbyParams {
-  /** What replicas promise a master. */
+  /** The length of the master lease that replicas promise. */
   readonly leaseUs: Micros;
   readonly renewEveryUs: Micros;
   readonly backoffUs: readonly [Micros, Micros];
-  /** By so many parts per million a holder counts a lease shorter than it was given. */
+  /** The drift margin by which a holder shortens its lease, in parts per million. */
   readonly marginPpm: number;
   readonly clients: number;
   readonly sessionLeaseUs: Micros;
   readonly graceUs: Micros;
   readonly lockDelayUs: Micros;
-  /** Derived: how long a KeepAlive is held at most, counted from the last extension. */
+  /** Derived: the longest time a KeepAlive is held, measured from the last extension. */
   readonly holdUs: Micros;
-  /** Derived: how long a client waits for an answer before it asks the next replica. */
+  /** Derived: how long a client waits for a reply before it tries the next replica. */
   readonly retryUs: Micros;
 }
 

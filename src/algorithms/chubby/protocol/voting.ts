@@ -1,7 +1,7 @@
 /**
- * How replicas elect a master: votes that are promises with an end, a lease counted from before the
- * asking, and what comes of it when a lease or a promise is over. The paper names these properties (2.1)
- * and leaves the protocol to its consensus; this is the least one that has them.
+ * Master election. A vote is a promise with an expiry, and the lease is measured from the time
+ * votes were requested. The paper states these guarantees (section 2.1) but leaves the protocol to
+ * its consensus layer; this is a minimal protocol that provides them.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import { majority } from '../../shared/quorum';
@@ -17,24 +17,24 @@ import type {
   VoteReq,
 } from './types';
 
-/** True while its clock shows an instant before this one. */
+/** True if `endUs` is set and has not been reached yet. */
 export function isBefore(now: Micros, endUs: Micros | null): boolean {
   return endUs !== null && now < endUs;
 }
 
-/** True if it has promised to vote for nobody but another replica, and the promise still runs. */
+/** True if the replica has an unexpired promise to a node other than `to`. */
 export function isPromisedAway(s: ReplicaState, to: NodeId | null, now: Micros): boolean {
   return isBefore(now, s.promiseUntil) && s.promisedTo !== to;
 }
 
-/** The next ballot of this replica: higher than all it has heard of, and nobody else's. */
+/** Returns a ballot that is unique to this replica and higher than any it has seen. */
 export function nextBallot(s: ReplicaState, all: readonly NodeId[], self: NodeId): number {
   const highest = Math.max(s.heard, s.stable.promisedBallot);
   const rounds = Math.floor(highest / all.length) + 1;
   return rounds * all.length + all.indexOf(self);
 }
 
-/** A replica that starts for the first time has promised nobody anything. */
+/** On its first start a replica has made no promises, so it need not wait. */
 export function onStart(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('ST1');
   s.role = 'replica';
@@ -42,7 +42,7 @@ export function onStart(s: ReplicaState, ctx: ReplicaContext): void {
   drawBackoff(ctx);
 }
 
-/** Its promises did not survive the crash, so it lets the longest of them run out. */
+/** Promises are lost in a crash, so a restarted replica waits a full lease period before voting. */
 export function onRestart(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('ST2');
   s.role = 'waiting';
@@ -52,7 +52,7 @@ export function onRestart(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.setTimer('wait', ctx.params.leaseUs);
 }
 
-/** The longest promise it may have given before the crash is over. */
+/** Any promise made before the crash has now expired. */
 export function onWaitOver(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.waitUntil === null) return;
   if (!ctx.when('ST3', ctx.now >= s.waitUntil, { now: ctx.now, waitUntil: s.waitUntil })) {
@@ -70,7 +70,7 @@ function drawBackoff(ctx: ReplicaContext): void {
   ctx.setTimer('backoff', ctx.random.between(lo, hi));
 }
 
-/** From now on it elects nobody else for the length of a lease. */
+/** Promises not to elect any other node for one lease period. */
 export function promise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void {
   s.promisedTo = to;
   s.promiseUntil = ctx.now + ctx.params.leaseUs;
@@ -78,7 +78,7 @@ export function promise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void 
   ctx.setTimer('promise', ctx.params.leaseUs);
 }
 
-/** What it promised is over: nobody renewed it. */
+/** The promise has expired without a renewal. */
 export function onPromiseOver(s: ReplicaState, ctx: ReplicaContext): void {
   const { role, promiseUntil } = s;
   if (promiseUntil === null || !ctx.given('PR1', role !== 'master', { role })) return;
@@ -96,7 +96,7 @@ export function onPromiseOver(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.waitUntil === null) drawBackoff(ctx);
 }
 
-/** Nobody was heard of: it asks for votes itself. */
+/** No master or candidate was heard from during the backoff, so the replica starts an election. */
 export function onBackoff(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.given('EL1', s.role !== 'master', { role: s.role })) return;
   if (mayVote(s, ctx.self, 'EL1', ctx)) stand(s, ctx);
@@ -110,7 +110,7 @@ function mayVote(s: ReplicaState, candidate: NodeId, rule: string, ctx: ReplicaC
   return ctx.given(rule, !isPromised, isPromised ? { promisedTo } : undefined);
 }
 
-/** Asks all for their votes, in a new ballot. */
+/** Requests votes from all replicas in a new ballot. */
 export function stand(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('EL1');
   const ballot = nextBallot(s, ctx.all, ctx.self);
@@ -154,7 +154,7 @@ function voteOf(
   };
 }
 
-/** True if it may vote for this candidate in this ballot. */
+/** True if the replica may vote for this candidate in this ballot. */
 function mayGrant(s: ReplicaState, { ballot, candidate }: VoteReq, ctx: ReplicaContext): boolean {
   if (!mayVote(s, candidate, 'VR2', ctx)) return false;
   const { promisedBallot, acceptedMaster } = s.stable;
@@ -182,7 +182,10 @@ export function onVoteReq(s: ReplicaState, m: VoteReq, ctx: ReplicaMessageContex
   ctx.reply(voteOf(s, m.ballot, true));
 }
 
-/** True if the one was written after the other: in a later ballot, or later in the same. */
+/**
+ * True if `a` was written after `b`: in a later ballot, or with a higher version in the same
+ * ballot.
+ */
 export function isNewer(a: Durable, b: Durable): boolean {
   if (a.acceptedBallot !== b.acceptedBallot) return a.acceptedBallot > b.acceptedBallot;
   return a.version > b.version;
@@ -209,13 +212,16 @@ export function onVote(s: ReplicaState, m: Vote, ctx: ReplicaMessageContext): vo
   if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) win(s, leaseEnd, ctx);
 }
 
-/** The votes with this one: a grant stays a grant. */
+/** Returns the votes with a grant from this node, replacing any earlier refusal. */
 function withVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
   const others = s.votes.filter(({ node }) => node !== from);
   return [...others, { node: from, granted: true }];
 }
 
-/** A majority has promised to elect nobody else: it is the master until its lease ends. */
+/**
+ * A majority has promised to elect no other node, so this replica is the master until its lease
+ * ends.
+ */
 function win(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
   s.role = 'master';
   s.master = ctx.self;
@@ -238,12 +244,14 @@ function win(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
   announce(s, ctx);
 }
 
-/** Tells all who is master and asks them to keep their promise: one round of renewal. */
+/**
+ * Starts a renewal round, which announces the master and asks every replica to extend its promise.
+ */
 export function announce(s: ReplicaState, ctx: ReplicaContext): void {
   s.round += 1;
-  // Older rounds have had their time.
+  // Keep only the eight most recent rounds.
   s.rounds = [...s.rounds.slice(-7), { round: s.round, sentUs: ctx.now, acks: [ctx.self] }];
-  // Its own promise runs with those of the others.
+  // The master renews its own promise along with the others.
   s.promisedTo = ctx.self;
   s.promiseUntil = ctx.now + ctx.params.leaseUs;
   ctx.broadcast({
@@ -255,7 +263,10 @@ export function announce(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.setTimer('renew', ctx.params.renewEveryUs);
 }
 
-/** Before anything else: whose lease is over is no master any more, however late it notices. */
+/**
+ * Runs before every handler, so that a master whose lease has expired steps down even if its timer
+ * is late.
+ */
 export function stopIfLeaseOver(s: ReplicaState, ctx: ReplicaContext): void {
   const { role, leaseEnd } = s;
   if (!ctx.given('LE1', role === 'master', { role })) return;
@@ -267,7 +278,7 @@ export function stopIfLeaseOver(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.setTimer('promise', Math.max(0, left));
 }
 
-/** Everything that only a master has is gone. */
+/** Drops all master-only state and timers. */
 export function stop(s: ReplicaState, ctx: ReplicaContext): void {
   s.role = 'replica';
   s.master = null;
@@ -285,13 +296,16 @@ export function stop(s: ReplicaState, ctx: ReplicaContext): void {
   s.leases = [];
 }
 
-/** The lease timer: the stop itself is made before every step; an earlier ring winds it anew. */
+/**
+ * Resets the lease timer if it fired early. Stepping down is handled by the check before every
+ * step.
+ */
 export function onLease(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.role !== 'master' || s.leaseEnd === null) return;
   ctx.setTimer('lease', s.leaseEnd - ctx.now);
 }
 
-/** How much of the margin is kept back is the same for master and client. */
+/** Computes the end of the master lease, with the same drift margin that clients use. */
 export function leaseFrom(sentUs: Micros, params: ChubbyParams): Micros {
   return sentUs + trusted(params.leaseUs, params);
 }

@@ -1,8 +1,12 @@
-/** What theory lets one expect of Chubby under each fault, and why some cells come out otherwise. */
+/**
+ * The outcomes that theory predicts for Chubby under each fault, and the reasons why some results
+ * differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
-  // What a holder believes rests on clock rates; whoever keeps its own deadline is safe against cuts.
+  // A leaseholder's belief depends on clock rates. A holder that enforces its own deadline is safe
+  // during partitions.
   ['chubby', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 

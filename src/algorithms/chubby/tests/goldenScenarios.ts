@@ -1,4 +1,7 @@
-/** Chubby in its own troubles: leases, sessions and the lock, with clients among those that fail. */
+/**
+ * Golden scenarios for Chubby-specific faults in leases, sessions and the lock, including client
+ * failures.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 const QUICK = {

@@ -1,4 +1,7 @@
-/** The published figures of Chubby, each named after its row: leases, sessions, jeopardy, grace. */
+/**
+ * Checks Chubby against published results for leases, sessions, jeopardy and the grace period. Each
+ * test is named after its oracle ID.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import { params, resolveParams, trusted } from '../protocol/params';
@@ -7,7 +10,9 @@ import type { Played } from './runs';
 
 const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default]));
 
-/** A cell with the paper's times, all of whose replicas are down from 30 s on, until a given instant. */
+/**
+ * Runs a cell with the paper's timings, in which all replicas are down from 30 s until `untilMs`.
+ */
 function gone(untilMs: number, seed = '7'): Played {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
   return playDocument({
@@ -26,16 +31,16 @@ function gone(untilMs: number, seed = '7'): Played {
 
 const firstMaster = (run: Played): number => run.applied('VO3')[0] ?? 0;
 
-/** What a client's program was told, in order. */
+/** Returns a client's role changes from 30 s on, in order. */
 function told(run: Played, client: string): readonly string[] {
   return run.roles(client).flatMap(([ms, role]) => (ms < 30_000 ? [] : [role]));
 }
 
 describe('O-L1', () => {
-  it('O-L1: master and replicas hold the bound T_h (1 + rho) <= T_g (1 - rho)', () => {
+  it("O-L1: the default margin satisfies T_h (1 + rho) <= T_g (1 - rho)", () => {
     const resolved = resolveParams(usual);
     const holderUs = trusted(resolved.leaseUs, resolved);
-    // A margin of 5 % is that of clocks 2.5 % off either way.
+    // A 5% margin tolerates clocks that are off by 2.5% in either direction.
     expect(holderUs * 1.025).toBeLessThanOrEqual(resolved.leaseUs * 0.975);
     expect(holderUs * 1.026).toBeGreaterThan(resolved.leaseUs * 0.974);
     expect(trusted(resolved.sessionLeaseUs, resolved)).toBe(11_400_000);
@@ -44,7 +49,7 @@ describe('O-L1', () => {
   it.each([
     ['within the bound', 26_000, 0],
     ['beyond the bound', 400_000, 1],
-  ])('O-L1: clocks %s: leases of two masters overlap: %s ppm', (_, ppm, overlaps) => {
+  ])("O-L1: master leases overlap only with excessive drift (%s, %s ppm)", (_, ppm, overlaps) => {
     const run = playDocument({
       v: 2,
       algorithm: 'chubby',
@@ -63,12 +68,12 @@ describe('O-L1', () => {
 });
 
 describe('O-L2', () => {
-  it('O-L2: session lease 12 s, grace 45 s, lock-delay at most 60 s, five replicas', () => {
+  it("O-L2: defaults to a 12 s session lease, 45 s grace period and 60 s lock-delay", () => {
     expect(usual).toMatchObject({ sessionLeaseMs: 12_000, graceMs: 45_000, lockDelayMs: 60_000 });
     expect(usual['leaseMs']).toBe(3000);
   });
 
-  it('O-L2: a new master within 6 s of a crash, in every one of 30 seeds', () => {
+  it("O-L2: elects a new master within 6 s of a crash in all 30 seeds", () => {
     for (let seed = 1; seed <= 30; seed++) {
       const run = playDocument({
         v: 2,
@@ -83,7 +88,7 @@ describe('O-L2', () => {
     }
   });
 
-  it('O-L2: a lost primary is replaced after its session and 60 s of lock-delay', () => {
+  it("O-L2: replaces a crashed primary after its session expires and the 60 s lock-delay ends", () => {
     const run = playDocument({
       v: 2,
       algorithm: 'chubby',
@@ -93,7 +98,7 @@ describe('O-L2', () => {
       commands: [{ atMs: 20_000, do: 'crash', node: 'c1' }],
     }).to(110_000);
     const [lost = 0] = run.applied('LK6');
-    // A KeepAlive that was held already is answered once more.
+    // The master still answers the KeepAlive it was holding, which extends the session once more.
     expect(lost).toBeLessThanOrEqual(20_000 + 8100 + 12_000);
     const next = run.roles('c2').find(([, role]) => role === 'primary')?.[0] ?? 0;
     expect(next).toBeGreaterThanOrEqual(lost + 60_000);
@@ -102,8 +107,8 @@ describe('O-L2', () => {
 });
 
 describe('O-L4', () => {
-  it('O-L4: neither where a master is back before the lease ends', () => {
-    // A restart needs 3 s of waiting and up to 1 s of back-off.
+  it("O-L4: sessions stay safe if a master returns before the lease expires", () => {
+    // A restart takes a 3 s wait plus up to 1 s of backoff.
     const run = gone(30_100);
     expect(firstMaster(run)).toBeLessThan(34_200);
     for (const client of ['c1', 'c2']) expect(told(run.to(60_000), client)).toEqual([]);
@@ -112,7 +117,7 @@ describe('O-L4', () => {
   it.each([
     ['44 s', 70_850, ['jeopardy', 'safe']],
     ['58 s', 84_850, ['jeopardy', 'expired']],
-  ])('O-L4: master gone %s: jeopardy at r, then as C6 of the presets says', (_, untilMs, words) => {
+  ])("O-L4: a %s outage causes jeopardy, then recovery or expiry depending on the grace period", (_, untilMs, words) => {
     const run = gone(untilMs).to(untilMs + 25_000);
     for (const client of ['c1', 'c2']) {
       const roles = run.roles(client).filter(([ms]) => ms > 30_000);
@@ -123,7 +128,7 @@ describe('O-L4', () => {
       expect(r).toBeLessThanOrEqual(11_400);
       if (words[1] === 'expired') {
         expect(next?.[1]).toBe('expired');
-        // Exactly at r + 45 s.
+        // The session expires exactly 45 s after jeopardy begins.
         expect(next?.[0]).toBeCloseTo(30_000 + r + 45_000, 2);
       } else {
         expect(['client', 'primary']).toContain(next?.[1]);
@@ -143,7 +148,7 @@ describe('B6', () => {
     [4, 1],
     [5, 2],
     [7, 3],
-  ])('B6: of %i replicas %i may crash', (nodes, crashes) => {
+  ])("B6: a cell of %i replicas tolerates %i crashes", (nodes, crashes) => {
     const played = (down: number): Played =>
       playDocument({
         v: 2,

@@ -1,4 +1,4 @@
-/** Published figures and cases of Chubby and of leases. */
+/** Published results for Chubby and leases that the tests reproduce. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

@@ -1,4 +1,4 @@
-/** Runs of Chubby for tests. For tests only. */
+/** Test helpers for running Chubby scenarios. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { Playing, scenarioOf } from '../../shared/testing/playing';
@@ -15,7 +15,7 @@ export class Played extends Playing {
   }
 }
 
-/** Plays a scenario document, checked as strictly as a link. */
+/** Runs a scenario document after validating it as strictly as a share link. */
 export function playDocument(document: unknown, algorithm: Algorithm = chubby): Played {
   return new Played(scenarioOf(document, algorithm), algorithm);
 }

@@ -1,4 +1,4 @@
-/** What each preset promises in its `watch` text is what happens. */
+/** Each Chubby scenario behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import { playDocument } from './runs';
@@ -9,12 +9,12 @@ function play(id: string): Played {
   return playDocument(examplesOf(algorithm).find((one) => one.id === id)?.scenario);
 }
 
-/** When a node took a role for the first time, ms; undefined: never. */
+/** Returns the time at which the node first took the role, or undefined if it never did. */
 function when(run: Played, node: string, role: string): number | undefined {
   return run.roles(node).find((one) => one[1] === role)?.[0];
 }
 
-/** How many masters were believed in by themselves at most at one instant. */
+/** Returns the largest number of replicas that believed they were the master at the same time. */
 function mastersAtOnce({ facts }: Played): number {
   const masters = new Set<string>();
   let most = 0;
@@ -28,7 +28,7 @@ function mastersAtOnce({ facts }: Played): number {
   return most;
 }
 
-/** When a write was refused for its sequencer, ms. */
+/** Returns the times, in milliseconds, at which a write was rejected for a stale sequencer. */
 function refusals({ steps }: Played): readonly number[] {
   return steps.flatMap(({ event, effects }) =>
     effects.some(
@@ -40,8 +40,8 @@ function refusals({ steps }: Played): readonly number[] {
   );
 }
 
-describe('presets of Chubby', () => {
-  it('typical: another master within two leases, in epoch 2, and no session in jeopardy', () => {
+describe("Chubby scenarios", () => {
+  it("typical: a new master starts epoch 2 within two leases, with no session in jeopardy", () => {
     const run = play('typical').to(6000);
     const seated = run.facts.filter((fact) => fact.fact === 'seated');
     expect(seated).toHaveLength(2);
@@ -53,7 +53,7 @@ describe('presets of Chubby', () => {
     ).toHaveLength(2);
   });
 
-  it('best: the next client is primary 60 ms after the release, without a lock-delay', () => {
+  it("best: the next client becomes primary within 60 ms of the release, with no lock-delay", () => {
     const run = play('best').to(4000);
     const after = when(run, 'c2', 'primary') ?? Infinity;
     expect(after).toBeGreaterThan(2000);
@@ -61,24 +61,24 @@ describe('presets of Chubby', () => {
     expect(run.applied('LK6')).toEqual([]);
   });
 
-  it('worst: a session and a lock-delay later', () => {
+  it("worst: the next client becomes primary only after session expiry and the lock-delay", () => {
     const run = play('worst').to(7000);
     const [lost = 0] = run.applied('LK6');
     const after = when(run, 'c2', 'primary') ?? 0;
     expect(lost).toBeGreaterThan(2400);
-    // A KeepAlive that was held already is answered once more.
+    // The master still answers the KeepAlive it was holding, which extends the session once more.
     expect(lost).toBeLessThan(2000 + 810 + 1200);
     expect(after).toBeGreaterThanOrEqual(lost + 2000);
     expect(run.client('c2').holds).toBe(2);
   });
 
-  it('split-vote: two each, so nobody until the promises have run out', () => {
+  it("split-vote: no master is elected until the promises expire", () => {
     const run = play('split-vote').to(3000);
     expect(run.applied('EL1').filter((ms) => ms === 30)).toHaveLength(2);
     expect(run.applied('VO3')[0]).toBeGreaterThan(630);
   });
 
-  it('cut-off: jeopardy first, then the next primary', () => {
+  it("cut-off: the old primary enters jeopardy before the next one acquires the lock", () => {
     const run = play('cut-off').to(8000);
     const jeopardy = when(run, 'c1', 'jeopardy') ?? Infinity;
     expect(jeopardy).toBeLessThan(run.applied('SE9')[0] ?? 0);
@@ -86,7 +86,7 @@ describe('presets of Chubby', () => {
     expect(run.applied('CS9')[0]).toBeGreaterThan(6000);
   });
 
-  it('jeopardy-safe and jeopardy-expired: 4.4 s and 5.7 s without a master', () => {
+  it("jeopardy-safe and jeopardy-expired: sessions survive a 4.4 s outage but not a 5.7 s one", () => {
     const safe = play('jeopardy-safe').to(10_000);
     const expired = play('jeopardy-expired').to(10_000);
     for (const client of ['c1', 'c2']) {
@@ -101,20 +101,20 @@ describe('presets of Chubby', () => {
     expect(gone[1]).toBeGreaterThan(5700);
   });
 
-  it('drift: two masters, and in no other example', () => {
+  it("drift: is the only scenario with two masters at once", () => {
     for (const { id } of examplesOf(algorithm)) {
       expect(mastersAtOnce(play(id).to(10_000)), id).toBe(id === 'drift' ? 2 : 1);
     }
   });
 
-  it('late-write: it comes when c2 has the lock, and is refused', () => {
+  it("late-write: the write arrives after c2 has acquired the lock, and is rejected", () => {
     const run = play('late-write').to(8000);
     const [refused = 0] = refusals(run);
     expect(refused).toBeGreaterThan(when(run, 'c2', 'primary') ?? Infinity);
     expect(run.applied('CS8').length + run.applied('CS9').length).toBeGreaterThan(0);
   });
 
-  it('stale-answer: c1 takes itself for the primary for 20 ms beside c2', () => {
+  it("stale-answer: c1 believes it is the primary for 20 ms while c2 holds the lock", () => {
     const run = play('stale-answer').to(5000);
     const roles = run.roles('c1').slice(-2);
     expect(roles.map(([, role]) => role)).toEqual(['primary', 'client']);
@@ -122,7 +122,7 @@ describe('presets of Chubby', () => {
     expect(run.client('c2').holds).toBe(2);
   });
 
-  it('worn-out: the master asks for votes again after the second return', () => {
+  it("worn-out: the master starts a new election after the second replica rejoins", () => {
     const run = play('worn-out').to(9000);
     expect(run.applied('RN4')).toHaveLength(1);
     expect(run.applied('RN4')[0]).toBeGreaterThan(5500);

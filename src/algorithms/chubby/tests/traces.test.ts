@@ -1,6 +1,6 @@
 /**
- * Golden traces: a fail-over and a change of the primary as text, with rules, so that any change of
- * behaviour shows up as a diff that a person can judge. `npx vitest run -u` writes them anew.
+ * Golden traces of a failover and a change of primary, so that any change in behavior shows up as a
+ * readable diff. `npx vitest run -u` updates them.
  */
 import { describe, expect, it } from 'vitest';
 import { goldenTrace } from '../../../engine/testing/golden';

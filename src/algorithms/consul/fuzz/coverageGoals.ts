@@ -1,4 +1,4 @@
-/** Where the swarm hardly ever comes to by chance with Consul, and what leads there. */
+/** Consul coverage goals that random trials rarely reach, each with a scenario that reaches it. */
 import { refusedByAll, termsBehind, writtenBefore } from '../../../fuzz/coverage/raftInside';
 import type { Sights } from '../../../fuzz/coverage/types';
 import { crashesStanding, hearsOfLoss } from './faultExperiments';

@@ -1,15 +1,15 @@
 /**
- * What faults do to Consul: pauses and clocks that outlast a session and its lock-delay, a store that nobody
- * leads.
+ * Fault experiments for Consul: partitions, pauses and clock drift that outlast a session and its
+ * lock-delay, and loss of the Raft quorum.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { breaks, isLeaderless } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** Properties that hold in every Consul fault experiment. */
 const SAFE = ['K1', 'K2', 'K3', 'K4', 'K5'];
 
-/** Sessions of one second. */
+/** Scaled-down timing with a session TTL of one second. */
 const QUICK = {
   ttlMs: 1000,
   lockDelayMs: 500,
@@ -99,8 +99,8 @@ const alone = cell({
 });
 
 /**
- * No renewal gets through, questions do: its session ends while a leader with a slow clock still trusts it,
- * and the answer says that the lock is free.
+ * Renewals are blocked but queries are not. The session expires while the leader's slow clock still
+ * shows it as valid, and a query reply reports that the lock is free.
  */
 export function hearsOfLoss(seed: string): Scenario {
   return three(seed, 5000, [
@@ -110,7 +110,7 @@ export function hearsOfLoss(seed: string): Scenario {
   ]);
 }
 
-/** Servers that stand, all at once: one of them crashes before anybody has won, and comes back. */
+/** All servers start a Raft election at once. One crashes before any has won, then restarts. */
 export function crashesStanding(seed: string): Scenario {
   return three(
     seed,
@@ -124,5 +124,4 @@ export function crashesStanding(seed: string): Scenario {
   );
 }
 
-/** What faults do to it. */
 export const cells: readonly Cell[] = [cutOff, pause, drift, alone];

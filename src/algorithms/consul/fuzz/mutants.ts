@@ -1,4 +1,7 @@
-/** Consul with one mistake each: sessions, lock-delays and tokens as one can get them wrong. */
+/**
+ * Mutants of Consul. Each injects one bug in the handling of sessions, lock-delays or fencing
+ * tokens.
+ */
 import type { Algorithm } from '../../../engine/protocol';
 import type { clientOf, serverOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -14,7 +17,7 @@ type ClientState = After<typeof clientOf>;
 
 const mutant = createMutantFactory('consul');
 
-/** The same for the servers. */
+/** Defines a mutant that changes the servers instead of the clients. */
 function serverMutant(
   id: string,
   breaks: string,
@@ -40,7 +43,6 @@ const noDelay = onMessage('Acquire', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
 });
 
-/** It ends a session as soon as the TTL is over that was promised. */
 const onceTtl = onMessage('SessionRenew', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
   const s = as<ServerState>(state);
@@ -54,7 +56,7 @@ const onceTtl = onMessage('SessionRenew', (handle) => (state, m, ctx) => {
   }
 });
 
-/** What each server adds to its own database, and to no other. */
+/** Each server writes its local time into the key, so the databases diverge. */
 const ownClock: Change = (part) => {
   const apply = part.ups?.['apply'];
   if (apply === undefined) throw new Error('Nothing is applied');
@@ -92,7 +94,7 @@ const sameIndex: Change = (part) => {
   };
 };
 
-/** It takes twice the TTL for granted, as the servers do. */
+/** The client trusts its session for twice the TTL, which is as long as the servers keep it. */
 const trustsTwice: Change = (part) =>
   ['SessionRenewReply', 'SessionCreateReply'].reduce((changed, type) => {
     const late = onMessage(type, (handle) => (state, m, ctx) => {
@@ -105,7 +107,7 @@ const trustsTwice: Change = (part) =>
     return late(changed);
   }, part);
 
-/** Fewer than usual: a trial of replicas, each a server of its own election, and their clients is long. */
+/** Fewer seeds than usual, because trials with a Raft cluster and its clients are slow. */
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [

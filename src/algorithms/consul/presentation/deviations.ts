@@ -1,4 +1,4 @@
-/** The differences from Consul that can decide a run. */
+/** Differences from real Consul that can change the outcome of a run. */
 import type { Deviation } from '../../../engine/protocol';
 import { blocksOnDisk, findNewFacts, wipesLog } from '../../shared/deviations';
 import type { ConsulParams } from '../protocol/types';

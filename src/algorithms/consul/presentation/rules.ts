@@ -1,6 +1,6 @@
 /**
- * The rules by id, of servers and of clients: pseudocode, conditions and sentences. The handlers decide them;
- * nothing in here does. Raft's own come from Raft.
+ * The Consul server and client rules by ID, with pseudocode, conditions and captions. The handlers
+ * decide which rule applies. The Raft rules come from the embedded Raft layer.
  */
 import type { Json, RuleText, Values } from '../../../engine/protocol';
 import { embeddedRules } from '../../raft/embedded';
@@ -17,18 +17,17 @@ const SESSION = 'hashicorp/consul api/session.go';
 
 const ms = (us: number): number => Math.round(us) / 1000;
 
-// ------------------------------------------------------------------------------------ servers
+// Server rules
 
 type OnServer = Told<ServerState, ConsulParams>;
 
 const keptMs = ({ params }: OnServer): Values => ({ wholeMs: 2 * ms(params.ttlUs) });
 
-/** What a request asks for. */
 function askedFor({ step }: OnServer): Values {
   return { what: step.message?.type ?? 'a request' };
 }
 
-/** What the last entry of a step did that changed who holds the lock. */
+/** Describes the last entry applied in this step that acquired or freed the lock. */
 function turned({ step }: OnServer): Values {
   let turn: Values = { turn: 'none' };
   for (const { rule, values } of step.reasons ?? []) {
@@ -166,7 +165,7 @@ const server = {
   },
 } satisfies Rules<ServerState, ConsulParams>;
 
-// ------------------------------------------------------------------------------------ clients
+// Client rules
 
 type OnClient = Told<ClientState, ConsulParams>;
 
@@ -366,7 +365,10 @@ const client = {
 
 export const table = { ...server, ...client };
 
-/** A leader of Consul's servers looks twice as often whether a majority answers as Raft's own. */
+/**
+ * Adjusts the text of rule CQ1, because Consul's Raft leader checks its quorum twice as often as
+ * standard Raft.
+ */
 function withLease(rule: RuleText): RuleText {
   if (rule.id !== 'raft:CQ1') return rule;
   const [, ...rest] = rule.lines;

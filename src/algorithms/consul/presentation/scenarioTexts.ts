@@ -1,4 +1,4 @@
-/** The words of the examples. */
+/** Titles and descriptions of the Consul scenarios. */
 export const presetTexts: { readonly [key: string]: string } = {
   'preset.typical.title': 'Leader crash',
   'preset.typical.watch':

@@ -1,4 +1,4 @@
-/** Consul's own words in English; Raft's come from Raft. Never more than the step did. */
+/** English UI text for Consul. The embedded Raft layer supplies its own text. */
 export const en: { readonly [key: string]: string } = {
   'kind.replica': 'server',
   'kind.candidate': 'candidate',

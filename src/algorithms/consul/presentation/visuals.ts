@@ -1,6 +1,6 @@
 /**
- * How Consul looks: the servers above and the candidates below, each tied to its server, sessions as two
- * arcs. Raft's marks are Raft's own. Data and pure functions of a state.
+ * Presentation of Consul: servers above, candidates below with a line to their server, and each
+ * session as two arcs. Raft supplies its own decorations. Contains only data and pure functions.
  */
 import type {
   AnyMessage,
@@ -38,7 +38,7 @@ function carrying(face: MessageFace, value: unknown): MessageFace {
   return { ...face, carries: typeof value === 'string' ? value : Number(value) };
 }
 
-/** An answer about a session, which may have gone. */
+/** Styles a reply as a rejection if its session no longer exists. */
 const unlessGone =
   (face: MessageFace) =>
   ({ done }: AnyMessage): MessageFace =>
@@ -78,9 +78,12 @@ const messages: Face['messages'] = {
 
 const ROUTINE: readonly string[] = ['SessionRenew', 'SessionRenewReply'];
 
-// -------------------------------------------------------------------------------- ornaments
+// Decorations
 
-/** Until when the store keeps a session, on the clock of the server that leads it. */
+/**
+ * Returns when a session expires on the Raft leader's clock, or null if no running server has a
+ * timer for it.
+ */
 function keptBy(
   session: number,
   world: WorldView,
@@ -94,7 +97,10 @@ function keptBy(
   return null;
 }
 
-/** While nobody leads: a session that holds the lock and is gone, or the time for which nobody gets the lock. */
+/**
+ * While there is no leader, finds what blocks the lock: a former holder's session or the
+ * lock-delay.
+ */
 function heldBy(world: WorldView): Held | null {
   const { ttlUs, lockDelayUs } = world.params as ConsulParams;
   const key = latest(world)?.key ?? null;
@@ -102,7 +108,7 @@ function heldBy(world: WorldView): Held | null {
     const { holder: of, session } = key;
     const until = keptBy(session, world);
     const { up, state } = world.node(of);
-    // It has the lock and will hear so.
+    // A live client that still uses this session holds the lock and is about to learn that.
     if (until === null || (up && (state as ClientState).session === session)) return null;
     const wholeUs = 2 * ttlUs;
     return { what: 'held.session', of, isOld: up, until, wholeUs, label: 'mark.held' };
@@ -152,7 +158,7 @@ function ofServer(s: ServerState, world: WorldView, node: NodeId): readonly Orna
   ];
 }
 
-// -------------------------------------------------------------------------------- variables
+// Variables
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

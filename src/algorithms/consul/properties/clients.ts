@@ -1,6 +1,6 @@
 /**
- * Consul's claims about candidates: what they may trust (K5), that there is a leader again (K6), and when there
- * are never two (K7).
+ * Properties of Consul candidates: they lead only with a valid session (K5), a leader is eventually
+ * elected (K6), and at most one believes it is the leader (K7).
  */
 import type { ConsulParams } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -16,9 +16,9 @@ export const trustedSessions: Property = {
   assumes: '',
   source: 'consul docs, sessions: the TTL is a lower bound; api/lock.go does not enforce it',
   start: () => {
-    /** By client and number of the request: when it was sent. */
+    /** Send time of each request, keyed by client and request number. */
     const sent = history<string, Micros>();
-    /** By client: when the last one that was granted was sent. */
+    /** Send time of each client's latest successful session request. */
     const granted = history<NodeId, Micros>();
     return remembering([sent, granted], {
       see: (step) => {
@@ -48,7 +48,7 @@ export const trustedSessions: Property = {
   },
 };
 
-/** True for the answer to the request for a session, or for its renewal, that is awaited. */
+/** True if the message answers the pending SessionCreate or SessionRenew request. */
 function isGranted(
   { awaited, renewal }: NonNullable<ReturnType<typeof clientOf>>['before'],
   message: { readonly type?: unknown; readonly [field: string]: unknown },
@@ -57,7 +57,7 @@ function isGranted(
   return message.type === 'SessionRenewReply' && renewal?.number === message['number'];
 }
 
-/** Why two may believe that they lead; empty if they may not. */
+/** Explains why split brain is possible in this run, or returns an empty string if it is not. */
 function overlaps(ledger: Ledger, params: ConsulParams): string {
   if (ledger.byHand > 0) return 'messages or timers were controlled manually';
   const heldUs = (params.ttlUs * 1_000_000) / ledger.slowestPpm;
@@ -68,19 +68,22 @@ function overlaps(ledger: Ledger, params: ConsulParams): string {
   return forgotten(ledger) || staleServer(params, ledger) || unnoticed(params, ledger);
 }
 
-/** Why a leader that is not careful may hear too late that its lock is lost; empty if it hears in time. */
+/**
+ * Explains why a leader with `careful` off may learn too late that it lost the lock, or returns an
+ * empty string.
+ */
 function unnoticed({ careful, lockDelayUs, replicas }: ConsulParams, ledger: Ledger): string {
   if (careful) return '';
   const { lost, blocked, cut, crashes, pauseUsMax, delayUsMax, writeUsMax } = ledger;
   if (lost + blocked + cut + crashes + pauseUsMax > 0) {
     return '“careful” is off, and a fault may have kept the leader from learning that it lost the lock';
   }
-  // The next one has the lock two messages and a write after the lock-delay at the earliest.
+  // A successor needs at least the lock-delay, two messages and a write to acquire the lock.
   const isTold = delayUsMax + (replicas > 1 ? writeUsMax : 0) < lockDelayUs;
   return isTold ? '' : 'the lock-delay was too short for the old leader to be notified in time';
 }
 
-/** Why a server may go on serving that the others have replaced; empty if none may. */
+/** Explains why a replaced Raft leader may still be serving clients, or returns an empty string. */
 function staleServer(params: ConsulParams, ledger: Ledger): string {
   if (params.replicas === 1) return '';
   if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
@@ -112,7 +115,7 @@ export const oneBeliever: Property = {
     }),
 };
 
-// ------------------------------------------------------------------------------------ progress
+// Liveness
 
 const serversOf = (world: WorldView): readonly NodeId[] =>
   world.ids.filter((id) => world.node(id).kind === 'replica');
@@ -123,7 +126,7 @@ function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
   return a === b || (world.linked(a, b) && world.linked(b, a));
 }
 
-/** Why no leader can be expected; empty if one can. */
+/** Explains why no leader can be expected, or returns an empty string if one can. */
 function unfit(world: WorldView): string {
   const all = serversOf(world);
   const live = all.filter((id) => runs(world, id));
@@ -136,7 +139,7 @@ function unfit(world: WorldView): string {
   return world.candidates.some(isAble) ? '' : 'no running candidate can reach all of the servers';
 }
 
-/** Why messages, disks or clocks were not quick enough; empty if they were. */
+/** Describes the timing assumption that failed, or returns an empty string if all held. */
 function tooSlow(params: ConsulParams, ledger: Ledger): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, ttlUs, answerUs } = params;
   const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
@@ -158,13 +161,13 @@ function tooSlow(params: ConsulParams, ledger: Ledger): string {
   return isApart ? 'clock rates differed by more than 10%' : '';
 }
 
-/** True if the step lost a message that could have arrived. */
+/** True if the step dropped a message even though its link and receiver were up. */
 function losesMessage({ event, node, from, world }: Step): boolean {
   if (event.kind !== 'drop' || node === null || from === null) return false;
   return world.node(node).up && world.linked(from, node);
 }
 
-/** After so many election timeouts the servers have a leader: votes may split now and then. */
+/** Election timeouts allowed for electing a Raft leader, with room for split votes. */
 const TIMEOUTS_TO_ELECT = 50;
 
 export const leaderInTime: Property = {
@@ -188,7 +191,8 @@ export const leaderInTime: Property = {
         const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
         if (world.seats.length > 0 || unfit(world) !== '') return null;
         const { ttlUs, lockDelayUs, retryUs, electionTimeoutUsMax } = params;
-        // A session of somebody who is gone, and that of one whose answers were lost.
+        // Allow for the expiry of a failed client's session and of a session whose replies were
+        // lost.
         const handOverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
         if (waitedUs <= handOverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;

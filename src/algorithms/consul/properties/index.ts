@@ -1,6 +1,6 @@
 /**
- * What must hold of Consul, found by the id of the algorithm: of sessions and the lock, and all
- * that must hold of Raft, on the servers.
+ * Properties of Consul sessions and locks, plus the Raft properties applied to the servers. Loaded
+ * by algorithm ID.
  */
 import { leaderInTime, oneBeliever, trustedSessions } from './clients';
 import { keptSessions, lockDelay, oneHistory, oneToken } from './servers';

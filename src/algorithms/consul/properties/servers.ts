@@ -1,6 +1,6 @@
 /**
- * Consul's claims about its servers: one history (K1), sessions that are kept (K2), the lock-delay (K3), and
- * what the LockIndex is good for (K4).
+ * Properties of Consul servers: consistent databases (K1), no early session expiry (K2), the
+ * lock-delay (K3) and increasing fencing tokens (K4).
  */
 import type { ServerState } from '../protocol/types';
 import type { NodeId, PartState, Step, Micros } from '../../../engine/protocol';
@@ -36,8 +36,8 @@ export const oneHistory: Property = {
 };
 
 /**
- * When a server decided what this step shows, on its own clock: what waited for a disk, and for a person who
- * held the write back, was decided before the write.
+ * Tracks when a server made the decision that a step shows, on its local clock. Effects that waited
+ * for a disk write, even one held manually, were decided before that write.
  */
 function decisions(): {
   readonly began: History<NodeId, Micros>;
@@ -63,7 +63,7 @@ export const keptSessions: Property = {
   assumes: '',
   source: 'consul agent/consul/session_ttl.go: the timer is twice the TTL',
   start: () => {
-    /** By server and session: when it was last promised its time. */
+    /** When each session's timer was last reset, keyed by server and session. */
     const since = history<string, Micros>();
     const { began, decidedAt } = decisions();
     return remembering([since, began], {
@@ -83,7 +83,8 @@ export const keptSessions: Property = {
         const { timer } = step.event;
         const rung = timer?.name === 'session' ? timer.key : null;
         for (const { session } of before.timers.filter(({ ending }) => !ending)) {
-          // Ended by its timer: its end is on its way through the log, or has come through.
+          // Check only a session that this timer expired: its invalidation is in the log or already
+          // applied.
           if (rung !== String(session) || timerOf(after, session)?.ending === false) continue;
           const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
           if (waitedUs >= 2 * paramsOf(step).ttlUs) continue;
@@ -96,13 +97,12 @@ export const keptSessions: Property = {
   },
 };
 
-/** How long the log of a server is, as Raft below it has it. */
 function logOf(states: readonly PartState[] | null | undefined): number {
   const stable = states?.[1]?.stable as { readonly log: { readonly length: number } } | undefined;
   return stable?.log.length ?? 0;
 }
 
-/** True if a session that held the lock is gone in this step, and nobody holds the lock after it. */
+/** True if this step removed the session that held the lock and left the lock free. */
 function losesLock({ before, after }: { before: ServerState; after: ServerState }): boolean {
   const held = before.database.key?.session ?? null;
   if (held === null || (after.database.key?.session ?? null) !== null) return false;
@@ -118,7 +118,7 @@ export const lockDelay: Property = {
   source:
     'consul agent/consul/kvs_endpoint.go: the lock-delay is checked before the request is logged',
   start: () => {
-    /** By server: when it learned that the lock was lost. */
+    /** When each server learned that the lock holder's session had ended. */
     const lostAt = history<NodeId, Micros>();
     const { began, decidedAt } = decisions();
     return remembering([lostAt, began], {
@@ -151,7 +151,7 @@ export const oneToken: Property = {
   source: 'consul agent/consul/state/kvs.go: kvsLockTxn',
   start: () => {
     const sessionOf = history<number, number>();
-    /** By index of locking: the token that went with it. */
+    /** The newest token (`newest`) and the index at which its lock was acquired (`at`). */
     const tokens = history<string, number>();
     return remembering([sessionOf, tokens], {
       see: (step) => {

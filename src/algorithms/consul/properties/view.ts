@@ -1,16 +1,19 @@
-/** Reading a step of Consul as a checker needs it: plain states and messages, no handlers. */
+/**
+ * Reads the states and messages of a Consul step for the property checkers, without using the
+ * handlers.
+ */
 import type { ClientState, ConsulMessages, ConsulParams, ServerState } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
 import { findSends, readStepOfKind } from '../../../properties/steps';
 import type { SendFinder, Stepped } from '../../../properties/steps';
 
-/** The server that stepped, or null if none did. */
+/** Returns null unless the step ran on a server. */
 export function serverOf(step: Step): Stepped<ServerState> | null {
   return readStepOfKind<ServerState>(step, 'replica');
 }
 
-/** The client that stepped, or null if none did. */
+/** Returns null unless the step ran on a client. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
   return readStepOfKind<ClientState>(step, 'candidate');
 }
@@ -19,7 +22,6 @@ export function paramsOf(step: Step): ConsulParams {
   return step.params as ConsulParams;
 }
 
-/** What a node's own clock shows in this step. */
 export function nowOf({ world }: Step, node: NodeId): Micros {
   return world.node(node).clock.localUs;
 }
@@ -27,10 +29,10 @@ export function nowOf({ world }: Step, node: NodeId): Micros {
 export const isBirth = ({ event }: Step): boolean =>
   event.kind === 'start' || event.kind === 'restart';
 
-/** What the step sent of one type; copies that a link makes are not counted. */
+/** Returns the messages of one type that the step sent, excluding network duplicates. */
 export const sends: SendFinder<ConsulMessages> = findSends;
 
-/** Those of some clients that lead by their own belief. */
+/** Returns the live clients that believe they are the leader. */
 export function believers(world: WorldView, clients: readonly NodeId[]): readonly NodeId[] {
   return clients.filter((id) => {
     const { up, state } = world.node(id);
@@ -40,7 +42,7 @@ export function believers(world: WorldView, clients: readonly NodeId[]): readonl
 
 export const DURABLE = 'No disk is wiped, so everything the servers have written survives a crash.';
 
-/** Why a promise made to a disk is worth nothing in this run; empty if it is. */
+/** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
 export function forgotten({ wiped }: Ledger): string {
   return wiped > 0 ? 'a disk was wiped, so a server lost data that it had written' : '';
 }

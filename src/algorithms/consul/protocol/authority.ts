@@ -1,16 +1,19 @@
 /**
- * Whom the store names, from ground truth: the client of the session that holds the lock, in the most
- * advanced database, and its token. A store of which no server is up names nobody.
+ * Determines the true leader and its fencing token: the lock holder in the most up-to-date
+ * database. There is none if all servers are down.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { embeddingIn, leaderAmong } from '../../raft/embedded';
 import { tokenOf } from './client';
 import type { ConsulParams, Database, ServerState } from './types';
 
-/** Where Raft is a part of the servers. */
+/** Locates the Raft layer within the server nodes. */
 export const RAFT = embeddingIn('replica');
 
-/** The database of the server that has applied most; null: none is up. */
+/**
+ * Returns the database of the live server that has applied the most entries, or null if all are
+ * down.
+ */
 export function latest(world: WorldView): Database | null {
   let best: ServerState | null = null;
   for (const id of world.ids) {
@@ -30,7 +33,6 @@ export function authority(
   return { leader: key.holder, token: tokenOf(key, world.params as ConsulParams) };
 }
 
-/** The server that leads the others. */
 export function storeLeader(world: WorldView): NodeId | null {
   return leaderAmong(world, RAFT);
 }

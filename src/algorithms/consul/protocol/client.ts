@@ -1,8 +1,8 @@
 /**
- * A client: a session renewed at half its TTL, and the loop of Consul's own lock library: try to get the lock,
- * wait for it to be free, wait out the lock-delay. Who holds it hears of its loss by a blocking query, and by
- * nothing else: renewals that fail stop it only where the program is `careful`. Sources: hashicorp/consul
- * api/session.go, api/lock.go.
+ * The Consul client, modeled on hashicorp/consul api/session.go and api/lock.go. It renews its
+ * session at half the TTL, tries to acquire the lock, and waits for the lock to be freed and the
+ * lock-delay to pass. The holder learns of a lost lock only through its blocking query. Failed
+ * renewals stop it only if `careful` is on.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type {
@@ -17,7 +17,7 @@ import type {
   SessionReply,
 } from './types';
 
-/** A program starts. Its numbers begin somewhere, so that no answer to an earlier life fits. */
+/** Request numbers start at a random offset, so that replies from before a restart do not match. */
 export function onClientStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CL1');
   s.number = ctx.random.between(0, 999) * 1000;
@@ -26,9 +26,9 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
   ask(s, 'create', 0, ctx);
 }
 
-// ----------------------------------------------------------------------------------- requests
+// Requests
 
-/** Sends a request, which is sent again, elsewhere, if it is not answered. */
+/** Sends a request. If it times out, it is resent to the next server. */
 function ask(s: ClientState, what: Awaited['what'], index: number, ctx: ClientContext): void {
   const { store, session } = s;
   s.number += 1;
@@ -50,7 +50,7 @@ function ask(s: ClientState, what: Awaited['what'], index: number, ctx: ClientCo
   ctx.send(store, { type: types[what], number, session });
 }
 
-/** True for the answer to what it asked last. */
+/** True if `number` identifies the pending request. */
 function isAwaited({ awaited }: ClientState, number: number): boolean {
   return awaited !== null && awaited.number === number;
 }
@@ -60,17 +60,18 @@ function answered(s: ClientState, ctx: ClientContext): void {
   ctx.cancelTimer('answer');
 }
 
-/** No answer in time: whoever was asked may be down, cut off, or not able to commit. */
+/** The server did not reply in time. It may be down, partitioned or unable to commit. */
 export function onAnswer(s: ClientState, ctx: ClientContext): void {
   if (s.awaited !== null) askNext(s, ctx);
 }
 
-/** What waited for a change may have missed it, so it asks how things stand. */
+/** A blocking query may have missed a change, so it is resent as a non-blocking query. */
 function askNext(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CN1');
   if (s.awaited !== null) s.awaited = { ...s.awaited, index: 0 };
   connect(s, nextOf(s, ctx), ctx);
-  // The query of a leader stays open meanwhile: it is TCP that sends it again, and ever more rarely.
+  // A leader's query stays open in the real client, and TCP retransmits it with backoff, so retry
+  // less often.
   const { answerUs, retryUs } = ctx.params;
   if (s.lockIndex !== null) ctx.setTimer('answer', Math.max(answerUs, retryUs));
 }
@@ -80,12 +81,12 @@ function nextOf(s: ClientState, ctx: ClientContext): NodeId | null {
   return servers[(servers.indexOf(s.store ?? '') + 1) % servers.length] ?? null;
 }
 
-/** True if something was asked of this server that is not answered yet. */
+/** True if a request or renewal sent to this server is still unanswered. */
 export function waitsFor({ store, awaited, renewal }: ClientState, server: NodeId): boolean {
   return store === server && (awaited !== null || renewal !== null);
 }
 
-/** The process of a server ended, and with it the connection: what was asked there has failed. */
+/** The server process crashed and its connection closed, so pending requests to it have failed. */
 export function onClosed(s: ClientState, _m: object, ctx: ClientMessageContext): void {
   if (!ctx.when('CN3', waitsFor(s, ctx.from))) return;
   const next = nextOf(s, ctx);
@@ -99,14 +100,14 @@ export function onClosed(s: ClientState, _m: object, ctx: ClientMessageContext):
   if (s.renewal !== null) renew(s, ctx);
 }
 
-/** What is under way is asked anew there. */
+/** Switches to another server and resends the pending request and renewal. */
 function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
   s.store = to;
   if (s.awaited !== null) ask(s, s.awaited.what, s.awaited.index, ctx);
   if (s.renewal !== null) renew(s, ctx);
 }
 
-/** True if it is worth following: it is said of what it asked, and names another server. */
+/** True if the NotLeader reply answers a pending request and names a different server. */
 function isSentOn(s: ClientState, m: NotLeader, from: NodeId): boolean {
   const isMine = isAwaited(s, m.number) || s.renewal?.number === m.number;
   return isMine && from === s.store && m.leader !== null && m.leader !== from;
@@ -118,13 +119,13 @@ export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageCont
     connect(s, leader, ctx);
     return;
   }
-  // A server that knows of no leader lets go of a query: it is asked again soon.
+  // A server that knows no leader drops the query, so retry after the normal request timeout.
   if (isAwaited(s, m.number) && leader === null) ctx.setTimer('answer', ctx.params.answerUs);
 }
 
-// ------------------------------------------------------------------------------- the session
+// Session
 
-/** Until when a session may be trusted: counted from before the request was sent. */
+/** The TTL counts from when the request was sent, not from when the reply arrived. */
 function trustedUntil(sentUs: Micros, { ttlUs }: ConsulParams): Micros {
   return sentUs + ttlUs;
 }
@@ -192,16 +193,16 @@ export function onSessionRenewReply(
 }
 
 /**
- * True if it draws a consequence from a session that may be over. Who leads with the library alone does not:
- * its renewals go on by themselves, and nobody reads what they come to.
+ * True if the client acts on a possibly expired session. A leader without `careful` does not,
+ * because the library renews in the background and nothing checks the result.
  */
 function mindsSession({ lockIndex }: ClientState, ctx: ClientContext): boolean {
   return lockIndex === null || ctx.params.careful;
 }
 
 /**
- * Before every step: a session that may be over counts for nothing, if anybody minds. True: nothing else is
- * done then.
+ * Runs before every client step. Returns true if it ended an expired session, in which case the
+ * step's handler is skipped.
  */
 export function stopIfOver(s: ClientState, ctx: ClientContext): boolean {
   const { sessionEnd } = s;
@@ -216,7 +217,10 @@ export function stopIfOver(s: ClientState, ctx: ClientContext): boolean {
   return false;
 }
 
-/** The library stops renewing, and tells nobody: its session has no end any more that it knows of. */
+/**
+ * The library stops renewing without notifying the application, and no longer tracks the session's
+ * deadline.
+ */
 function abandonSession(s: ClientState, why: 'over' | 'unknown', ctx: ClientContext): void {
   ctx.rule('CL7', { why });
   s.sessionEnd = null;
@@ -225,12 +229,15 @@ function abandonSession(s: ClientState, why: 'over' | 'unknown', ctx: ClientCont
   ctx.cancelTimer('sessionEnd');
 }
 
-/** All is done before the step: see `stopIfOver`. Made to ring early, it is set again. */
+/**
+ * Expiry itself is handled by `endSessionIfExpired`. If the timer was fired early, this sets it
+ * again.
+ */
 export function onSessionEnd(s: ClientState, ctx: ClientContext): void {
   if (s.sessionEnd !== null) ctx.setTimer('sessionEnd', s.sessionEnd - ctx.now);
 }
 
-/** Nothing of the session counts any more. A new one is asked for at once. */
+/** Discards the session and the lock, and immediately requests a new session. */
 function endSession(s: ClientState, why: string, ctx: ClientContext): void {
   lose(s, ctx);
   s.session = null;
@@ -244,9 +251,12 @@ function endSession(s: ClientState, why: string, ctx: ClientContext): void {
   ask(s, 'create', 0, ctx);
 }
 
-// ---------------------------------------------------------------------------------- the lock
+// Lock
 
-/** The number that goes with all that a holder does. A key that is deleted counts its locks anew. */
+/**
+ * Deleting the key resets the LockIndex, so the `delete` behavior uses the acquisition index as the
+ * token instead.
+ */
 export function tokenOf(
   m: { readonly lockIndex: number; readonly lockedAt: number },
   { behavior }: ConsulParams,
@@ -267,8 +277,8 @@ export function onAcquireReply(s: ClientState, m: AcquireReply, ctx: ClientMessa
 }
 
 /**
- * It has the lock, and asks to be told of a change. If no answer comes after the longest wait either, the
- * connection is dead, and TCP gives it up some time later.
+ * Takes leadership and sends a blocking query on the lock. If the query gets no reply within its
+ * wait time, the connection is dead, and TCP times it out later.
  */
 function lead(s: ClientState, m: AcquireReply | QueryReply, ctx: ClientContext): void {
   const { waitUs, tcpUs } = ctx.params;
@@ -284,7 +294,7 @@ function lead(s: ClientState, m: AcquireReply | QueryReply, ctx: ClientContext):
   ctx.believes(ctx.self, token);
 }
 
-/** It holds the lock no more, or does not know. */
+/** Called when the client has lost the lock or cannot be sure that it holds it. */
 function lose(s: ClientState, ctx: ClientContext): void {
   s.lockIndex = null;
   s.token = null;
@@ -292,7 +302,9 @@ function lose(s: ClientState, ctx: ClientContext): void {
   ctx.believes(null, null);
 }
 
-/** Leads no more. False: nobody renews its session either, so it needs another. */
+/**
+ * Returns false if the session was no longer being renewed, in which case a new one is requested.
+ */
 function stepDown(s: ClientState, why: string, ctx: ClientContext): boolean {
   if (s.sessionEnd === null) {
     endSession(s, why, ctx);
@@ -304,14 +316,14 @@ function stepDown(s: ClientState, why: string, ctx: ClientContext): boolean {
   return true;
 }
 
-/** Nothing has come back on the connection of its query for so long that TCP gives it up. */
+/** The blocking query's connection has been silent for so long that TCP gives up. */
 export function onConnection(s: ClientState, ctx: ClientContext): void {
-  if (s.lockIndex === null) return; // Fired by hand at a client that does not lead.
+  if (s.lockIndex === null) return; // The early return above covers a timer fired manually on a client that is not the leader.
   ctx.rule('LK8', { why: 'silent' });
   queryFailed(s, ctx);
 }
 
-/** Its query has ended with an error, so the lock may be lost: it stops, and looks. */
+/** The lock may be lost, so the leader steps down and reads the key again. */
 function queryFailed(s: ClientState, ctx: ClientContext): void {
   if (stepDown(s, 'queryFailed', ctx)) ask(s, 'query', 0, ctx);
 }
@@ -328,7 +340,7 @@ export function onQueryReply(s: ClientState, m: QueryReply, ctx: ClientMessageCo
   }
   if (ctx.when('LK6', s.lockIndex !== null) && !stepDown(s, 'lockLost', ctx)) return;
   if (ctx.when('LK4', session !== null, { holder })) {
-    // An earlier session of this node may still hold it: that one is over, and nobody leads.
+    // If this node's previous session still holds the lock, there is no leader.
     const isGone = holder === ctx.self;
     ctx.believes(isGone ? null : holder, isGone ? null : tokenOf(m, ctx.params));
     ask(s, 'query', m.modifyIndex, ctx);
@@ -339,7 +351,8 @@ export function onQueryReply(s: ClientState, m: QueryReply, ctx: ClientMessageCo
     ask(s, 'acquire', 0, ctx);
     return;
   }
-  // Free, and not to be had: a lock-delay, which nobody announces the end of.
+  // The lock is free but may be in a lock-delay. The server does not announce the end of that, so
+  // poll.
   ctx.rule('LK7');
   ctx.setTimer('retry', ctx.params.retryUs);
 }
@@ -350,9 +363,9 @@ export function onRetry(s: ClientState, ctx: ClientContext): void {
   ask(s, 'query', 0, ctx);
 }
 
-// ------------------------------------------------------------------------------ asked by hand
+// User actions
 
-/** A person asks it to let go of the lock: it stops first. */
+/** Handles the release action. The client steps down before it sends Release. */
 export function release(s: ClientState, _args: unknown, ctx: ClientContext): void {
   if (!ctx.when('RL1', s.session !== null && s.lockIndex !== null))
     return ctx.refuse('nothingHeld');
@@ -362,7 +375,10 @@ export function release(s: ClientState, _args: unknown, ctx: ClientContext): voi
   ask(s, 'release', 0, ctx);
 }
 
-/** A person ends its session: the lock is gone with it, and not to be had for the lock-delay. */
+/**
+ * Handles the destroy action. Destroying the holder's session frees the lock and starts the
+ * lock-delay.
+ */
 export function destroy(s: ClientState, _args: unknown, ctx: ClientContext): void {
   if (!ctx.when('RL2', s.session !== null)) return ctx.refuse('noSession');
   lose(s, ctx);
@@ -375,7 +391,7 @@ export function destroy(s: ClientState, _args: unknown, ctx: ClientContext): voi
 export function onReleaseReply(s: ClientState, m: SessionReply, ctx: ClientMessageContext): void {
   if (!ctx.when('RL3', isAwaited(s, m.number))) return;
   answered(s, ctx);
-  // Nobody has renewed it for a while: it is no good for another try.
+  // A session that is no longer being renewed cannot be used to acquire the lock again.
   if (s.sessionEnd === null) endSession(s, 'released', ctx);
   else ask(s, 'why', 0, ctx);
 }

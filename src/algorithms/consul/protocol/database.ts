@@ -1,5 +1,5 @@
 /**
- * What a command does to the database, and what it answers: pure, the same on every server. Sources:
+ * Consul's replicated state machine: pure functions that apply a command to the database. Based on
  * hashicorp/consul agent/consul/state/kvs.go and session.go.
  */
 import type { Command, Database, LockKey } from './types';
@@ -12,7 +12,7 @@ export const EMPTY: Database = {
   modifyIndex: 0,
 };
 
-/** The fields of the key, also of one that is not there. */
+/** Default field values for a key that does not exist. */
 export const NO_KEY: LockKey = {
   session: null,
   holder: null,
@@ -21,10 +21,10 @@ export const NO_KEY: LockKey = {
   createIndex: 0,
 };
 
-/** What a command came to. `lost`: a lock was taken from its session. */
+/** The result of applying a command. `lost` is true if the session that held the lock ended. */
 export interface Outcome {
   readonly database: Database;
-  /** The session that the answer is about. */
+  /** The session that the reply refers to. */
   readonly session: number;
   readonly done: boolean;
   readonly lost: boolean;
@@ -34,7 +34,6 @@ function outcome(database: Database, session: number, done: boolean): Outcome {
   return { database, session, done, lost: false };
 }
 
-/** The database after a command, and its answer. */
 export function applied(database: Database, command: Command): Outcome {
   switch (command.op) {
     case 'create': {
@@ -55,13 +54,16 @@ export function applied(database: Database, command: Command): Outcome {
   }
 }
 
-/** Free: held from now on, LockIndex + 1. Its own already: the same. Else, or without a session: no. */
+/**
+ * Acquiring a free lock increments the LockIndex, and re-acquiring it does not. Fails if another
+ * session holds the lock or the session does not exist.
+ */
 function acquired(database: Database, session: number): Outcome {
   const owner = database.sessions.find((one) => one.session === session);
   const { key } = database;
   if (owner === undefined) return outcome(database, session, false);
   if (key?.session === session) {
-    // Its value is written anew: that is a change of the key.
+    // Re-acquiring rewrites the value, which counts as a change to the key.
     const index = database.index + 1;
     return outcome({ ...database, index, modifyIndex: index }, session, true);
   }
@@ -77,7 +79,7 @@ function acquired(database: Database, session: number): Outcome {
   return outcome({ ...database, index, key: held, modifyIndex: index }, session, true);
 }
 
-/** Only by the session that holds it; the LockIndex stays. */
+/** Only the holding session can release the lock. The LockIndex is unchanged. */
 function released(database: Database, session: number): Outcome {
   const { key } = database;
   if (key === null || key.session !== session) return outcome(database, session, false);
@@ -86,7 +88,10 @@ function released(database: Database, session: number): Outcome {
   return outcome({ ...database, index, key: free, modifyIndex: index }, session, true);
 }
 
-/** Without these sessions: a lock of theirs is released, or its key deleted with them. */
+/**
+ * If one of the sessions holds the lock, its `behavior` decides whether the lock is released or the
+ * key is deleted.
+ */
 function without(database: Database, gone: readonly number[]): Outcome {
   const session = gone[0] ?? 0;
   const ended = database.sessions.filter((one) => gone.includes(one.session));

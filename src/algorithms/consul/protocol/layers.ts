@@ -1,6 +1,6 @@
 /**
- * The tables of handlers: which message and which timer leads where, for servers and for clients. Start
- * reading here, then `server.ts` and `client.ts`.
+ * The Consul protocol layers, which map each message and timer to its server or client handler.
+ * Start reading here.
  */
 import type { Json, Part } from '../../../engine/protocol';
 import * as client from './client';
@@ -19,7 +19,7 @@ import type {
   ServerTimer,
 } from './types';
 
-/** A server without Raft, which is the part below. */
+/** The server's store layer, which runs on top of the Raft layer. */
 export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ConsulParams> = {
   messages: TO_SERVERS,
   sends: TO_CLIENTS,
@@ -56,7 +56,7 @@ export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ConsulPa
 
 type OnMessage<M> = (s: ClientState, message: M, ctx: ClientMessageContext) => void;
 
-/** A handler before which a client looks whether its session may be over. */
+/** Wraps a handler so that the client first checks whether its session has expired. */
 function on<M>(handle: OnMessage<M>): OnMessage<M> {
   return (s, message, ctx) => {
     if (!client.stopIfOver(s, ctx)) handle(s, message, ctx);

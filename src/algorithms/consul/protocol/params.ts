@@ -1,9 +1,9 @@
-/** The parameters of Consul: what a scenario may say, and how it reaches the handlers. */
+/** Consul parameter definitions and their conversion to the values that handlers read. */
 import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
 import { resolveRaft } from '../../raft/embedded';
 import type { ConsulParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours, the longest duration a scenario may specify. */
 const LONGEST_MS = 14_400_000;
 const REPLICAS_MAX = 5;
 
@@ -111,7 +111,7 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** The servers that a scenario asks for: s1, s2 ... Values may be unchecked. */
+/** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
 export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
   const count = Number(given['replicas']);
   const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= REPLICAS_MAX;
@@ -121,7 +121,10 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
   }));
 }
 
-/** A head of the servers that looks for its quorum more often than it asks for one steps down again and again. */
+/**
+ * Warns if the Raft leader checks its quorum at least as often as it sends heartbeats, which makes
+ * every leader step down.
+ */
 export function doubts(params: object): readonly string[] {
   const { checkQuorum, replicas, heartbeatUs, quorumUs } = params as ConsulParams;
   return checkQuorum && replicas > 1 && heartbeatUs >= (quorumUs ?? Infinity)
@@ -129,7 +132,7 @@ export function doubts(params: object): readonly string[] {
     : [];
 }
 
-/** Milliseconds to microseconds, once, when a run begins. */
+/** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
 export function resolveParams(given: { readonly [name: string]: Json }): ConsulParams {
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
   const raft = resolveRaft({ ...given, noop: true, preVoteReading: 'etcd', reads: 'log' });
@@ -137,7 +140,7 @@ export function resolveParams(given: { readonly [name: string]: Json }): ConsulP
   const lockDelayUs = us('lockDelayMs');
   return {
     ...raft,
-    // hashicorp/raft: the leader lease is half of the heartbeat timeout.
+    // In hashicorp/raft, the leader lease is half the heartbeat timeout.
     quorumUs: Math.max(1, Math.floor(raft.electionTimeoutUsMin / 2)),
     ttlUs,
     lockDelayUs,
@@ -145,11 +148,12 @@ export function resolveParams(given: { readonly [name: string]: Json }): ConsulP
     behavior: given['behavior'] === 'delete' ? 'delete' : 'release',
     careful: given['careful'] === true,
     retryUs: us('retryMs'),
-    // Both 15 s in api/lock.go.
+    // The query wait time and the TTL both default to 15 s in api/lock.go.
     waitUs: Math.max(1000, ttlUs),
-    // 5 min with the usual TTL: Go probes an idle connection every 30 s, Linux gives it up after nine.
+    // Five minutes with the default TTL: Go probes an idle connection every 30 s, and Linux gives
+    // up after nine probes.
     tcpUs: 20 * Math.max(1000, ttlUs),
-    // Half of what an election takes: a new leader may be there when it asks again.
+    // Half the minimum election timeout, so a new Raft leader may be available by the retry.
     answerUs: Math.max(1000, Math.floor(raft.electionTimeoutUsMin / 2)),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * A server: Raft below it, the database made from Raft's log; on the leader the timers of sessions and the
- * blocking queries. Sources: hashicorp/consul agent/consul/session_ttl.go, kvs_endpoint.go, rpc.go.
+ * The Consul server. It builds the database from the Raft log, and the Raft leader also runs
+ * session timers and blocking queries. Based on hashicorp/consul agent/consul/session_ttl.go,
+ * kvs_endpoint.go and rpc.go.
  */
 import { ROLE_NAMES, isAsked, propose, takeRole } from '../../shared/replicatedStore';
 import { NO_KEY, applied } from './database';
@@ -18,7 +19,7 @@ import type {
   Waiting,
 } from './types';
 
-/** The log survives on disk; everything else is made from it again. */
+/** Only the Raft log survives a crash. All other state is rebuilt from it. */
 export function onServerStart(call: 'start' | 'restart') {
   return (_s: ServerState, ctx: ServerContext): void => {
     ctx.rule('SV1', { call });
@@ -27,26 +28,29 @@ export function onServerStart(call: 'start' | 'restart') {
   };
 }
 
-// ---------------------------------------------------------------------------- leading or not
+// Raft leadership
 
-/** Raft won or lost leadership: timers of sessions run on the leader only. */
+/** Session timers run only on the Raft leader, so they start and stop with its leadership. */
 export function onRole(s: ServerState, news: object, ctx: ServerContext): void {
   const turn = takeRole(s, news, ctx);
   if (turn === 'won') establish(s, ctx);
   if (turn === 'lost') stepDown(s, ctx);
 }
 
-/** The first entry of its own term is applied: its database is as new as any. */
+/**
+ * Starts serving once an entry of the current term is applied, which proves that the database is up
+ * to date.
+ */
 function establish(s: ServerState, ctx: ServerContext): void {
   const { appliedTerm, term } = s;
   if (!ctx.when('SV2', appliedTerm === term, { appliedTerm, term })) return;
   s.ready = true;
-  // Nobody else knows when sessions were renewed last: each gets its whole time again.
+  // Only the previous Raft leader knew the last renewal times, so every session timer starts over.
   s.timers = [];
   for (const { session } of s.database.sessions) watchOver(s, session, ctx);
 }
 
-/** Leads no more: what only a leader does ends. */
+/** Cancels the session timers and rejects pending blocking queries. */
 function stepDown(s: ServerState, ctx: ServerContext): void {
   ctx.rule('SV3');
   s.ready = false;
@@ -59,7 +63,7 @@ function stepDown(s: ServerState, ctx: ServerContext): void {
   s.blocked = [];
 }
 
-/** A session is kept for twice its TTL from now: what was promised is the least, not the most. */
+/** The server keeps a session for twice its TTL, because the TTL is only a lower bound. */
 function watchOver(s: ServerState, session: number, ctx: ServerContext): void {
   const wholeUs = 2 * ctx.params.ttlUs;
   const others = s.timers.filter((one) => one.session !== session);
@@ -68,12 +72,14 @@ function watchOver(s: ServerState, session: number, ctx: ServerContext): void {
   ctx.setTimer('session', wholeUs, String(session));
 }
 
-/** True for a leader that knows all that was committed before it. */
+/** True for a Raft leader that has applied all entries committed in earlier terms. */
 export function isServing({ role, ready }: ServerState): boolean {
   return role === 'leader' && ready;
 }
 
-/** False: this server does not serve, and has said who leads. */
+/**
+ * Returns true if this server can serve the request. Otherwise replies NotLeader and returns false.
+ */
 function leads(s: ServerState, { number }: Numbered, ctx: ServerMessageContext): boolean {
   const { role } = s;
   const leader = role === 'leader' ? null : s.leader;
@@ -82,7 +88,7 @@ function leads(s: ServerState, { number }: Numbered, ctx: ServerMessageContext):
   return false;
 }
 
-// ----------------------------------------------------------------------- what goes into the log
+// Writes
 
 function log(s: ServerState, command: Command, ctx: ServerContext): void {
   propose(s, command as Partial<Waiting>, ctx);
@@ -96,7 +102,7 @@ export function onSessionCreate(s: ServerState, m: SessionCreate, ctx: ServerMes
   log(s, { op: 'create', ...fields }, ctx);
 }
 
-/** A request in the name of a session: answered when its command is applied. */
+/** Creates a handler that appends a session's request to the log and replies once it is applied. */
 export function logged(op: 'release' | 'destroy') {
   return (s: ServerState, m: OfSession, ctx: ServerMessageContext): void => {
     if (!leads(s, m, ctx)) return;
@@ -114,7 +120,10 @@ function ask(
   log(s, { op, from: ctx.from, number, session }, ctx);
 }
 
-/** The lock-delay is looked at before anything goes into the log: so the log needs no clock. */
+/**
+ * The lock-delay is checked before the request is logged, so that applying the log never depends on
+ * a clock.
+ */
 export function onAcquire(s: ServerState, m: OfSession, ctx: ServerMessageContext): void {
   if (!leads(s, m, ctx)) return;
   const { now } = ctx;
@@ -133,9 +142,9 @@ function keyFields({ database }: ServerState) {
   return { lockIndex, lockedAt, modifyIndex: database.modifyIndex };
 }
 
-// ----------------------------------------------------------------------------------- applying
+// Applying log entries
 
-/** One entry of the log is committed. */
+/** Applies one committed Raft log entry. */
 export function onApply(s: ServerState, entry: object, ctx: ServerContext): void {
   const { command: text, term } = entry as {
     readonly command: string | null;
@@ -148,7 +157,7 @@ export function onApply(s: ServerState, entry: object, ctx: ServerContext): void
   if (s.role === 'leader' && !s.ready) establish(s, ctx);
 }
 
-/** What is committed is done, on every server alike; a leader that serves also answers. */
+/** Every server applies the command. Only the serving Raft leader replies. */
 function execute(s: ServerState, text: string, ctx: ServerContext): void {
   const command = JSON.parse(text) as Command;
   const was = s.database;
@@ -168,7 +177,7 @@ function execute(s: ServerState, text: string, ctx: ServerContext): void {
   if (ctx.given('BQ3', s.database.modifyIndex !== was.modifyIndex)) wake(s, ctx);
 }
 
-/** Sessions that are gone need no timer. */
+/** Cancels the timers of sessions that no longer exist. */
 function keepTimers(s: ServerState, ctx: ServerContext): void {
   const gone = s.timers.filter(
     ({ session }) => !s.database.sessions.some((one) => one.session === session),
@@ -178,7 +187,6 @@ function keepTimers(s: ServerState, ctx: ServerContext): void {
   s.timers = s.timers.filter((one) => !gone.includes(one));
 }
 
-/** The answer to whoever asked for the command. */
 function answer(s: ServerState, command: Command, came: Outcome, ctx: ServerContext): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
@@ -199,20 +207,20 @@ function answer(s: ServerState, command: Command, came: Outcome, ctx: ServerCont
   }
 }
 
-// ----------------------------------------------------------------------------------- sessions
+// Sessions
 
-/** Renewed in the leader's memory only: nothing of it goes into the log. */
+/** A renewal changes only the Raft leader's memory and is not logged. */
 export function onSessionRenew(s: ServerState, m: OfSession, ctx: ServerMessageContext): void {
   if (!leads(s, m, ctx)) return;
   const { number, session } = m;
-  // Known, and its time is not over yet.
+  // The renewal succeeds if the session exists and has not expired.
   const done = s.timers.some((one) => one.session === session && !one.ending);
   if (ctx.when('SE1', done, { session })) watchOver(s, session, ctx);
   else ctx.rule('SE2', { session });
   ctx.reply({ type: 'SessionRenewReply', number, session, done });
 }
 
-/** Nobody has renewed it for twice its TTL: it ends, once that is in the log. */
+/** Proposes invalidating a session that has not been renewed for twice its TTL. */
 export function onSession(s: ServerState, ctx: ServerContext, key: string): void {
   if (!isServing(s)) return;
   const timer = s.timers.find((one) => String(one.session) === key && !one.ending);
@@ -227,7 +235,7 @@ export function onSession(s: ServerState, ctx: ServerContext, key: string): void
   log(s, { op: 'expire', sessions: [timer.session] }, ctx);
 }
 
-// ----------------------------------------------------------------------------- blocking queries
+// Blocking queries
 
 function keyOf({ client, number }: Pick<Blocked, 'client' | 'number'>): string {
   return `${client}.${number}`;
@@ -242,7 +250,7 @@ export function onQuery(s: ServerState, m: Query, ctx: ServerMessageContext): vo
     return;
   }
   ctx.rule('BQ2');
-  // A client has one query at a time: it has given up an earlier one.
+  // A client has one query at a time, so this one replaces any earlier query.
   for (const one of s.blocked) {
     if (one.client === ctx.from) ctx.cancelTimer('block', keyOf(one));
   }
@@ -260,7 +268,7 @@ function tell(
   ctx.send(client, { type: 'QueryReply', number, session, holder, ...keyFields(s) });
 }
 
-/** The key has changed: whoever waits for that is told. */
+/** Answers all blocking queries after the key has changed. */
 function wake(s: ServerState, ctx: ServerContext): void {
   if (!ctx.when('BQ3', s.blocked.length > 0)) return;
   for (const one of s.blocked) {
@@ -270,7 +278,7 @@ function wake(s: ServerState, ctx: ServerContext): void {
   s.blocked = [];
 }
 
-/** It has waited long enough: it is told how things stand, unchanged. */
+/** Answers a timed-out blocking query with the unchanged key. */
 export function onBlock(s: ServerState, ctx: ServerContext, key: string): void {
   const one = s.blocked.find((query) => keyOf(query) === key);
   if (!ctx.when('BQ4', one !== undefined) || one === undefined) return;

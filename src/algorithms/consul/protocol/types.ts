@@ -1,6 +1,6 @@
 /**
- * The words of Consul's sessions and locks as data: the replicated database, what servers and clients keep,
- * what they say. Types only, so that checkers can read a state without knowing a handler.
+ * Database, state, message and parameter types of Consul. Contains only types, so that checkers can
+ * read a state without importing the handlers.
  */
 import type {
   Context,
@@ -14,12 +14,12 @@ import type { TO_CLIENTS, TO_SERVERS } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
 import type { ConsulRule } from '../presentation/rules';
 
-// ------------------------------------------------------------------------------- the database
+// Database
 
-/** What becomes of a lock whose session ends: its key is kept, or deleted with it. */
+/** Whether the lock is released or its key is deleted when the holder's session ends. */
 export type Behavior = 'release' | 'delete';
 
-/** A session as every server knows it. When it ends, only the leading server knows. */
+/** The replicated part of a session. Only the Raft leader knows its expiry time. */
 export interface Session {
   readonly session: number;
   readonly client: NodeId;
@@ -27,31 +27,36 @@ export interface Session {
   readonly behavior: Behavior;
 }
 
-/** The key of the lock. */
+/** The key-value entry that serves as the lock. */
 export interface LockKey {
-  /** The session that holds it; null: it is free. */
+  /** The session that holds the lock, or null if the lock is free. */
   readonly session: number | null;
   readonly holder: NodeId | null;
-  /** Raised each time it goes from free to held. */
+  /** Incremented each time the lock goes from free to held. */
   readonly lockIndex: number;
-  /** The index at which it was last locked. */
+  /** The index at which the lock was last acquired. */
   readonly lockedAt: number;
   readonly createIndex: number;
 }
 
-/** What the log makes of the store: the same on every server that has applied as much of it. */
+/**
+ * The replicated state, identical on all servers that have applied the same number of log entries.
+ */
 export interface Database {
-  /** Raised by every command that changes something. */
+  /** Incremented by every command that changes the database. */
   readonly index: number;
   readonly lastSession: number;
   readonly sessions: readonly Session[];
-  /** Null: there is no such key. */
+  /** Null if the key does not exist. */
   readonly key: LockKey | null;
-  /** The index at which the key last changed, or was deleted. */
+  /** The index at which the key was last changed or deleted. */
   readonly modifyIndex: number;
 }
 
-/** What goes through the log. Those with `from` are answered by the server that was asked. */
+/**
+ * A command in the Raft log. If it has `from`, the server that received the request replies to that
+ * client.
+ */
 export type Command =
   | {
       readonly op: 'create';
@@ -66,27 +71,27 @@ export type Command =
       readonly number: number;
       readonly session: number;
     }
-  /** By the leading server: these sessions were not renewed in time. */
+  /** Proposed by the Raft leader for sessions that were not renewed in time. */
   | { readonly op: 'expire'; readonly sessions: readonly number[] };
 
-// ------------------------------------------------------------------------------------ servers
+// Servers
 
-/** A request that waits until its command is applied. */
+/** A client request whose command has not been applied yet. */
 export interface Waiting {
   readonly from: NodeId;
   readonly number: number;
 }
 
-/** The leading server's timer of a session, on its own clock. Nothing of it is in the log. */
+/** A session's timer on the Raft leader's clock. Timers are not replicated. */
 export interface SessionTimer {
   readonly session: number;
   readonly fromUs: Micros;
   readonly endUs: Micros;
-  /** It has run out, and its end is on its way through the log. */
+  /** True if the session has expired and its invalidation is waiting to be committed. */
   readonly ending: boolean;
 }
 
-/** A blocking query: answered when the key changes, or when its time is up. */
+/** A query that is answered when the key changes or its wait time elapses. */
 export interface Blocked {
   readonly client: NodeId;
   readonly number: number;
@@ -96,35 +101,38 @@ export interface Blocked {
 
 export type ServerRole = 'follower' | 'candidate' | 'leader';
 
-/** What a server keeps beside Raft: all of it is made anew from the log after a crash. */
+/** The server's state outside Raft. It is rebuilt from the log after a crash. */
 export interface ServerState extends PartState {
   stable: { readonly id: NodeId };
   role: ServerRole;
   leader: NodeId | null;
   term: number;
-  /** How many entries of the log its database holds, and the term of the last one. */
+  /** The number of log entries applied, and the term of the last one. */
   applied: number;
   appliedTerm: number;
-  /** Leader: its database holds all that was committed before its term, so that it may answer. */
+  /**
+   * Raft leader: true once it has applied all entries from earlier terms and may serve requests.
+   */
   ready: boolean;
   database: Database;
-  /** Leader: requests whose commands are on their way through the log. */
+  /** Raft leader: requests whose commands are waiting to be committed. */
   waiting: readonly Waiting[];
-  /** Leader: when each session ends unless it is renewed. Empty otherwise. */
+  /** Raft leader: when each session expires unless it is renewed. Empty on other servers. */
   timers: readonly SessionTimer[];
   blocked: readonly Blocked[];
-  /** On its own clock: before that it lets nobody have the lock; null: there is no lock-delay. */
+  /** The end of the lock-delay on the local clock, or null if there is none. */
   freeAt: Micros | null;
 }
 
-// ------------------------------------------------------------------------------------ clients
+// Clients
 
-/** `outside`: without a session. `standby`: it has one, and not the lock. */
+/** An `outside` client has no session. A `standby` client has a session but not the lock. */
 export type ClientRole = 'outside' | 'standby' | 'leader';
 
 /**
- * A request under way. `why`: a query after it was refused the lock or has let go of it, so that it does not ask
- * for it at once. `index`: of a query, from which on a change is of interest; 0: at once.
+ * An unanswered request. The kind `why` is a query sent after a denied Acquire or a Release, which
+ * does not lead to an immediate Acquire. `index` is the index a query blocks on, or 0 for a
+ * non-blocking query.
  */
 export interface Awaited {
   readonly number: number;
@@ -133,34 +141,34 @@ export interface Awaited {
   readonly index: number;
 }
 
-/** All that a client keeps: a library inside a program, which forgets everything when it crashes. */
+/** The state of a client application and its lock library. It is lost in a crash. */
 export interface ClientState extends PartState {
   stable: { readonly id: NodeId };
   role: ClientRole;
-  /** The server it is connected to. */
+  /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
   awaited: Awaited | null;
   session: number | null;
   /**
-   * On its own clock: until then it may trust its session, counted from before the sending. Null with a session:
-   * the library has given up renewing it, and the client leads on.
+   * Local time until which the session can be trusted, counted from when the request was sent. Null
+   * with a session means that the library has stopped renewing while the client keeps leading.
    */
   sessionEnd: Micros | null;
-  /** The renewal that has not been answered; null: none. */
+  /** The unanswered renewal, or null if there is none. */
   renewal: { readonly number: number; readonly sentUs: Micros } | null;
-  /** The LockIndex under which it holds the lock, and what goes as a token with all it does. */
+  /** The LockIndex and fencing token of the held lock, or null if the client does not hold it. */
   lockIndex: number | null;
   token: number | null;
 }
 
-// ----------------------------------------------------------------------------------- messages
+// Messages
 
 export type ServerMessages = MessagesOf<typeof TO_SERVERS>;
 export type SessionCreate = ServerMessages['SessionCreate'];
 export type OfSession = ServerMessages['Acquire'];
 export type Query = ServerMessages['Query'];
-/** Whatever is answered. */
+/** Any request, identified by the number that its reply repeats. */
 export type Numbered = Pick<Query, 'number'>;
 
 export type ClientMessages = MessagesOf<typeof TO_CLIENTS>;
@@ -171,32 +179,37 @@ export type NotLeader = ClientMessages['NotLeader'];
 
 export type ConsulMessages = ServerMessages & ClientMessages;
 
-/** `session`: one runs out. `block`: a query has waited long enough. Both with a key. */
+/** `session` expires a session, and `block` times out a blocking query. Both timers are keyed. */
 export type ServerTimer = 'session' | 'block';
 
 /**
- * `answer`: it waits for one. `renew`: the next renewal. `retry`: it looks for the lock again. `connection`: a
- * leader has heard nothing for so long that TCP gives up.
+ * `answer` is the request timeout, `renew` sends the next renewal, `retry` checks the lock again,
+ * and `connection` is the TCP timeout of a leader's query.
  */
 export type ClientTimer = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connection';
 
-// --------------------------------------------------------------------------------- parameters
+// Parameters
 
-/** Parameters as handlers read them, Raft's for the servers among them: microseconds. */
+/**
+ * Resolved Consul parameters, including the servers' Raft parameters. Times are in microseconds.
+ */
 export interface ConsulParams extends RaftParams {
   readonly ttlUs: Micros;
   readonly lockDelayUs: Micros;
   readonly behavior: Behavior;
   readonly replicas: number;
-  /** A leader stops when its session may be over; otherwise only when its query ends. */
+  /**
+   * If true, a leader steps down when its session may have expired. Otherwise it relies on its
+   * blocking query.
+   */
   readonly careful: boolean;
-  /** When a client that was refused looks for the lock again. */
+  /** How long a client waits to check the lock again after it was denied. */
   readonly retryUs: Micros;
-  /** Derived: how long a blocking query waits at most. */
+  /** Derived: the maximum wait time of a blocking query. */
   readonly waitUs: Micros;
-  /** Derived: how long TCP keeps a connection on which an answer is overdue. */
+  /** Derived: how long TCP keeps a connection open after a reply is overdue. */
   readonly tcpUs: Micros;
-  /** Derived: how long a client waits for an answer before it asks another server. */
+  /** Derived: how long a client waits for a reply before it tries another server. */
   readonly answerUs: Micros;
 }
 

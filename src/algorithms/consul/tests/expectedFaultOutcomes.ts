@@ -1,8 +1,11 @@
-/** What theory lets one expect of elections on Consul under each fault, and why some cells come out otherwise. */
+/**
+ * The outcomes that theory predicts for Consul under each fault, and the reasons why some
+ * experiments differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
-  // A service decides who may lead; what its clients believe rests on clocks and pauses.
+  // The service decides who leads, but what its clients believe depends on clocks and pauses.
   ['consul', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 

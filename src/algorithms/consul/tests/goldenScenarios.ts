@@ -1,4 +1,7 @@
-/** Consul in its own troubles: sessions and the lock, and leaders of both tiers lost. */
+/**
+ * Golden scenarios for Consul, covering sessions, the lock, and crashes of both the elected leader
+ * and the Raft leader.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 const QUICK = {

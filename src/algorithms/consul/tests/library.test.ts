@@ -1,4 +1,7 @@
-/** How Consul's own lock library behaves when things go wrong, with the usual times: api/lock.go, api/session.go. */
+/**
+ * Tests that the client handles faults like Consul's lock library (api/lock.go, api/session.go),
+ * using the default timing.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../scenario/types';
 import { leadersAtOnce } from '../../shared/testing/playing';
@@ -20,7 +23,7 @@ function play(commands: readonly Command[], given: object = {}): Played {
   });
 }
 
-/** When the first leader took another role, ms; Infinity: never. */
+/** Returns when the first leader stepped down, in milliseconds, or Infinity if it never did. */
 function stopped(run: Played): number {
   const [node, since] = run.led()[0] ?? ['', 0];
   return run.roles(node).find(([ms, role]) => ms > since && role !== 'leader')?.[0] ?? Infinity;
@@ -28,8 +31,8 @@ function stopped(run: Played): number {
 
 const CUT: Command = { atMs: 60_000, do: 'partition', groups: [['leader'], ['rest']] };
 
-describe('a leader that is cut off (issue 18271)', () => {
-  it('leads until TCP gives up its query, minutes after another has the lock', () => {
+describe("a partitioned leader (issue 18271)", () => {
+  it("keeps leading until its query’s TCP timeout, minutes after another client has the lock", () => {
     const run = play([CUT]).to(500_000);
     const next = run.led()[1]?.[1] ?? 0;
     expect(next).toBeGreaterThan(60_000 + 30_000);
@@ -39,7 +42,7 @@ describe('a leader that is cut off (issue 18271)', () => {
     expect(leadersAtOnce(run)).toBe(2);
   });
 
-  it('stops within one TTL if it is careful, and nobody leads beside it', () => {
+  it("steps down within one TTL with careful on, avoiding split brain", () => {
     const run = play([CUT], { careful: true }).to(200_000);
     expect(stopped(run)).toBeGreaterThan(60_000);
     expect(stopped(run)).toBeLessThan(60_000 + 15_000);
@@ -47,22 +50,22 @@ describe('a leader that is cut off (issue 18271)', () => {
     expect(leadersAtOnce(run)).toBe(1);
   });
 
-  it('renews no more after one TTL without an answer, even when the link is back', () => {
+  it("stops renewing after one TTL without a reply, even after the partition heals", () => {
     const run = play([CUT, { atMs: 78_000, do: 'heal' }]).to(200_000);
     const [first = ''] = run.led()[0] ?? [];
     expect(run.applied('CL7', first)).toHaveLength(1);
     const renewals = run.applied('CL3', first).filter((ms) => ms > 78_000 && ms < stopped(run));
     expect(renewals).toEqual([]);
-    // Its query tells it, as soon as the server has ended the session.
+    // The blocking query notifies the leader as soon as the server invalidates the session.
     expect(run.applied('LK6', first)).toHaveLength(1);
     expect(stopped(run) - (run.applied('LD2')[0] ?? 0)).toBeCloseTo(10, 1);
   });
 });
 
-describe('a server that dies', () => {
+describe("a server crash", () => {
   const restart: Command = { atMs: 63_000, do: 'restart', node: 's1' };
 
-  it('as a process: the leader hears it one delay later, stops, and finds its lock again', () => {
+  it("makes the leader step down after one delay and later resume, if only the process crashes", () => {
     const crash: Command = { atMs: 60_000, do: 'crash', node: 's1' };
     const run = play([crash, restart], { ttlMs: 30_000 }).to(100_000);
     expect(stopped(run)).toBeCloseTo(60_010, 1);
@@ -70,15 +73,15 @@ describe('a server that dies', () => {
     expect(run.database().key?.lockIndex).toBe(1);
   });
 
-  it('with its machine: the leader hears nothing, and leads on', () => {
+  it("goes unnoticed by the leader if the machine loses power", () => {
     const power: Command = { atMs: 60_000, do: 'crash', node: 's1', how: 'power' };
     const run = play([power, restart]).to(100_000);
     expect(stopped(run)).toBe(Infinity);
   });
 });
 
-describe('a client that was refused the lock', () => {
-  it('waits 5 s before it looks again (DefaultLockRetryTime), whatever the lock-delay', () => {
+describe("a client that was denied the lock", () => {
+  it("retries after 5 s (DefaultLockRetryTime), regardless of the lock-delay", () => {
     for (const lockDelayMs of [12_000, 60_000]) {
       const end: Command = { atMs: 60_000, do: 'act', node: 'leader', action: 'destroy' };
       const run = play([end], { lockDelayMs }).to(80_000);
@@ -90,14 +93,14 @@ describe('a client that was refused the lock', () => {
     }
   });
 
-  it('may be refused for 60 s at most: a longer lock-delay is none', () => {
+  it("cannot be configured with a lock-delay above 60 s", () => {
     expect(() => play([], { lockDelayMs: 60_000 })).not.toThrow();
     expect(() => play([], { lockDelayMs: 60_001 })).toThrow('lockDelayMs');
   });
 });
 
-describe('the usual times', () => {
-  it('are those of raft_multiplier 5, with PreVote as in hashicorp/raft 1.7', () => {
+describe("default timing", () => {
+  it("matches raft_multiplier 5, with PreVote on as in hashicorp/raft 1.7", () => {
     expect(resolveParams(usual)).toMatchObject({
       electionTimeoutUsMin: 5_000_000,
       electionTimeoutUsMax: 10_000_000,
@@ -108,7 +111,7 @@ describe('the usual times', () => {
     });
   });
 
-  it('a store leader without its majority steps down within two leader leases', () => {
+  it("makes a Raft leader without a majority step down within two leader leases", () => {
     const run = play([{ atMs: 60_000, do: 'partition', groups: [['store-leader'], ['rest']] }], {
       replicas: 3,
     }).to(70_000);
@@ -118,8 +121,8 @@ describe('the usual times', () => {
   });
 });
 
-describe('a wall clock that jumps', () => {
-  it('changes nothing: timers and TTLs run on the monotonic clock', () => {
+describe("a wall clock jump", () => {
+  it("has no effect because timers and TTLs use the monotonic clock", () => {
     const jumps = (jumpMs: number): readonly Command[] => [
       { atMs: 30_000, do: 'clock', node: 'leader', jumpMs },
       { atMs: 31_000, do: 'clock', node: 's1', jumpMs: -jumpMs },

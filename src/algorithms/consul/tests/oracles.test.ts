@@ -1,4 +1,7 @@
-/** The published figures and cases of Consul's sessions and locks, each named after its row. */
+/**
+ * Checks Consul sessions and locks against published results and test cases. Each test is named by
+ * its oracle ID.
+ */
 import { describe, expect, it } from 'vitest';
 import { EMPTY, applied } from '../protocol/database';
 import { params, resolveParams } from '../protocol/params';
@@ -19,7 +22,7 @@ function play(more: object): Played {
   });
 }
 
-/** Commands one after the other: the database, and whether each was done. */
+/** Applies the commands in order and returns the database and whether each succeeded. */
 function through(commands: readonly object[]): { database: Database; done: readonly boolean[] } {
   let database = EMPTY;
   const done: boolean[] = [];
@@ -49,7 +52,7 @@ describe('O-L21', () => {
     expect(ended - last).toBe(30_000);
   });
 
-  it('O-L21: lock-delay 15 s, then another has the lock at its next try', () => {
+  it("O-L21: another client acquires the lock on its first retry after the 15 s lock-delay", () => {
     const run = play({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
     const [lost = 0] = run.applied('LD2');
     const next = run.led()[1]?.[1] ?? 0;
@@ -59,19 +62,19 @@ describe('O-L21', () => {
 });
 
 describe('O-L23', () => {
-  it('O-L23: after a voluntary release the next acquire succeeds at once', () => {
+  it("O-L23: the next acquire succeeds immediately after a voluntary release", () => {
     const run = play({
       commands: [{ atMs: 20_000, do: 'act', node: 'leader', action: 'release' }],
     }).to(25_000);
     expect(run.led()).toHaveLength(2);
-    // Release, notice, acquire, answer: four delays of 1 ms.
+    // Release, QueryReply, Acquire and AcquireReply take 1 ms each.
     expect(run.led()[1]?.[1]).toBeCloseTo(20_004, 1);
     expect(run.applied('LD1')).toEqual([]);
   });
 });
 
 describe('O-L24', () => {
-  it('O-L24: LockIndex + 1 from free to held; unchanged by a re-acquire and by a release', () => {
+  it("O-L24: the LockIndex increments when a free lock is acquired, but not on re-acquire or release", () => {
     const steps = [
       OPEN,
       OPEN,
@@ -91,8 +94,8 @@ describe('O-L24', () => {
 });
 
 describe('C-K7', () => {
-  it('C-K7: KVSLock and KVSUnlock', () => {
-    // Of a session that there is not: no.
+  it("C-K7: locks and unlocks a key like KVSLock and KVSUnlock", () => {
+    // Acquiring with an unknown session fails.
     expect(through([acquire(7)]).done).toEqual([false]);
     const steps = [
       OPEN,
@@ -111,7 +114,7 @@ describe('C-K7', () => {
 });
 
 describe('C-K8', () => {
-  it.each(['release', 'delete'])('C-K8: a destroyed session with behavior %s', (behavior) => {
+  it.each(['release', 'delete'])("C-K8: destroying a session with behavior %s frees the lock", (behavior) => {
     const before = through([{ ...OPEN, behavior }, OPEN, acquire(1)]).database;
     const { database, lost } = applied(before, { ...at(9), op: 'destroy', session: 1 });
     expect(lost).toBe(true);
@@ -120,7 +123,7 @@ describe('C-K8', () => {
     else expect(database.key).toMatchObject({ session: null, lockIndex: 1 });
   });
 
-  it('C-K8: refused before the lock-delay, granted after it', () => {
+  it("C-K8: denies the lock during the lock-delay and grants it afterward", () => {
     const run = play({
       params: { lockDelayMs: 6000 },
       commands: [{ atMs: 20_000, do: 'act', node: 'leader', action: 'destroy' }],
@@ -136,8 +139,8 @@ describe('C-K8', () => {
 const at = (number: number): { from: string; number: number } => ({ from: 'n1', number });
 
 describe('C-K9', () => {
-  it('C-K9: of five sessions the three that are renewed remain', () => {
-    // n4 and n5 stop at one TTL; the servers keep them until twice that.
+  it("C-K9: keeps only the three renewed sessions out of five", () => {
+    // n4 and n5 crash after about one TTL. The servers keep their sessions for twice the TTL.
     const run = play({
       nodes: 5,
       commands: [{ atMs: 15_500, do: 'crash', node: ['n4', 'n5'] }],

@@ -1,4 +1,4 @@
-/** Runs of Consul for tests. For tests only. */
+/** Test helpers that run a Consul scenario and expose its server and client states. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { Playing, scenarioOf } from '../../shared/testing/playing';
 import { algorithm as consul } from '../index';
@@ -14,7 +14,7 @@ export class Played extends Playing {
     return this.view.node(node).state as ClientState;
   }
 
-  /** The most advanced database; of servers that are up. */
+  /** Returns the most up-to-date database among the live servers. */
   database(): Database {
     const found = latest(this.view);
     if (found === null) throw new Error('no server is up');
@@ -22,7 +22,7 @@ export class Played extends Playing {
   }
 }
 
-/** Plays a scenario document, checked as strictly as a link. */
+/** Validates a scenario document as strictly as a share link and creates a run from it. */
 export function playDocument(document: unknown, algorithm: Algorithm = consul): Played {
   return new Played(scenarioOf(document, algorithm), algorithm);
 }

@@ -1,4 +1,4 @@
-/** What each preset promises in its `watch` text is what happens. */
+/** Checks that each Consul preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { leadersAtOnce } from '../../shared/testing/playing';
 import { algorithm } from '../index';
@@ -6,18 +6,18 @@ import { playDocument } from './runs';
 import type { Played } from './runs';
 import { examplesOf } from '../../../scenario/examples';
 
-/** A preset as it is, or with some switches flipped. */
+/** Runs a preset with optional parameter overrides. */
 function play(id: string, flipped: object = {}): Played {
   const found = examplesOf(algorithm).find((one) => one.id === id)?.scenario;
   const { params, ...rest } = found as { readonly params: object };
   return playDocument({ ...rest, params: { ...params, ...flipped } });
 }
 
-/** When somebody led for the second time, ms. */
+/** Returns the start of the second leadership period, in milliseconds. */
 const handOver = (run: Played): number => run.led()[1]?.[1] ?? 0;
 
 describe('presets of Consul', () => {
-  it('typical: twice the TTL, then the lock-delay, then another', () => {
+  it("typical: fails over after twice the TTL plus the lock-delay", () => {
     const run = play('typical').to(9000);
     const [lost = 0] = run.applied('LD2');
     const renewed =
@@ -31,7 +31,7 @@ describe('presets of Consul', () => {
     expect(run.database().key?.lockIndex).toBe(2);
   });
 
-  it('best: released and had by another within a few messages, without a lock-delay', () => {
+  it("best: hands over a released lock within a few messages, without a lock-delay", () => {
     const run = play('best').to(6000);
     expect(handOver(run)).toBeGreaterThan(3000);
     expect(handOver(run)).toBeLessThan(3080);
@@ -39,7 +39,7 @@ describe('presets of Consul', () => {
     expect(run.led()[1]?.[0]).not.toBe(run.led()[0]?.[0]);
   });
 
-  it('worst: the next store leader gives the session its whole time again', () => {
+  it("worst: restarts the session timer on the new Raft leader", () => {
     const run = play('worst').to(12_000);
     const [, again = 0] = run.applied('SV2');
     const [lost = 0] = run.applied('LD2');
@@ -48,7 +48,7 @@ describe('presets of Consul', () => {
     expect(handOver(run)).toBeGreaterThan(lost + 1000);
   });
 
-  it('lock-delay: free at once, refused, and had once it is over', () => {
+  it("lock-delay: frees the lock immediately but denies it until the delay has passed", () => {
     const run = play('lock-delay').to(7000);
     const [lost = 0] = run.applied('LD2');
     expect(lost).toBeLessThan(3020);
@@ -57,14 +57,14 @@ describe('presets of Consul', () => {
     expect(handOver(run)).toBeLessThan(lost + 1400);
   });
 
-  it('cut-off, pause and drift: two believe that they lead, and in no other example', () => {
+  it("shows split brain only in cut-off, pause and drift", () => {
     for (const { id } of examplesOf(algorithm)) {
       const most = leadersAtOnce(play(id).to(10_000));
       expect(most, id).toBe(['cut-off', 'pause', 'drift'].includes(id) ? 2 : 1);
     }
   });
 
-  it('cut-off: both lead until TCP gives up; with “careful” the old one stops after a TTL', () => {
+  it("cut-off: has two leaders until the TCP timeout, unless “careful” stops the old one after a TTL", () => {
     const run = play('cut-off').to(30_000);
     const [old, next] = run.led();
     const stopped = (of: Played): number =>
@@ -80,7 +80,7 @@ describe('presets of Consul', () => {
     expect(leadersAtOnce(careful)).toBe(1);
   });
 
-  it('store-leader: another server leads, and the same client again', () => {
+  it("store-leader: restores the same client as leader after a Raft failover", () => {
     const run = play('store-leader').to(9000);
     expect(run.applied('SV2')).toHaveLength(2);
     const [first, again] = run.led();
@@ -90,14 +90,14 @@ describe('presets of Consul', () => {
     expect(run.applied('CL6')).toEqual([]);
   });
 
-  it('stale-store: the release at the server that is cut off never counts', () => {
+  it("stale-store: never commits the release sent to the partitioned server", () => {
     const run = play('stale-store').to(9000);
     expect(run.applied('raft:AE5').length).toBeGreaterThan(0);
     expect(run.applied('RL3')).toEqual([]);
     expect(run.applied('SV3')[0]).toBeLessThan(3700);
   });
 
-  it('all-restart: sessions and lock come back from the log', () => {
+  it("all-restart: restores the sessions and the lock from the log", () => {
     const run = play('all-restart').to(4500);
     const restarts = run.steps.filter(({ event }) => event.kind === 'restart');
     expect(restarts).toHaveLength(3);
@@ -107,13 +107,13 @@ describe('presets of Consul', () => {
     expect(again?.[0]).toBe(first?.[0]);
   });
 
-  it('pre-vote: the server that missed the release is refused, and no term begins', () => {
+  it("pre-vote: rejects the server that missed the release, without starting a new term", () => {
     const run = play('pre-vote').to(9000);
     expect(run.applied('raft:PV3').length).toBeGreaterThan(0);
     expect(run.applied('SV2')).toHaveLength(1);
   });
 
-  it('delete: the LockIndex begins anew, the index of locking does not', () => {
+  it("delete: resets the LockIndex while the fencing token keeps increasing", () => {
     const run = play('delete').to(9000);
     expect(run.led()).toHaveLength(3);
     expect(run.database().key?.lockIndex).toBe(1);

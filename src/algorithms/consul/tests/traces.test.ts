@@ -1,6 +1,6 @@
 /**
- * Golden traces: how the lock is got, lost with its session and released, as text, with rules, so that any
- * change of behaviour shows up as a diff that a person can judge. `npx vitest run -u` writes them anew.
+ * Golden traces of acquiring, losing and releasing the Consul lock. Runs are stored as text, so any
+ * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
 import { goldenTrace } from '../../../engine/testing/golden';

@@ -1,4 +1,6 @@
-/** Where the swarm hardly ever comes to by chance with etcd, and what leads there. */
+/**
+ * Coverage goals for etcd that random trials rarely reach, each with a scenario that reaches it.
+ */
 import { refusedByAll, termsBehind, writtenBefore } from '../../../fuzz/coverage/raftInside';
 import type { Sights } from '../../../fuzz/coverage/types';
 import { crashesStanding, proclaimsTooLate } from './faultExperiments';

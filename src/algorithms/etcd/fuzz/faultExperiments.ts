@@ -1,6 +1,7 @@
 /**
- * What faults do to etcd's election: a belief that outlasts its key, a store without a majority, leases that
- * start anew. Left out: emptied disks, which with one replica empty the store.
+ * Fault experiments for etcd: stale leaders whose key is gone, loss of quorum, and leases reset by
+ * a Raft failover. Disk wipes are omitted because they erase the whole store when there is one
+ * server.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import type { Micros } from '../../../engine/protocol';
@@ -8,7 +9,7 @@ import type { ObservedRun } from '../../../fuzz/observed';
 import { SelfBelievers, breaks, isLeaderless, leadersNow } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** Properties that hold in every etcd fault experiment. */
 const SAFE = ['K1', 'K2', 'K3', 'K4', 'K9'];
 
 function store(
@@ -32,7 +33,10 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
   return { algorithm: 'etcd', properties: SAFE, unbroken: SAFE, ...rest };
 }
 
-/** A lease's end is noticed up to a second late. True if two led together for clearly longer than that. */
+/**
+ * A client notices lease expiry up to a second late, so only a split brain clearly longer than that
+ * counts.
+ */
 function ledLongTogether({ facts, kernel }: ObservedRun): boolean {
   const believers = new SelfBelievers();
   let sinceUs: Micros | null = null;
@@ -95,7 +99,7 @@ const unchecked = cell({
       ],
       { careful: false, checkKey: !isFaulty },
     ),
-    // So that n1 is the first in line, and n2 the next.
+    // A constant delay puts n1 first in the queue and n2 second.
     network: { delayMs: 10 },
   }),
   isSeen: (run) => breaks(run, 'K5'),
@@ -132,7 +136,10 @@ const renewed = cell({
   isSeen: (run) => isLeaderless(run),
 });
 
-/** Replicas that stand, and candidates that have just begun, crash and come back. */
+/**
+ * A server crashes during a Raft election, and candidates crash as they join the queue. All of them
+ * restart.
+ */
 export function crashesStanding(seed: string): Scenario {
   return {
     ...store(
@@ -153,7 +160,7 @@ export function crashesStanding(seed: string): Scenario {
   };
 }
 
-/** A leader with a slow clock sleeps through the end of its lease, and proclaims. */
+/** A leader with a slow clock is paused until its lease expires, then sends Proclaim. */
 export function proclaimsTooLate(seed: string): Scenario {
   return store(seed, 11_000, [
     { atMs: 3000, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: -500_000 },
@@ -162,5 +169,4 @@ export function proclaimsTooLate(seed: string): Scenario {
   ]);
 }
 
-/** What faults do to etcd's election. */
 export const cells: readonly Cell[] = [pause, drift, heedless, unchecked, majority, renewed];

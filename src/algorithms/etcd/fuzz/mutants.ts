@@ -1,4 +1,7 @@
-/** etcd with one mistake each: the lessor, the queue, guards and sessions as one can get them wrong. */
+/**
+ * Mutants of etcd. Each injects one bug in the lessor, the election queue, guarded writes or
+ * sessions.
+ */
 import type { Algorithm, Part } from '../../../engine/protocol';
 import type { clientOf, paramsOf, storeOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -15,7 +18,7 @@ type EtcdParams = ReturnType<typeof paramsOf>;
 
 const clientMutant = createMutantFactory('etcd');
 
-/** The algorithm with the outer part of its replicas changed. */
+/** Returns the algorithm with the servers' store layer changed. */
 function withStore(algorithm: Algorithm, change: Change): Algorithm {
   const { kinds } = algorithm;
   const kind = kinds['replica'];
@@ -37,7 +40,7 @@ function storeMutant(
   };
 }
 
-/** Changes what a replica does with each entry of the log. */
+/** Wraps the handler that applies each log entry on a server. */
 function onApply(
   change: (handle: NonNullable<Part['ups']>[string]) => NonNullable<Part['ups']>[string],
 ): Change {
@@ -48,7 +51,10 @@ function onApply(
   };
 }
 
-/** Not so early that nobody ever leads: such runs only stall, and go on for long. */
+/**
+ * Expires leases only a third of the TTL early. If no leader could ever be elected, runs would
+ * merely stall and take long.
+ */
 const hasty = onTimer('expiry', (handle) => (state, ctx, key) => {
   const { ttlUs } = ctx.params as EtcdParams;
   handle(state, disguised(ctx, { now: ctx.now + Math.floor(ttlUs / 3) }), key);
@@ -64,7 +70,7 @@ const keepsKeys = onApply((handle) => (state, entry, ctx) => {
   }
 });
 
-/** Each replica numbers by its own name: the same log, other databases. */
+/** Server s2 numbers revisions differently, so the same log yields different databases. */
 const ownRevisions = onApply((handle) => (state, entry, ctx) => {
   handle(state, entry, ctx);
   const s = as<StoreState>(state);
@@ -98,20 +104,23 @@ const notLooking = onMessage('Deleted', (handle) => (state, m, ctx) => {
   ctx.believes(ctx.self, s.rev);
 });
 
-/** Programs that write whenever they hear who leads: a guard is hardly ever asked otherwise. */
+/**
+ * Makes clients write on every Leader message, because guarded writes are otherwise rarely
+ * exercised.
+ */
 const writing: Change = (part) =>
   onMessage('Leader', (handle) => (state, m, ctx) => {
     handle(state, m, ctx);
     part.actions?.['campaign']?.(state, 'news', ctx);
   })(part);
 
-/** It looks at its own key, and does not mind what it sees. */
+/** The client treats its own key as present, regardless of the RangeReply. */
 const blind = onMessage(
   'RangeReply',
   (handle) => (state, m, ctx) => handle(state, { ...m, mine: true }, ctx),
 );
 
-/** Who gives up its place, here with every renewal, leads on until the store has answered. */
+/** The leader resigns on every keep-alive reply but keeps leading until the server answers. */
 const clinging: Change = (part) =>
   onMessage('LeaseKeepAliveReply', (handle) => (state, m, ctx) => {
     handle(state, m, ctx);
@@ -125,7 +134,7 @@ const clinging: Change = (part) =>
 
 const neverEnds = onTimer('leaseEnd', () => () => undefined);
 
-/** Fewer than usual: a trial of replicas, each a server of its own election, and their clients is long. */
+/** Fewer seeds than usual, because trials with a Raft cluster and its clients are slow. */
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [

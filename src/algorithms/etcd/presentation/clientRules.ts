@@ -1,6 +1,6 @@
 /**
- * The rules of a client by id, with the names of the Go library: pseudocode, conditions and sentences. The
- * handlers decide them; nothing in here does.
+ * The etcd client rules by ID, with pseudocode, conditions and captions that use the Go library's
+ * names. The handlers decide which rule applies.
  */
 import type { Rules } from '../../../sdk/ruleTable';
 import type { ClientState, EtcdParams } from '../protocol/types';

@@ -1,16 +1,16 @@
-/** The differences from etcd that can decide a run. */
+/** Differences from real etcd that can change the outcome of a run. */
 import type { Deviation, Step } from '../../../engine/protocol';
 import type { RaftState } from '../../raft/protocol/types';
 import { appliesRule, wipesLog } from '../../shared/deviations';
 import type { ClientState } from '../protocol/types';
 
-/** A lease expires at a store leader that is not the first. */
+/** True if a lease expires on a Raft leader after the first term. */
 function expiresAfterFailover(step: Step): boolean {
   if (step.node === null || !appliesRule(step, 'LE1')) return false;
   return (step.world.part(step.node, 'raft') as RaftState).stable.currentTerm > 1;
 }
 
-/** A client gives up on a replica that is down, paused or unreachable. */
+/** True if a client switches away from a server that is down, paused or unreachable. */
 function leavesSilentReplica({ event, node, before, after, world }: Step): boolean {
   if (event.timer?.part !== 'client' || node === null) return false;
   const { store } = before as ClientState;

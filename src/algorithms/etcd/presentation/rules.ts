@@ -1,7 +1,4 @@
-/**
- * etcd's election as numbered pseudocode: what clients do, what the store does; Raft's own rules follow under
- * their part path.
- */
+/** Combines the client, server and embedded Raft rules into etcd's numbered pseudocode. */
 import { embeddedRules } from '../../raft/embedded';
 import { pseudocodeOf } from '../../../sdk/ruleTable';
 import { clientRules } from './clientRules';

@@ -1,4 +1,4 @@
-/** What etcd's examples show. */
+/** Titles and descriptions of the etcd scenarios. */
 export const presetTexts: { readonly [key: string]: string } = {
   'preset.typical.title': 'Leader crash',
   'preset.typical.watch':

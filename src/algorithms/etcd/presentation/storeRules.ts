@@ -1,6 +1,6 @@
 /**
- * The rules of a replica by id, with the names of etcd's lessor and server: pseudocode, conditions and
- * sentences. The handlers decide them; nothing in here does.
+ * The etcd server rules by ID, with pseudocode, conditions and captions that use the names of
+ * etcd's lessor and server. The handlers decide which rule applies.
  */
 import type { Rules } from '../../../sdk/ruleTable';
 import { head } from '../protocol/database';
@@ -100,7 +100,7 @@ export const storeRules = {
     if: 'any client is watching the key',
     do: 'send Deleted to each watcher',
     say: 'A watched key has been deleted, so {{node}} notifies {{woken}}.',
-    // One step can apply several entries, and wake somebody with each.
+    // One step can apply several entries, and each can notify a watcher.
     tell: ({ step }) => {
       const woken = step.effects.flatMap((effect) =>
         effect.do === 'send' && effect.message.type === 'Deleted' ? [effect.to] : [],

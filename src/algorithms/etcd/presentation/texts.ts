@@ -1,4 +1,4 @@
-/** All words of etcd in English. Plain sentences; what happened and why, never more than the step did. */
+/** English UI text for etcd. */
 export const en: { readonly [key: string]: string } = {
   'kind.replica': 'server',
   'kind.candidate': 'candidate',

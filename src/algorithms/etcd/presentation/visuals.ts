@@ -1,6 +1,7 @@
 /**
- * How etcd looks: the store above and the candidates below, each tied to its replica, leases as two arcs, a
- * queue of keys. Raft's marks are Raft's own. Data and pure functions of a state.
+ * Presentation of etcd: servers above, candidates below with a line to their server, each lease as
+ * two arcs, and the queue of keys. Raft supplies its own decorations. Contains only data and pure
+ * functions.
  */
 import type {
   AnyMessage,
@@ -38,7 +39,7 @@ function looks(word: string, initial: string, look: Look): () => MessageFace {
   return () => ({ word: `word.${word}`, initial, ...look });
 }
 
-/** A yes or a no, by one field of the message. */
+/** Styles a reply as a success or a rejection, depending on its `done` field. */
 function answers(word: string, initial: string): (message: AnyMessage) => MessageFace {
   return ({ done }) =>
     done === true
@@ -95,9 +96,11 @@ const messages: Face['messages'] = {
   ...raft.messages,
 };
 
-// -------------------------------------------------------------------------------- ornaments
+// Decorations
 
-/** Until when the store keeps a lease, on the clock of the replica that leads it. */
+/**
+ * Returns when a lease expires on the Raft leader's clock, or null if no running server tracks it.
+ */
 function keptBy(
   lease: number | null,
   world: WorldView,
@@ -113,7 +116,10 @@ function keptBy(
   return null;
 }
 
-/** While nobody leads: the first in the queue is gone, and its key stays until its lease ends. */
+/**
+ * While there is no leader, finds a former leader's lease that keeps its key at the front of the
+ * queue.
+ */
 function heldBy(world: WorldView): Held | null {
   const database = latest(world);
   const first = database === null ? undefined : queue(database)[0];
@@ -122,13 +128,13 @@ function heldBy(world: WorldView): Held | null {
   const { owner: of, lease } = first;
   const { up, state } = world.node(of);
   const isIt = up && (state as ClientState).lease === lease;
-  // It is first and will hear so.
+  // The owner is first in the queue and is about to learn that.
   if (isIt) return null;
   const { ttlUs: wholeUs } = database?.leases.find((one) => one.lease === lease) ?? { ttlUs: 0 };
   return { what: 'held.lease', of, isOld: up, until, wholeUs, label: 'mark.held' };
 }
 
-/** The next in the queue sleeps: nobody takes over, though its turn has come or will. */
+/** Explains a missing leader when the candidate that is or will be first in the queue is paused. */
 function awaits(world: WorldView): Awaited | null {
   const database = latest(world);
   const held = heldBy(world);
@@ -139,7 +145,7 @@ function awaits(world: WorldView): Awaited | null {
   return { key: 'awaits.next', values: { of: held.of ?? '', next }, until: held.until };
 }
 
-/** Who waits for its turn, though its key has gone with its lease. */
+/** Reports a candidate that is still waiting although its key was deleted with its lease. */
 function underLeader(world: WorldView, leader: NodeId): Phrase | null {
   const database = latest(world);
   if (database === null) return null;
@@ -178,7 +184,7 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
   return worn;
 }
 
-// -------------------------------------------------------------------------------- variables
+// Variables
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };

@@ -1,6 +1,6 @@
 /**
- * etcd's claims about candidates: what makes a leader (K9, K5), who stops (K8), that there is one again (K6),
- * and when there are never two (K7).
+ * Properties of etcd candidates: when one may become the leader (K9, K5) and must step down (K8),
+ * that a leader is eventually elected (K6), and that at most one believes it leads (K7).
  */
 import type { ClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -19,7 +19,10 @@ import {
 } from './view';
 import type { Stepped } from '../../../properties/steps';
 
-/** Who begins to lead in this step, and what the store had answered; null: nobody does. */
+/**
+ * Returns the client that becomes the leader in this step and the RangeReply that caused it, or
+ * null.
+ */
 function crowned(step: Step): { readonly node: NodeId; readonly reply: RangeReply | null } | null {
   const seen = clientOf(step);
   if (seen === null || seen.after.role !== 'leader' || seen.before.role === 'leader') return null;
@@ -74,7 +77,7 @@ export const checkedLeaders: Property = {
   },
 };
 
-/** The client that hears or notices in this step that its session is over; null: none does. */
+/** Returns the client that learns in this step that its session has ended, or null. */
 function bereft(step: Step): Stepped<ClientState> | null {
   const seen = clientOf(step);
   if (seen === null || seen.before.lease === null || seen.before.isDone) return null;
@@ -87,7 +90,10 @@ function bereft(step: Step): Stepped<ClientState> | null {
   return isTold || isLate ? seen : null;
 }
 
-/** Notes whose program went on after the end of its session, because it does not watch `session.Done()`. */
+/**
+ * Records the first client that keeps running after its session ends because it does not watch
+ * `session.Done()`.
+ */
 function heedless(): { readonly who: Cell<NodeId | null>; see(step: Step): void; why(): string } {
   const who = cell<NodeId | null>(null);
   return {
@@ -125,7 +131,10 @@ export const stopsInTime: Property = {
   },
 };
 
-/** Why clocks and nodes were not what leases assume of them; empty if they were. */
+/**
+ * Describes the clock or pause assumption of leases that failed, or returns an empty string if all
+ * held.
+ */
 function clocksFail(ledger: Ledger): string {
   if (ledger.jumpUsMax > 0) return 'a clock jumped';
   if (ledger.fastestPpm > ledger.slowestPpm) return 'clocks ran at different rates';
@@ -151,13 +160,13 @@ export const oneBeliever: Property = {
         if (seen === null || seen.after.role !== 'leader') return null;
         const all = believers(step.world);
         if (all.length < 2) return null;
-        // One may have gone on since before this was asked.
+        // A client's session may have ended before this checker started.
         lost.who.now ??= all.find((id) => stateOf(step.world, id).isDone) ?? null;
         return breach(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
       assumed: (ledger, world): Assumed => {
         const params = run.params as EtcdParams;
-        // One that has slept since before this was asked is in no ledger.
+        // A pause that began before this checker started is missing from the fault statistics.
         const sleeps = world.ids.some((id) => world.node(id).paused) ? 'a node is paused' : '';
         const why =
           lost.why() ||
@@ -171,9 +180,9 @@ export const oneBeliever: Property = {
   },
 };
 
-// ------------------------------------------------------------------------------------ progress
+// Liveness
 
-/** The replicas that are up, run, and are linked both ways with all others of them. */
+/** Returns the largest connected group of servers that are up and not paused. */
 function core(world: WorldView): readonly NodeId[] {
   const live = replicasOf(world).filter((id) => world.node(id).up && !world.node(id).paused);
   let largest: readonly NodeId[] = [];
@@ -188,7 +197,7 @@ function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
   return a === b || (world.linked(a, b) && world.linked(b, a));
 }
 
-/** Why no leader can be expected; empty if one can. */
+/** Explains why no leader can be expected, or returns an empty string if one can. */
 function unfit(world: WorldView): string {
   const all = replicasOf(world);
   const live = core(world);
@@ -207,7 +216,7 @@ function unfit(world: WorldView): string {
     : '';
 }
 
-/** Why messages, disks or clocks were not quick enough; empty if they were. */
+/** Describes the timing assumption that failed, or returns an empty string if all held. */
 function tooSlow(params: EtcdParams, ledger: Ledger): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, tickUs, keepAliveUs } = params;
   const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
@@ -229,13 +238,13 @@ function tooSlow(params: EtcdParams, ledger: Ledger): string {
   return isApart ? 'clock rates differed by more than 10%' : '';
 }
 
-/** True if the step lost a message that could have arrived. */
+/** True if the step dropped a message even though its link and receiver were up. */
 function losesMessage({ event, node, from, world }: Step): boolean {
   if (event.kind !== 'drop' || node === null || from === null) return false;
   return world.node(node).up && world.linked(from, node);
 }
 
-/** After so many election timeouts the store has a leader: votes may split now and then. */
+/** Election timeouts allowed for electing a Raft leader, with room for split votes. */
 const TIMEOUTS_TO_ELECT = 50;
 
 export const leaderInTime: Property = {
@@ -258,7 +267,7 @@ export const leaderInTime: Property = {
         const { ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax } = run.params as EtcdParams;
         const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
         if (world.seats.length > 0 || unfit(world) !== '') return null;
-        // A lease of somebody who is gone, and that of a session whose answers were lost.
+        // Allow for the expiry of a failed client's lease and of a lease whose replies were lost.
         const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
         if (waitedUs <= leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;

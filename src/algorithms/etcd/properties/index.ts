@@ -1,6 +1,6 @@
 /**
- * What must hold of etcd, found by the id of the algorithm: of the store and of its clients, and all
- * that must hold of Raft, on the replicas.
+ * Properties of etcd's servers and clients, plus the Raft properties applied to the servers. Loaded
+ * by algorithm ID.
  */
 import { embedded, raftIn } from '../../../properties/embedded';
 import { checkedLeaders, firstInLine, leaderInTime, oneBeliever, stopsInTime } from './clients';

@@ -1,6 +1,6 @@
 /**
- * etcd's claims about the store: revisions (K1), leases (K2), the order of the queue (K3) and guarded writes
- * (K4).
+ * Properties of etcd servers: consistent databases (K1), no early lease expiry (K2), queue order
+ * (K3) and guarded writes (K4).
  */
 import type { Command, Database } from '../protocol/types';
 import type { RaftState } from '../../raft/protocol/types';
@@ -12,13 +12,13 @@ import { DURABLE, forgotten, hasKey, headOf, nowOf, sends, storeOf } from './vie
 import type { StoreState } from '../protocol/types';
 import type { Stepped } from '../../../properties/steps';
 
-/** A database as one line: equal lines, equal databases. */
+/** Formats a database as one line for equality checks. */
 function lineOf({ revision, keys, leases }: Database): string {
   const named = keys.map(({ createRev, modRev, owner }) => `${createRev}/${modRev}/${owner}`);
   return `${revision}: ${named.join(' ')}; ${leases.map(({ lease }) => lease).join(' ')}`;
 }
 
-/** What is wrong with a database by itself; empty if nothing is. */
+/** Describes an internal inconsistency of the database, or returns an empty string. */
 function unsound({ keys, leases, revision }: Database): string {
   const orphan = keys.find(({ lease }) => !leases.some((one) => one.lease === lease));
   if (orphan !== undefined)
@@ -66,7 +66,7 @@ export const oneHistory: Property = {
   },
 };
 
-/** The leases that this step asks the log to revoke because they have run out. */
+/** Returns the expired leases whose revocation this step proposes. */
 function expiredIn(step: Step, node: NodeId): readonly number[] {
   if (step.event.kind !== 'timer' || step.event.timer?.name !== 'expiry') return [];
   const { log } = (step.world.part(node, 'raft') as RaftState).stable;
@@ -82,7 +82,7 @@ export const wholeLeases: Property = {
   assumes: '',
   source: 'etcd: server/lease/lessor.go',
   start: () => {
-    /** By replica: when it last renewed each lease, on its clock. */
+    /** The last renewal time on the server's clock, keyed by server and lease. */
     const renewed = history<string, Micros>();
     const note = ({ node, before, after }: Stepped<StoreState>, step: Step, now: Micros): void => {
       const isNew = before.role !== 'leader' && after.role === 'leader';
@@ -90,7 +90,8 @@ export const wholeLeases: Property = {
       for (const { lease } of after.database.leases) {
         const isGranted = !known.some((one) => one.lease === lease);
         if (!isNew && !isGranted) continue;
-        // What a disk kept waiting was decided before, and counts from then.
+        // If the step waited for a disk write, the lease counts from the earlier time of the
+        // decision.
         const decided = after.expiries.find((one) => one.lease === lease)?.fromUs ?? now;
         const isLate = step.event.kind === 'written';
         renewed.set(`${node} ${lease}`, isLate ? Math.min(decided, now) : now);
@@ -110,7 +111,8 @@ export const wholeLeases: Property = {
           const held = [...before.database.leases, ...after.database.leases];
           const ttlUs = held.find((one) => one.lease === lease)?.ttlUs ?? 0;
           const fromUs = renewed.get(`${node} ${lease}`);
-          // It was proposed before, and its entry is still the last of the log.
+          // Skip a lease whose revocation was proposed earlier and is merely still the last log
+          // entry.
           const isOpen = before.expiries.find((one) => one.lease === lease)?.revoking === false;
           if (!isOpen || fromUs === undefined || now - fromUs >= ttlUs) continue;
           const why = `${node} revoked lease ${lease} only ${(now - fromUs) / 1000} ms after renewing it for ${ttlUs / 1000} ms`;

@@ -1,4 +1,7 @@
-/** Reading a step of etcd as a checker needs it: plain states and messages, no handlers. */
+/**
+ * Reads the states and messages of an etcd step for the property checkers, without using the
+ * handlers.
+ */
 import type {
   ClientState,
   Database,
@@ -11,12 +14,12 @@ import type { Ledger } from '../../../properties/types';
 import { findSends, readStepOfKind } from '../../../properties/steps';
 import type { SendFinder, Stepped } from '../../../properties/steps';
 
-/** The replica that stepped, or null if none did. */
+/** Returns null unless the step ran on a server. */
 export function storeOf(step: Step): Stepped<StoreState> | null {
   return readStepOfKind<StoreState>(step, 'replica');
 }
 
-/** The client that stepped, or null if none did. */
+/** Returns null unless the step ran on a client. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
   return readStepOfKind<ClientState>(step, 'candidate');
 }
@@ -25,16 +28,16 @@ export function paramsOf(step: Step): EtcdParams {
   return step.params as EtcdParams;
 }
 
-/** What the clock shows that this node goes by. */
+/** Reads the node's monotonic clock, or a server's wall clock if `wallClock` is on. */
 export function nowOf(step: Step, node: NodeId): Micros {
   const { kind, clock } = step.world.node(node);
   return kind === 'replica' && paramsOf(step).wallClock ? clock.wallUs : clock.localUs;
 }
 
-/** What the step sent of one type; copies that a link makes are not counted. */
+/** Returns the messages of one type that the step sent, excluding network duplicates. */
 export const sends: SendFinder<EtcdMessages> = findSends;
 
-/** The create revision of the first key of the election; null: there is none. */
+/** Returns the create revision of the first election key, or null if there is none. */
 export function headOf({ keys }: Database): number | null {
   return keys.find(({ key }) => key.startsWith('election/'))?.createRev ?? null;
 }
@@ -47,7 +50,7 @@ export function stateOf(world: WorldView, client: NodeId): ClientState {
   return world.node(client).state as ClientState;
 }
 
-/** The clients that lead by their own belief. */
+/** Returns the live clients that believe they are the leader. */
 export function believers(world: WorldView): readonly NodeId[] {
   return world.candidates.filter((id) => world.node(id).up && stateOf(world, id).role === 'leader');
 }
@@ -58,14 +61,14 @@ export function replicasOf(world: WorldView): readonly NodeId[] {
 
 export const DURABLE = 'No disk is wiped, so everything the servers have written survives a crash.';
 
-/** Why a promise made to a disk is worth nothing in this run; empty if it is. */
+/** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
 export function forgotten({ wiped }: Ledger): string {
   return wiped > 0 ? 'a disk was wiped, so a server lost data that it had written' : '';
 }
 
 /**
- * Why a client may hear too late that its lease is over, or from a store leader that leads no more; empty if it
- * may not.
+ * Explains why a client may learn of its lease's expiry too late or hear from a stale Raft leader.
+ * Returns an empty string if neither can happen.
  */
 export function lateNews(params: EtcdParams, ledger: Ledger): string {
   if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';

@@ -1,16 +1,19 @@
 /**
- * Whom the store names, from ground truth: the owner of the first key in the most advanced database, and its
- * create revision. A store of which no replica is up names nobody.
+ * Determines the true leader and its fencing token: the owner and create revision of the first key
+ * in the most up-to-date database. There is none if all servers are down.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { embeddingIn, leaderAmong } from '../../raft/embedded';
 import { head } from './database';
 import type { Database, StoreState } from './types';
 
-/** Where Raft is a part of the replicas. */
+/** Locates the Raft layer within the server nodes. */
 export const RAFT = embeddingIn('replica');
 
-/** The database of the replica that has applied most; null: none is up. */
+/**
+ * Returns the database of the live server that has applied the most entries, or null if all are
+ * down.
+ */
 export function latest(world: WorldView): Database | null {
   let best: StoreState | null = null;
   for (const id of world.ids) {
@@ -30,7 +33,6 @@ export function authority(
   return first === null ? null : { leader: first.owner, token: first.rev };
 }
 
-/** The replica that leads the store. */
 export function storeLeader(world: WorldView): NodeId | null {
   return leaderAmong(world, RAFT);
 }

@@ -1,6 +1,7 @@
 /**
- * A client's session: a connection to one replica at a time, a lease kept alive, and its end as the library
- * counts it. Sources: etcd-io/etcd client/v3/{lease,watch}.go, client/v3/concurrency/session.go.
+ * The etcd client's connection and lease: it uses one server at a time, sends keep-alives and
+ * detects expiry as the Go library does. Based on etcd-io/etcd client/v3/{lease,watch}.go and
+ * client/v3/concurrency/session.go.
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { afterGrant, again } from './election';
@@ -15,14 +16,14 @@ import type {
   NotLeader,
 } from './types';
 
-/** After so long an unanswered keep-alive is sent again, and a broken stream of them opened anew. */
+/** Delay before an unanswered keep-alive is resent or a broken keep-alive stream is reopened. */
 const RETRY_US: Micros = 500_000;
-/** How often the library looks for leases whose answers have stopped. */
+/** How often the library checks for leases whose keep-alives go unanswered. */
 const LOOK_US: Micros = 1_000_000;
-/** How long it waits for the answer to the first keep-alive, however long the lease is. */
+/** How long the library waits for the first keep-alive reply, regardless of the TTL. */
 const FIRST_US: Micros = 5_000_000;
 
-/** A program starts. Its numbers begin somewhere, so that no answer to an earlier life fits. */
+/** Request numbers start at a random offset, so that replies from before a restart do not match. */
 export function onClientStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('SE1');
   s.number = ctx.random.between(0, 999) * 1000;
@@ -32,9 +33,9 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
   askLease(s, ctx);
 }
 
-// ------------------------------------------------------------------------------ the connection
+// Connection
 
-/** No answer in time: whoever was asked may be down, cut off, or not able to commit. */
+/** The server did not reply in time. It may be down, partitioned or unable to commit. */
 export function onAnswer(s: ClientState, ctx: ClientContext): void {
   if (s.awaited === null) return;
   ctx.rule('CN1');
@@ -46,7 +47,7 @@ function nextOf(s: ClientState, ctx: ClientContext): NodeId | null {
   return replicas[(replicas.indexOf(s.store ?? '') + 1) % replicas.length] ?? null;
 }
 
-/** What is under way is asked anew there. */
+/** Switches to another server and resends the pending request and the keep-alive or watch. */
 function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
   s.store = to;
   if (s.awaited?.what === 'grant') askLease(s, ctx);
@@ -61,7 +62,10 @@ export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageCont
   if (ctx.when('CN2', isSentOn, { leader })) connect(s, leader, ctx);
 }
 
-/** Its replica died: requests and watches go to the next one at once, keep-alives a little later. */
+/**
+ * The server crashed. Requests and watches move to the next server immediately, and keep-alives
+ * follow after a delay.
+ */
 export function onClosed(s: ClientState, _m: Closed, ctx: ClientMessageContext): void {
   if (!ctx.when('CN3', ctx.from === s.store)) return;
   if (s.isRenewing) ctx.setTimer('renew', RETRY_US);
@@ -69,7 +73,7 @@ export function onClosed(s: ClientState, _m: Closed, ctx: ClientMessageContext):
   connect(s, nextOf(s, ctx), ctx);
 }
 
-// ----------------------------------------------------------------------------------- the lease
+// Lease
 
 export function onLeaseGrantReply(
   s: ClientState,
@@ -87,14 +91,14 @@ export function onLeaseGrantReply(
   keepAlive(s, ctx);
 }
 
-/** The library looks only now and then, so it notices the end up to a second late. */
+/** The library checks the deadline only once a second, so it notices expiry up to a second late. */
 function trustUntil(s: ClientState, end: Micros, ctx: ClientContext): void {
   s.leaseEnd = end;
   const sinceUs = end - (s.looksFromUs ?? end);
   ctx.setTimer('leaseEnd', end - ctx.now + LOOK_US - (sinceUs % LOOK_US));
 }
 
-/** The next keep-alive: as asked for, but never later than a third of the lease from now. */
+/** Returns the configured keep-alive interval, capped at a third of the TTL. */
 function renewUs(ttl: Micros, ctx: ClientContext): Micros {
   return Math.max(1, Math.min(ctx.params.keepAliveUs, Math.floor(ttl / 3)));
 }
@@ -109,13 +113,14 @@ export function onRenew(s: ClientState, ctx: ClientContext): void {
   connect(s, nextOf(s, ctx), ctx);
 }
 
-/** The watch is renewed with it: a store that has lost the connection would not know of it. */
+/** Each keep-alive also re-registers the watch, in case the server no longer has it. */
 function keepAlive(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
   s.isRenewing = true;
   ctx.setTimer('renew', RETRY_US);
   const waits = s.before?.rev ?? null;
-  // The answer to a request comes with news of who leads.
+  // Omit the known leader while a request is pending, because the request already triggers a leader
+  // update.
   const seen = s.awaited === null ? (s.observed?.rev ?? 0) : null;
   tellStore(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
 }
@@ -133,11 +138,14 @@ export function onLeaseKeepAliveReply(
   ctx.rule('SE5');
   s.isRenewing = false;
   ctx.setTimer('renew', renewUs(m.ttl, ctx));
-  // From when the answer came: the store has counted for longer.
+  // The client counts the TTL from the reply's arrival, so the lease expires earlier on the server.
   trustUntil(s, ctx.now + m.ttl, ctx);
 }
 
-/** No answer for a whole lease, whatever the store thinks. */
+/**
+ * Ends the session after a full TTL without a keep-alive reply, regardless of the lease's state on
+ * the server.
+ */
 export function onLeaseEnd(s: ClientState, ctx: ClientContext): void {
   const { leaseEnd: end } = s;
   if (end === null) return;

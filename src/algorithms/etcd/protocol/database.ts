@@ -1,25 +1,27 @@
 /**
- * What a command does to the database, and what it answers: pure, the same on every replica. Sources:
+ * etcd's replicated state machine: pure functions that apply a command to the database. Based on
  * etcd-io/etcd client/v3/concurrency/{election,key}.go and server/lease/lessor.go.
  */
 import type { Command, Database, Key, Observed } from './types';
 
-/** The keys of the election stand under this; the separator keeps "electionist" out of it. */
+/** The trailing slash keeps keys such as "electionist" out of the election. */
 export const PREFIX = 'election/';
 
 export const EMPTY: Database = { revision: 0, lastLease: 0, leases: [], keys: [] };
 
-/** The key of a lease in the election. */
 export function keyOf(lease: number): string {
   return `${PREFIX}${lease.toString(16)}`;
 }
 
-/** The keys that stand for this election, in the order of their creation. */
+/** Returns the keys under the election prefix, in creation order. */
 export function queue({ keys }: Database): readonly Key[] {
   return keys.filter(({ key }) => key.startsWith(PREFIX));
 }
 
-/** Who leads the election: the key with the smallest create revision; null: nobody. */
+/**
+ * Returns the election leader, whose key has the lowest create revision, or null if the queue is
+ * empty.
+ */
 export function head(database: Database): Observed | null {
   const first = queue(database)[0];
   return first === undefined
@@ -32,7 +34,6 @@ export function find({ keys }: Database, lease: number): Key | undefined {
   return keys.find(({ key }) => key === name);
 }
 
-/** What a command came to. */
 export type Result =
   | { readonly op: 'grant'; readonly lease: number; readonly ttlUs: number }
   | { readonly op: 'create'; readonly rev: number; readonly value: string }
@@ -45,7 +46,6 @@ interface Outcome {
   readonly result: Result;
 }
 
-/** The database after a command, and its answer. */
 export function applied(database: Database, command: Command): Outcome {
   switch (command.op) {
     case 'grant': {
@@ -74,7 +74,7 @@ export function applied(database: Database, command: Command): Outcome {
   }
 }
 
-/** If the key is not there, it is created at the end of the queue; else it is read. */
+/** Creates the lease's key at the back of the queue, or reads the key if it already exists. */
 function created(database: Database, lease: number, value: string): Outcome {
   const known = find(database, lease);
   const held = database.leases.find((one) => one.lease === lease);
@@ -98,7 +98,7 @@ function created(database: Database, lease: number, value: string): Outcome {
   };
 }
 
-/** A write under "my create revision still holds". */
+/** Updates or deletes the key only if its create revision still matches. */
 function guarded(
   database: Database,
   command: Extract<Command, { readonly op: 'proclaim' | 'resign' }>,
@@ -116,7 +116,7 @@ function guarded(
   return { database: { ...database, revision, keys }, result: { op, done: true, rev } };
 }
 
-/** Without these leases and, at the same revision, without their keys. */
+/** Removes the leases and deletes their keys in a single revision. */
 function without(database: Database, gone: readonly number[]): Database {
   const leases = database.leases.filter(({ lease }) => !gone.includes(lease));
   const keys = database.keys.filter(({ lease }) => !gone.includes(lease));

@@ -1,6 +1,7 @@
 /**
- * The recipe by which sessions elect a leader: a key each, whose create revision is a place in a queue, and
- * everyone waits for the one before. Source: etcd-io/etcd client/v3/concurrency/{election,key}.go.
+ * etcd's election recipe: each session creates a key, whose create revision is its position in a
+ * queue, and watches the key ahead of it. Based on etcd-io/etcd
+ * client/v3/concurrency/{election,key}.go.
  */
 import type { Json } from '../../../engine/protocol';
 import { answered, ask, endSession, isAwaited, tellStore } from './session';
@@ -16,7 +17,7 @@ import type {
   RangeReply,
 } from './types';
 
-/** A session has begun: it campaigns. */
+/** Starts campaigning once the session's lease is granted. */
 export function afterGrant(s: ClientState, ctx: ClientContext): void {
   s.role = 'campaigning';
   ctx.becomes('campaigning', 'session');
@@ -31,7 +32,7 @@ function campaign(s: ClientState, ctx: ClientContext): void {
   tellStore(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
 }
 
-/** Its key is in the queue, new or from before. */
+/** The reply reports the client's new or existing key, or revision 0 if the lease is gone. */
 export function onCampaignReply(s: ClientState, m: CampaignReply, ctx: ClientMessageContext): void {
   if (!isAwaited(s, 'create', m.number) || s.lease === null) return;
   answered(s, ctx);
@@ -48,7 +49,7 @@ export function onCampaignReply(s: ClientState, m: CampaignReply, ctx: ClientMes
   else proclaim(s, ctx);
 }
 
-/** Who is before me in the queue? */
+/** Asks the server for the key directly ahead of this client's key. */
 function look(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null) return;
   ctx.rule('EL3');
@@ -68,7 +69,7 @@ export function onRangeReply(s: ClientState, m: RangeReply, ctx: ClientMessageCo
     tellStore(s, { type: 'Watch', rev: before }, ctx);
     return;
   }
-  // The library's mutex looks whether its own key is still there, its election does not.
+  // The library's Mutex checks that its own key still exists, but its Election does not.
   if (ctx.given('EL5', ctx.params.checkKey) && ctx.when('EL5', !mine)) {
     endSession(s, 'keyGone', ctx);
     return;
@@ -79,26 +80,32 @@ export function onRangeReply(s: ClientState, m: RangeReply, ctx: ClientMessageCo
   ctx.believes(ctx.self, s.rev);
 }
 
-/** The key before it is gone: it looks again, since that need not have been the only one. */
+/**
+ * The watched key was deleted. Other keys may still be ahead, so the client queries the queue
+ * again.
+ */
 export function onDeleted(s: ClientState, m: Deleted, ctx: ClientMessageContext): void {
   if (s.before === null || s.before.rev !== m.rev || s.awaited !== null) return;
   look(s, ctx);
 }
 
-/** Observe: who leads the election, as the store says. Who leads itself is at work and does not look. */
+/**
+ * Records the leader that the server reports (Observe). A client that is leading does not act on
+ * the report.
+ */
 export function onLeader(s: ClientState, m: Leader, ctx: ClientMessageContext): void {
   if (ctx.from !== s.store) return;
   ctx.rule('OB2');
   s.observed = m.owner === null ? null : { rev: m.rev, owner: m.owner, value: m.value };
   if (s.role === 'leader') return;
-  // Its own key may be first before it has looked.
+  // The client's own key may be first before its Range request has confirmed that.
   const isOther = m.owner !== null && m.owner !== ctx.self;
   ctx.believes(isOther ? m.owner : null, isOther ? m.rev : null);
 }
 
-// ------------------------------------------------------------------------ what a program asks
+// Application requests
 
-/** Says something else to all observers; only under the create revision that made it leader. */
+/** Publishes a new value to all observers, provided the key's create revision is unchanged. */
 function proclaim(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null || s.wanted === null) return;
   ctx.rule('PR1', { value: s.wanted });
@@ -120,7 +127,6 @@ function close(s: ClientState, ctx: ClientContext): void {
   tellStore(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
 }
 
-/** Asks once more what it asked a replica that did not answer. */
 export function again(s: ClientState, ctx: ClientContext): void {
   switch (s.awaited?.what) {
     case 'create':
@@ -147,11 +153,12 @@ export function onProclaimReply(s: ClientState, m: GuardedReply, ctx: ClientMess
   }
   s.value = s.wanted ?? s.value;
   s.wanted = null;
-  // A waker that came meanwhile has gone unheard.
+  // A Deleted notification would have been ignored while Proclaim was pending, so query the queue
+  // again.
   if (s.role !== 'leader') look(s, ctx);
 }
 
-/** Its key is gone: it campaigns again, from the end of the queue. */
+/** After resigning, the client campaigns again from the back of the queue. */
 export function onResignReply(s: ClientState, m: GuardedReply, ctx: ClientMessageContext): void {
   if (!isAwaited(s, 'resign', m.number)) return;
   ctx.rule('RE2');
@@ -160,14 +167,14 @@ export function onResignReply(s: ClientState, m: GuardedReply, ctx: ClientMessag
   campaign(s, ctx);
 }
 
-/** The lease is revoked and the key with it: the next session begins. */
+/** The lease and its key are gone, so the client starts a new session. */
 export function onLeaseRevokeReply(s: ClientState, m: Numbered, ctx: ClientMessageContext): void {
   if (!isAwaited(s, 'close', m.number)) return;
   ctx.rule('DO3');
   endSession(s, 'closed', ctx);
 }
 
-/** Stops leading, or leaves the queue, before it tells the store. */
+/** Stops leading or waiting. This must happen before the server is notified. */
 function stepBack(s: ClientState, why: string, ctx: ClientContext): void {
   const wasLeader = s.role === 'leader';
   s.role = 'campaigning';
@@ -176,7 +183,7 @@ function stepBack(s: ClientState, why: string, ctx: ClientContext): void {
   if (wasLeader) ctx.believes(null, null);
 }
 
-/** Asked to let go: it does so first, and then says so. */
+/** Handles the resign action. The client steps down before it sends Resign. */
 export function onResign(s: ClientState, _args: Json, ctx: ClientContext): void {
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
@@ -185,7 +192,7 @@ export function onResign(s: ClientState, _args: Json, ctx: ClientContext): void 
   resign(s, ctx);
 }
 
-/** Asked to end its session. */
+/** Handles the action that closes the session by revoking its lease. */
 export function onClose(s: ClientState, _args: Json, ctx: ClientContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
@@ -194,7 +201,9 @@ export function onClose(s: ClientState, _args: Json, ctx: ClientContext): void {
   close(s, ctx);
 }
 
-/** Asked to campaign, or to lead, with another word: with the same lease that is a new value of its key. */
+/**
+ * Handles the campaign action. Campaigning again with the same lease only changes the key's value.
+ */
 export function onCampaign(s: ClientState, args: Json, ctx: ClientContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.rev === null) return ctx.refuse('nothingHeld');

@@ -1,6 +1,6 @@
 /**
- * The tables of handlers: which message and which timer leads where, for replicas and for clients. Start
- * reading here, then `store.ts` and `client.ts`.
+ * The etcd protocol layers, which map each message and timer to its server or client handler. Start
+ * reading here.
  */
 import type { Json, Part } from '../../../engine/protocol';
 import * as client from './client';
@@ -18,7 +18,10 @@ import type {
   StoreTimer,
 } from './types';
 
-/** A replica without Raft, which is the part below: streams of clients keep their order, as gRPC's do. */
+/**
+ * The server's store layer, which runs on top of the Raft layer. Client messages arrive in order,
+ * as on a gRPC stream.
+ */
 export const storePart: Part<StoreState, StoreMessages, StoreTimer, EtcdParams> = {
   messages: TO_STORE,
   sends: TO_CLIENTS,

@@ -1,50 +1,56 @@
-/** What clients and replicas say: the fields of each message, in hash order. */
+/** Schemas of the messages between etcd clients and servers, with fields in hash order. */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/orNull';
 
-/** If the key of this lease still has this create revision: change it. */
+/** A write that applies only if the lease's key still has create revision `rev`. */
 const GUARDED = { number: 'int', lease: 'int', rev: 'int', value: 'text' } as const;
 const GUARDED_REPLY = { number: 'int', done: 'bool', rev: 'int' } as const;
 
-/** What replicas handle. */
+/** Messages that servers receive. */
 export const TO_STORE = {
   LeaseGrant: { number: 'int', ttl: 'int' },
   /**
-   * `waits`: the create revision of the key it waits for, if any; `seen`: that of the leader it was told of,
-   * 0 for none, null if it does not say. What it watches is renewed with the lease.
+   * A keep-alive also renews the client's watches. `waits` is the watched key's create revision, if
+   * any. `seen` is the known leader's create revision: 0 for no leader, null if not reported.
    */
   LeaseKeepAlive: { lease: 'int', waits: intOrNull, seen: intOrNull },
   LeaseRevoke: { number: 'int', lease: 'int' },
-  /** If the key of this lease is not there: create it. Else: read it. */
+  /** Creates the lease's key, or reads it if it already exists. */
   Campaign: { number: 'int', lease: 'int', value: 'text' },
-  /** Which key under the prefix has the greatest create revision below `rev`? */
+  /** Requests the election key with the highest create revision below `rev`. */
   Range: { number: 'int', lease: 'int', rev: 'int' },
   Proclaim: GUARDED,
   Resign: GUARDED,
   Watch: { rev: 'int' },
 } as const;
 
-/** What clients handle. */
+/** Messages that clients receive. */
 export const TO_CLIENTS = {
   LeaseGrantReply: { number: 'int', lease: 'int', ttl: 'int' },
-  /** `ttl` 0: there is no such lease any more. */
+  /** `ttl` is 0 if the lease no longer exists. */
   LeaseKeepAliveReply: { lease: 'int', ttl: 'int' },
   LeaseRevokeReply: { number: 'int' },
-  /** `rev` 0: the lease is gone. `value`: what the key says. */
+  /** `rev` is 0 if the lease no longer exists. `value` is the key's current value. */
   CampaignReply: { number: 'int', rev: 'int', value: 'text' },
-  /** `before` 0: none. `mine`: the key of the asking client is there. */
+  /**
+   * `before` is the preceding key's create revision, or 0 if none. `mine` is true if the client's
+   * own key exists.
+   */
   RangeReply: { number: 'int', before: 'int', owner: idOrNull, mine: 'bool' },
   ProclaimReply: GUARDED_REPLY,
   ResignReply: GUARDED_REPLY,
   Deleted: { rev: 'int' },
-  /** Who leads the election now; `rev` 0: nobody. */
+  /** The current election leader. `rev` is 0 if there is none. */
   Leader: { rev: 'int', owner: idOrNull, value: 'text' },
   NotLeader: { leader: idOrNull },
-  /** The process at the other end of the connection died. */
+  /** The process at the other end of the connection crashed. */
   Closed: {},
 } as const;
 
-/** The campaign and its notifications, without the upkeep of leases. */
+/**
+ * Messages counted as election traffic: campaigns and their notifications, but not lease
+ * maintenance.
+ */
 export const ELECTION_MESSAGES: ElectionMessages<keyof typeof TO_STORE | keyof typeof TO_CLIENTS> =
   {
     Campaign: 'always',

@@ -1,9 +1,9 @@
-/** The parameters of etcd: what a scenario may say, and how it reaches the handlers. */
+/** etcd parameter definitions and their conversion to the values that handlers read. */
 import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
 import { resolveRaft } from '../../raft/embedded';
 import type { EtcdParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours, the longest duration a scenario may specify. */
 const LONGEST_MS = 14_400_000;
 const REPLICAS = [1, 3, 5] as const;
 
@@ -117,7 +117,7 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** The replicas that a scenario asks for: s1, s2 ... Values may be unchecked. */
+/** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
 export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
   const count = Number(given['replicas']);
   const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= (REPLICAS.at(-1) ?? 1);
@@ -129,12 +129,12 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
 
 const SECOND = 1_000_000;
 
-/** One and a half of the shortest election timeouts, in whole seconds, as leases are. */
+/** Returns 1.5 minimum election timeouts, rounded up because lease TTLs are whole seconds. */
 function leastTtlUs(electionTimeoutUsMin: Micros): Micros {
   return Math.ceil((electionTimeoutUsMin * 3) / 2 / SECOND) * SECOND;
 }
 
-/** Milliseconds to microseconds, once, when a run begins. */
+/** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
 export function resolveParams(given: { readonly [name: string]: Json }): EtcdParams {
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
   const raft = resolveRaft({ ...given, noop: true, preVoteReading: 'etcd', reads: 'log' });
@@ -151,7 +151,7 @@ export function resolveParams(given: { readonly [name: string]: Json }): EtcdPar
     wallClock: given['wallClock'] === true,
     ttlLeastUs,
     checkUs: SECOND / 2,
-    // Half of what an election takes: a new leader may be there when it asks again.
+    // Half the minimum election timeout, so a new Raft leader may be available by the retry.
     answerUs: Math.max(1000, Math.floor(raft.electionTimeoutUsMin / 2)),
   };
 }

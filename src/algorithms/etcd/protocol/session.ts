@@ -1,6 +1,6 @@
 /**
- * What a session asks and how it ends: requests that are repeated until they are answered, and what is
- * forgotten with a lease. The handlers are in `client.ts` and `election.ts`.
+ * Helpers shared by the etcd client and election handlers: tracking the pending request and ending
+ * a session.
  */
 import type { Awaited, ClientContext, ClientMessages, ClientState, EtcdMessages } from './types';
 
@@ -11,7 +11,10 @@ type Asking = Exclude<
   { readonly type: keyof ClientMessages }
 >;
 
-/** Sends a request that is sent again, elsewhere, until it is answered. */
+/**
+ * Records a new pending request, starts its timeout and returns its number. The caller sends the
+ * message.
+ */
 export function ask(s: ClientState, what: Awaited['what'], ctx: ClientContext): number {
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now, what };
@@ -23,13 +26,12 @@ export function tellStore(s: ClientState, message: Asking, ctx: ClientContext): 
   if (s.store !== null) ctx.send(s.store, message);
 }
 
-/** Asks for a lease. */
 export function askLease(s: ClientState, ctx: ClientContext): void {
   const number = ask(s, 'grant', ctx);
   tellStore(s, { type: 'LeaseGrant', number, ttl: ctx.params.ttlUs }, ctx);
 }
 
-/** True for the answer to what it asked last. */
+/** True if a reply with this kind and number answers the pending request. */
 export function isAwaited(s: ClientState, what: Awaited['what'], number: number): boolean {
   return s.awaited !== null && s.awaited.what === what && s.awaited.number === number;
 }
@@ -39,7 +41,6 @@ export function answered(s: ClientState, ctx: ClientContext): void {
   ctx.cancelTimer('answer');
 }
 
-/** Nothing of its campaign counts any more. */
 export function dropElection(s: ClientState, ctx: ClientContext): void {
   answered(s, ctx);
   s.rev = null;
@@ -56,7 +57,9 @@ function stopRenewing(s: ClientState, ctx: ClientContext): void {
   ctx.cancelTimer('leaseEnd');
 }
 
-/** The library renews no more and closes `Done()`. Whether anybody looks there is the program's affair. */
+/**
+ * The library stops renewing and closes `Done()`. The application reacts only if `careful` is on.
+ */
 export function doneWith(s: ClientState, why: string, ctx: ClientContext): void {
   if (ctx.when('DO1', ctx.params.careful)) {
     endSession(s, why, ctx);
@@ -67,7 +70,7 @@ export function doneWith(s: ClientState, why: string, ctx: ClientContext): void 
   s.isDone = true;
 }
 
-/** The program knows that its session is over: nothing of it counts any more. A new one begins at once. */
+/** Discards the lease and the election state, and immediately starts a new session. */
 export function endSession(s: ClientState, why: string, ctx: ClientContext): void {
   stopRenewing(s, ctx);
   s.lease = null;

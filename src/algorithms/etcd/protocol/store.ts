@@ -1,6 +1,7 @@
 /**
- * A replica of the store: Raft below it, the database made from Raft's log, the primary lessor on the leader.
- * Sources: etcd-io/etcd server/lease/lessor.go (leases, expiry, promotion), server/etcdserver (proposals).
+ * The etcd server. It builds the database from the Raft log, and the Raft leader acts as the
+ * primary lessor. Based on etcd-io/etcd server/lease/lessor.go (leases, expiry, promotion) and
+ * server/etcdserver (proposals).
  */
 import type { Micros } from '../../../engine/protocol';
 import { ROLE_NAMES, isAsked, propose, takeRole } from '../../shared/replicatedStore';
@@ -18,7 +19,7 @@ import type {
   Watch,
 } from './types';
 
-/** The log survives on disk; everything else is made from it again. */
+/** Only the Raft log survives a crash. All other state is rebuilt from it. */
 export function onStoreStart(call: 'start' | 'restart') {
   return (_s: StoreState, ctx: StoreContext): void => {
     ctx.rule('SV1');
@@ -27,14 +28,15 @@ export function onStoreStart(call: 'start' | 'restart') {
   };
 }
 
-// ---------------------------------------------------------------------------- leading or not
+// Raft leadership
 
-/** Raft won or lost leadership: the lessor is primary on the leader only. */
+/** Promotes or demotes the lessor, which is primary only on the Raft leader. */
 export function onRole(s: StoreState, news: object, ctx: StoreContext): void {
   const turn = takeRole(s, news, ctx);
   if (turn === 'won') {
     ctx.rule('SV2');
-    // Nobody else knows when leases were renewed last: each gets its whole time again.
+    // Only the previous Raft leader knew the last renewal times, so every lease gets its full TTL
+    // again.
     s.expiries = s.database.leases.map(({ lease, ttlUs }) => expiry(lease, ttlUs, ctx.now));
     ctx.setTimer('expiry', ctx.params.checkUs);
   }
@@ -50,7 +52,10 @@ function expiry(lease: number, ttlUs: Micros, now: Micros): Expiry {
   return { lease, fromUs: now, endUs: now + ttlUs, revoking: false };
 }
 
-/** False: this replica does not lead, and has said who does. Whoever it names another has its watches there. */
+/**
+ * Returns true on the Raft leader. Otherwise replies NotLeader, and drops the client's watches if
+ * it is redirected to a known leader.
+ */
 function leads(s: StoreState, ctx: StoreMessageContext): boolean {
   if (!ctx.when('SV4', s.role !== 'leader')) return true;
   if (s.leader !== null) {
@@ -61,14 +66,14 @@ function leads(s: StoreState, ctx: StoreMessageContext): boolean {
   return false;
 }
 
-/** A request that becomes a command: it is answered when the command is applied. */
+/** Creates a handler that proposes a request to Raft and replies once it is applied. */
 export function logged<M extends { readonly number: number }>(
   op: Exclude<Command['op'], 'expire'>,
 ) {
   return (s: StoreState, m: M, ctx: StoreMessageContext): void => {
     if (!leads(s, ctx)) return;
     ctx.rule('SV5');
-    // A new session has been told nothing yet.
+    // A new session knows of no leader yet.
     observe(s, op === 'grant' ? 0 : null, ctx);
     const { lease, rev, value, ttl } = m as Partial<{
       readonly lease: number;
@@ -83,8 +88,8 @@ export function logged<M extends { readonly number: number }>(
 }
 
 /**
- * Whoever asks is told of each leader of the election from now on, and of this one if it knows of another.
- * `seen`: the revision of the leader it knows of, 0 for none; null: it does not say.
+ * Subscribes the sender to leader changes and sends the current leader if the sender's view
+ * differs. `seen` is the revision of the leader it knows: 0 for none, null if not reported.
  */
 function observe(s: StoreState, seen: number | null, ctx: StoreMessageContext): void {
   const isKnown = s.observers.includes(ctx.from);
@@ -99,9 +104,9 @@ function tell(s: StoreState, clients: readonly string[], ctx: StoreContext): voi
   for (const client of clients) ctx.send(client, { type: 'Leader', ...news });
 }
 
-// ----------------------------------------------------------------------------------- applying
+// Applying log entries
 
-/** One entry of the log is committed. */
+/** Applies one committed Raft log entry. */
 export function onApply(s: StoreState, entry: object, ctx: StoreContext): void {
   const { command: text } = entry as { readonly command: string | null };
   s.applied += 1;
@@ -121,7 +126,6 @@ export function onApply(s: StoreState, entry: object, ctx: StoreContext): void {
   watching(s, was, ctx);
 }
 
-/** The answer to whoever asked for the command. */
 function answer(command: Command, result: Result, ctx: StoreContext): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
@@ -152,7 +156,9 @@ function answer(command: Command, result: Result, ctx: StoreContext): void {
   }
 }
 
-/** Leases are gone, and their keys with them: keep-alives that waited for it are told. */
+/**
+ * Stops tracking revoked leases and rejects the keep-alives that were waiting for the revocation.
+ */
 function revoked(s: StoreState, ctx: StoreContext): void {
   const isGone = (lease: number): boolean => !s.database.leases.some((one) => one.lease === lease);
   s.expiries = s.expiries.filter(({ lease }) => !isGone(lease));
@@ -162,7 +168,7 @@ function revoked(s: StoreState, ctx: StoreContext): void {
   s.parked = s.parked.filter((one) => !isGone(one.lease));
 }
 
-/** Tells those who wait for a key that is gone, and everybody if the first key is another. */
+/** Notifies the watchers of deleted keys, and all observers if the first key changed. */
 function watching(s: StoreState, was: Database, ctx: StoreContext): void {
   const woken = s.watchers.filter(({ rev }) => isGone(s.database, rev));
   if (ctx.when('WA2', woken.length > 0)) {
@@ -173,19 +179,19 @@ function watching(s: StoreState, was: Database, ctx: StoreContext): void {
   if (ctx.when('OB1', s.observers.length > 0)) tell(s, s.observers, ctx);
 }
 
-/** True if no key of the election has this create revision. */
+/** True if no election key has this create revision. */
 function isGone(database: Database, rev: number): boolean {
   return !queue(database).some(({ createRev }) => createRev === rev);
 }
 
-/** True if somebody else leads the election, or the leader says something else. */
+/** True if the election leader or its value changed. */
 function isNews(was: Observed | null, is: Observed | null): boolean {
   return was?.rev !== is?.rev || was?.value !== is?.value;
 }
 
-// ------------------------------------------------------------------------------------- leases
+// Leases
 
-/** Only the primary lessor renews: its clock is the one that counts. */
+/** Only the primary lessor renews leases, because expiry is measured on its clock. */
 export function onLeaseKeepAlive(s: StoreState, m: LeaseKeepAlive, ctx: StoreMessageContext): void {
   if (!leads(s, ctx)) return;
   const { lease } = m;
@@ -196,7 +202,7 @@ export function onLeaseKeepAlive(s: StoreState, m: LeaseKeepAlive, ctx: StoreMes
     ctx.reply({ type: 'LeaseKeepAliveReply', lease, ttl: 0 });
     return;
   }
-  // Over by the clock of the primary lessor: it can only be revoked.
+  // A lease that has expired on the primary lessor's clock can no longer be renewed.
   const isOver = known.revoking || ctx.now >= known.endUs;
   if (ctx.when('LK2', isOver, { leftMs: Math.max(0, known.endUs - ctx.now) / 1000 })) {
     const others = s.parked.filter((one) => one.lease !== lease);
@@ -209,7 +215,7 @@ export function onLeaseKeepAlive(s: StoreState, m: LeaseKeepAlive, ctx: StoreMes
   ctx.reply({ type: 'LeaseKeepAliveReply', lease, ttl });
 }
 
-/** Every half second: what has run out is revoked through the log, all at one revision. */
+/** Runs every 500 ms and proposes revoking all expired leases in a single revision. */
 export function onExpiry(s: StoreState, ctx: StoreContext): void {
   if (s.role !== 'leader') return;
   ctx.setTimer('expiry', ctx.params.checkUs);
@@ -219,15 +225,15 @@ export function onExpiry(s: StoreState, ctx: StoreContext): void {
   propose(s, { op: 'expire', leases: over.map(({ lease }) => lease) } as Command, ctx);
 }
 
-// ------------------------------------------------------------------------------------ watches
+// Watches
 
-/** Any replica serves watches, from what it has applied. */
+/** Any server can serve a watch from the entries it has applied. */
 export function onWatch(s: StoreState, m: Watch, ctx: StoreMessageContext): void {
   observe(s, null, ctx);
   watch(s, m.rev, ctx);
 }
 
-/** Waits for the end of a key; one that has ended already is told at once. */
+/** Watches a key for deletion. Replies immediately if the key is already gone. */
 function watch(s: StoreState, rev: number, ctx: StoreMessageContext): void {
   s.watchers = s.watchers.filter(({ client }) => client !== ctx.from);
   if (ctx.when('WA1', isGone(s.database, rev), { rev })) ctx.reply({ type: 'Deleted', rev });

@@ -1,6 +1,6 @@
 /**
- * The words of etcd as data: the replicated database, what replicas and clients keep, what they say. Types
- * only, so that checkers can read a state without knowing a handler.
+ * Database, state, message and parameter types of etcd. Contains only types, so that checkers can
+ * read a state without importing the handlers.
  */
 import type {
   Context,
@@ -14,13 +14,16 @@ import type { TO_CLIENTS, TO_STORE } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
 import type { EtcdRule } from '../presentation/rules';
 
-// ------------------------------------------------------------------------------- the database
+// Database
 
-/** A key of the store. Those of the election stand under its prefix; the lease gives the rest of the name. */
+/** A key-value entry. An election key's name is the election prefix followed by its lease ID. */
 export interface Key {
   readonly key: string;
   readonly value: string;
-  /** The revision at which it was created: its place in the queue, and a leader's fencing token. */
+  /**
+   * The revision at which the key was created. It is both the queue position and the leader's
+   * fencing token.
+   */
   readonly createRev: number;
   readonly modRev: number;
   readonly version: number;
@@ -28,24 +31,29 @@ export interface Key {
   readonly owner: NodeId;
 }
 
-/** A lease as every replica knows it. When it ends, only the primary lessor knows. */
+/** The replicated part of a lease. Only the primary lessor knows its expiry time. */
 export interface Lease {
   readonly lease: number;
   readonly ttlUs: Micros;
   readonly owner: NodeId;
 }
 
-/** What the log makes of the store: the same on every replica that has applied as much of it. */
+/**
+ * The replicated state, identical on all servers that have applied the same number of log entries.
+ */
 export interface Database {
-  /** Raised by every transaction that changes a key. */
+  /** Incremented by every transaction that changes a key. */
   readonly revision: number;
   readonly lastLease: number;
   readonly leases: readonly Lease[];
-  /** In the order in which they were created. */
+  /** All keys, in creation order. */
   readonly keys: readonly Key[];
 }
 
-/** What goes through the log. Those with `from` are answered by the replica that was asked. */
+/**
+ * A command in the Raft log. If it has `from`, the server that received the request replies to that
+ * client.
+ */
 export type Command =
   | { readonly op: 'grant'; readonly from: NodeId; readonly number: number; readonly ttlUs: Micros }
   | {
@@ -71,27 +79,27 @@ export type Command =
       readonly value: string;
     }
   | { readonly op: 'close'; readonly from: NodeId; readonly number: number; readonly lease: number }
-  /** By the primary lessor: these leases have run out. */
+  /** Proposed by the primary lessor for leases that have expired. */
   | { readonly op: 'expire'; readonly leases: readonly number[] };
 
-// ----------------------------------------------------------------------------------- replicas
+// Servers
 
-/** A request that waits until its command is applied. */
+/** A client request whose command has not been applied yet. */
 export interface Waiting {
   readonly from: NodeId;
   readonly number: number;
 }
 
-/** What the primary lessor knows of a lease, on its own clock. */
+/** A lease's current period on the primary lessor's clock. */
 export interface Expiry {
   readonly lease: number;
   readonly fromUs: Micros;
   readonly endUs: Micros;
-  /** It has run out, and its revocation is on its way through the log. */
+  /** True if the lease has expired and its revocation is waiting to be committed. */
   readonly revoking: boolean;
 }
 
-/** A keep-alive for a lease that has run out and is not yet revoked. */
+/** A keep-alive for a lease that has expired but is not yet revoked. */
 export interface Parked {
   readonly from: NodeId;
   readonly lease: number;
@@ -104,74 +112,80 @@ export interface Watcher {
 
 export type StoreRole = 'follower' | 'candidate' | 'leader';
 
-/** What a replica keeps beside Raft: all of it is made anew from the log after a crash. */
+/** The server's state outside Raft. It is rebuilt from the log after a crash. */
 export interface StoreState extends PartState {
   stable: { readonly id: NodeId };
   role: StoreRole;
   leader: NodeId | null;
   term: number;
-  /** How many entries of the log its database holds. */
+  /** The number of log entries applied to the database. */
   applied: number;
   database: Database;
-  /** Leader: requests whose commands are on their way through the log. */
+  /** Raft leader: requests whose commands are waiting to be committed. */
   waiting: readonly Waiting[];
-  /** Leader: the lessor is primary on it. Empty otherwise. */
+  /** Raft leader: the lease deadlines that it tracks as primary lessor. Empty on other servers. */
   expiries: readonly Expiry[];
   parked: readonly Parked[];
-  /** Clients that are told of each new leader of the election, and those that wait for a key. */
+  /** Clients that are notified of each new election leader. */
   observers: readonly NodeId[];
   watchers: readonly Watcher[];
 }
 
-// ------------------------------------------------------------------------------------ clients
+// Clients
 
-/** `outside`: without a session. `campaigning`: not yet in the queue. `waiting`: behind somebody. */
+/**
+ * An `outside` client has no session, a `campaigning` client is joining or leaving the queue, and a
+ * `waiting` client is behind another key.
+ */
 export type ClientRole = 'outside' | 'campaigning' | 'waiting' | 'leader';
 
-/** A request under way. */
+/** A request that the client has sent and that has no reply yet. */
 export interface Awaited {
   readonly number: number;
   readonly sentUs: Micros;
   readonly what: 'grant' | 'create' | 'range' | 'proclaim' | 'resign' | 'close';
 }
 
-/** Who leads the election, as the store told it. */
+/** The election leader as reported by a server. */
 export interface Observed {
   readonly rev: number;
   readonly owner: NodeId;
   readonly value: string;
 }
 
-/** All that a client keeps: a library inside a program, which forgets everything when it crashes. */
+/** The state of a client application and its etcd library. It is lost in a crash. */
 export interface ClientState extends PartState {
   stable: { readonly id: NodeId };
   role: ClientRole;
-  /** The replica it is connected to. */
+  /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
   awaited: Awaited | null;
   lease: number | null;
-  /** The session is over, and the program has not looked: nothing is renewed, all else goes on. */
+  /**
+   * True if the session has ended without the application noticing. Keep-alives stop, but
+   * everything else continues.
+   */
   isDone: boolean;
-  /** On its own clock: the library gives the lease up if no answer has come by then. */
+  /** Local time at which the library gives up the lease unless a keep-alive reply arrives. */
   leaseEnd: Micros | null;
   leaseLengthUs: Micros;
-  /** On its own clock: since then the library looks every second whether `leaseEnd` has passed. */
+  /** Local time at which the library began checking `leaseEnd` once a second. */
   looksFromUs: Micros | null;
-  /** A keep-alive has not been answered. */
+  /** True while a keep-alive is unanswered. */
   isRenewing: boolean;
-  /** The create revision of its own key; null: it has none. */
+  /** The create revision of the client's key, or null if it has no key. */
   rev: number | null;
-  /** What its key says. */
+  /** The current value of the client's key. */
   value: string;
-  /** What it wants its key to say, or null: that is what it says. */
+  /** The value that the client wants to write, or null if the key already has it. */
   wanted: string | null;
-  /** The key for whose end it waits, and whose that is. */
+  /** The preceding key, which the client is watching, and its owner. */
   before: { readonly rev: number; readonly owner: NodeId } | null;
   observed: Observed | null;
 }
 
-// ----------------------------------------------------------------------------------- messages
+// Messages
 
 export type StoreMessages = MessagesOf<typeof TO_STORE>;
 export type LeaseKeepAlive = StoreMessages['LeaseKeepAlive'];
@@ -191,30 +205,33 @@ export type NotLeader = ClientMessages['NotLeader'];
 
 export type EtcdMessages = StoreMessages & ClientMessages;
 
-/** `expiry`: the primary lessor looks for leases that have run out. */
+/** `expiry` makes the primary lessor check for expired leases. */
 export type StoreTimer = 'expiry';
 
-/** `answer`: how long it waits for one. `renew`: the next keep-alive. `leaseEnd`: it looks whether its lease is over. */
+/**
+ * `answer` is the request timeout, `renew` sends the next keep-alive, and `leaseEnd` checks whether
+ * the lease has expired.
+ */
 export type ClientTimer = 'answer' | 'renew' | 'leaseEnd';
 
-// --------------------------------------------------------------------------------- parameters
+// Parameters
 
-/** Parameters as handlers read them, Raft's for the replicas among them: microseconds. */
+/** Resolved etcd parameters, including the servers' Raft parameters. Times are in microseconds. */
 export interface EtcdParams extends RaftParams {
   readonly ttlUs: Micros;
   readonly keepAliveUs: Micros;
   readonly replicas: number;
-  /** The program watches `session.Done()`. */
+  /** Whether the application watches `session.Done()`. */
   readonly careful: boolean;
-  /** Who waited looks at its own key before it leads. */
+  /** Whether a candidate checks that its own key exists before it becomes the leader. */
   readonly checkKey: boolean;
-  /** The leases of the store end by its wall clock. */
+  /** Whether servers expire leases by their wall clock instead of a monotonic clock. */
   readonly wallClock: boolean;
-  /** Derived: the shortest lease that the store grants. */
+  /** Derived: the shortest TTL that a server grants. */
   readonly ttlLeastUs: Micros;
-  /** How often the primary lessor looks for leases that have run out. */
+  /** How often the primary lessor checks for expired leases. */
   readonly checkUs: Micros;
-  /** How long a client waits for an answer before it asks another replica. */
+  /** How long a client waits for a reply before it tries another server. */
   readonly answerUs: Micros;
 }
 

@@ -1,9 +1,12 @@
-/** What theory lets one expect of elections on etcd under each fault, and why some cells come out otherwise. */
+/**
+ * The outcomes that theory predicts for etcd under each fault, and the reasons why some experiments
+ * differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
-  // A service decides who may lead; what its clients believe rests on pauses and on the rate of clocks. What clocks
-  // show plays no part: leases end by one that never jumps.
+  // The service decides who leads, but what its clients believe depends on pauses and clock rates.
+  // Clock jumps do not matter, because leases use a monotonic clock.
   ['etcd', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 

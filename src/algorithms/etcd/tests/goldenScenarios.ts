@@ -1,4 +1,6 @@
-/** etcd in its own troubles: leases, the queue and both leaders, with replicas among those that fail. */
+/**
+ * Golden scenarios for etcd, covering leases, the queue, and failures of both clients and servers.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 const QUICK = { ttlMs: 3000, keepAliveMs: 800 };

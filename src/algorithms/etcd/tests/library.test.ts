@@ -1,6 +1,6 @@
 /**
- * What the Go library really does for a program, and what it leaves to it: retries, the end of a session, and
- * who is told that it leads. By etcd 3.5 and later.
+ * Tests that the client behaves like the Go library of etcd 3.5 and later: retries, session expiry,
+ * and which clients become the leader.
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
@@ -31,7 +31,10 @@ function play(
 const leaders = (run: Played): readonly string[] =>
   run.view.candidates.filter((id) => run.view.node(id).up && run.client(id).role === 'leader');
 
-/** When a client sent messages of a type, ms, and to whom. */
+/**
+ * Returns the time in milliseconds and the recipient of each message of this type that a client
+ * sent.
+ */
 function sent(run: Played, node: string, type: string): readonly (readonly [number, string])[] {
   return run.steps.flatMap((step) =>
     step.node === node
@@ -44,8 +47,8 @@ function sent(run: Played, node: string, type: string): readonly (readonly [numb
   );
 }
 
-describe('a replica dies', () => {
-  it('as a machine: the keep-alive goes to the next replica 500 ms later, and no session is lost', () => {
+describe("a server crash", () => {
+  it("moves the keep-alive to the next server 500 ms later after a power loss, keeping all sessions", () => {
     const run = play([{ atMs: 10_000, do: 'crash', node: 'store-leader', how: 'power' }]).to(
       90_000,
     );
@@ -58,7 +61,7 @@ describe('a replica dies', () => {
     for (const rule of ['DO1', 'DO2', 'DO3']) expect(run.applied(rule)).toEqual([]);
   });
 
-  it('as a process: who waits hears of it, and watches at the next replica within 100 ms', () => {
+  it("moves the watch to the next server within 100 ms after a process crash", () => {
     const run = play([
       { atMs: 10_000, do: 'crash', node: 'store-leader' },
       { atMs: 13_000, do: 'act', node: 'leader', action: 'resign' },
@@ -66,12 +69,12 @@ describe('a replica dies', () => {
     const [watch] = sent(run, 'n2', 'Watch').filter(([ms]) => ms > 10_000);
     expect(watch?.[0]).toBe(10_010);
     expect(run.view.node(watch?.[1] ?? '').up).toBe(true);
-    // Long before the next keep-alive is due.
+    // The failover completes long before the next keep-alive is due.
     expect(run.seated().at(-1)?.[0]).toBe('n2');
     expect(run.seated().at(-1)?.[2]).toBeLessThan(13_000 + 1500);
   });
 
-  it('and then the leader: the next one leads when its lease has run out, not a lease later', () => {
+  it("does not delay a later leader failover beyond one lease TTL", () => {
     const run = play(
       [
         { atMs: 10_000, do: 'crash', node: 'store-leader', how: 'power' },
@@ -84,8 +87,8 @@ describe('a replica dies', () => {
   });
 });
 
-describe('the end of a lease, as the library counts it', () => {
-  it('counts from when the answer came, and is looked at once a second', () => {
+describe("client-side lease expiry", () => {
+  it("counts from the last reply and is checked once a second", () => {
     const cut: Command = { atMs: 5000, do: 'partition', groups: [['leader'], ['rest']] };
     for (let seed = 1; seed <= 10; seed++) {
       const scenario = { seed: `${seed}`, network: { delayMs: [5, 15] as [number, number] } };
@@ -100,53 +103,53 @@ describe('the end of a lease, as the library counts it', () => {
   });
 });
 
-describe('a program that does not watch session.Done()', () => {
-  /** Nothing can be renewed for longer than a lease; then the store is whole again. */
+describe("an application that does not watch session.Done()", () => {
+  /** The cluster has no quorum for longer than a lease TTL, then recovers. */
   const outage: readonly Command[] = [
     { atMs: 5000, do: 'crash', node: ['s1', 's2'] },
     { atMs: 12_000, do: 'restart', node: ['s1', 's2'] },
   ];
 
-  it('is told that it leads, and so is everybody else (etcd-io/etcd#11007)', () => {
+  it("ends up with every candidate as leader (etcd-io/etcd#11007)", () => {
     const run = play(outage, { ttlMs: 3000 }).to(60_000);
     expect(leaders(run)).toEqual(['n1', 'n2', 'n3']);
     expect(run.view.seats).toEqual([]);
   });
 
-  it('as one that does watch it, there is one leader', () => {
+  it("has a single leader once careful is on", () => {
     const run = play(outage, { ttlMs: 3000, careful: true }).to(60_000);
     expect(leadersAtOnce(run)).toBe(1);
     expect(leaders(run)).toHaveLength(1);
     expect(run.view.seats).toHaveLength(1);
   });
 
-  it('as one that looks at its own key, nobody leads without one', () => {
+  it("never starts leading without a key once checkKey is on", () => {
     const run = play(outage, { ttlMs: 3000, checkKey: true }).to(60_000);
     expect(run.applied('EL5')).toHaveLength(2);
     expect(run.view.seats).toHaveLength(1);
-    // The old leader never asks again.
+    // The old leader never checks its key again.
     expect(leaders(run)).toContain('n1');
   });
 });
 
-describe('clocks', () => {
+describe("a clock jump", () => {
   const ahead: Command = { atMs: 5000, do: 'clock', node: 's1', jumpMs: 60_000 };
   const given = { replicas: 1, ttlMs: 10_000 };
 
-  it('that are set end no lease', () => {
+  it("expires no lease by default", () => {
     const run = play([ahead], given).to(20_000);
     expect(run.applied('LE1')).toEqual([]);
     expect(run.seated()).toHaveLength(1);
   });
 
-  it('that are set end all leases at once, if the store reads the wall clock', () => {
+  it("expires all leases at once if the server uses the wall clock", () => {
     const run = play([ahead], { ...given, wallClock: true }).to(20_000);
     expect(run.applied('LE1')[0]).toBeLessThan(5600);
     expect(run.store('s1').database.leases).toEqual([]);
   });
 });
 
-it('PreVote is on, as since etcd 3.5.0', () => {
+it("enables PreVote by default, as etcd does since 3.5.0", () => {
   const usual = Object.fromEntries(params.map(({ name, default: value }) => [name, value]));
   expect(resolveParams(usual)).toMatchObject({
     preVote: true,

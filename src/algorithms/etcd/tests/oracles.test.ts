@@ -1,4 +1,7 @@
-/** Published numbers and cases of etcd's election, by the ids of the list of oracles. */
+/**
+ * Checks etcd's election against published results and test cases. Each test is named by its oracle
+ * ID.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import { EMPTY, applied, head, queue } from '../protocol/database';
@@ -21,7 +24,7 @@ function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scen
   };
 }
 
-/** A database after commands of n1 and n2, numbered as they come. */
+/** Applies the commands in order as requests from n1 and returns the database. */
 function after(commands: readonly Partial<LogCommand>[], from: Database = EMPTY): Database {
   return commands.reduce<Database>(
     (database, command, number) =>
@@ -37,8 +40,8 @@ const create = (lease: number, value: string): Partial<LogCommand> => ({
   value,
 });
 
-describe('numbers', () => {
-  it('O-L16: no lease is shorter than one and a half election timeouts, in whole seconds', () => {
+describe("published values", () => {
+  it("O-L16: grants no lease shorter than 1.5 election timeouts, rounded up to whole seconds", () => {
     expect(resolveParams(defaults).ttlLeastUs).toBe(2_000_000);
     const quick = { ...defaults, electionTimeoutMs: [150, 300] };
     expect(resolveParams(quick).ttlLeastUs).toBe(1_000_000);
@@ -46,7 +49,7 @@ describe('numbers', () => {
     expect(run.client('n1').leaseLengthUs).toBe(2_000_000);
   });
 
-  it('O-L17: a lease is revoked within 500 ms after its end, never before', () => {
+  it("O-L17: revokes a lease within 500 ms after it expires, and never earlier", () => {
     for (let seed = 1; seed <= 20; seed++) {
       const crash: Command = { atMs: [4000, 5000], do: 'crash', node: 'leader' };
       const run = playScenario(store([crash], { seed: `${seed}` })).to(10_000);
@@ -61,7 +64,7 @@ describe('numbers', () => {
     }
   });
 
-  it('O-L19: a leader dies, one of n is woken, and the next create revision leads', () => {
+  it("O-L19: notifies only one candidate when the leader crashes, and the next create revision leads", () => {
     for (const nodes of [3, 5, 10]) {
       const crash: Command = { atMs: 5000, do: 'crash', node: 'leader' };
       const run = playScenario(store([crash], { nodes })).to(10_000);
@@ -80,8 +83,8 @@ describe('numbers', () => {
   });
 });
 
-describe('cases', () => {
-  it('C-K1: the session of the leader is closed, and observers see the next', () => {
+describe("published test cases", () => {
+  it("C-K1: reports the next leader to observers when the leader closes its session", () => {
     const close: Command = { atMs: 5000, do: 'act', node: 'leader', action: 'close' };
     const run = playScenario(store([close])).to(6000);
     const [first, second] = run.seated();
@@ -90,7 +93,7 @@ describe('cases', () => {
     expect(run.client(third).observed?.owner).toBe(second?.[0]);
   });
 
-  it('C-K2: the same lease campaigns again: another value, the same create revision', () => {
+  it("C-K2: changes the value but not the create revision when the same lease campaigns again", () => {
     const twice = after([GRANT, create(1, 'abc'), create(1, 'def')]);
     expect(head(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
     const said = after([{ op: 'proclaim', lease: 1, rev: 1, value: 'def' }], twice);
@@ -107,7 +110,7 @@ describe('cases', () => {
     expect(run.seated()).toHaveLength(1);
   });
 
-  it('C-K3: a key whose name begins like that of the election is not in it', () => {
+  it("C-K3: excludes a key whose name merely starts with the election name", () => {
     const trap: Key = {
       key: 'electiona',
       value: '',

@@ -1,4 +1,4 @@
-/** Runs of etcd for tests. For tests only. */
+/** Test helpers that run an etcd scenario and expose its server, client and Raft states. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import type { RaftState } from '../../raft/protocol/types';
@@ -20,7 +20,7 @@ export class Played extends Playing {
   }
 }
 
-/** Plays a scenario document, checked as strictly as a link. */
+/** Validates a scenario document as strictly as a share link and creates a run from it. */
 export function playDocument(document: unknown, algorithm: Algorithm = etcd): Played {
   return new Played(scenarioOf(document, algorithm), algorithm);
 }

@@ -1,4 +1,4 @@
-/** What each preset promises in its `watch` text is what happens. */
+/** Checks that each etcd preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { leadersAtOnce } from '../../shared/testing/playing';
 import type { Scenario } from '../../../scenario/types';
@@ -7,19 +7,18 @@ import { playDocument } from './runs';
 import type { Played } from './runs';
 import { examplesOf } from '../../../scenario/examples';
 
-/** An example, with some switches set otherwise. */
+/** Runs a preset with optional parameter overrides. */
 function play(id: string, params: Scenario['params'] = {}): Played {
   const example = examplesOf(algorithm).find((one) => one.id === id)
     ?.scenario as unknown as Scenario;
   return playDocument({ ...example, params: { ...example.params, ...params } });
 }
 
-/** Who believes at the end that it leads. */
 const leaders = (run: Played): readonly string[] =>
   run.view.candidates.filter((id) => run.view.node(id).up && run.client(id).role === 'leader');
 
 describe('presets of etcd', () => {
-  it('typical: the lease runs out, one candidate is woken, and it leads', () => {
+  it("typical: notifies one candidate when the lease expires, and that candidate takes over", () => {
     const run = play('typical').to(10_000);
     const [expired = 0] = run.applied('LE1');
     expect(expired).toBeGreaterThan(5000 + 1000);
@@ -32,7 +31,7 @@ describe('presets of etcd', () => {
     expect(run.seated()[1]?.[2]).toBeGreaterThan(expired);
   });
 
-  it('best: the next leads at once, twice', () => {
+  it("best: fails over immediately after a resignation and after a session close", () => {
     const run = play('best').to(10_000);
     const [, second, third] = run.seated();
     expect(second?.[2]).toBeLessThan(5000 + 150);
@@ -41,25 +40,25 @@ describe('presets of etcd', () => {
     expect(run.applied('LE1')).toEqual([]);
   });
 
-  it('worst: the new store leader begins every lease anew', () => {
+  it("worst: resets every lease on the new Raft leader", () => {
     const run = play('worst').to(18_000);
     const promoted = run.applied('SV2')[1] ?? 0;
     expect(promoted).toBeGreaterThan(9000);
     expect(run.applied('LE1')[0]).toBeGreaterThanOrEqual(promoted + 5000);
     expect(run.seated()).toHaveLength(2);
-    // Without that it would have been over by 5000 + 5000 + 500.
+    // Without the reset, the lease would have been revoked by 5000 + 5000 + 500 ms.
     expect(run.seated()[1]?.[2]).toBeGreaterThan(14_000);
     expect(run.roles('n2').some(([ms, role]) => ms > 2500 && role === 'outside')).toBe(false);
   });
 
-  it('pause: two believe for good; with `careful` the sleeper stops when it wakes', () => {
+  it("pause: leaves two leaders indefinitely, unless `careful` stops the old one when it resumes", () => {
     expect(leaders(play('pause').to(60_000))).toEqual(['n1', 'n2']);
     const careful = play('pause', { careful: true });
     expect(leaders(careful.to(10_900))).toEqual(['n1', 'n2']);
     expect(leaders(careful.to(11_050))).toEqual(['n2']);
   });
 
-  it('stuck-disk: nobody notices until something is written, then the servers choose anew', () => {
+  it("stuck-disk: elects a new Raft leader only once a write stalls", () => {
     const run = play('stuck-disk').to(5190);
     expect(run.view.node('s3')).toMatchObject({ diskStuck: true, writingUntilUs: null });
     run.to(6000);
@@ -71,14 +70,14 @@ describe('presets of etcd', () => {
     expect(run.seated()[1]?.[2]).toBeGreaterThan(5200 + 1000);
   });
 
-  it('two believe where an example says so, and nowhere else', () => {
+  it("shows split brain only in the presets that describe it", () => {
     const two = examplesOf(algorithm).flatMap(({ id }) =>
       leadersAtOnce(play(id).to(14_000)) > 1 ? [id] : [],
     );
     expect(two).toEqual(['pause', 'cut-off', 'just-too-late', 'fenced', 'drift']);
   });
 
-  it('cut-off: the next one leads less than a second before the old one stops', () => {
+  it("cut-off: overlaps the old and new leaders for less than a second", () => {
     const run = play('cut-off').to(11_000);
     const next = run.seated()[1]?.[2] ?? 0;
     const [stopped = 0] = run.roles('n1').findLast(([, role]) => role === 'outside') ?? [];
@@ -86,7 +85,7 @@ describe('presets of etcd', () => {
     expect(stopped - next).toBeLessThan(1000);
   });
 
-  it('mid-queue: one is woken, behind another key; the leader stays', () => {
+  it("mid-queue: notifies at most one candidate, which keeps waiting under the same leader", () => {
     const run = play('mid-queue').to(12_000);
     expect(run.seated()).toHaveLength(1);
     const woken = run.delivered('Deleted');
@@ -94,7 +93,7 @@ describe('presets of etcd', () => {
     for (const [, node] of woken) expect(run.client(node).role).toBe('waiting');
   });
 
-  it('store-cut: the leader stops when nothing has come for a lease, and the store leader before it', () => {
+  it("store-cut: makes the Raft leader step down, then the leader after a TTL without replies", () => {
     const run = play('store-cut').to(20_000);
     const [first] = run.seated();
     const left = run.roles(first?.[0] ?? '').findLast(([, role]) => role === 'outside');
@@ -106,7 +105,7 @@ describe('presets of etcd', () => {
     expect(run.seated().at(-1)?.[2]).toBeGreaterThan(12_000);
   });
 
-  it('proclaim: every session hears the new word', () => {
+  it("proclaim: delivers the new value to every session", () => {
     const run = play('proclaim').to(7000);
     for (const node of ['n2', 'n3']) {
       expect(run.client(node).observed?.value).toBe('another word');
@@ -114,19 +113,19 @@ describe('presets of etcd', () => {
     expect(run.seated()).toHaveLength(1);
   });
 
-  it('stale-store: the old store leader commits nothing, and its entries are replaced', () => {
+  it("stale-store: overwrites the stale Raft leader’s uncommitted entries", () => {
     const run = play('stale-store').to(12_000);
     expect(run.applied('raft:AE5').length).toBeGreaterThan(0);
     expect(run.seated().at(-1)?.[2]).toBeGreaterThan(5900);
   });
 
-  it('just-too-late: the keep-alive waits and fails', () => {
+  it("just-too-late: defers the keep-alive and then rejects it", () => {
     const run = play('just-too-late').to(9000);
     expect(run.applied('LK2')).toHaveLength(1);
     expect(run.seated()).toHaveLength(2);
   });
 
-  it('fenced: the write of the old leader is refused, and only then does it stop', () => {
+  it("fenced: stops the stale leader only when its write is rejected", () => {
     const run = play('fenced').to(9499);
     expect(leaders(run)).toEqual(['n1', 'n2']);
     run.to(11_000);
@@ -134,45 +133,45 @@ describe('presets of etcd', () => {
     expect(leaders(run)).toEqual(['n2']);
   });
 
-  it('drift: woken without a key, it leads beside the real leader', () => {
+  it("drift: lets a candidate without a key lead alongside the real leader", () => {
     const run = play('drift').to(9000);
     expect(leaders(run)).toEqual(['n2', 'n3']);
     expect(run.seated().map(([node]) => node)).toEqual(['n1', 'n3']);
   });
 
-  it('own-key: it looks, and does not lead', () => {
+  it("own-key: keeps a candidate from leading once it finds its key is gone", () => {
     const run = play('own-key').to(9000);
     expect(leaders(run)).toEqual(['n3']);
     expect(run.applied('EL5', 'n2')).toHaveLength(1);
   });
 
-  it('split-vote: three votes for three, and no session until somebody wins', () => {
+  it("split-vote: grants no lease until a Raft leader is elected", () => {
     const run = play('split-vote').to(7000);
     expect(run.applied('raft:RVR4').length).toBeGreaterThan(0);
     const elected = run.applied('SV2')[0] ?? Infinity;
     expect(run.applied('SE2')[0]).toBeGreaterThan(elected);
   });
 
-  it('left-behind: the replica that was cut off is refused, for its term is old', () => {
+  it("left-behind: rejects the previously partitioned server’s stale term", () => {
     const run = play('left-behind').to(5000);
     expect(run.applied('raft:RV1')).toEqual([3910, 3910]);
   });
 
-  it('written-before: the old entry waits for one of the new term, and then n3 has its lease', () => {
+  it("written-before: grants n3’s lease once an entry of the new term commits", () => {
     const run = play('written-before').to(10_000);
     const [waits = 0] = run.applied('raft:C2');
     expect(waits).toBeGreaterThan(4300);
     expect(run.delivered('LeaseGrantReply', waits).map(([, to]) => to)).toContain('n3');
   });
 
-  it('all-restart: the database is back as it was', () => {
+  it("all-restart: restores the database from the log", () => {
     const run = play('all-restart').to(9900);
     const best = ['s1', 's2', 's3'].map((id) => run.store(id).database.lastLease);
     expect(Math.max(...best)).toBeGreaterThanOrEqual(3);
     expect(run.applied('SV2').length).toBeGreaterThan(1);
   });
 
-  it('pre-vote: the returning replica is refused, and the store leader stays', () => {
+  it("pre-vote: rejects the returning server and keeps the Raft leader", () => {
     const run = play('pre-vote').to(7500);
     expect(run.applied('raft:PVR4').length).toBeGreaterThan(0);
     expect(run.applied('SV3').filter((ms) => ms > 3500)).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * Golden traces: a hand-over and a change of the store leader as text, with rules, so that any change of
- * behaviour shows up as a diff that a person can judge. `npx vitest run -u` writes them anew.
+ * Golden traces of an etcd leader failover and a Raft failover. Runs are stored as text, so any
+ * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
 import { goldenTrace } from '../../../engine/testing/golden';

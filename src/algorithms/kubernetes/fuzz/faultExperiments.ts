@@ -1,15 +1,15 @@
 /**
- * What faults do to the Kubernetes leader election: pauses and clocks that outlast a lease, an API server
- * that cannot be reached.
+ * Fault experiments for Kubernetes leader election: a paused leader, a slow clock and an API server
+ * outage.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { breaks, isLeaderless } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** IDs of the properties that must hold under every fault. */
 const SAFE = ['K1', 'K2', 'K4', 'K5'];
 
-/** A tenth of the usual times. */
+/** Shorter timings than the client-go defaults (15 s, 10 s and 2 s). */
 const QUICK = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
 
 function three(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
@@ -62,5 +62,4 @@ export function crashApiServer(seed: string): Scenario {
   return three(seed, 1000, [{ atMs: 500, do: 'crash', node: 's1' }]);
 }
 
-/** What faults do to it. */
 export const cells: readonly Cell[] = [pause, drift, alone];

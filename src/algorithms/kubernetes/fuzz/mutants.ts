@@ -1,4 +1,7 @@
-/** The Kubernetes leader election with one mistake each, as one can get leases and versions wrong. */
+/**
+ * Mutants of Kubernetes leader election, each with one bug in its handling of leases or resource
+ * versions.
+ */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
 import type { candidateOf, serverOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -14,7 +17,7 @@ type CandidateState = After<typeof candidateOf>;
 
 const mutant = createMutantFactory('kubernetes');
 
-/** The same for the API server. */
+/** Creates a mutant whose bug is in the API server rather than in the candidates. */
 function serverMutant(
   id: string,
   breaks: string,
@@ -40,7 +43,7 @@ const blind = onMessage('Update', (handle) => (state, m, ctx) => {
   handle(state, { ...m, resourceVersion }, ctx);
 });
 
-/** It believes the time that the record bears, as the clock of whoever wrote it showed it. */
+/** The candidate trusts the stored `renewTime`, which comes from the holder's clock. */
 const storedTime = onMessage('GetReply', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
   const s = as<CandidateState>(state);
@@ -65,7 +68,7 @@ const sameCount = onMessage('GetReply', (handle) => (state, m, ctx) => {
   handle(state, m, disguised<Context>(ctx, { send }) as MessageContext);
 });
 
-/** What it sees of the time while it leads: the deadline is never there. */
+/** Returns a context in which a leader's clock never reaches its renew deadline. */
 function timeless<C extends Context>(state: CandidateState, ctx: C): C {
   const { leading, deadline } = state;
   if (!leading || deadline === null || ctx.now < deadline) return ctx;
@@ -89,7 +92,10 @@ const neverStops: Change = (part) => {
   return [...messages, ...timers, sleeps].reduce((changed, change) => change(changed), part);
 };
 
-/** A leader's deadline counts from the answer and not from the sending. */
+/**
+ * The leader measures its deadline from when the reply arrived instead of when the request was
+ * sent.
+ */
 const countsLate = onMessage('UpdateReply', (handle) => (state, m, ctx) => {
   const s = as<CandidateState>(state);
   if (s.pending !== null) s.pending = { ...s.pending, sentUs: ctx.now };

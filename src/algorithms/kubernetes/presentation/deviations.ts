@@ -1,9 +1,12 @@
-/** The differences from client-go that can decide a run. */
+/** Detects the differences from client-go that can change the outcome of a run. */
 import type { Deviation, Fact, Step } from '../../../engine/protocol';
 import { appliesRule, findNewFacts } from '../../shared/deviations';
 import type { CandidateState, KubernetesParams } from '../protocol/types';
 
-/** A process leads again although it has given up leadership since it last started. */
+/**
+ * True if a process becomes the leader again after losing leadership, without having restarted in
+ * between.
+ */
 function leadsAgain(step: Step, facts: readonly Fact[]): boolean {
   return findNewFacts(step, facts).some((fresh) => {
     if (fresh.fact !== 'role' || fresh.role !== 'leader') return false;
@@ -17,7 +20,10 @@ function leadsAgain(step: Step, facts: readonly Fact[]): boolean {
   });
 }
 
-/** A leader steps down without one attempt since its last renewal. client-go would start a full round first. */
+/**
+ * True if a leader steps down without having made any attempt since its last renewal. client-go
+ * would run a full round of retries first.
+ */
 function stopsBetweenRounds(step: Step): boolean {
   if (!appliesRule(step, 'RD1')) return false;
   const { deadline, triedUs } = step.before as CandidateState;

@@ -1,6 +1,6 @@
 /**
- * The rules by id, with the names of client-go: pseudocode, conditions and sentences. The handlers decide them;
- * nothing in here does.
+ * Pseudocode, conditions and captions for each Kubernetes rule, using client-go's names. This table
+ * only describes the rules; the protocol handlers implement them.
  */
 import type { Json, Values } from '../../../engine/protocol';
 import { pseudocodeOf } from '../../../sdk/ruleTable';
@@ -14,14 +14,14 @@ const STORE = 'Kubernetes API: writes are conditional on resourceVersion';
 
 const ms = (us: number): number => Math.round(us) / 1000;
 
-/** Sentences name the node, not its process. */
+/** Captions name the holder's node rather than its process identity. */
 const byNode = (holder: Json | undefined): Json =>
   typeof holder === 'string' ? nodeOf(holder) : null;
 const holderOf = ({ values }: Told<unknown, unknown>): Values => ({
   holder: byNode(values['holder']),
 });
 
-/** For how long it may go on leading by this answer, by its own clock. */
+/** Formats how long the leader may keep leading after this reply, by its own clock. */
 const left = ({ values }: Told<unknown, unknown>): Values => {
   const us = Number(values['deadline']) - Number(values['now']);
   const isLong = us >= 1_000_000;

@@ -1,4 +1,4 @@
-/** The words of the Kubernetes leader election in English; its sentences stand with the rules. */
+/** English UI text for Kubernetes leader election. Step captions are defined with the rules. */
 export const en: { readonly [key: string]: string } = {
   'kind.replica': 'API server',
   'kind.candidate': 'candidate',

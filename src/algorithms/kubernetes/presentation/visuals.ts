@@ -1,6 +1,6 @@
 /**
- * How the Kubernetes leader election looks: the API server above, the candidates below, the lease of a
- * leader as two arcs. Data and pure functions of a state.
+ * Presentation of Kubernetes leader election: the API server above the candidates, and the leader's
+ * lease as two arcs. Contains only data and pure functions of state.
  */
 import type {
   AnyMessage,
@@ -52,7 +52,7 @@ const messages: Face['messages'] = {
   CreateReply: written('CR'),
   Update: ({ holder, acquireTime, renewTime }) => {
     if (holder === null) return look('Update.free', 'U', 'announce', 'ask');
-    // Who takes the lease over writes both times at once.
+    // A candidate that acquires the lease sets `acquireTime` and `renewTime` to the same value.
     const isTaken = acquireTime === renewTime;
     return isTaken ? look('Create', 'U', 'request', 'ask') : look('Update', 'U', 'request', 'ask');
   },
@@ -61,14 +61,14 @@ const messages: Face['messages'] = {
     look(number === undefined ? 'Reset' : 'Reset.refused', 'RST', 'refusal', 'no'),
 };
 
-// -------------------------------------------------------------------------------- ornaments
+// Decorations
 
-/** What the API server has stored. */
 const storedIn = (world: WorldView): Stored => world.node(SERVER).durable as Stored;
 
 /**
- * The first instant at which another process would take the record over, and on whose clock. Who has not
- * read it as it is will read it before it writes, and then waits for a whole lease.
+ * Returns the earliest time at which another process could take over the lease, and the clock it is
+ * measured on. A candidate that has not seen the current record must read it first and then wait a
+ * full lease duration.
  */
 function takenFrom(leader: NodeId, world: WorldView): Until {
   const { leaseUs } = world.params as KubernetesParams;
@@ -89,7 +89,10 @@ function takenFrom(leader: NodeId, world: WorldView): Until {
   return first ?? whole;
 }
 
-/** While nobody leads, the record still names somebody: everybody else waits until it has been left alone long enough. */
+/**
+ * Describes the lease that blocks an election while there is no leader: the record still names a
+ * holder, so the other candidates must wait for it to expire.
+ */
 function heldBy(world: WorldView): Held | null {
   const holder = storedIn(world).record?.holder ?? null;
   if (holder === null) return null;
@@ -97,7 +100,7 @@ function heldBy(world: WorldView): Held | null {
   const { up, state } = world.node(of);
   const { identity, observed, pending } = state as CandidateState;
   const isIt = up && identity === holder;
-  // It has only just written its name, or is giving the record back.
+  // The holder has only just acquired the lease, or is releasing it.
   if (isIt && (observed === null || (pending?.record ?? null) !== null)) return null;
   const { leaseUs } = world.params as KubernetesParams;
   return {
@@ -137,7 +140,7 @@ function ofServer({ stable: { record } }: ServerState): readonly Ornament[] {
   return [{ kind: 'token', value: record.leaderTransitions, label: 'mark.transitions' }];
 }
 
-// -------------------------------------------------------------------------------- variables
+// Variables
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
@@ -187,7 +190,7 @@ export const face: Face = {
   },
   kinds: { replica, candidate: { glyph: 'server', word: 'kind.candidate', place: 'main' } },
   messages,
-  // Every try is a message there and one back, day and night.
+  // Polls and successful renewal replies never stop, so they count as routine traffic.
   routine: ({ type, done, holder, found }) => {
     if (type === 'Get') return true;
     if (type === 'GetReply') return found === true && holder !== null;

@@ -1,6 +1,6 @@
 /**
- * Claims about candidates: when they may take over (K2), when they must stop (K5), that they get somewhere
- * (K6), and what all of it is for: one leader at a time (K7).
+ * Properties of Kubernetes candidates: when they may take over (K2), when they must step down (K5),
+ * liveness (K6), and at most one leader at a time (K7).
  */
 import type { GetReply, KubernetesParams, Written } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -10,7 +10,10 @@ import { candidateOf, forgotten, nowOf, paramsOf } from './view';
 
 const isBirth = ({ event }: Step): boolean => event.kind === 'start' || event.kind === 'restart';
 
-/** The answer that the step brought, if the candidate waited for it. */
+/**
+ * Returns the reply delivered in this step if it matches the candidate's pending request, otherwise
+ * null.
+ */
 function answerOf<M>(step: Step, ...types: readonly string[]): M | null {
   const { event, message } = step;
   if (event.kind !== 'deliver' || message === null || !types.includes(message.type)) return null;
@@ -18,7 +21,7 @@ function answerOf<M>(step: Step, ...types: readonly string[]): M | null {
   return pending?.number === message['number'] ? (message as unknown as M) : null;
 }
 
-/** A record as it was first seen. */
+/** A serialized Lease record and the local time at which a candidate first saw it. */
 interface Sighting {
   readonly record: string;
   readonly us: Micros;
@@ -71,7 +74,7 @@ export const stopsInTime: Property = {
   assumes: '',
   source: 'client-go, leaderelection.go: renew',
   start: () => {
-    /** When each candidate sent the write under way, and the last one that was accepted. */
+    /** For each candidate, the send times of its pending write and of its last accepted write. */
     const sent = history<NodeId, Micros>();
     const accepted = history<NodeId, Micros>();
     return remembering([sent, accepted], {
@@ -84,7 +87,7 @@ export const stopsInTime: Property = {
         const answer = answerOf<Written>(step, 'CreateReply', 'UpdateReply');
         const sentUs = sent.get(node);
         if (answer?.done === true && sentUs !== undefined) {
-          // A clock may be set back: what was accepted before still counts by what it shows.
+          // A clock can jump backward, so keep the latest local send time of any accepted write.
           accepted.set(node, Math.max(sentUs, accepted.get(node) ?? sentUs));
         }
         for (const effect of step.effects) {
@@ -108,9 +111,11 @@ export const stopsInTime: Property = {
   },
 };
 
-// --------------------------------------------------------------------------------- one leader
+// At most one leader
 
-/** Why two may believe that they lead; empty if they may not. */
+/**
+ * Returns the reason why two leaders are possible in this run, or an empty string if they are not.
+ */
 function overlaps(ledger: Ledger, { leaseUs, actUs }: KubernetesParams): string {
   if (leaseUs <= actUs) {
     return 'these settings let a leader keep acting until another candidate takes over, because the stored lease duration does not exceed renewDeadlineMs + retryPeriodMs';
@@ -165,11 +170,11 @@ export const oneLeader: Property = {
   },
 };
 
-// ----------------------------------------------------------------------------------- progress
+// Liveness
 
 const SERVER = 's1';
 
-/** Why no leader can be expected; empty if one can. */
+/** Returns the reason why no leader can be elected, or an empty string if one can. */
 function unfit(world: WorldView, candidates: readonly NodeId[]): string {
   const { up, paused } = world.node(SERVER);
   if (!up || paused) return 'the API server is unavailable';
@@ -183,7 +188,7 @@ function unfit(world: WorldView, candidates: readonly NodeId[]): string {
   return isFit ? '' : 'no candidate can reach the API server';
 }
 
-/** Twice the longest time that a take-over can need: a lease, two looks, and their messages. */
+/** Twice the worst-case takeover time: one lease duration plus the polls and their messages. */
 function patience(params: KubernetesParams, ledger: Ledger): Micros {
   const { leaseUs, retryUs } = params;
   const tripUs = 2 * ledger.delayUsMax + 2 * ledger.writeUsMax;
@@ -191,7 +196,7 @@ function patience(params: KubernetesParams, ledger: Ledger): Micros {
   return (2 * (leaseUs + 3 * lookUs) * 1_000_000) / ledger.slowestPpm;
 }
 
-/** True if the step lost a message that could have arrived. */
+/** True if the step dropped a message although the link and the receiver were up. */
 function losesMessage({ event, node, from, world }: Step): boolean {
   if (event.kind !== 'drop' || node === null || from === null) return false;
   return world.node(node).up && world.linked(from, node);

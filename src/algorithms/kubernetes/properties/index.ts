@@ -1,6 +1,6 @@
 /**
- * What must hold of the Kubernetes leader election, found by the id of the algorithm. The checkers know its
- * states and messages and nothing of its handlers; they stand beside, by what they look at.
+ * The checked properties of Kubernetes leader election, loaded by algorithm ID. The checkers read
+ * only states and messages and do not depend on the handlers.
  */
 import { leadsInTime, oneLeader, stopsInTime, waitsForLease } from './candidates';
 import { comparedAndSwapped, countedTransitions } from './record';

@@ -1,11 +1,17 @@
-/** Claims about the record as it is stored: how it changes (K1), and what its transitions count (K4). */
+/**
+ * Properties of the stored Lease record: writes use compare-and-swap (K1), and `leaderTransitions`
+ * counts changes of holder (K4).
+ */
 import type { UpdateMessage } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
 import { breach, cell, history, remembering, stateless } from '../../../properties/history';
 import type { Breach, Property } from '../../../properties/types';
 import { DURABLE, forgotten, serverOf } from './view';
 
-/** Why the record should not have changed as it did; empty if it should. */
+/**
+ * Returns the reason why this step's change to the record is invalid, or an empty string if it is
+ * valid.
+ */
 function wrongly(step: Step): string {
   const seen = serverOf(step);
   if (seen === null) return '';
@@ -50,7 +56,10 @@ export const countedTransitions: Property = {
   start: () => {
     const holderOf = history<number, string>();
     const least = cell<number>(-1);
-    /** From this count on nobody has had it: a crash can take a write back that was not on disk yet. */
+    /**
+     * The lowest transition count not assigned to any holder. A crash can lower it by losing a
+     * write that had not reached the disk.
+     */
     const free = cell<number>(Number.MAX_SAFE_INTEGER);
     const look = (step: Step): Breach | null => {
       const seen = serverOf(step);

@@ -1,13 +1,17 @@
 /**
- * Whom the record names, as it is stored: whoever writes the record next must have read this one. That a
- * process is named says nothing about whether it runs, or knows that it is.
+ * Finds the lease holder according to the stored record, which the next writer must have read.
+ * Being named in the record does not mean that a process is running or knows that it holds the
+ * lease.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { nodeOf } from './electing';
 import { SERVER } from './params';
 import type { CandidateState, Stored } from './types';
 
-/** The holder and the count of transitions; null if there is none, or its process is gone. */
+/**
+ * Returns the holder's node and the transition count, or null if there is no holder or its process
+ * no longer exists.
+ */
 export function authority(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {

@@ -1,6 +1,7 @@
 /**
- * A candidate, as client-go's LeaderElector has it: `tryAcquireOrRenew` again and again, with a request for
- * each of its steps. It decides by its own clock alone, from when it saw the record change.
+ * A candidate, modeled on client-go's LeaderElector. It runs `tryAcquireOrRenew` in a loop, with
+ * one request per step, and measures lease expiry on its own clock from when it last saw the record
+ * change.
  */
 import type { Env, Micros } from '../../../engine/protocol';
 import { JITTER_TENTHS, SERVER, longestRetry } from './params';
@@ -17,7 +18,7 @@ import type {
   Written,
 } from './types';
 
-/** The node of a process: its name begins with it. */
+/** A process identity has the form `<node>_<random number>`. */
 export function nodeOf(identity: string): string {
   return identity.split('_', 1)[0] ?? '';
 }
@@ -41,28 +42,37 @@ export function copyCandidate(s: CandidateState): CandidateState {
   return { ...s, stable: { ...s.stable } };
 }
 
-/** A program starts: a new process with a name of its own, which tries at once. */
+/**
+ * Each start creates a new process with a fresh identity, which immediately tries to acquire the
+ * lease.
+ */
 export function onStart(s: CandidateState, ctx: CandidateContext): void {
   ctx.rule('CA0');
   const drawn = ctx.random.between(10_000, 99_999);
   s.identity = `${ctx.self}_${drawn}`;
-  // Requests are counted from somewhere, so that no answer to an earlier process fits.
+  // Request numbers start at a random offset so that replies meant for an earlier process do not
+  // match.
   s.number = drawn * 100;
   ctx.becomes('standby', 'started');
   begin(s, ctx);
 }
 
-/** True if the record that was last seen names this process. */
+/** True if the last observed record names this process as the holder. */
 export function isMine({ observed, identity }: CandidateState): boolean {
   return observed !== null && observed.holder === identity;
 }
 
-/** Until when, by its own clock, it leaves the record to whoever it names; 0: it has seen none. */
+/**
+ * Returns the local time at which the observed lease expires, or 0 if no record has been observed.
+ */
 function leaseEnd({ observedTime }: CandidateState, { leaseUs }: KubernetesParams): Micros {
   return observedTime === null ? 0 : observedTime + leaseUs;
 }
 
-/** Before every step: who could not renew in time leads no more, whatever comes next. */
+/**
+ * Runs before every handler, so a leader that missed its renew deadline steps down before doing
+ * anything else.
+ */
 export function stopIfOverdue(s: CandidateState, ctx: CandidateContext): void {
   const { leading, deadline } = s;
   if (!ctx.given('RD1', leading && deadline !== null) || deadline === null) return;
@@ -82,7 +92,7 @@ function stop(s: CandidateState, why: string, ctx: CandidateContext): void {
   ctx.believes(null, null);
 }
 
-// ------------------------------------------------------------------------- tryAcquireOrRenew
+// tryAcquireOrRenew
 
 export function onRetry(s: CandidateState, ctx: CandidateContext): void {
   if (s.pending === null) begin(s, ctx);
@@ -106,7 +116,7 @@ function read(s: CandidateState, ctx: CandidateContext): void {
   ctx.send(SERVER, { type: 'Get', number });
 }
 
-/** Notes a request; its number. */
+/** Records a pending request, starts its timeout and returns the request number. */
 function ask(
   s: CandidateState,
   what: Pending['what'],
@@ -129,14 +139,13 @@ function write(
   ctx.send(SERVER, { type: 'Update', number, resourceVersion: s.version, ...record });
 }
 
-/** Its own record with a new time: who renews keeps when it acquired, and the count of transitions. */
+/** A renewal updates `renewTime` but keeps `acquireTime` and `leaderTransitions`. */
 function renewed(s: CandidateState, ctx: CandidateContext): LeaseRecord {
   const fresh = { holder: s.identity, leaseDuration: ctx.params.leaseUs, renewTime: ctx.wallTime };
   const { acquireTime = ctx.wallTime, leaderTransitions = 0 } = s.observed ?? {};
   return { ...fresh, acquireTime, leaderTransitions };
 }
 
-/** Two records are the same if every field is. */
 function isSame(a: LeaseRecord | null, b: LeaseRecord): boolean {
   if (a === null) return false;
   return (
@@ -160,7 +169,7 @@ function observe(
   s.observedTime = ctx.now;
 }
 
-/** True if an answer is to what it asked last. */
+/** True if `number` identifies the pending request. */
 function isAwaited({ pending }: CandidateState, number: number): boolean {
   return pending !== null && pending.number === number;
 }
@@ -179,12 +188,13 @@ export function onGetReply(s: CandidateState, m: GetReply, ctx: CandidateMessage
   observe(s, recordOf(m), m.resourceVersion, ctx);
   const { holder } = m;
   const end = leaseEnd(s, ctx.params);
-  // A lease is judged by when the try began.
+  // Lease expiry is checked against the time at which the attempt started.
   const { triedUs: began } = s;
   const isAnothers = ctx.given('TR4', holder !== null && !isMine(s), { holder });
   if (isAnothers && ctx.when('TR4', began < end, { began, end })) {
     const named = nodeOf(s.observed?.holder ?? '');
-    // An earlier process of this node may stand there: it is gone, and nobody leads.
+    // The record may name an earlier process on this node. That process is gone, so there is no
+    // leader.
     const isGone = named === ctx.self;
     if (!s.leading) ctx.believes(isGone ? null : named, isGone ? null : m.leaderTransitions);
     failed(s, ctx);
@@ -234,7 +244,10 @@ function abandonRequest(s: CandidateState, { what }: Pending, ctx: CandidateCont
   else failed(s, ctx);
 }
 
-/** A leader polls at a fixed rate, counted from the start of the failed attempt. A standby waits, with jitter. */
+/**
+ * Schedules the next attempt. A leader retries at a fixed rate, measured from the start of the
+ * failed attempt. A standby waits one retry period plus jitter.
+ */
 function failed(s: CandidateState, ctx: CandidateContext): void {
   s.pending = null;
   ctx.cancelTimer('call');
@@ -252,7 +265,8 @@ function succeeded(s: CandidateState, { sentUs, record }: Pending, ctx: Candidat
   const { now } = ctx;
   const deadline = sentUs + ctx.params.actUs;
   const transitions = record?.leaderTransitions ?? 0;
-  // An answer can come too late to lead upon: the next try renews what is written.
+  // A reply that arrives after the deadline does not grant leadership. The next attempt renews the
+  // stored record.
   if (!ctx.given('LE1', now < deadline, { now, deadline })) return;
   const isNew = ctx.when('LE1', !s.leading, { transitions });
   if (!isNew) ctx.rule('LE2');
@@ -264,14 +278,18 @@ function succeeded(s: CandidateState, { sentUs, record }: Pending, ctx: Candidat
   ctx.believes(ctx.self, transitions);
 }
 
-/** All is done before the step: see `stopIfOverdue`. One that rings early is waited for. */
+/**
+ * `stepDownIfOverdue` has already handled an expired deadline. If the timer fired early, set it
+ * again.
+ */
 export function onRenewDeadline(s: CandidateState, ctx: CandidateContext): void {
   if (s.deadline !== null) ctx.setTimer('renewDeadline', s.deadline - ctx.now);
 }
 
 /**
- * A person ends the program, which lets go of the record on its way out (ReleaseOnCancel). The library tells the
- * program that it leads no more only once that is done: who is careful has stopped before.
+ * Releases the lease when the user shuts the program down (ReleaseOnCancel). client-go reports the
+ * loss of leadership only after the release completes; with `careful`, the leader stops its work
+ * first.
  */
 export function release(s: CandidateState, _args: unknown, ctx: CandidateContext): void {
   const { observed } = s;
@@ -293,7 +311,10 @@ export function release(s: CandidateState, _args: unknown, ctx: CandidateContext
   ctx.send(SERVER, { type: 'Update', number, resourceVersion, ...record });
 }
 
-/** The program has ended; another begins once the others have had their chance. */
+/**
+ * Ends the program. It runs again after the longest retry interval, so the other candidates get to
+ * poll first.
+ */
 function ended(s: CandidateState, ctx: CandidateContext): void {
   stop(s, 'released', ctx);
   s.observed = null;

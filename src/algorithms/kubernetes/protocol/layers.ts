@@ -1,4 +1,7 @@
-/** The tables of handlers, of the candidates and of the API server. Start reading here, then `electing.ts`. */
+/**
+ * The protocol layers of the candidates and the API server, which map messages and timers to
+ * handlers. Start reading here, then continue with the candidate's handlers.
+ */
 import type { Json, Part } from '../../../engine/protocol';
 import * as electing from './electing';
 import { TO_CANDIDATES, TO_SERVER } from './messages';
@@ -17,7 +20,7 @@ import type {
 
 type OnMessage<M> = (s: CandidateState, message: M, ctx: CandidateMessageContext) => void;
 
-/** A handler before which a leader looks at its renew deadline. */
+/** Wraps a handler so that a leader checks its renew deadline first. */
 function on<M>(handle: OnMessage<M>): OnMessage<M> {
   return (s, message, ctx) => {
     electing.stopIfOverdue(s, ctx);

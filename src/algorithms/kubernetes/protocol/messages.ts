@@ -1,34 +1,40 @@
-/** What candidates and the API server say: the fields of each message, in hash order. */
+/**
+ * Schemas of the messages between candidates and the API server. Fields are listed in the order in
+ * which they are hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { textOrNull } from '../../../lib/orNull';
 
 /**
- * The record of the election (client-go: `LeaderElectionRecord`). Its times are what the writer's clock
- * showed; nobody ever compares them with a clock.
+ * The Lease record (client-go: `LeaderElectionRecord`). Its timestamps come from the writer's clock
+ * and are never compared with any clock.
  */
 export const RECORD = {
-  /** The name of a process, not of a node: it is drawn at each start. Null: released. */
+  /**
+   * The identity of the holding process (not its node), generated at each start. Null if the lease
+   * was released.
+   */
   holder: textOrNull,
   leaseDuration: 'int',
   acquireTime: 'int',
   renewTime: 'int',
-  /** Counts the changes of the holder. */
+  /** The number of times the holder has changed. */
   leaderTransitions: 'int',
 } as const;
 
-/** What the API server handles. */
+/** Messages that the API server receives. */
 export const TO_SERVER = {
   Get: { number: 'int' },
   Create: { number: 'int', ...RECORD },
   Update: { number: 'int', resourceVersion: 'int', ...RECORD },
 } as const;
 
-/** `done` false: there is a record already, or it is not the one that was read. */
+/** `done` is false on a conflict: the record already exists, or has changed since it was read. */
 const WRITTEN = { number: 'int', done: 'bool', resourceVersion: 'int' } as const;
 
-/** What candidates handle. */
+/** Messages that candidates receive. */
 export const TO_CANDIDATES = {
-  /** `found` false: there is no record, and its fields are empty. */
+  /** If `found` is false, no record exists and the record fields are empty. */
   GetReply: { number: 'int', found: 'bool', resourceVersion: 'int', ...RECORD },
   CreateReply: WRITTEN,
   UpdateReply: WRITTEN,
@@ -39,7 +45,10 @@ export const TO_CANDIDATES = {
   Reset: { number: { maybe: 'int' } },
 } as const;
 
-/** The writes that try to acquire the Lease. Polling and renewals are its heartbeats. */
+/**
+ * Only writes that try to acquire the lease count as election messages. Polls and renewals act as
+ * heartbeats.
+ */
 export const ELECTION_MESSAGES: ElectionMessages<
   keyof typeof TO_SERVER | keyof typeof TO_CANDIDATES
 > = {

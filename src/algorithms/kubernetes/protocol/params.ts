@@ -1,4 +1,6 @@
-/** The parameters of the Kubernetes leader election, and the one API server it brings along. */
+/**
+ * Parameters of Kubernetes leader election, and the single API server that every scenario includes.
+ */
 import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
 import type { KubernetesParams } from './types';
 
@@ -33,29 +35,38 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** The API server. What is behind it, a replicated store, is one store here. */
+/** The replicated store behind the API server is modeled as a single store on this node. */
 export const SERVER = 's1';
 
 export function otherNodes(): readonly OtherNode[] {
   return [{ id: SERVER, kind: 'replica' }];
 }
 
-/** A candidate waits a retry period and up to so many tenths of it more (client-go: JitterFactor 1.2). */
+/**
+ * The maximum jitter added to a retry period, in tenths of the period (client-go: JitterFactor
+ * 1.2).
+ */
 export const JITTER_TENTHS = 12;
 
-/** The longest time between two tries of a candidate, without the time the try takes itself. */
+/**
+ * The longest wait between two attempts of a candidate, excluding the duration of the attempt
+ * itself.
+ */
 export function longestRetry({ retryUs }: KubernetesParams): Micros {
   return retryUs + Math.floor((retryUs * JITTER_TENTHS) / 10);
 }
 
 const SECOND = 1_000_000;
 
-/** What a record can say of the length of a lease: whole seconds, and at least one. */
+/** The Lease record stores its duration in whole seconds, with a minimum of one. */
 function inRecord(leaseUs: Micros): Micros {
   return Math.max(1, Math.floor(leaseUs / SECOND)) * SECOND;
 }
 
-/** Settings that client-go rejects, or that it accepts although they allow two leaders. */
+/**
+ * Returns warning keys for settings that client-go rejects, or that it accepts although they allow
+ * two leaders.
+ */
 export function doubts(params: object): readonly string[] {
   const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = params as KubernetesParams;
   if (askedUs <= deadlineUs) return ['doubt.lease'];
@@ -64,7 +75,7 @@ export function doubts(params: object): readonly string[] {
   return leaseUs <= actUs ? ['doubt.round'] : [];
 }
 
-/** Milliseconds to microseconds, once, when a run begins. */
+/** Converts the parameters from milliseconds to microseconds, once at the start of a run. */
 export function resolveParams(given: { readonly [name: string]: Json }): KubernetesParams {
   const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
   const deadlineUs = us('renewDeadlineMs');
@@ -77,7 +88,7 @@ export function resolveParams(given: { readonly [name: string]: Json }): Kuberne
     retryUs,
     actUs: retryUs + deadlineUs,
     careful: given['careful'] === true,
-    // client-go: the connection for elections times out after half of the renew deadline.
+    // In client-go, leader election requests time out after half of the renew deadline.
     callUs: Math.max(1, Math.floor(deadlineUs / 2)),
   };
 }

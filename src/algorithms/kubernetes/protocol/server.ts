@@ -1,11 +1,11 @@
 /**
- * The API server: one object, read and written by compare-and-swap on its version. It knows no candidate,
- * looks at no clock and never takes the record away from anybody.
+ * The API server, which stores one Lease object and updates it by compare-and-swap on its version.
+ * It does not track candidates, read a clock or expire the lease.
  */
 import type { CreateMessage, LeaseRecord, Numbered, ServerState, UpdateMessage } from './types';
 import type { ServerContext, ServerMessageContext } from './types';
 
-/** What a released or missing record looks like on the wire. */
+/** The field values sent in a reply when no record exists. */
 const NOTHING: LeaseRecord = {
   holder: null,
   leaseDuration: 0,
@@ -14,7 +14,7 @@ const NOTHING: LeaseRecord = {
   leaderTransitions: 0,
 };
 
-/** The fields of a record in one plain object, whatever else the message carries. */
+/** Copies only the Lease record fields, dropping any other fields of a message. */
 export function recordOf(of: LeaseRecord): LeaseRecord {
   const { holder, leaseDuration, acquireTime, renewTime, leaderTransitions } = of;
   return { holder, leaseDuration, acquireTime, renewTime, leaderTransitions };
@@ -28,7 +28,7 @@ export function copyServer(s: ServerState): ServerState {
   return { stable: { ...s.stable } };
 }
 
-/** It starts, or starts again: what was stored is there. */
+/** Handles both start and restart. The stored record survives a restart. */
 export function onServerStart(_s: ServerState, ctx: ServerContext): void {
   ctx.rule('AS0');
   ctx.becomes('server', 'started');

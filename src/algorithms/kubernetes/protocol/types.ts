@@ -1,6 +1,6 @@
 /**
- * The words of the Kubernetes leader election as data: the record, what the API server and the candidates
- * keep and say. Types only, so that checkers can read a state without knowing a handler.
+ * Types for Kubernetes leader election: the Lease record, node states, messages and parameters.
+ * Checkers can import them without depending on the handlers.
  */
 import type {
   Context,
@@ -14,58 +14,70 @@ import type {
 import type { RECORD, TO_CANDIDATES, TO_SERVER } from './messages';
 import type { KubernetesRule } from '../presentation/rules';
 
-/** The record of the election. */
 export type LeaseRecord = FieldsOf<typeof RECORD>;
 
-// -------------------------------------------------------------------------------- API server
+// API server
 
-/** What the store behind the API server holds. */
+/** The contents of the store behind the API server. */
 export interface Stored {
   readonly record: LeaseRecord | null;
-  /** Raised by every write; a write must name the one it has read. */
+  /** Incremented by every write. An update must specify the version that it read. */
   readonly resourceVersion: number;
 }
 
-/** All that the API server keeps. */
 export interface ServerState extends PartState {
   stable: { -readonly [K in keyof Stored]: Stored[K] };
 }
 
-// -------------------------------------------------------------------------------- candidates
+// Candidates
 
-/** `leading` is the belief: from OnStartedLeading to OnStoppedLeading. */
+/**
+ * The role that a candidate believes it has. It is `leader` from OnStartedLeading until
+ * OnStoppedLeading.
+ */
 export type CandidateRole = 'standby' | 'leader';
 
-/** A request under way. `fast`: the leader writes without having read. `release`: it clears its name. */
+/**
+ * A request awaiting a reply. `fast` is a renewal sent without reading first, and `release` clears
+ * the holder.
+ */
 export interface Pending {
   readonly number: number;
   readonly what: 'fast' | 'read' | 'create' | 'write' | 'release';
   readonly sentUs: Micros;
-  /** What is written, if it writes. */
+  /** The record being written, or null for a read. */
   readonly record: LeaseRecord | null;
 }
 
-/** All that a candidate keeps: a library inside a program, which forgets everything when it crashes. */
+/** The state of a candidate. client-go keeps it in memory, so a crash loses all of it. */
 export interface CandidateState extends PartState {
   stable: { readonly id: NodeId };
-  /** The name of this process. */
+  /** The identity of this process, generated at startup. */
   identity: string;
   leading: boolean;
-  /** The record as it was last seen, with its version; null: none seen. */
+  /**
+   * The last observed record, whose resource version is `version`. Null if none has been observed.
+   */
   observed: LeaseRecord | null;
   version: number;
-  /** On its own clock: when it saw the record change; null: it never saw one. */
+  /**
+   * Local time at which the candidate last saw the record change. Null if it has never seen a
+   * record.
+   */
   observedTime: Micros | null;
-  /** Number of its last request. */
+  /** Sequence number of the most recent request. */
   number: number;
   pending: Pending | null;
-  /** On its own clock: when the try under way began. */
+  /** Local time at which the current attempt started. */
   triedUs: Micros;
-  /** On its own clock: it stops leading then, unless a renewal succeeds; null: it does not lead. */
+  /**
+   * Local time at which the leader steps down unless a renewal succeeds. Null if this process is
+   * not the leader.
+   */
   deadline: Micros | null;
 }
 
-// ----------------------------------------------------------------------------------- messages
+// Messages
 
 export type ServerMessages = MessagesOf<typeof TO_SERVER>;
 export type Numbered = ServerMessages['Get'];
@@ -79,23 +91,32 @@ export type Reset = CandidateMessages['Reset'];
 
 export type KubernetesMessages = ServerMessages & CandidateMessages;
 
-/** `retry`: it tries to acquire or renew. `call`: no answer. `renewDeadline`: it stops leading. */
+/**
+ * `retry` starts the next attempt to acquire or renew, `call` is the request timeout, and
+ * `renewDeadline` makes the leader step down.
+ */
 export type CandidateTimer = 'retry' | 'call' | 'renewDeadline';
 
-// --------------------------------------------------------------------------------- parameters
+// Parameters
 
-/** Parameters as handlers read them: microseconds on the local clock. */
+/** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface KubernetesParams {
-  /** The lease as it was asked for, and as the record says it: that one counts. */
+  /**
+   * The configured lease duration. The protocol uses `leaseUs`, which is rounded to the whole
+   * seconds that the record stores.
+   */
   readonly askedUs: Micros;
   readonly leaseUs: Micros;
   readonly deadlineUs: Micros;
   readonly retryUs: Micros;
-  /** It stops before it lets go of the record. */
+  /** If true, the leader stops its work before releasing the lease. */
   readonly careful: boolean;
-  /** Derived: a request that is not answered by then has failed. */
+  /** The request timeout, derived from the renew deadline. */
   readonly callUs: Micros;
-  /** Derived: how long one renewal lets a leader act. The next round starts a retry period later and has its own deadline. */
+  /**
+   * How long one renewal lets a leader act: `retryUs + deadlineUs`, because the next round starts a
+   * retry period later and has its own deadline.
+   */
   readonly actUs: Micros;
 }
 

@@ -1,8 +1,12 @@
-/** What theory lets one expect of the Kubernetes leader election under each fault, and why some cells come out otherwise. */
+/**
+ * The outcome that theory predicts for Kubernetes leader election under each fault, and the reasons
+ * why some experiments differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
-  // A service decides who may lead; what its clients believe rests on clocks and pauses.
+  // The API server decides who holds the lease, but a candidate's belief that it leads depends on
+  // clocks and pauses.
   ['kubernetes', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 

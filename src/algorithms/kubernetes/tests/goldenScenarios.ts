@@ -1,4 +1,7 @@
-/** Kubernetes in its own troubles: the lease lost and let go, and the API server down. */
+/**
+ * Golden scenarios with faults specific to Kubernetes: lost and released leases, and an API server
+ * outage.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const golden: readonly Trouble[] = [

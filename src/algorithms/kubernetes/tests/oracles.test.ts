@@ -1,4 +1,7 @@
-/** The published figures and cases of Kubernetes' election, each named after its row. */
+/**
+ * Checks Kubernetes leader election against published numbers and test cases. Each test is named
+ * after the ID of the result it checks.
+ */
 import { describe, expect, it } from 'vitest';
 import { doubts, params, resolveParams } from '../protocol/params';
 import { leadersAtOnce } from '../../shared/testing/playing';
@@ -19,7 +22,10 @@ function play(more: object): Played {
   });
 }
 
-/** When the last write of this node before an instant was accepted by the API server, ms. */
+/**
+ * Returns the time in ms at which the API server last accepted a write from this node before
+ * `beforeMs`.
+ */
 function lastWrite(run: Played, node: string, beforeMs: number): number {
   const stored = run.steps.flatMap(({ event, from, effects }) =>
     from === node && effects.some((one) => one.do === 'rule' && one.id === 'AS4')
@@ -30,7 +36,7 @@ function lastWrite(run: Played, node: string, beforeMs: number): number {
 }
 
 describe('O-L25', () => {
-  it('O-L25: 15 s, 10 s and 2 s, valid because 15 > 10 > 1.2 x 2', () => {
+  it("O-L25: defaults to 15 s, 10 s and 2 s, which is valid because 15 > 10 > 1.2 x 2", () => {
     expect(usual).toEqual({
       leaseDurationMs: 15_000,
       renewDeadlineMs: 10_000,
@@ -50,11 +56,11 @@ describe('O-L25', () => {
     [{ renewDeadlineMs: 2401 }, []],
     [{ leaseDurationMs: 12_000 }, ['doubt.round']],
     [{ leaseDurationMs: 13_000 }, []],
-  ])('O-L25: what NewLeaderElector refuses runs here, and is told of: %o', (given, told) => {
+  ])("O-L25: warns about settings that NewLeaderElector rejects or that allow two leaders: %o", (given, told) => {
     expect(doubts(resolveParams({ ...usual, ...given }))).toEqual(told);
   });
 
-  it('O-L25: candidates look 1 to 2.2 retry periods apart', () => {
+  it("O-L25: candidates poll at intervals of 1 to 2.2 retry periods", () => {
     const run = play({}).to(600_000);
     const [leader] = run.led();
     const follower = ['n1', 'n2', 'n3'].find((id) => id !== leader?.[0]) ?? '';
@@ -63,13 +69,13 @@ describe('O-L25', () => {
     expect(gaps.length).toBeGreaterThan(150);
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(2000);
     expect(Math.max(...gaps)).toBeLessThanOrEqual(4400);
-    // Spread over the whole range, not bunched at an end.
+    // The intervals cover the whole range instead of clustering at one end.
     const mean = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
     expect(mean).toBeGreaterThan(3000);
     expect(mean).toBeLessThan(3400);
   });
 
-  it('O-L25: a hand-over takes 15 to 23.8 s from the last renewal, in every one of 60 seeds', () => {
+  it("O-L25: failover takes 15 to 23.8 s from the last renewal for all 60 seeds", () => {
     const spans = Array.from({ length: 60 }, (_, index) => {
       const run = play({
         nodes: 2,
@@ -81,12 +87,12 @@ describe('O-L25', () => {
     });
     expect(Math.min(...spans)).toBeGreaterThan(15_000);
     expect(Math.max(...spans)).toBeLessThan(23_820);
-    // Both ends are come near to.
+    // The runs come close to both bounds.
     expect(Math.min(...spans)).toBeLessThan(17_500);
     expect(Math.max(...spans)).toBeGreaterThan(20_500);
   });
 
-  it('O-L25: a leader that is cut off stops 2 s + 10 s after its last renewal', () => {
+  it("O-L25: a partitioned leader steps down 2 s + 10 s after its last renewal", () => {
     for (let seed = 1; seed <= 30; seed++) {
       const run = play({
         seed: String(seed),
@@ -108,7 +114,7 @@ describe('O-L25', () => {
   it.each([
     ['within', -195_000, 1],
     ['beyond', -300_000, 2],
-  ])('O-L25: the rates of clocks may differ by 1.25: %s it, %s ppm', (_, ppm, most) => {
+  ])("O-L25: tolerates clock rate ratios only up to 1.25 (%s the limit, %s ppm)", (_, ppm, most) => {
     const worst = Array.from({ length: 12 }, (_one, index) =>
       leadersAtOnce(
         play({
@@ -124,10 +130,13 @@ describe('O-L25', () => {
   });
 });
 
-describe('an outage of the API server', () => {
+describe("API server outage", () => {
   const OPENSHIFT = { leaseDurationMs: 137_000, renewDeadlineMs: 107_000, retryPeriodMs: 26_000 };
 
-  /** In how many of 40 runs the leader steps down. The outages start at times spread over two retry periods. */
+  /**
+   * Counts how many of 40 runs make the leader step down. The outage start times are spread over
+   * two retry periods.
+   */
   function countStepDowns(given: object, outageMs: number, fault: object, repair: object): number {
     const retryMs = resolveParams({ ...usual, ...given }).retryUs / 1000;
     return Array.from({ length: 40 }, (_, index) => {
@@ -150,18 +159,18 @@ describe('an outage of the API server', () => {
   it.each([
     ['8 s by default', {}, 8000, 10_100],
     ['78 s with the settings of OpenShift', OPENSHIFT, 78_000, 131_000],
-  ])('is survived after a crash for %s', (_, given, toleratedMs, tooLongMs) => {
+  ])("the leader survives an API server crash lasting %s", (_, given, toleratedMs, tooLongMs) => {
     expect(countStepDowns(given, toleratedMs, CRASH, RESTART)).toBe(0);
     expect(countStepDowns(given, tooLongMs, CRASH, RESTART)).toBeGreaterThan(35);
   });
 
-  it('ends the leadership sooner after a power loss or in a partition, where requests time out', () => {
+  it("the leader steps down sooner after a power loss or a partition, because its requests time out", () => {
     const partition = { do: 'partition', groups: [['s1'], ['rest']] };
     expect(countStepDowns({}, 8000, { ...CRASH, how: 'power' }, RESTART)).toBe(40);
     expect(countStepDowns({}, 8000, partition, { do: 'heal' })).toBe(40);
   });
 
-  it('fails a request at once if the server crashes while handling it', () => {
+  it("a request fails immediately if the server crashes while it is pending", () => {
     const run = play({
       nodes: 1,
       commands: [
@@ -176,7 +185,7 @@ describe('an outage of the API server', () => {
 describe('C-K10', () => {
   const CLOCK = { atMs: 1, do: 'clock', node: 'n2', ppm: 0 };
 
-  /** The record after each write, with who wrote it. */
+  /** Returns the stored record after each write. */
   function history(run: Played): readonly LeaseRecord[] {
     const found: LeaseRecord[] = [];
     for (const { node, after, event } of run.steps) {
@@ -187,13 +196,13 @@ describe('C-K10', () => {
     return found;
   }
 
-  it('C-K10: no record: acquired, with no transition yet', () => {
+  it("C-K10: acquires the lease with zero transitions if no record exists", () => {
     const run = play({ nodes: 1 }).to(1000);
     expect(run.led()).toEqual([['n1', 4]]);
     expect(run.stored()).toMatchObject({ resourceVersion: 1, record: { leaderTransitions: 0 } });
   });
 
-  it('C-K10: a record without a holder: acquired, transitions + 1', () => {
+  it("C-K10: acquires a lease that has no holder and increments the transition count", () => {
     const run = play({
       nodes: 2,
       commands: [{ atMs: 5000, do: 'act', node: 'leader', action: 'release' }],
@@ -201,12 +210,12 @@ describe('C-K10', () => {
     const released = history(run).findIndex(({ holder }) => holder === null);
     expect(history(run)[released]).toMatchObject({ leaderTransitions: 0 });
     expect(history(run)[released + 1]).toMatchObject({ leaderTransitions: 1 });
-    // At the first look, without waiting for any lease.
+    // The lease is acquired at the first poll, without waiting for it to expire.
     expect(run.led()[1]?.[1]).toBeLessThan(5000 + 4400 + 10);
   });
 
-  it('C-K10: a foreign record that is seen for the first time: refused', () => {
-    // n2 comes twenty seconds after the last renewal: what it has not observed itself tells it nothing.
+  it("C-K10: does not acquire another holder's lease on first seeing it", () => {
+    // n2 starts 20 s after the last renewal, but counts only the time that it has observed itself.
     const run = play({
       nodes: 2,
       commands: [
@@ -220,14 +229,14 @@ describe('C-K10', () => {
     expect(run.led()[1]?.[1]).toBeGreaterThan(55_000);
   });
 
-  it('C-K10: the same record observed unchanged for longer than its lease: acquired, transitions + 1', () => {
+  it("C-K10: acquires a lease seen unchanged for its full duration and increments the transition count", () => {
     const run = play({ nodes: 2, commands: [CLOCK, { atMs: 9000, do: 'crash', node: 'leader' }] });
     run.to(40_000);
     expect(run.led()).toHaveLength(2);
     expect(run.stored().record).toMatchObject({ leaderTransitions: 1 });
   });
 
-  it('C-K10: its own record: renewed, transitions and the time of acquiring unchanged', () => {
+  it("C-K10: renews its own lease without changing the transition count or acquireTime", () => {
     const run = play({ nodes: 1 }).to(60_000);
     const records = history(run);
     expect(records.length).toBeGreaterThan(25);
@@ -237,7 +246,7 @@ describe('C-K10', () => {
     expect(new Set(records.map((one) => one.renewTime)).size).toBe(records.length);
   });
 
-  it('C-K10: what the record says of times is compared by nobody', () => {
+  it("C-K10: never compares the stored timestamps with a local clock", () => {
     const played = (offsetMs: number): Played =>
       play({
         clocks: { n1: { offsetMs }, n2: { offsetMs: -offsetMs } },

@@ -1,4 +1,4 @@
-/** Published figures and cases of the Kubernetes leader election. */
+/** The published numbers and test cases that Kubernetes leader election is checked against. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

@@ -1,4 +1,4 @@
-/** Runs of the Kubernetes leader election for tests. For tests only. */
+/** Test helpers for running Kubernetes scenarios and inspecting node state. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import { Playing, scenarioOf } from '../../shared/testing/playing';
 import { algorithm as kubernetes } from '../index';
@@ -14,7 +14,7 @@ export class Played extends Playing {
   }
 }
 
-/** Plays a scenario document, checked as strictly as a link. */
+/** Runs a scenario document after validating it as strictly as a share link. */
 export function playDocument(document: unknown, algorithm: Algorithm = kubernetes): Played {
   return new Played(scenarioOf(document, algorithm), algorithm);
 }

@@ -1,4 +1,4 @@
-/** What each preset promises in its `watch` text is what happens. */
+/** Checks that each Kubernetes preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { leadersAtOnce } from '../../shared/testing/playing';
 import { algorithm } from '../index';
@@ -10,14 +10,14 @@ function play(id: string): Played {
   return playDocument(examplesOf(algorithm).find((one) => one.id === id)?.scenario);
 }
 
-/** When the first node stopped leading, ms. */
+/** Returns the time in ms at which the first leader stepped down. */
 function stopped(run: Played): number {
   const [first] = run.led();
   return run.roles(first?.[0] ?? '').find(([ms, role]) => role === 'standby' && ms > 100)?.[0] ?? 0;
 }
 
-describe('presets of Kubernetes', () => {
-  it('typical: another leads after a lease and at most two looks', () => {
+describe("Kubernetes presets", () => {
+  it("typical: another candidate takes over after one lease duration and at most two polls", () => {
     const run = play('typical').to(8000);
     const [first, second] = run.led();
     const renewed =
@@ -32,7 +32,7 @@ describe('presets of Kubernetes', () => {
     expect(run.stored().record?.leaderTransitions).toBe(1);
   });
 
-  it('best: the next has it within a look, without waiting for the lease', () => {
+  it("best: the next candidate acquires the lease within one poll, without waiting for expiry", () => {
     const run = play('best').to(4000);
     const next = run.led()[1]?.[1] ?? Infinity;
     expect(next).toBeGreaterThan(2000);
@@ -40,21 +40,21 @@ describe('presets of Kubernetes', () => {
     expect(run.led()[1]?.[0]).not.toBe(run.led()[0]?.[0]);
   });
 
-  it('worst: a new process of the same node waits out the lease of the old one', () => {
+  it("worst: a restarted node waits for its old process's lease to expire", () => {
     const run = play('worst').to(8000);
     expect(run.led()).toHaveLength(2);
     expect(run.led()[1]?.[1]).toBeGreaterThan(2050 + 3000);
     expect(run.stored().record?.leaderTransitions).toBe(1);
   });
 
-  it('cut-off: it stops before another takes over', () => {
+  it("cut-off: the leader steps down before another candidate takes over", () => {
     const run = play('cut-off').to(11_000);
     expect(stopped(run)).toBeLessThan(4200);
     expect(run.led()[1]?.[1]).toBeGreaterThan(stopped(run));
     expect(leadersAtOnce(run)).toBe(1);
   });
 
-  it('let-go: two lead until the first hears that its name is cleared; never if it is careful', () => {
+  it("let-go: two leaders overlap until the release is acknowledged, unless careful is set", () => {
     const run = play('let-go').to(6000);
     const next = run.led()[1]?.[1] ?? Infinity;
     expect(leadersAtOnce(run)).toBe(2);
@@ -66,14 +66,14 @@ describe('presets of Kubernetes', () => {
     expect(leadersAtOnce(playDocument(careful).to(6000))).toBe(1);
   });
 
-  it('let-go, pause and drift: two believe that they lead, and in no other example', () => {
+  it("only let-go, pause and drift have two leaders at once", () => {
     for (const { id } of examplesOf(algorithm)) {
       const most = leadersAtOnce(play(id).to(10_000));
       expect(most, id).toBe(['let-go', 'pause', 'drift'].includes(id) ? 2 : 1);
     }
   });
 
-  it('no-server: nobody leads from the deadline until the server is back', () => {
+  it("no-server: there is no leader from the renew deadline until the API server restarts", () => {
     const run = play('no-server').to(9000);
     expect(stopped(run)).toBeLessThan(4200);
     expect(run.led()).toHaveLength(2);
@@ -81,14 +81,14 @@ describe('presets of Kubernetes', () => {
     expect(run.led()[1]?.[1]).toBeLessThan(7600);
   });
 
-  it('lost-answer: it reads its own record and leads on', () => {
+  it("lost-answer: the leader reads its own record and remains the leader", () => {
     const run = play('lost-answer').to(6000);
     expect(run.applied('TR5')).toHaveLength(1);
     expect(run.led()).toHaveLength(1);
     expect(run.applied('RD1')).toEqual([]);
   });
 
-  it('race: two write what they have read in one version, and one is refused', () => {
+  it("race: only one of the updates based on the same version succeeds", () => {
     const run = play('race').to(4000);
     const tries = run.applied('TR6').filter((ms) => ms > 1500);
     expect(tries.length).toBeGreaterThan(1);

@@ -1,6 +1,6 @@
 /**
- * Golden traces: how the lease is got, lost and released, as text, with rules, so that any change of
- * behaviour shows up as a diff that a person can judge. `npx vitest run -u` writes them anew.
+ * Golden traces of acquiring, losing and releasing the lease. They include the applied rules, so
+ * any change in behavior shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
 import { goldenTrace } from '../../../engine/testing/golden';

@@ -1,4 +1,4 @@
-/** Where the swarm hardly ever comes to by chance with Paxos, and what leads there. */
+/** Paxos coverage goals that random trials rarely reach, each with a scenario that reaches it. */
 import type { Sights } from '../../../fuzz/coverage/types';
 import { acceptedTooLate, crashesBetween, refusedInSilence } from './faultExperiments';
 import { crashesProposing, releasedMidway } from './faultExperimentsLease';

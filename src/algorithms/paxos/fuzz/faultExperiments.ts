@@ -1,6 +1,6 @@
 /**
- * What faults do to Paxos: proposers that duel decide nothing, a chosen leader may be dead, and only what
- * is lost from the disks can break agreement. PaxosLease has its own cells.
+ * Fault experiments for Paxos: dueling proposers decide nothing, the chosen leader may be down, and
+ * only disk loss can break agreement. Also includes the PaxosLease experiments.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import {
@@ -13,7 +13,7 @@ import {
 import type { Cell } from '../../../fuzz/coverage/types';
 import { leaseCells } from './faultExperimentsLease';
 
-/** What nothing but an emptied disk can break. */
+/** Properties that only a wiped disk can violate. */
 const ALWAYS = ['P1', 'P2', 'P3', 'P4', 'P5', 'P6'];
 
 type Params = NonNullable<Scenario['params']>;
@@ -84,7 +84,7 @@ const minority = cell({
   isSeen: isLeaderless,
 });
 
-/** n1 and n2 choose n1 while n3 hears of nothing. */
+/** n1 and n2 choose n1 while n3 is partitioned from them. */
 const CHOSEN_WITHOUT_N3: readonly Command[] = [
   { atMs: 0, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
   { atMs: [100, 200], do: 'crash', node: ['n1', 'n2'] },
@@ -151,7 +151,7 @@ export const cells: readonly Cell[] = [
   ...leaseCells,
 ];
 
-/** A proposer that is refused in silence: the other one's Prepare overtakes its Accept. */
+/** A proposer's Accept is ignored without a Nack because a competing Prepare arrives first. */
 export function acceptedTooLate(seed: string): Scenario {
   return paxos(seed, 3, 400, {
     proposers: ['n1', 'n2'],
@@ -161,7 +161,7 @@ export function acceptedTooLate(seed: string): Scenario {
   });
 }
 
-/** A proposer crashes between the two phases and comes back. */
+/** A proposer crashes between the two phases and restarts. */
 export function crashesBetween(seed: string): Scenario {
   return {
     ...paxos(seed, 3, 400, { proposers: ['n1'] }),
@@ -172,7 +172,10 @@ export function crashesBetween(seed: string): Scenario {
   };
 }
 
-/** A leader that was cut off, and is refused in silence when it is back. */
+/**
+ * A leader is partitioned. After the partition heals, the acceptors ignore it without sending a
+ * Nack.
+ */
 export function refusedInSilence(seed: string): Scenario {
   return {
     ...paxos(seed, 5, 1200, { variant: 'multi', nack: false }),

@@ -1,17 +1,18 @@
 /**
- * What faults do to PaxosLease: it is slow rather than wrong, unless restarted acceptors answer too early or
- * clocks run at different rates; and a holder that pauses does not notice that its time is over.
+ * Fault experiments for PaxosLease. Faults only slow it down, unless restarted acceptors reply too
+ * early or clocks run at different rates. A paused holder does not notice that its lease has
+ * expired.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { ledTogether } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** Properties that hold in every PaxosLease fault experiment. */
 const ALWAYS = ['PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
 
 type Params = NonNullable<Scenario['params']>;
 
-/** Three nodes; n1 holds the lease. */
+/** Creates a three-node cluster in which n1 holds the lease. */
 function three(
   seed: string,
   params: Params,
@@ -87,9 +88,10 @@ const pause = cell({
 });
 
 /**
- * n5 asks, n3 promises at once, but its answer is slow; n3 restarts and forgets. n1 asks with a lower ballot,
- * and n4 answers it before it hears of n5. Then n5 proposes and holds the lease; and n3, back from a silence
- * that is longer than a lease, accepts what n1 proposed long ago, which n1 counts.
+ * n3 promises n5's ballot, but the reply is delayed, and n3 restarts and forgets the promise. n1
+ * prepares a lower ballot, which n4 answers before it hears from n5. n5 then acquires the lease.
+ * After a restart wait longer than the lease, n3 accepts n1's old proposal, and n1 counts that
+ * acceptance.
  */
 function lateAnswer(seed: string, restartWaitMs: number): Scenario {
   return {
@@ -139,7 +141,7 @@ const late = cell({
 
 export const leaseCells: readonly Cell[] = [amnesia, drift, pause, late];
 
-/** The holder releases its lease while it is extending it; then it is asked once more. */
+/** The holder releases its lease during an extension, then receives a second release request. */
 export function releasedMidway(seed: string): Scenario {
   return {
     ...three(seed, {}, [
@@ -151,7 +153,7 @@ export function releasedMidway(seed: string): Scenario {
   };
 }
 
-/** A proposer crashes with its proposal under way and comes back. */
+/** A proposer crashes while its proposal is in flight and then restarts. */
 export function crashesProposing(seed: string): Scenario {
   return {
     v: 2,

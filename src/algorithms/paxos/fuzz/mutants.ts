@@ -1,4 +1,7 @@
-/** Single-decree Paxos and Multi-Paxos with one mistake each: all that a reader of the paper can overlook. */
+/**
+ * Mutants of single-decree Paxos and Multi-Paxos. Each injects one bug that is easy to make when
+ * implementing the paper.
+ */
 import type { AnyMessage, Context, MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import type { Change } from '../../../fuzz/mutation/wrap';
@@ -10,12 +13,12 @@ const BOTH = ['single', 'multi'];
 
 const mutant = createMutantFactory('paxos', { prefix: 'paxos-', variants: BOTH });
 
-/** All these changes, one after the other. */
+/** Applies the changes in order. */
 function together(...changes: readonly Change[]): Change {
   return (part) => changes.reduce((changed, change) => change(changed), part);
 }
 
-/** A context that sends another message in place of some. */
+/** Wraps a context so that every outgoing message passes through `rewrite`. */
 function saying<C extends Context>(ctx: C, other: (message: AnyMessage) => AnyMessage): C {
   return disguised<Context>(ctx, {
     send: (to, message) => ctx.send(to, other(message)),
@@ -42,7 +45,7 @@ const saysFirst = onMessage('Accept', (handle) => (s, m, ctx) => {
   ctx.persist();
 });
 
-/** Half of an even number passes for a majority. */
+/** Treats exactly half of an even-sized cluster as a majority. */
 const halfIsEnough: Change = together(
   ...['Promise', 'Accepted'].map((type) =>
     onMessage(type, (handle) => (s, m, ctx) => {
@@ -52,7 +55,6 @@ const halfIsEnough: Change = together(
   ),
 );
 
-/** What promises report is not looked at. */
 const ownValue = onMessage('Promise', (handle) => (s, m, ctx) => {
   const blank = 'slots' in m ? { slots: [] } : { vBal: 0, vVal: null };
   handle(s, { ...m, ...blank }, ctx);
@@ -70,7 +72,7 @@ const promisesAll = onMessage('Prepare', (handle) => (s, m, ctx) => {
   handle(s, m, ctx);
 });
 
-/** Every node counts its ballots as the first node does. */
+/** Every node numbers its ballots as if it were the first node. */
 const sameNumbers: Change = (part) => {
   const names = part.timers.filter((name) => name === 'retry' || name === 'propose');
   return together(
@@ -87,7 +89,10 @@ const learnsFromOne = onMessage('Accepted', (handle) => (s, m, ctx) => {
   handle(s, m, disguised<MessageContext>(ctx, { all: [ctx.self] }));
 });
 
-/** It accepts itself, whatever it asks the others to accept. */
+/**
+ * The proposer sends its own ID in Accept to itself, whichever value it sends to the other
+ * acceptors.
+ */
 const twoValues = onMessage('Promise', (handle) => (s, m, ctx) => {
   const masked = disguised<MessageContext>(ctx, {
     send: (to, message) =>
@@ -108,7 +113,6 @@ const anotherName = onMessage('Promise', (handle) => (s, m, ctx) => {
   );
 });
 
-/** It goes on waiting. */
 const givesUp = onTimer('retry', () => (_s, ctx) => ctx.setTimer('retry', 100_000));
 
 const keepsSilent = onTimer('heartbeat', (handle) => (s, ctx, key) => {

@@ -1,4 +1,7 @@
-/** PaxosLease with one mistake each: what is easily overlooked in the paper, and what it warns of. */
+/**
+ * Mutants of PaxosLease. Each injects one bug that the paper warns about or that is easy to
+ * overlook.
+ */
 import type { AnyMessage, MessageContext, PartState } from '../../../engine/protocol';
 import type { Stepped } from '../properties/lease/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -10,7 +13,7 @@ const mutant = createMutantFactory('paxos', { variants: ['lease'] });
 
 type LeaseState = Stepped['after'];
 
-/** A number in a message whose type the wrapper does not know. */
+/** Reads a numeric field from an untyped message. */
 function number(message: object, name: string): number {
   return Number((message as { readonly [name: string]: unknown })[name]);
 }
@@ -21,7 +24,9 @@ function leaseUs({ params }: { readonly params: object }): number {
   return (params as { readonly leaseUs: number }).leaseUs;
 }
 
-/** O-P11: the timer is started when a majority has accepted, not before the proposal is sent. */
+/**
+ * O-P11: starts the lease timer when a majority has accepted, instead of before sending Propose.
+ */
 export const timerFromAcceptance: Change = (part) => {
   const silent = onMessage('PrepareReply', (handle) => (s, m, ctx) => {
     const setTimer: MessageContext['setTimer'] = (name, us, key) => {
@@ -39,7 +44,6 @@ export const timerFromAcceptance: Change = (part) => {
   return late(silent(part));
 };
 
-/** No wait after a restart. */
 const answersAtOnce: Change = (part) => ({
   ...part,
   onRestart: (s, ctx) => {
@@ -47,7 +51,9 @@ const answersAtOnce: Change = (part) => ({
   },
 });
 
-/** Whoever is asked releases, and whatever was accepted is cleared. */
+/**
+ * Any node can send Release, and acceptors clear their accepted proposal regardless of its ballot.
+ */
 const releasesAny: Change = (part) => {
   const release = part.actions?.['release'];
   const clears = onMessage('Release', (handle) => (s, m, ctx) => {
@@ -81,7 +87,7 @@ const acceptsBelow = onMessage('Propose', (handle) => (s, m, ctx) => {
   state(s).promised = Math.max(promised, number(m, 'b'));
 });
 
-/** Also shown by itself: what an old message can do then. */
+/** Exported for the test in which a delayed Propose overwrites a newer acceptance. */
 export const acceptsUnpromised = onMessage('Propose', (handle) => (s, m, ctx) => {
   const { promised } = state(s);
   handle(s, m, ctx);
@@ -93,7 +99,7 @@ const takesAnyAnswer = onMessage('PrepareReply', (handle) => (s, m, ctx) => {
 });
 
 const majorityOffByOne = onMessage('ProposeReply', (handle) => (s, m, ctx) => {
-  // Of two acceptors fewer a majority is one less.
+  // Removing two acceptors lowers the majority by one.
   const all = ctx.all.slice(0, Math.max(1, ctx.all.length - 2));
   handle(s, m, disguised<MessageContext>(ctx, { all }));
 });

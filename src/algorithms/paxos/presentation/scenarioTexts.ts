@@ -1,4 +1,4 @@
-/** Titles of the examples of all variants and what to watch in them: every variant's face holds them all. */
+/** Titles and descriptions of the scenarios of all Paxos variants. */
 import { leasePresetTexts } from './lease/scenarioTexts';
 
 export const presetTexts: { readonly [key: string]: string } = {

@@ -1,4 +1,7 @@
-/** P1, P2, P3: one value is chosen, it was proposed, and only what is chosen is learned. */
+/**
+ * Safety properties P1 to P3: at most one value is chosen, it was proposed, and nodes learn only
+ * chosen values.
+ */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
 import type { Breach, Property } from '../../../properties/types';
@@ -7,7 +10,7 @@ import { DURABLE, forgotten, formOf, givenAsChosen, learned, named, proposed, se
 
 const CONSISTENCY = 'Lamport, Paxos Made Simple, section 2.1: the safety requirements';
 
-/** `for slot 3` of a log; nothing where there is one decree only. */
+/** Returns ` for slot 3` in Multi-Paxos, and an empty string for the single decree (slot 0). */
 const forSlot = (slot: number): string => (slot === 0 ? '' : ` for slot ${slot}`);
 
 export const agreement: Property = {
@@ -19,7 +22,7 @@ export const agreement: Property = {
   source: CONSISTENCY,
   start: (run) => {
     const count = countOf(run.candidates);
-    /** By slot: who learned it first, and what. */
+    /** The first node to learn each slot, and the value it learned. */
     const known = history<number, { readonly node: NodeId; readonly value: string | null }>();
     return remembering([...count.memory, known], {
       see: (step): Breach | null => {
@@ -44,7 +47,10 @@ export const agreement: Property = {
   },
 };
 
-/** What somebody wanted: a node that began a ballot, a request that came from outside. */
+/**
+ * Returns the values that this step makes valid: the ID of a node that starts a ballot, the initial
+ * leader, or a client request.
+ */
 function wanted(step: Step): readonly string[] {
   if (formOf(step.params) === 'single') {
     const given = givenAsChosen(step);

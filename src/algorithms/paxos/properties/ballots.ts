@@ -1,4 +1,7 @@
-/** P5 and P6: one value for each ballot, and nothing else can be chosen below one that is accepted. */
+/**
+ * Safety properties P5 and P6: each ballot has one value, and no different value can be chosen in a
+ * ballot below an accepted one.
+ */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
 import type { Breach, Property, RunFacts } from '../../../properties/types';
@@ -53,12 +56,15 @@ export const oneValue: Property = {
   },
 };
 
-/** Something proposed that may still be chosen, as far as was known, and who has accepted it. */
+/** A proposal that may still be chosen, with the acceptors that have accepted it. */
 interface Open extends Ballotted {
   readonly from: readonly NodeId[];
 }
 
-/** Acceptors that have accepted it, or have promised nothing higher and still may. */
+/**
+ * Counts the acceptors that accepted the proposal or still could because they have promised no
+ * higher ballot.
+ */
 function supporters(step: Step, run: RunFacts, { ballot, from }: Open): number {
   return run.candidates.filter((id) => from.includes(id) || promiseOnDisk(step, id) <= ballot)
     .length;
@@ -73,7 +79,7 @@ export const nothingElse: Property = {
   unless: forgotten,
   source: 'Lamport, Paxos Made Simple, section 2.2: P2c; TLA+ specification of Paxos: SafeAt',
   start: (run) => {
-    /** By slot: what was proposed and not yet ruled out. */
+    /** Proposals that have not been ruled out, by slot. */
     const open = history<number, readonly Open[]>();
     return remembering([open], {
       see: (step): Breach | null => {

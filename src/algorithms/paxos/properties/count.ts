@@ -1,6 +1,6 @@
 /**
- * Counts acceptances as an all-seeing learner would: what has been chosen is what a majority has accepted
- * in one ballot, whoever knows of it.
+ * Counts acceptances like an omniscient learner: a value is chosen once a majority has accepted it
+ * in one ballot, even if no node knows this.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { history } from '../../../properties/history';
@@ -11,17 +11,20 @@ import { majorityOf } from '../../../properties/steps';
 
 export interface Count {
   readonly memory: readonly Rewindable[];
-  /** Looks at a step; gives back what it completed a majority for, also if that was chosen before. */
+  /**
+   * Records a step and returns the proposals that reached a majority in it, including values that
+   * were already chosen.
+   */
   see(step: Step): readonly Ballotted[];
-  /** What is chosen for a slot; undefined: nothing yet. */
+  /** Returns the value chosen for a slot: null for a no-op, undefined if none is chosen yet. */
   chosen(slot: number): string | null | undefined;
 }
 
-/** A value as a key that tells a no-op from a request. */
+/** Encodes a value as a map key that distinguishes a no-op from a request. */
 const keyOf = (value: string | null): string => (value === null ? '' : `=${value}`);
 
 export function countOf(candidates: readonly NodeId[]): Count {
-  /** By slot, ballot and value: who has accepted. */
+  /** The acceptors of each proposal, keyed by slot, ballot and value. */
   const votes = history<string, readonly NodeId[]>();
   const chosen = history<number, { readonly value: string | null }>();
   const needed = majorityOf(candidates);

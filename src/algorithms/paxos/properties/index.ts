@@ -1,7 +1,6 @@
 /**
- * What must hold of Paxos, found by the id of the algorithm: of the single decree, of a log of them,
- * and of PaxosLease, in `lease/`. The checkers know states and messages and nothing of the
- * handlers.
+ * Safety and liveness properties of single-decree Paxos, Multi-Paxos and PaxosLease, loaded by
+ * algorithm ID. The checkers read only states and messages and are independent of the handlers.
  */
 import { agreement, learning, validity } from './agreement';
 import { nothingElse, oneValue } from './ballots';

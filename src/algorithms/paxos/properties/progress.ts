@@ -1,6 +1,6 @@
 /**
- * P7: with a majority up and one proposer that the others leave alone, something is decided; in a log a
- * leader is found and what it is asked to do is chosen.
+ * Liveness property P7: with a majority up, a proposer that is not preempted reaches a decision. In
+ * Multi-Paxos, a leader is elected and its requests are chosen.
  */
 import type { MultiParams, MultiState, SingleParams, SingleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -10,19 +10,21 @@ import type { Breach, Checker, Ledger, Property, RunFacts } from '../../../prope
 import { coreOf, isDisturbed, roundUs, tampered, unfit } from './quiet';
 import { formOf } from './view';
 
-/** A leader is there after so many of the longest waits. */
+/** A leader must be elected within this many of the longest retry timeouts. */
 const WAITS_TO_LEAD = 50;
 
-/** What a checker of progress remembers. */
 interface Memory {
   readonly quietSince: Cell<Micros>;
-  /** Nodes that propose, or will. */
+  /** Nodes that are proposing or have a timer set to propose. */
   readonly active: History<NodeId, boolean>;
-  /** Since when there is exactly one of them; null: there is not; undefined: nobody has looked yet. */
+  /**
+   * Since when there has been exactly one active proposer. Null if there is not exactly one,
+   * undefined before the first step.
+   */
   readonly aloneSince: Cell<Micros | null | undefined>;
   /** The oldest request that the leader of this ballot has not seen chosen. */
   readonly open: Cell<{ node: NodeId; ballot: number; slot: number; us: Micros } | null>;
-  /** All parameters that were in force: a run may change them. */
+  /** Every parameter set used so far, because parameters can change during a run. */
   readonly versions: Cell<readonly object[]>;
 }
 
@@ -30,9 +32,9 @@ function broken(world: WorldView, why: string, nodes: readonly NodeId[]): Breach
   return { event: world.events - 1, us: world.us, why, nodes };
 }
 
-// --------------------------------------------------------------------------- single decree
+// Single-decree Paxos
 
-/** It proposes, or a timer will make it propose. */
+/** True if the node is proposing or has a timer set to propose. */
 function isActive(world: WorldView, node: NodeId): boolean {
   const { up, state, timers } = world.node(node);
   const { chosen, phase } = state as SingleState;
@@ -40,7 +42,10 @@ function isActive(world: WorldView, node: NodeId): boolean {
   return phase !== 'idle' || timers.some(({ name }) => name === 'propose' || name === 'retry');
 }
 
-/** Who has stepped or crashed; at first everybody, for a check may begin in the middle of a run. */
+/**
+ * Returns the nodes that stepped or crashed. The first call returns all nodes, because checking may
+ * start mid-run.
+ */
 function touched({ aloneSince }: Memory, step: Step, facts: readonly Fact[]): readonly NodeId[] {
   if (aloneSince.now === undefined) return step.world.candidates;
   const crashed = facts.flatMap((fact) => (fact.fact === 'crashed' ? [fact.node] : []));
@@ -58,7 +63,7 @@ function watchProposers(memory: Memory, step: Step, facts: readonly Fact[]): voi
   }
 }
 
-/** The one proposer has had all the time it needs. */
+/** Reports a violation if the only proposer has had enough time and still has no decision. */
 function undecided(memory: Memory, run: RunFacts, world: WorldView, ledger: Ledger): Breach | null {
   const since = memory.aloneSince.now;
   if (since === null || since === undefined) return null;
@@ -66,7 +71,7 @@ function undecided(memory: Memory, run: RunFacts, world: WorldView, ledger: Ledg
   const retryUs = longest(memory);
   const firstUs = Math.max(...proposeAtUs);
   const fromUs = Math.max(since, memory.quietSince.now, firstUs);
-  // A ballot that is refused, and the next, which is above all that were told.
+  // Allow for one rejected ballot and a second one above all ballots reported in Nacks.
   if (world.us - fromUs <= 4 * roundUs(ledger) + 3 * retryUs) return null;
   const node = world.candidates.find((id) => memory.active.get(id) === true);
   if (node === undefined || !coreOf(world).includes(node)) return null;
@@ -78,7 +83,7 @@ function undecided(memory: Memory, run: RunFacts, world: WorldView, ledger: Ledg
   );
 }
 
-// ------------------------------------------------------------------------------ Multi-Paxos
+// Multi-Paxos
 
 function watchRequests({ open }: Memory, step: Step): void {
   const { node, after } = step;
@@ -120,14 +125,14 @@ function unchosen(memory: Memory, world: WorldView, ledger: Ledger): Breach | nu
   );
 }
 
-// -------------------------------------------------------------------------------- in common
+// Shared by both variants
 
-/** The longest wait of a proposer that was ever in force. */
+/** Returns the longest retry timeout used at any point in the run. */
 function longest({ versions }: Memory): Micros {
   return Math.max(...versions.now.map((one) => (one as SingleParams).retryUsMax));
 }
 
-/** Which assumption about speed failed; empty if none. */
+/** Describes the timing assumption that failed, or returns an empty string if all held. */
 function tooSlow(params: object, ledger: Ledger): string {
   const { retryUsMin, retryUsMax, nack } = params as SingleParams | MultiParams;
   const round = roundUs(ledger);
@@ -182,7 +187,7 @@ function check(run: RunFacts): Checker {
   });
 }
 
-/** The checker of a form that is none of these. */
+/** Used for PaxosLease, which has its own liveness property. */
 const idle: Checker = { see: () => null, mark: () => null, rewind: () => undefined };
 
 export const decides: Property = {

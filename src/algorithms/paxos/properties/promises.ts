@@ -1,4 +1,7 @@
-/** P4: what an acceptor promises it keeps, across crashes, and it is on disk before it is said. */
+/**
+ * Safety property P4: an acceptor keeps its promises across crashes and writes them to disk before
+ * replying.
+ */
 import type { SingleState, MultiState } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
@@ -6,10 +9,10 @@ import type { History } from '../../../properties/history';
 import type { Breach, Property } from '../../../properties/types';
 import { DURABLE, accepted, acceptedOnDisk, forgotten, formOf, promiseOnDisk, sent } from './view';
 
-/** The highest ballot that each node has told anybody to have promised or accepted in. */
+/** The highest ballot for which each node has sent a Promise or Accepted message. */
 type Told = History<NodeId, number>;
 
-/** Promises of this step, against what was told before and what the disk holds. */
+/** Checks the step's Promise messages against the node's earlier replies and its disk. */
 function promises(step: Step, node: NodeId, told: Told): Breach | null {
   for (const message of sent(step, 'Promise')) {
     const ballot = Number(message['b']);

@@ -1,27 +1,30 @@
 /**
- * Since when nothing has disturbed a run, and which nodes can be expected to get on: what the claims about
- * progress assume. Read from what happened.
+ * Checks the assumptions of the liveness property: when the run was last disturbed, and whether a
+ * connected majority can make progress.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Ledger } from '../../../properties/types';
 import { majorityOf } from '../../../properties/steps';
 
-/** True if the step lost a message that could have arrived. */
+/** True if the step dropped a message even though its link and receiver were up. */
 function losesMessage(step: Step): boolean {
   if (step.event.kind !== 'drop' || step.node === null || step.from === null) return false;
   return step.world.node(step.node).up && step.world.linked(step.from, step.node);
 }
 
-/** True if somebody interfered in this step, or a message went missing. */
+/**
+ * True if the step involved a manual action, a command, a lost message, a crash, or a node coming
+ * back.
+ */
 export function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   if (step.byHand || losesMessage(step)) return true;
-  // A pause that ends by itself is no command, but it disturbs all the same.
+  // A pause that ends by itself is not a command, but it still counts as a disturbance.
   return facts.some(
     ({ fact }) => fact === 'resumed' || fact === 'command' || fact === 'crashed' || fact === 'up',
   );
 }
 
-/** The nodes that are up and linked with each other as one group; the largest such group. */
+/** Returns the largest connected group of nodes that are up and not paused. */
 export function coreOf(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
@@ -34,7 +37,10 @@ export function coreOf(world: WorldView): readonly NodeId[] {
   return largest;
 }
 
-/** Why the core cannot be expected to decide anything; empty if it can. */
+/**
+ * Explains why the largest live group cannot be expected to decide, or returns an empty string if
+ * it can.
+ */
 export function unfit(world: WorldView): string {
   const all = world.candidates;
   const core = coreOf(world);
@@ -55,7 +61,9 @@ export function unfit(world: WorldView): string {
   return '';
 }
 
-/** Why time itself was not what it would have been; empty if it was. */
+/**
+ * Describes any manual scheduling or clock drift that distorted timing, or returns an empty string.
+ */
 export function tampered(world: WorldView, ledger: Ledger): string {
   if (world.holding.length > 0) return 'messages or timers are being held manually';
   if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
@@ -63,7 +71,7 @@ export function tampered(world: WorldView, ledger: Ledger): string {
   return '';
 }
 
-/** How long a round trip takes at most, writes and all. */
+/** Upper bound on a round trip, including disk writes. */
 export function roundUs(ledger: Ledger): Micros {
   return 2 * ledger.delayUsMax + 3 * ledger.writeUsMax;
 }

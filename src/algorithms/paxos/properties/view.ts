@@ -1,6 +1,6 @@
 /**
- * Reading a step of Paxos as a checker needs it, the same for a single decree (slot 0) and for a log of
- * them: what was proposed, promised, accepted, learned. Plain states and messages, nothing of the handlers.
+ * Reads what a step proposed, promised, accepted and learned, for the property checkers. Treats the
+ * single decree as slot 0 of a log, and does not use the handlers.
  */
 import type { MultiStable, MultiState, SingleStable, SingleState } from '../protocol/types';
 import type { AnyMessage, NodeId, Step } from '../../../engine/protocol';
@@ -9,30 +9,32 @@ import type { Ledger } from '../../../properties/types';
 
 export const DURABLE = 'No disk is wiped, so promises and accepted values survive every crash.';
 
-/** Why a promise made to a disk is worth nothing in this run; empty if it is. */
+/** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
 export function forgotten({ wiped }: Ledger): string {
   return wiped > 0 ? 'a disk was wiped, so an acceptor forgot its promises' : '';
 }
 
-/** `single` or `multi`, or a form that is no business of these checkers. */
+/** Returns null for PaxosLease, which these checkers do not cover. */
 export function formOf(params: object): 'single' | 'multi' | null {
   const { variant } = params as { readonly variant?: string };
   return variant === 'single' || variant === 'multi' ? variant : null;
 }
 
-/** A value for a slot in a ballot. The decree of single Paxos is slot 0; a no-op is null. */
+/**
+ * A value proposed for a slot in a ballot. Single-decree Paxos uses slot 0. A null value is a
+ * no-op.
+ */
 export interface Ballotted {
   readonly slot: number;
   readonly ballot: number;
   readonly value: string | null;
 }
 
-/** A value in words. */
 export function named(value: string | null): string {
   return value ?? 'a no-op';
 }
 
-/** The messages of this type that a step sent, the same one to many only once. */
+/** Returns the messages of this type that a step sent. A broadcast counts once. */
 export function sent(step: Step, type: string): readonly AnyMessage[] {
   let found: AnyMessage[] | null = null;
   for (const effect of step.effects) {
@@ -58,12 +60,15 @@ function ballotted(message: AnyMessage): Ballotted {
   return { slot: slotOf(message), ballot: Number(message['b']), value: valueOf(message) };
 }
 
-/** What the step asks all to accept. */
+/** Returns the proposals in the Accept messages that the step sent. */
 export function proposed(step: Step): readonly Ballotted[] {
   return sent(step, 'Accept').map(ballotted);
 }
 
-/** What the step says to have accepted. In a log the value is the one it holds. */
+/**
+ * Returns the proposals for which the step sent Accepted. In Multi-Paxos, the value comes from the
+ * acceptor's state.
+ */
 export function accepted(step: Step): readonly Ballotted[] {
   const messages = sent(step, 'Accepted');
   if (messages.length === 0 || step.node === null) return [];
@@ -75,19 +80,19 @@ export function accepted(step: Step): readonly Ballotted[] {
   });
 }
 
-/** What a node has on disk now: its promise. */
+/** Returns the promised ballot that is currently on the node's disk. */
 export function promiseOnDisk(step: Step, node: NodeId): number {
   return (step.world.node(node).durable as SingleStable | MultiStable).maxBal;
 }
 
-/** In which ballot a node has accepted for a slot, as its disk has it; 0: in none. */
+/** Returns the ballot of the slot's accepted value on the node's disk, or 0 if there is none. */
 export function acceptedOnDisk(step: Step, node: NodeId, slot: number): number {
   const { durable } = step.world.node(node);
   if (formOf(step.params) === 'single') return (durable as SingleStable).maxVBal;
   return at((durable as MultiStable).accepted, slot - 1)?.bal ?? 0;
 }
 
-/** What the node has learned in this step. */
+/** Returns the values that the node learned in this step. */
 export function learned(step: Step): readonly Omit<Ballotted, 'ballot'>[] {
   const { before, after } = step;
   if (before === null || after === null) return [];
@@ -104,7 +109,10 @@ export function learned(step: Step): readonly Omit<Ballotted, 'ballot'>[] {
   return found;
 }
 
-/** What the scenario lays down as chosen already, seen at the start of a node. */
+/**
+ * Returns the value that the scenario declares as already chosen. Null except in a node's start
+ * step.
+ */
 export function givenAsChosen(step: Step): NodeId | null {
   if (step.event.kind !== 'start' || formOf(step.params) !== 'single') return null;
   return (step.after as SingleState | null)?.chosen ?? null;

@@ -1,16 +1,17 @@
 /**
- * Ballot numbers and who may propose. "Different proposers choose their numbers from disjoint sets of
- * numbers" (Paxos Made Simple, section 2.2): here by the remainder that is left by the number of nodes.
+ * Ballot numbering and proposer selection. "Different proposers choose their numbers from disjoint
+ * sets of numbers" (Paxos Made Simple, section 2.2). Here the sets are the residues modulo the
+ * cluster size.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Ballot, CommonParams } from './types';
 
-/** The node that alone may use this ballot. `ballot` is at least 1. */
+/** Returns the only node that may use this ballot. `ballot` must be at least 1. */
 export function ownerOf(ballot: Ballot, all: readonly NodeId[]): NodeId {
   return all[(ballot - 1) % all.length] ?? '';
 }
 
-/** The smallest ballot of a node that is above all these. */
+/** Returns the smallest ballot owned by `self` that is greater than `above`. */
 export function nextBallot(above: Ballot, self: NodeId, all: readonly NodeId[]): Ballot {
   const first = all.indexOf(self) + 1;
   if (above < first) return first;
@@ -18,7 +19,7 @@ export function nextBallot(above: Ballot, self: NodeId, all: readonly NodeId[]):
   return first + rounds * all.length;
 }
 
-/** Who proposes by itself, in list order. */
+/** Returns the nodes that propose automatically, in node order. */
 export function proposersOf(
   { proposers }: Pick<CommonParams, 'proposers'>,
   all: readonly NodeId[],

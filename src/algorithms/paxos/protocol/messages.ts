@@ -1,33 +1,39 @@
-/** What proposers, acceptors and learners say: the fields of each message, in hash order. `b` is a ballot. */
+/**
+ * Message schemas of single-decree Paxos and Multi-Paxos, with fields in hash order. `b` is always
+ * a ballot.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, textOrNull } from '../../../lib/orNull';
 
-/** `b`: the ballot that is refused; `maxBal`: what the acceptor has promised. */
+/** `b` is the rejected ballot, and `maxBal` is the ballot that the acceptor has promised. */
 const NACK = { b: 'int', maxBal: 'int' } as const;
 
 export const SINGLE = {
   Prepare: { b: 'int' },
-  /** The highest ballot below b in which the acceptor has accepted, and what; 0 and null: nothing. */
+  /**
+   * `vBal` and `vVal` are the acceptor's highest accepted ballot below `b` and its value, or 0 and
+   * null if none.
+   */
   Promise: { b: 'int', vBal: 'int', vVal: idOrNull },
   Accept: { b: 'int', v: 'id' },
   Accepted: { b: 'int', v: 'id' },
   Nack: NACK,
-  /** `b`: the ballot in which v was chosen. */
+  /** `b` is the ballot in which `v` was chosen. */
   Chosen: { b: 'int', v: 'id' },
 } as const;
 
 const VALUE = { slot: 'int', command: textOrNull } as const;
 
 export const MULTI = {
-  /** Phase 1 is for the slot `first` and all after it. */
+  /** Phase 1 covers slot `first` and all later slots. */
   Prepare: { b: 'int', first: 'int' },
-  /** What the acceptor has accepted from that slot on. */
+  /** `slots` lists the acceptor's accepted values from the Prepare's `first` slot on. */
   Promise: { b: 'int', slots: { list: { slot: 'int', bal: 'int', command: textOrNull } } },
   Accept: { b: 'int', ...VALUE },
   Accepted: { b: 'int', slot: 'int' },
   Nack: NACK,
   Chosen: { b: 'int', ...VALUE },
-  /** `chosen`: up to this slot the leader's ledger has no gap; in the reply, the follower's. */
+  /** `chosen` is the last slot up to which the sender's ledger has no gap. */
   Heartbeat: { b: 'int', chosen: 'int' },
   HeartbeatReply: { b: 'int', chosen: 'int' },
 } as const;

@@ -1,14 +1,17 @@
-/** The parameters of the Paxos family: what a scenario may say, and how it reaches the handlers. */
+/**
+ * Parameter definitions for the Paxos variants and their conversion to the values that handlers
+ * read.
+ */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { CommonParams, MultiParams, SingleParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours, the longest duration a scenario may specify. */
 const LONGEST_MS = 14_400_000;
 
-/** Parameters as a scenario gives them. */
+/** Parameters as written in a scenario, with times in milliseconds. */
 export type Given = { readonly [name: string]: Json };
 
-/** A single time that may change during a run. */
+/** Defines a duration parameter that can be changed during a run. */
 export function time(name: string, ms: number, source: string): ParamSpec {
   return {
     name,
@@ -23,7 +26,9 @@ export function time(name: string, ms: number, source: string): ParamSpec {
   };
 }
 
-/** Who proposes by itself. `one` makes sense where nobody has to take over. */
+/**
+ * Selects the nodes that propose automatically. `one` suits only variants that need no failover.
+ */
 export function proposers(choices: readonly string[] = ['all', 'one']): ParamSpec {
   return {
     name: 'proposers',
@@ -37,7 +42,7 @@ export function proposers(choices: readonly string[] = ['all', 'one']): ParamSpe
   };
 }
 
-/** When each proposer proposes first. */
+/** The time of each proposer's first proposal. */
 export function proposeAt(): ParamSpec {
   return {
     name: 'proposeAtMs',
@@ -51,7 +56,7 @@ export function proposeAt(): ParamSpec {
   };
 }
 
-/** After how long a proposer tries again. */
+/** The timeout after which a proposer retries. */
 export function retry(ms: readonly [number, number], source: string): ParamSpec {
   return {
     name: 'retryMs',
@@ -66,7 +71,7 @@ export function retry(ms: readonly [number, number], source: string): ParamSpec 
   };
 }
 
-/** Whether a refusal is said. */
+/** Whether acceptors send a Nack when they reject a ballot. */
 export function nack(): ParamSpec {
   return {
     name: 'nack',
@@ -109,7 +114,9 @@ function usOf(ms: Json | undefined, usual: number): number {
   return Math.round(Number(ms ?? usual) * 1000);
 }
 
-/** What all variants read of validated parameters. `retryMs`: the variant's own default. */
+/**
+ * Resolves the validated parameters that all variants share. `retryMs` is the variant's default.
+ */
 export function commonOf(given: Given, retryMs: readonly [number, number]): CommonParams {
   const { proposers: who, retryMs: retrying } = given;
   const [lo, hi] = Array.isArray(retrying)
@@ -123,7 +130,7 @@ export function commonOf(given: Given, retryMs: readonly [number, number]): Comm
   };
 }
 
-/** The list of first proposals in us. */
+/** Converts the times of the first proposals to microseconds. */
 export function proposeAtUsOf({ proposeAtMs }: Given): readonly number[] {
   return Array.isArray(proposeAtMs)
     ? (proposeAtMs as readonly Json[]).map((ms) => usOf(ms, 0))

@@ -1,8 +1,7 @@
 /**
- * The words of Paxos as data: what a node keeps, what it says, what it can be told. Types only, so that
- * checkers can read a state without knowing a handler. Names are those of L. Lamport, "Paxos Made
- * Simple" (2001), "The Part-Time Parliament" (1998), and of the TLA+ specification Paxos. First
- * single-decree Paxos, then Multi-Paxos.
+ * State, message and parameter types of single-decree Paxos and Multi-Paxos. Contains only types,
+ * so that checkers need not import the handlers. Names follow L. Lamport, "Paxos Made Simple"
+ * (2001), "The Part-Time Parliament" (1998) and the TLA+ specification Paxos.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { MultiRule } from '../presentation/multi/rules';
@@ -11,76 +10,82 @@ import type { MULTI, SINGLE } from './messages';
 import type { List } from '../../../lib/list';
 
 /**
- * A ballot is one whole number from 1: those of the node at place p of n are p, p + n, p + 2n ... so that
- * no two nodes ever use the same one. 0: none.
+ * A positive integer, or 0 for none. The node at position p of n uses p, p + n, p + 2n and so on,
+ * so no two nodes share a ballot.
  */
 export type Ballot = number;
 
-/** Parameters that the variants share, as handlers read them: microseconds on the local clock. */
+/** Resolved parameters shared by the variants. Times are in microseconds on the local clock. */
 export interface CommonParams {
-  /** Who proposes by itself: all nodes, the one of the highest priority, or these. */
+  /** The nodes that propose automatically: all, the highest-priority node, or a list. */
   readonly proposers: 'all' | 'one' | readonly NodeId[];
-  /** A proposer tries again after a time drawn evenly from [min, max], counted from its Prepare. */
+  /** Range of the uniformly random retry timeout, measured from Prepare. */
   readonly retryUsMin: Micros;
   readonly retryUsMax: Micros;
-  /** Who refuses a ballot says so; else it stays silent. */
+  /** Whether acceptors send a Nack when they reject a ballot. */
   readonly nack: boolean;
 }
 
-// --------------------------------------------------------------------------- single decree
+// Single-decree Paxos
 
 export interface SingleParams extends CommonParams {
   readonly variant: 'single';
-  /** When each proposer proposes first, us after its start; the last counts for all that follow. */
+  /**
+   * Delay from each proposer's start to its first proposal. The last value applies to all remaining
+   * proposers.
+   */
   readonly proposeAtUs: readonly Micros[];
-  /** Who is told of each acceptance: its proposer, which tells the others, or every node. */
+  /**
+   * Where acceptors send Accepted: to the proposer, which announces the result, or to every node.
+   */
   readonly learners: 'distinguished' | 'all';
 }
 
-/** What must be on disk before any message is answered. Survives a crash. */
+/** State that survives a crash. It must be on disk before the node replies. */
 export interface SingleStable {
-  /** Proposer: the highest ballot it has begun; 0: none. */
+  /** Proposer: the highest ballot started, or 0 if none. */
   lastTried: Ballot;
-  /** Acceptor: it takes part in no ballot below this one. */
+  /** Acceptor: the promised ballot. Lower ballots are rejected. */
   maxBal: Ballot;
-  /** Acceptor: the highest ballot in which it has accepted, and what; 0 and null: nothing yet. */
+  /** Acceptor: the highest accepted ballot and its value, or 0 and null if none. */
   maxVBal: Ballot;
   maxVal: NodeId | null;
 }
 
-/** A promise as its proposer keeps it. */
 export interface Promised {
   readonly from: NodeId;
   readonly vBal: Ballot;
   readonly vVal: NodeId | null;
 }
 
-/** Who has accepted in one ballot, as far as a learner has heard. */
+/** The acceptors from which a learner has received Accepted for one ballot. */
 export interface Acceptances {
   readonly ballot: Ballot;
   readonly from: readonly NodeId[];
 }
 
-/** `idle`: no ballot of its own is open. Phase 1 and phase 2 of the paper. */
+/**
+ * The proposer's phase: `idle` (no open ballot), `preparing` (phase 1) or `accepting` (phase 2).
+ */
 export type Phase = 'idle' | 'preparing' | 'accepting';
 
-/** All that a node keeps: it is proposer, acceptor and learner in one. */
+/** The state of a single-decree node, which is proposer, acceptor and learner. */
 export interface SingleState {
   stable: SingleStable;
   phase: Phase;
-  /** Proposer: the ballot it is in; 0: none since it started. */
+  /** Proposer: the current ballot, or 0 if none since the node started. */
   ballot: Ballot;
-  /** Proposer: the promises for it, in the order in which they came. */
+  /** Proposer: promises for the current ballot, in arrival order. */
   promises: readonly Promised[];
-  /** Proposer: who has refused it. */
+  /** Proposer: acceptors that rejected the current ballot. */
   refusals: readonly NodeId[];
-  /** Proposer: the value of its phase 2; null before. */
+  /** Proposer: the value sent in phase 2, or null before phase 2. */
   value: NodeId | null;
-  /** Proposer: the highest ballot that a refusal told it of; 0: none. */
+  /** Proposer: the highest ballot reported in a Nack, or 0 if none. */
   heard: Ballot;
-  /** Learner: acceptances by ballot, the lowest first; the latest 32 ballots. */
+  /** Learner: acceptances for the 32 highest ballots, in ascending order. */
   acceptances: readonly Acceptances[];
-  /** Learner: the value that has been chosen, as far as it knows; null: it does not. */
+  /** Learner: the chosen value, or null if this node has not learned it. */
   chosen: NodeId | null;
 }
 
@@ -92,7 +97,7 @@ export type Accepted = SingleMessages['Accepted'];
 export type Nack = SingleMessages['Nack'];
 export type Chosen = SingleMessages['Chosen'];
 
-/** `propose`: its turn to propose for the first time. `retry`: the ballot took too long. */
+/** `propose` starts the node's first ballot. `retry` fires when a ballot times out. */
 export type SingleTimer = 'propose' | 'retry';
 
 export type SingleContext = Context<SingleMessages, SingleTimer, SingleParams, SingleRule>;
@@ -103,37 +108,37 @@ export type SingleMessageContext = MessageContext<
   SingleRule
 >;
 
-// ------------------------------------------------------------------------------ Multi-Paxos
+// Multi-Paxos
 
 export interface MultiParams extends CommonParams {
   readonly variant: 'multi';
-  /** From one Heartbeat of the distinguished leader to the next. */
+  /** Interval between the leader's heartbeats. */
   readonly heartbeatUs: Micros;
 }
 
-/** What a slot of the log holds: the ballot of its last acceptance, and the value. */
+/** A log entry: a value and the ballot in which it was last accepted. */
 export interface Slot {
   readonly bal: Ballot;
-  /** The request as JSON text; null: a no-op, or what the scenario laid down. */
+  /** The request as JSON. Null for a no-op or an entry from the scenario's initial log. */
   readonly command: string | null;
 }
 
-/** A slot with its number, from 1. */
+/** A log entry with its 1-based slot number. */
 export interface NumberedSlot extends Slot {
   readonly slot: number;
 }
 
 export interface MultiStable {
   lastTried: Ballot;
-  /** One promise for all slots. */
+  /** The promised ballot, which covers all slots. */
   maxBal: Ballot;
-  /** Acceptor: what it has accepted, by slot; null: nothing in this one. */
+  /** Acceptor: accepted values by slot. Null marks an empty slot. */
   accepted: List<Slot | null>;
-  /** Learner: the chosen values, without a gap; written along with the next promise or acceptance. */
+  /** Learner: chosen values up to the first gap. Persisted with the next promise or acceptance. */
   ledger: List<Slot>;
 }
 
-/** A value that the leader asks to be accepted, until it is chosen. */
+/** A value that the leader has proposed and that is not yet chosen. */
 export interface Proposal {
   readonly slot: number;
   readonly command: string | null;
@@ -143,25 +148,25 @@ export interface Proposal {
 export interface MultiState {
   stable: MultiStable;
   role: 'follower' | 'preparing' | 'leader';
-  /** Its own ballot; 0: none since it started. */
+  /** This node's own ballot, or 0 if none since it started. */
   ballot: Ballot;
-  /** Proposer, phase 1: the first slot it asks for, who has promised and refused, what they reported. */
+  /** Proposer: the first slot that phase 1 covers. */
   firstSlot: number;
   promises: readonly NodeId[];
   refusals: readonly NodeId[];
-  /** The highest report for each slot, in the order of the slots. */
+  /** The reported value with the highest ballot for each slot, in slot order. */
   reported: readonly NumberedSlot[];
-  /** The highest ballot that a refusal told it of; 0: none. */
+  /** The highest ballot reported in a Nack, or 0 if none. */
   heard: Ballot;
-  /** Leader: what is not chosen yet, by slot; the next free slot. */
+  /** Leader: pending proposals, in slot order. */
   proposals: readonly Proposal[];
   nextSlot: number;
-  /** Leader: at the last Heartbeat, the highest slot proposed, and how long the ledger was. */
+  /** Leader: the highest proposed slot and the ledger length at the last heartbeat. */
   beatSlot: number;
   beatLedger: number;
-  /** Learner: chosen values beyond a gap in the ledger, by slot. */
+  /** Learner: chosen values after a gap in the ledger, in slot order. */
   beyond: readonly NumberedSlot[];
-  /** Whom it takes for the leader, and by which ballot; null and 0: nobody. */
+  /** The leader that this node follows and its ballot, or null and 0 if unknown. */
   leader: NodeId | null;
   leaderBallot: Ballot;
 }
@@ -175,7 +180,7 @@ export type MultiChosen = MultiMessages['Chosen'];
 export type Heartbeat = MultiMessages['Heartbeat'];
 export type HeartbeatReply = MultiMessages['HeartbeatReply'];
 
-/** `retry`: nothing was heard of a leader, or the own ballot took too long. */
+/** `retry` is the election timeout. It also fires when the node's own ballot times out. */
 export type MultiTimer = 'retry' | 'heartbeat';
 
 export type MultiContext = Context<MultiMessages, MultiTimer, MultiParams, MultiRule>;

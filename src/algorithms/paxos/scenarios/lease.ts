@@ -1,4 +1,4 @@
-/** Examples of PaxosLease with what to watch: the typical course, the best and the worst, and how it fails. */
+/** Built-in PaxosLease scenarios: the typical, best and worst cases, and failure modes. */
 import type { Json, Preset } from '../../../engine/protocol';
 
 function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
@@ -23,7 +23,7 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
   };
 }
 
-/** n1 holds the lease and is cut off; the others crash and come back. */
+/** The leaseholder n1 is partitioned, and the other nodes crash and restart. */
 const FORGETFUL: Json = [
   { atMs: 1500, do: 'partition', groups: [['n1'], ['rest']] },
   { atMs: 2000, do: 'crash', node: ['n2', 'n3'] },
@@ -51,7 +51,7 @@ export const leasePresets: readonly Preset[] = [
     initial: { leader: 'n1' },
     commands: [
       { atMs: 2500, do: 'act', node: 'n1', action: 'release', args: null },
-      // In the middle of an extension: proposed at 3567 ms, accepted at 3587.
+      // This release falls within an extension that is proposed at 3567 ms and accepted at 3587 ms.
       { atMs: 3575, do: 'act', node: 'n3', action: 'release', args: null },
       { atMs: 3600, do: 'act', node: 'n1', action: 'release', args: null },
     ],
@@ -74,7 +74,7 @@ export const leasePresets: readonly Preset[] = [
     commands: [{ atMs: 1500, do: 'pause', node: 'n1', forMs: 12_000, resumeFirst: 'messages' }],
     untilMs: 18_000,
   }),
-  // n4 answers n1 before it hears of n5; what n1 proposes reaches n3 only after its silence.
+  // n4 replies to n1 before it hears from n5. n1's Propose reaches n3 only after n3's restart wait.
   preset('late-answer', {
     nodes: 5,
     network: {

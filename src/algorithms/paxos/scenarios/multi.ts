@@ -1,4 +1,4 @@
-/** Examples of Multi-Paxos: its course, its best and worst case, and how it fails. */
+/** Built-in Multi-Paxos scenarios: the typical, best and worst cases, and failure modes. */
 import type { Json, Preset } from '../../../engine/protocol';
 
 function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
@@ -39,7 +39,7 @@ export const multiPresets: readonly Preset[] = [
   preset('multi-gap', {
     initial: { leader: 'n1' },
     commands: [
-      // The first of two requests reaches nobody, the second n2 alone.
+      // The first request reaches no other node, and the second reaches only n2.
       { atMs: 100, do: 'cut', from: 'n1', to: ['n2', 'n3', 'n4', 'n5'], oneWay: true },
       put(100, 'n1', 'lost'),
       { atMs: 111, do: 'heal' },
@@ -58,7 +58,7 @@ export const multiPresets: readonly Preset[] = [
       put(400, 'n1', 'lost'),
       put(1200, 'leader', 'kept'),
       { atMs: 2000, do: 'heal' },
-      // It knows nothing of the ballots of the others.
+      // n2 has not seen the ballots used on the other side of the partition.
       { atMs: 2000, do: 'timeout', node: 'n2' },
     ],
   }),

@@ -1,4 +1,6 @@
-/** Examples of single-decree Paxos: its course, its best and worst case, and what it does not do. */
+/**
+ * Built-in single-decree Paxos scenarios: the typical, best and worst cases, and its limitations.
+ */
 import type { Json, Preset } from '../../../engine/protocol';
 
 function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
@@ -19,7 +21,7 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
   };
 }
 
-/** Two proposers, the second one and a half message delays behind the first. */
+/** Two proposers that start 1.5 message delays apart. */
 function duel(id: string, retryMs: number): Preset {
   return preset(id, {
     nodes: 3,
@@ -34,7 +36,7 @@ export const singlePresets: readonly Preset[] = [
   duel('duel-ends', 42),
   preset('bound', {
     params: { proposers: ['n1', 'n5'], proposeAtMs: [0, 100] },
-    // Its value has reached the others, their answers have not come back.
+    // n1 crashes after its Accept has reached the acceptors but before their replies arrive.
     commands: [{ atMs: 35, do: 'crash', node: 'n1' }],
   }),
   preset('dead-leader', {

@@ -1,9 +1,13 @@
-/** What theory lets one expect of Paxos under each fault, and why some cells come out otherwise. */
+/**
+ * The outcomes that theory predicts for Paxos under each fault, and the reasons why some
+ * experiments differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
   ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, X'],
-  // What a holder believes rests on clock rates; whoever keeps its own deadline is safe against cuts.
+  // A holder's belief depends on clock rates. Partitions are safe because the holder enforces its
+  // own deadline.
   ['paxos lease', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 

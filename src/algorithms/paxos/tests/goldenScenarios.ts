@@ -1,4 +1,7 @@
-/** The golden scenarios of single-decree Paxos and of Multi-Paxos: decided, duelled, crashed, cut, slow. */
+/**
+ * Golden scenarios for single-decree Paxos and Multi-Paxos, covering decisions, duels, crashes,
+ * partitions and slow disks.
+ */
 import type { Command } from '../../../scenario/types';
 import type { Trouble } from '../../../tests/golden/troubles';
 import { goldenOfLease } from './goldenScenariosLease';

@@ -1,4 +1,7 @@
-/** The golden scenarios of PaxosLease: acquired, extended, lost, released, and with every way to fail. */
+/**
+ * Golden scenarios for PaxosLease, covering acquisition, extension, expiry, release and each
+ * failure mode.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const goldenOfLease: readonly Trouble[] = [

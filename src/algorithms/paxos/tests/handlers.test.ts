@@ -1,10 +1,11 @@
-/** Single steps of single-decree Paxos and of Multi-Paxos, where the paper is easily misread. */
+/**
+ * Tests individual steps of single-decree Paxos and Multi-Paxos where the paper is easy to misread.
+ */
 import { describe, expect, it } from 'vitest';
 import { at, toArray } from '../../../lib/list';
 import { cluster } from './runs';
 import type { Played } from './runs';
 
-/** The rules that a node applied, in order. */
 function rules({ steps }: Played, node: string): readonly string[] {
   return steps.flatMap((step) =>
     step.node !== node
@@ -13,10 +14,11 @@ function rules({ steps }: Played, node: string): readonly string[] {
   );
 }
 
-describe('single decree', () => {
-  it('is on disk before it is said: nothing goes out while an acceptor writes', () => {
+describe("single-decree Paxos", () => {
+  it("sends no reply until the disk write completes", () => {
     const run = cluster(3, { proposers: ['n1'] }, { disk: { writeMs: 5 } });
-    // Its own number first, then the promises: 5 + 10 + 5 + 10, and the same again to accept.
+    // Phase 1 takes 5 ms to persist the ballot, 10 to deliver it, 5 to persist the promise and 10
+    // to reply.
     run.before(30);
     expect(run.single('n1').promises.map(({ from }) => from)).toEqual(['n1']);
     run.to(30);
@@ -25,7 +27,7 @@ describe('single decree', () => {
     expect(run.to(55).learnt('n1').get('n1')).toBe(55);
   });
 
-  it('a promise of an equal ballot is given once, an equal Accept is accepted', () => {
+  it("ignores a duplicate Prepare but accepts a duplicate Accept", () => {
     const run = cluster(
       3,
       { proposers: ['n1'] },
@@ -40,7 +42,7 @@ describe('single decree', () => {
     expect(run.single('n1').promises.map(({ from }) => from)).toEqual(['n1', 'n2']);
   });
 
-  it('a ballot is above all that the proposer has seen or was told of', () => {
+  it("picks a ballot above all ballots seen or reported in Nacks", () => {
     const told = cluster(
       5,
       { proposers: ['n1', 'n4'], proposeAtMs: [0, 5], retryMs: 200 },
@@ -50,7 +52,7 @@ describe('single decree', () => {
     expect(told.to(200).single('n1').ballot).toBe(6);
   });
 
-  it('a ballot that was begun is not used again after a crash', () => {
+  it("does not reuse a ballot after a crash", () => {
     const run = cluster(
       3,
       { proposers: ['n1'], retryMs: 50 },
@@ -66,7 +68,7 @@ describe('single decree', () => {
     ]);
   });
 
-  it('gives a ballot up when no majority is left for it, and says nothing without nack', () => {
+  it("abandons a ballot that cannot win a majority, unless Nacks are off", () => {
     const params = { proposers: ['n1', 'n5'], proposeAtMs: [4, 0], retryMs: 500 };
     expect(rules(cluster(5, params).to(60), 'n1')).toContain('NK2');
     const silent = cluster(5, { ...params, nack: false }).to(45);
@@ -76,7 +78,7 @@ describe('single decree', () => {
 });
 
 describe('Multi-Paxos', () => {
-  it('a node that was away is told what it has missed', () => {
+  it("sends a restarted node the values it missed", () => {
     const run = cluster(
       3,
       { variant: 'multi' },
@@ -98,7 +100,7 @@ describe('Multi-Paxos', () => {
     expect(rules(run, 'n1')).toContain('MHR2');
   });
 
-  it('what is chosen beyond a gap waits for the gap', () => {
+  it("buffers a value chosen after a gap until the gap is filled", () => {
     const run = cluster(
       3,
       { variant: 'multi' },
@@ -107,7 +109,7 @@ describe('Multi-Paxos', () => {
         commands: [
           { atMs: 60, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
           { atMs: 61, do: 'request', node: 'n1', op: { put: ['x', '2'] } },
-          // The first news for n3 is lost; the heartbeats make up for it.
+          // The first Chosen message to n3 is lost and is resent after a heartbeat.
           { atMs: 85, do: 'drop', message: 'n1>n3#5', type: 'Chosen' },
         ],
       },
@@ -120,7 +122,7 @@ describe('Multi-Paxos', () => {
     expect(run.multi('n3').beyond).toEqual([]);
   });
 
-  it('proposes every slot that is reported again, under its own ballot', () => {
+  it("re-proposes every reported slot in the new leader’s ballot", () => {
     const run = cluster(
       3,
       { variant: 'multi' },
@@ -135,7 +137,7 @@ describe('Multi-Paxos', () => {
     expect(run.multi('n3').nextSlot).toBe(3);
   });
 
-  it('refuses a request that it cannot serve, and names the leader', () => {
+  it("rejects a request on a follower and names the leader", () => {
     const run = cluster(
       3,
       { variant: 'multi' },

@@ -1,7 +1,7 @@
 /**
- * Published and derived figures of single-decree Paxos and Multi-Paxos, by their ids: delays and messages
- * of an unchallenged decision, of a leader that stays, where duelling ends, and the classic cases of a
- * replicated log. The delay is 10 ms and constant unless it says otherwise.
+ * Checks single-decree Paxos and Multi-Paxos against published and derived results: latency,
+ * message counts, dueling proposers and classic replicated log cases. The message delay is a
+ * constant 10 ms unless a test overrides it.
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
@@ -10,7 +10,7 @@ import type { Command } from '../../../scenario/types';
 import type { Played } from './runs';
 import { cluster } from './runs';
 
-/** The message delay, ms. */
+/** The message delay, called d in the test titles. */
 const D = 10;
 
 function put(atMs: number, node: string, value: string): Command {
@@ -23,19 +23,19 @@ function ledger(run: Played, node: NodeId): readonly (string | null)[] {
   return toArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
-/** True if one of two logs begins with the other. */
+/** True if one log is a prefix of the other. */
 function agree(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.every((one, i) => i >= b.length || one === b[i]);
 }
 
-/** Sends by type, those of a node to itself among them. */
+/** Counts the messages of a type, including those that a node sends to itself. */
 function allSends({ steps }: Played, type: string): number {
   return steps.flatMap(({ effects }) =>
     effects.filter((effect) => effect.do === 'send' && effect.message.type === type),
   ).length;
 }
 
-describe('O-P1 delays of an unchallenged decision', () => {
+describe("O-P1 latency of an uncontested decision", () => {
   it.each([3, 5, 7])('%i nodes: accepted at 3d, known to the proposer at 4d', (nodes) => {
     const run = cluster(nodes, { proposers: ['n1'] });
     const accepted = (): number =>
@@ -54,7 +54,7 @@ describe('O-P1 delays of an unchallenged decision', () => {
     ).toBe(4 * D);
   });
 
-  it('a separate learner knows at 4d where acceptances go to all, at 5d where the proposer tells', () => {
+  it("informs other learners at 4d if Accepted goes to all nodes, or at 5d via the proposer", () => {
     const all = cluster(5, { proposers: ['n1'], learners: 'all' })
       .to(100)
       .learnt('n1');
@@ -68,8 +68,8 @@ describe('O-P1 delays of an unchallenged decision', () => {
   });
 });
 
-describe('O-P2 a leader that stays', () => {
-  it('has its command accepted by a majority at d, and knows at 2d', () => {
+describe("O-P2 a stable leader", () => {
+  it("has its command accepted by a majority at d and learns the result at 2d", () => {
     const run = cluster(
       5,
       { variant: 'multi' },
@@ -88,7 +88,7 @@ describe('O-P2 a leader that stays', () => {
 });
 
 describe('O-P3 messages of a decision', () => {
-  it.each([3, 4, 5, 9])('%i acceptors: 4n, those of the proposer to itself counted', (nodes) => {
+  it.each([3, 4, 5, 9])("sends 4n messages with %i acceptors, including the proposer’s to itself", (nodes) => {
     const run = cluster(nodes, { proposers: ['n1'] }).to(100);
     for (const type of ['Prepare', 'Promise', 'Accept', 'Accepted']) {
       expect(allSends(run, type), type).toBe(nodes);
@@ -97,7 +97,7 @@ describe('O-P3 messages of a decision', () => {
     expect(run.counts()['Chosen']).toBe(nodes - 1);
   });
 
-  it.each([3, 4, 5, 9])('%i acceptors: 2n with a leader that stays', (nodes) => {
+  it.each([3, 4, 5, 9])("sends 2n messages with %i acceptors and a stable leader", (nodes) => {
     const run = cluster(
       nodes,
       { variant: 'multi' },
@@ -108,8 +108,8 @@ describe('O-P3 messages of a decision', () => {
   });
 });
 
-describe('O-P7 message economy', () => {
-  it('500 commands one after the other: at most 75 messages each', () => {
+describe("O-P7 message overhead", () => {
+  it("uses at most 75 messages per command over 500 sequential commands", () => {
     const commands = Array.from({ length: 500 }, (_, i) => put(100 + 30 * i, 'n1', `${i}`));
     const run = cluster(5, { variant: 'multi' }, { initial: { leader: 'n1' }, commands });
     run.to(100 + 30 * 500);
@@ -118,13 +118,16 @@ describe('O-P7 message economy', () => {
       ({ event, from, node }) => event.kind === 'deliver' && from !== node,
     ).length;
     expect(delivered / 500).toBeLessThanOrEqual(75);
-    // 12 for each command, and 8 for each heartbeat.
+    // Each command takes 12 messages, and each heartbeat takes 8.
     expect(delivered / 500).toBeGreaterThan(12);
     expect(delivered / 500).toBeLessThan(18);
   });
 });
 
-/** Two proposers, the second one an offset behind, both with a fixed patience; in message delays. */
+/**
+ * Creates two proposers with a fixed retry timeout. `retry` and the second proposer's `offset` are
+ * in message delays.
+ */
 function duel(retry: number, offset: number, nodes: number): Played {
   return cluster(nodes, {
     proposers: ['n1', 'n2'],
@@ -135,26 +138,26 @@ function duel(retry: number, offset: number, nodes: number): Played {
 
 const isDecided = (run: Played): boolean => run.beliefs().every((leader) => leader !== null);
 
-describe('C6 duelling proposers', () => {
-  it('R = 3d, 1.5d apart: livelock', () => {
+describe("C6 dueling proposers", () => {
+  it("livelocks with retry timeout R = 3d and an offset of 1.5d", () => {
     const run = duel(3, 1.5, 3).to(20_000);
     expect(run.beliefs()).toEqual([null, null, null]);
     expect(run.ballots()).toBeGreaterThan(1300);
   });
 
-  it('R = 4.2d, 1.5d apart: decided', () => {
+  it("decides with retry timeout R = 4.2d and an offset of 1.5d", () => {
     const run = duel(4.2, 1.5, 3).to(200);
     expect(isDecided(run)).toBe(true);
     expect(new Set(run.beliefs()).size).toBe(1);
   });
 
   /**
-   * A ballot begun at t has its Accept at the acceptors at t + 3d. The next Prepare of the other one, sent
-   * at s, gets there at s + d: in time to take the promise away if s < t + 2d. Ballots are begun at
-   * distances of delta and R - delta in turn; nobody is ever chosen exactly if neither is above 2d. So
-   * with R > 4d nobody can duel for ever, and with R = 4d only if delta = 2d.
+   * A ballot started at t delivers its Accept at t + 3d. A competing Prepare sent at s arrives at s
+   * + d, so it preempts the ballot if s < t + 2d. Ballots start delta and R - delta apart in turn,
+   * so the duel is endless exactly when neither gap exceeds 2d. That is impossible for R > 4d, and
+   * needs delta = 2d for R = 4d.
    */
-  it.each([3, 5])('%i nodes: they duel for ever exactly if no pause is longer than 2d', (nodes) => {
+  it.each([3, 5])("duels forever on %i nodes exactly when no gap between ballots exceeds 2d", (nodes) => {
     for (const retry of [2.2, 2.6, 3, 3.4, 3.8, 4.2, 4.6, 5, 6]) {
       for (let offset = 1.1; offset < retry - 0.05; offset += 0.2) {
         const longest = Math.max(offset, retry - offset);
@@ -165,11 +168,12 @@ describe('C6 duelling proposers', () => {
     }
   });
 
-  it('a lone proposer with R = 2d takes its own promises away; with more it decides at 4d', () => {
+  it("makes a lone proposer preempt itself with R = 2d and decide at 4d with a larger R", () => {
     const lone = (retry: number): Played =>
       cluster(3, { proposers: ['n1'], retryMs: retry * D }).to(3000);
     expect(isDecided(lone(2))).toBe(false);
-    // It is in its second ballot when the acceptances of the first arrive, and counts them.
+    // The proposer is in its second ballot when the first ballot's acceptances arrive, and it still
+    // counts them.
     for (const retry of [2.1, 3, 3.9]) expect(lone(retry).learnt('n1').get('n1')).toBe(4 * D);
   });
 });
@@ -181,7 +185,7 @@ describe('C-P1 majority and minority', () => {
     groups: [[...group], ['rest']],
   });
 
-  it('a majority goes on, a minority does not, and what was decided is carried over', () => {
+  it("makes progress only in a majority partition and preserves chosen values", () => {
     const run = cluster(
       5,
       { variant: 'multi' },
@@ -204,7 +208,7 @@ describe('C-P1 majority and minority', () => {
     run.to(1000);
     expect(ledger(run, 'n1')).toEqual([X('majority')]);
     expect(ledger(run, 'n4')).toEqual([]);
-    // Two seconds and more without an answer in the minority.
+    // The request in the minority partition is still not chosen after more than two seconds.
     run.to(3090);
     expect(ledger(run, 'n1')).toEqual([X('majority')]);
     run.to(4900);
@@ -220,14 +224,14 @@ describe('C-P1 majority and minority', () => {
   });
 });
 
-describe('C-P3 alone, lossy, cut anew and anew', () => {
-  it('one server decides alone', () => {
+describe("C-P3 single server, message loss and repeated partitions", () => {
+  it("decides on a single server", () => {
     expect(cluster(1, {}).to(10).beliefs()).toEqual(['n1']);
     const run = cluster(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(600);
     expect(ledger(run, 'n1')).toEqual([X('a')]);
   });
 
-  it('goes on with a fifth of all messages lost, and logs agree', () => {
+  it("makes progress with 20 percent message loss and keeps the logs consistent", () => {
     for (const seed of ['1', '2', '3', '4']) {
       const commands = Array.from({ length: 40 }, (_, i) => put(1000 + 200 * i, 'leader', `${i}`));
       const run = cluster(
@@ -241,7 +245,7 @@ describe('C-P3 alone, lossy, cut anew and anew', () => {
     }
   });
 
-  it('goes on while the network is cut anew every 700 ms, and logs agree', () => {
+  it("makes progress with a new partition every 700 ms and keeps the logs consistent", () => {
     const commands: Command[] = [];
     for (let round = 0; round < 12; round++) {
       const atMs = 700 * (round + 1);

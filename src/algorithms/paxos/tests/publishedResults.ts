@@ -1,4 +1,4 @@
-/** Published figures and cases of Paxos. */
+/** Published results and test cases for Paxos that the tests reproduce. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

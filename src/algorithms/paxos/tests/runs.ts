@@ -1,6 +1,6 @@
 /**
- * Runs of the Paxos family for tests: a scenario from its document to a given instant, with what was sent
- * and who believed what. For tests only.
+ * Test helpers that run a Paxos scenario to a given time and report the messages sent and each
+ * node's known leader.
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Fact, Json, NodeId, Step } from '../../../engine/protocol';
@@ -16,30 +16,29 @@ export interface Played {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  /** Plays on up to this instant, that of it included. */
+  /** Advances the run to `ms`, including the events at that time. */
   to(ms: number): Played;
-  /** Plays on up to this instant without what happens at it. */
+  /** Advances the run to `ms`, excluding the events at that time. */
   before(ms: number): Played;
   single(node: NodeId): SingleState;
   multi(node: NodeId): MultiState;
-  /** Sends so far by type; what a node sends to itself is not counted. */
+  /** Counts the messages sent so far by type, excluding those that a node sends to itself. */
   counts(): { readonly [type: string]: number };
-  /** Whom each live node takes for the leader. */
+  /** Returns the leader according to each live node. */
   beliefs(): readonly (NodeId | null)[];
-  /** When each node came to believe in this leader for the first time, ms. */
+  /** Returns the time in milliseconds at which each node first recognized this leader. */
   learnt(leader: NodeId): ReadonlyMap<NodeId, number>;
-  /** Ballots begun so far. */
+  /** Returns the number of ballots started so far. */
   ballots(): number;
 }
 
-/** Plays a scenario document, checked as strictly as a link. */
+/** Validates a scenario document as strictly as a share link and creates a run from it. */
 export function playDocument(document: unknown): Played {
   const checked = validate(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
   return playScenario(checked.value);
 }
 
-/** A preset by its id. */
 export function playPreset(id: string): Played {
   return playDocument(examplesOf(algorithm).find((one) => one.id === id)?.scenario);
 }
@@ -96,7 +95,7 @@ export function playScenario(scenario: Scenario): Played {
   return played;
 }
 
-/** A cluster of `nodes` with a constant delay of 10 ms, unless it says otherwise. */
+/** Creates a run with a constant 10 ms message delay, unless `rest` overrides the network. */
 export function cluster(
   nodes: number,
   params: { readonly [name: string]: Json },

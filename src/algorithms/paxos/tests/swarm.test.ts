@@ -1,7 +1,7 @@
 /**
- * Random trials of single-decree Paxos and of Multi-Paxos: whatever befalls a cluster, no MUST breaks, and
- * once the faults are over a log goes on. Some seeds here; `npm run test:deep` runs
- * two thousand trials of Paxos.
+ * Random trials of single-decree Paxos and Multi-Paxos: no fault violates a MUST property, and the
+ * log makes progress once the faults stop. This file runs a few seeds. `npm run test:deep` runs
+ * 2,000 Paxos trials.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { drawTrial } from '../../../fuzz/schedule';
@@ -14,7 +14,7 @@ beforeAll(() => loadProperties('paxos'));
 const SEEDS = Number(process.env['PAXOS_SEEDS'] ?? 20);
 
 describe('random trials', () => {
-  it.each(['single', 'multi'])('%s: nothing breaks', { timeout: 60_000 }, (variant) => {
+  it.each(['single', 'multi'])("finds no violation in variant %s", { timeout: 60_000 }, (variant) => {
     const wrong: string[] = [];
     let trials = 0;
     for (let number = 0; trials < SEEDS; number++) {

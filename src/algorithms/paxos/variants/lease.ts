@@ -1,4 +1,7 @@
-/** PaxosLease as a variant of Paxos: a majority lends the lead for a while, and keeps nothing on disk. */
+/**
+ * The PaxosLease variant: a majority grants leadership for a limited time, and acceptors store
+ * nothing on disk.
+ */
 import type { Variant } from '../../../engine/protocol';
 import { authority } from '../protocol/lease/authority';
 import { leaseFace } from '../presentation/lease/visuals';
@@ -9,7 +12,7 @@ import { leaseRules } from '../presentation/lease/rules';
 
 export const leaseVariant: Variant = {
   mandate: 'granted',
-  // A majority of acceptors must answer.
+  // Acquiring the lease requires replies from a majority of acceptors.
   quorum: true,
   kinds: { replica: { parts: { paxos: leasePart }, order: ['paxos'] } },
   params: leaseParams,

@@ -1,4 +1,4 @@
-/** Multi-Paxos as a variant: a distinguished leader, and a log of commands. */
+/** The Multi-Paxos variant: a distinguished leader replicates a log of commands. */
 import type { Variant } from '../../../engine/protocol';
 import { multiParams, resolveMulti } from '../protocol/params';
 import { authority } from '../protocol/multi/authority';

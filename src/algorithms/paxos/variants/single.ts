@@ -1,4 +1,4 @@
-/** Single-decree Paxos as a variant: one decision for ever, on which node leads. */
+/** The single-decree Paxos variant: one final decision on which node is the leader. */
 import type { Variant } from '../../../engine/protocol';
 import { authority } from '../../../sdk/authority';
 import { resolveSingle, singleParams } from '../protocol/params';
@@ -9,7 +9,8 @@ import { singleRules } from '../presentation/single/rules';
 
 export const singleVariant = {
   mandate: 'component',
-  // Who was chosen stays chosen, dead or alive; a node that missed it need not find out.
+  // The chosen leader is never replaced, even if it crashes, and a node that missed the decision
+  // may never learn it.
   recovers: false,
   kinds: { replica: { parts: { paxos: singlePart }, order: ['paxos'] } },
   params: singleParams,

@@ -1,4 +1,7 @@
-/** What the swarm must show of Raft: two leaders, split votes, a leader overthrown, a log repaired. */
+/**
+ * Coverage goals that swarm testing must reach for Raft: two leaders, split votes, a deposed leader
+ * and log repair.
+ */
 import type { Json, NodeId } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
 import { Roles, applied, sight, together } from '../../../fuzz/coverage/lookouts';
@@ -8,7 +11,7 @@ import { askedWhileHanding, toldTwice } from './faultExperimentsSwitches';
 
 const ofRaft: Lookout = (_run, saw) => {
   const roles = new Roles();
-  /** Who stood in each term, and the terms that had a leader. */
+  /** The candidates of each term, and the terms that had a leader. */
   const stood = new Map<number, Set<NodeId>>();
   const led = new Set<number>();
   let newest = 0;
@@ -27,7 +30,10 @@ const ofRaft: Lookout = (_run, saw) => {
   };
 };
 
-/** A learner that has not caught up, one that crashes, two replaced at once, and the leader removed. */
+/**
+ * Covers a learner that has not caught up, a learner crash, a change of several voters at once, and
+ * removal of the leader.
+ */
 function newcomers(seed: string): Scenario {
   const change = (atMs: number, action: string, args: Json): Command => ({
     atMs,
@@ -95,7 +101,7 @@ export const sights: Sights = {
     'rule:CR3': askedWhileHanding,
     'rule:TL4': askedWhileHanding,
     'rule:TN1': toldTwice,
-    // Few random changes are made of the right node at the right time.
+    // Random membership changes rarely target the right node at the right time.
     'rule:MC2': newcomers,
     'rule:MC3': newcomers,
     'rule:MC6': newcomers,

@@ -1,6 +1,7 @@
 /**
- * What faults do to Raft: it stays safe and may stop, until a disk forgets. What its switches are for is in
- * `raftSwitches.ts`. Left out: the jump of a clock, which moves no timer.
+ * Fault experiments for Raft, which may lose liveness but stays safe unless a disk loses data.
+ * Optional features have their own experiments. Clock jumps are omitted because they do not affect
+ * timers.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import type { Stepped } from '../properties/view';
@@ -18,7 +19,7 @@ type RaftState = Stepped['after'];
 
 const SAFE = ['R1', 'R3', 'R4', 'R5', 'R6'];
 
-/** Five servers, n1 leading, and these commands. */
+/** n1 is the initial leader. */
 function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return { v: 2, algorithm: 'raft', nodes: 5, seed, initial: { leader: 'n1' }, commands, untilMs };
 }
@@ -27,7 +28,7 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
   return { algorithm: 'raft', properties: SAFE, unbroken: SAFE, ...rest };
 }
 
-/** The old leader and one more on one side, three on the other. */
+/** Partitions the leader and one follower from the other three servers. */
 export function minorityCut(seed: string, healMs: number | null): Scenario {
   const heal: readonly Command[] = healMs === null ? [] : [{ atMs: healMs, do: 'heal' }];
   return five(seed, 2000, [
@@ -156,7 +157,7 @@ const equalTimeouts = cell({
   isSeen: (run) => run.facts.every((fact) => fact.fact !== 'seated'),
 });
 
-/** Fast and slow by so much. */
+/** Makes n1's clock slow and all other clocks fast by `ppm` parts per million. */
 function clocksApart(ppm: number): NonNullable<Scenario['clocks']> {
   return { n1: { ppm: -ppm }, n2: { ppm }, n3: { ppm }, n4: { ppm }, n5: { ppm } };
 }
@@ -181,7 +182,6 @@ const pausedLeader = cell({
   isSeen: (run) => ledTogether(run) && leadersNow(run).length === 1,
 });
 
-/** What faults do to Raft. */
 export const cells: readonly Cell[] = [
   durableLost,
   majorityDown,

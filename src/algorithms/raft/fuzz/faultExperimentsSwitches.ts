@@ -1,6 +1,7 @@
 /**
- * What Raft's switches are for: the same trouble with and without PreVote, CheckQuorum, ReadIndex, and a
- * lease on clocks that drift. In most of these the fault is on both sides, and what differs is the switch.
+ * Fault experiments for Raft's optional features: PreVote, CheckQuorum, ReadIndex, and leases under
+ * clock drift. Most inject the same fault in both runs and differ only in whether the feature is
+ * enabled.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { breaks, depositions, leadersNow } from '../../../fuzz/coverage/facts';
@@ -10,7 +11,7 @@ const SAFE = ['R1', 'R3', 'R4', 'R5', 'R6'];
 
 type Params = NonNullable<Scenario['params']>;
 
-/** Five servers, n1 leading, with these switches and commands. */
+/** n1 is the initial leader. */
 function five(seed: string, params: Params, commands: readonly Command[]): Scenario {
   const initial = { leader: 'n1' };
   return { v: 2, algorithm: 'raft', nodes: 5, seed, params, initial, commands, untilMs: 2500 };
@@ -47,7 +48,10 @@ const staleRead = cell({
   isSeen: (run) => breaks(run, 'R14'),
 });
 
-/** n1 runs at half the true rate, the others at one and a half times; or 1 % apart. */
+/**
+ * In the faulty run, n1's clock runs at 0.5 times the true rate and the others at 1.5 times. In the
+ * control run they are 1% apart.
+ */
 function clocks(isFaulty: boolean): NonNullable<Scenario['clocks']> {
   const ppm = isFaulty ? 500_000 : 5_000;
   return { n1: { ppm: -ppm }, n2: { ppm }, n3: { ppm }, n4: { ppm }, n5: { ppm } };
@@ -106,7 +110,6 @@ const deafLeader = cell({
   isSeen: (run) => leadersNow(run).join() === 'n1',
 });
 
-/** What Raft's switches are for. */
 export const raftSwitchCells: readonly Cell[] = [
   staleRead,
   leaseDrift,
@@ -115,7 +118,7 @@ export const raftSwitchCells: readonly Cell[] = [
   deafLeader,
 ];
 
-/** A request that comes while leadership is being handed over. */
+/** A client request arrives during a leadership transfer. */
 export function askedWhileHanding(seed: string): Scenario {
   return five(seed, {}, [
     { atMs: [200, 300], do: 'partition', groups: [['n3'], ['rest']] },
@@ -124,7 +127,9 @@ export function askedWhileHanding(seed: string): Scenario {
   ]);
 }
 
-/** The successor is told twice to stand: the second time it has a newer term. */
+/**
+ * The transfer target receives TimeoutNow twice, and is already in a higher term the second time.
+ */
 export function toldTwice(seed: string): Scenario {
   return five(seed, {}, [
     { atMs: 300, do: 'set', network: { duplicate: 1 } },

@@ -1,6 +1,6 @@
 /**
- * Raft with one mistake each. Every one of them has been made in a real implementation or is warned of
- * in the paper.
+ * Mutants of Raft, each with one bug that has occurred in a real implementation or that the paper
+ * warns about.
  */
 import type { MessageContext, Op, PartState } from '../../../engine/protocol';
 import { at, length, truncate } from '../../../lib/list';
@@ -27,7 +27,7 @@ function termAt(s: RaftState, index: number): number {
   return index === 0 ? 0 : (at(s.stable.log, index - 1)?.term ?? -1);
 }
 
-/** The largest index that a majority holds, whatever its term. */
+/** Returns the highest index stored on a majority, regardless of the entry's term. */
 function majorityIndex(s: RaftState, ctx: MessageContext): number {
   const reached = [...ctx.peers.map((peer) => s.matchIndex[peer] ?? 0), length(s.stable.log)];
   reached.sort((a, b) => b - a);
@@ -89,7 +89,7 @@ const answersBeforeWriting = onMessage('AppendEntries', (handle) => (s, m, ctx) 
   if (writes) ctx.persist();
 });
 
-/** A leader that learns of a newer term puts that number on and goes on leading. */
+/** A leader that sees a higher term adopts it but remains the leader. */
 const keepsTheLead = onMessage('AppendEntriesReply', (handle) => (state, m, ctx) => {
   const s = as<RaftState>(state);
   const { term } = m as AppendEntriesReply;

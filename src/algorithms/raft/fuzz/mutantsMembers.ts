@@ -1,4 +1,4 @@
-/** Raft with one mistake each in how the members of a cluster change. */
+/** Mutants of Raft, each with one bug in membership changes or snapshots. */
 import type { Json, NodeId, PartState } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
 import type { Stepped } from '../properties/view';
@@ -12,7 +12,9 @@ type Members = RaftState['members'];
 
 const mutant = createMutantFactory('raft');
 
-/** Handles messages as if others belonged to the cluster, and then goes by the log again. */
+/**
+ * Wraps a message handler so that it runs with a fake configuration, then restores the real one.
+ */
 function pretending(pretend: (s: RaftState, from: NodeId) => Members) {
   return (handle: MessageHandler): MessageHandler =>
     (state, m, ctx) => {
@@ -25,13 +27,16 @@ function pretending(pretend: (s: RaftState, from: NodeId) => Members) {
     };
 }
 
-/** Of two voters fewer, a majority is one vote less. Those left out have not been heard from. */
+/** Lowers the majority by one vote, by dropping two voters that have not replied. */
 export const byFewer = pretending(({ members, votes }, from) => {
   const silent = members.voters.filter((id) => id !== from && votes[id] === undefined);
   return { ...members, voters: members.voters.filter((id) => !silent.slice(-2).includes(id)) };
 });
 
-/** The configuration before the one that is not committed yet. */
+/**
+ * Returns the configuration that precedes an uncommitted one, or the current configuration if it is
+ * committed.
+ */
 function before(s: RaftState): Members {
   const { members, commitIndex, stable } = s;
   if (members.index <= commitIndex) return members;
@@ -45,13 +50,13 @@ function before(s: RaftState): Members {
   return members;
 }
 
-/** A learner stands in for a voter. */
+/** Returns a configuration in which learners replace voters. */
 function withLearners({ members }: RaftState): Members {
   const { voters, learners } = members;
   return { ...members, voters: [...learners, ...voters].slice(0, voters.length) };
 }
 
-/** Whatever is asked for is done at once, as if nothing could go wrong. */
+/** The leader makes every membership change immediately, without the safety checks. */
 const hasty: Change = (part) => {
   const change = part.actions?.['change'];
   const careless = (verb: string) => (state: PartState, args: Json, ctx: never) =>
@@ -73,7 +78,7 @@ const keepsMembers = onMessage('AppendEntries', (handle) => (state, m, ctx) => {
   s.members = members;
 });
 
-/** A snapshot of everything but the last request. */
+/** The snapshot's state machine is missing the most recently applied request. */
 const staleSnapshot: Change = (part) => {
   const late =
     (handle: MessageHandler): MessageHandler =>

@@ -1,6 +1,7 @@
 /**
- * Raft with one mistake each in what is not in Figure 2: PreVote, CheckQuorum, the state machine. Mistakes
- * in answering reads are too rare a sight for random trials: the cells and the tests of R14 have them.
+ * Mutants of Raft, each with one bug outside Figure 2: in PreVote, CheckQuorum or the state
+ * machine. Random trials rarely expose read bugs, so the fault experiments and the R14 tests cover
+ * those.
  */
 import type { Stepped, handled } from '../properties/view';
 import { byFewer } from './mutantsMembers';

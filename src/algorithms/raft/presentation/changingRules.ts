@@ -1,4 +1,4 @@
-/** Changes of membership (Raft §6; thesis, chapter 4): rules by id, with what is said of them, and their words. */
+/** Rules, captions and UI text for membership changes (Raft §6; thesis, chapter 4). */
 import type { Values } from '../../../engine/protocol';
 import type { Rules, Told } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
@@ -10,7 +10,7 @@ type Step = Told<RaftState, RaftParams>;
 
 const majorityOf = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
-/** Who has a say after a step. */
+/** Caption values that describe the voters after a step. */
 function voters({ after }: Step): Values {
   const { voters: now, old } = after.members;
   return {
@@ -21,7 +21,10 @@ function voters({ after }: Step): Values {
   };
 }
 
-/** What a leader has changed, where that is one thing that became of one server. */
+/**
+ * Classifies a membership change for its caption, and names the affected server if there is exactly
+ * one.
+ */
 function whatChanged({ before, after }: Step): Values {
   const { members: was } = before;
   const { members: is } = after;

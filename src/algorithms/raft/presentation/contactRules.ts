@@ -1,4 +1,4 @@
-/** CheckQuorum and the leader lease: rules by id, with what is said of them, and their other words. */
+/** Rules, captions and UI text for CheckQuorum and the leader lease. */
 import type { Rules } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 

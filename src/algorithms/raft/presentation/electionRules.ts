@@ -1,4 +1,4 @@
-/** Starting, terms and votes (Raft §5.1, §5.2, §5.4.1): rules by id, with what is said of them, and the messages. */
+/** Rules, captions and message styles for startup, terms and voting (Raft §5.1, §5.2, §5.4.1). */
 import type { Face, Values } from '../../../engine/protocol';
 import type { Rules, Told } from '../../../sdk/ruleTable';
 import { getOwn } from '../../../lib/getOwn';
@@ -9,7 +9,9 @@ const FIGURE_2 = 'Raft, Figure 2';
 
 type Step = Told<RaftState, RaftParams>;
 
-/** The role that a server gives up in a step; a follower gives up none. */
+/**
+ * Returns the role that a server leaves in this step, or `follower` if its role does not change.
+ */
 export function givenUp({ before, after }: Step): RaftState['role'] {
   return before.role === after.role ? 'follower' : before.role;
 }
@@ -17,13 +19,13 @@ export function givenUp({ before, after }: Step): RaftState['role'] {
 const isWriting = ({ step }: Step): boolean =>
   step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
 
-// --------------------------------------------------------------------------- starts and terms
+// Startup and terms
 
 const onStart = { group: 'On start' };
 
 /**
- * The newer term is itself the news where nothing else answers it: in a reply, and where it makes a
- * candidate or leader follow somebody else.
+ * A higher term gets its own caption only when no other rule describes the step: when it arrives in
+ * a reply, or makes a candidate or leader follow another server.
  */
 function newsOfTerm(told: Step): Values {
   const role = givenUp(told);
@@ -69,7 +71,7 @@ const starting = {
     ],
     say: {
       by: 'kept',
-      // What was never written, or was on a disk that has been emptied, does not come back.
+      // Nothing is recovered if nothing was persisted or the disk was wiped.
       nothing:
         '{{node}} restarts with an empty disk. It starts in term {{term}}, with no vote and an empty log.',
       term_one:
@@ -114,22 +116,26 @@ const starting = {
   },
 } satisfies Rules<RaftState, RaftParams>;
 
-// ------------------------------------------------------------------------------ standing
+// Starting an election
 
 const onTimer = { group: 'On election timeout', source: 'Raft §5.2' };
 
-/** A timer that is up rings within this of its due, unless something keeps it; us of the local clock. */
+/** A timer fires within this many local microseconds of its deadline unless something delays it. */
 const LATE_US = 10;
 
-/** How long it waited, if that is what its clock and nobody's hand decided. */
+/**
+ * Caption values for how long the server waited, and whether its timer fired early, on time or
+ * late.
+ */
 function waited({ step, before, after }: Step): Values {
   const waitedUs = after.waitingSinceUs - before.waitingSinceUs;
   const waitedMs = Math.round(waitedUs / 1000);
-  // Told to stop by hand, or a first timer that the scenario set at random.
+  // The timer fires early if the user fired it manually or the scenario randomized the first timer.
   const earlyUs = before.electionTimeoutUs - waitedUs;
   if (earlyUs > 0) return { how: step.byHand ? 'early' : 'by its clock', waitedMs };
   const how = before.role === 'candidate' ? 'again' : 'first';
-  // It slept or was held back: what it waited is what its clock says.
+  // The timer fires late if the server was paused or the timer was held. The caption then reports
+  // the wait on the local clock.
   return { how: earlyUs < -LATE_US ? `${how}, late` : how, waitedMs };
 }
 
@@ -174,11 +180,14 @@ const standing = {
   },
 } satisfies Rules<RaftState, RaftParams>;
 
-// -------------------------------------------------------------------------------- voting
+// Voting
 
 const onVote = { group: 'On RequestVote' };
 
-/** How a vote was given: anew, once more, by one that wanted to lead itself, or to be written first. */
+/**
+ * Classifies a granted vote: a first vote, a repeated vote, a vote by a former candidate or leader,
+ * or one that waits for a disk write.
+ */
 function granting(told: Step): Values {
   const { currentTerm, votedFor } = told.before.stable;
   const { term, candidate } = told.message;
@@ -246,7 +255,9 @@ const voting = {
   },
 } satisfies Rules<RaftState, RaftParams>;
 
-/** How a count of votes is told; in a joint configuration both groups are counted. */
+/**
+ * Caption values for a vote count. A joint configuration counts the old and new voters separately.
+ */
 export function tellCount({ after, before, step, values }: Step): Values {
   const { members } = after;
   const { granted } = values;

@@ -1,4 +1,4 @@
-/** PreVote (Raft thesis §9.6): rules by id, with what is said of them, its messages and its other words. */
+/** Rules, captions, message styles and UI text for PreVote (Raft thesis §9.6). */
 import type { Face } from '../../../engine/protocol';
 import type { Rules } from '../../../sdk/ruleTable';
 import { tellCount } from './electionRules';

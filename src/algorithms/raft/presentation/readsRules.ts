@@ -1,11 +1,14 @@
-/** Reads (Raft §8; thesis §6.4): rules by id, with what is said of them, and their other words. */
+/** Rules, captions and UI text for client reads (Raft §8; thesis §6.4). */
 import type { Values } from '../../../engine/protocol';
 import type { Rules, Told } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
 
-/** The answer that was given last, if it found something. */
+/**
+ * Returns the key and value of the most recently served read. The value is null if the key was not
+ * found.
+ */
 function answer({ after }: Told<RaftState, RaftParams>): Values {
   const { key = '', value = null } = after.answered.at(-1) ?? {};
   return { key, value };

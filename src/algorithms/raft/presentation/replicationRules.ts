@@ -1,4 +1,4 @@
-/** Log replication (Raft §5.3, §5.4.2, §8): rules by id, with what is said of them, and the messages. */
+/** Rules, captions and message styles for log replication (Raft §5.3, §5.4.2, §8). */
 import type { AnyMessage, Face, Values } from '../../../engine/protocol';
 import type { Rules, Told } from '../../../sdk/ruleTable';
 import { getOwn } from '../../../lib/getOwn';
@@ -42,7 +42,7 @@ const leading = {
   },
 } satisfies Rules<RaftState, RaftParams>;
 
-// ---------------------------------------------------------------------------- the follower
+// Follower
 
 const onEntries = { group: 'On AppendEntries', source: 'Raft §5.3' };
 
@@ -114,7 +114,7 @@ const following = {
   },
 } satisfies Rules<RaftState, RaftParams>;
 
-// ------------------------------------------------------------------------------ the leader
+// Leader
 
 const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
 
@@ -201,7 +201,8 @@ const answers = {
         'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node}} commits the log up to that entry.',
     },
     tell: ({ before, after, step }) => {
-      // What is committed may let the leader write the next configuration in the same step.
+      // A commit can make the leader append the next configuration in the same step, so use the one
+      // from before the step.
       const { voters, old } = (step.message === null ? after : before).members;
       const isAlone = voters.length === 1 && voters[0] === step.node;
       return {
@@ -264,9 +265,9 @@ const requests = {
 
 export const replicationRules = { ...leading, ...following, ...answers, ...requests };
 
-// ------------------------------------------------------------------------------- messages
+// Messages
 
-/** True for an AppendEntries that says no more than that its leader is there. */
+/** A heartbeat is an AppendEntries with no entries. */
 export function isHeartbeat(message: AnyMessage): boolean {
   return (message as AnyMessage & AppendEntries).entries.length === 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Raft as numbered pseudocode, in the order in which it is told: Figure 2 of the paper, then what is off by
- * default or done on request. Each feature has its rules beside its handlers.
+ * All Raft rules as numbered pseudocode, in display order: Figure 2 of the paper, then the features
+ * that are optional or run on request.
  */
 import { pseudocodeOf } from '../../../sdk/ruleTable';
 import { changingRules } from './changingRules';

@@ -1,4 +1,4 @@
-/** Snapshots (Raft thesis §5.1): rules by id, with what is said of them, the message and other words. */
+/** Rules, captions, message styles and UI text for snapshots (Raft thesis §5.1). */
 import type { Face } from '../../../engine/protocol';
 import type { Rules } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';

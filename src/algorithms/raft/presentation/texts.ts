@@ -1,4 +1,7 @@
-/** The words of Raft in English that belong to no single feature; the others stand with the rules of theirs. */
+/**
+ * General English UI text for Raft. Text for a specific feature is defined with that feature's
+ * rules.
+ */
 import { textsOf } from '../../../sdk/ruleTable';
 import { changingTexts } from './changingRules';
 import { contactTexts } from './contactRules';
@@ -21,7 +24,6 @@ const run = {
   'until.election': 'election timeout',
 };
 
-/** Why a role changed. */
 const why = {
   'why.start': 'it started',
   'why.restart': 'it restarted',
@@ -60,7 +62,10 @@ const panel = {
     'For each follower, the index of the highest log entry known to be replicated there.',
 };
 
-/** What it assumes, and where it differs from its source; the README says more. */
+/**
+ * The assumptions of this implementation and its differences from the paper. The README has the
+ * details.
+ */
 const about = {
   'about.assumes.1':
     'Safety does not depend on timing. Messages may be lost, duplicated, delayed or reordered, and nodes may crash, as long as data on disk survives.',
@@ -78,7 +83,6 @@ const about = {
     'A node that is not the leader rejects client requests and names the leader, if it knows one. Client sessions are not modeled.',
 };
 
-/** All English texts of Raft by key. */
 export const en: { readonly [key: string]: string } = {
   ...run,
   ...why,

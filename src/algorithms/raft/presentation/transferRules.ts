@@ -1,4 +1,4 @@
-/** Leadership transfer (Raft thesis §3.10): rules by id, with what is said of them, its message and other words. */
+/** Rules, captions, message styles and UI text for leadership transfer (Raft thesis §3.10). */
 import type { Face } from '../../../engine/protocol';
 import type { Rules } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';

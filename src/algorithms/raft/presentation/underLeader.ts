@@ -1,4 +1,7 @@
-/** What is out of the ordinary under a leader of Raft: a lost entry, members that change, a log that is far behind. */
+/**
+ * Status captions for unusual conditions while Raft has a leader, such as a lost entry, a
+ * membership change or a lagging log.
+ */
 import type { NodeId, Phrase, WorldView } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
 import { lastIndex, lastTerm } from '../protocol/log';
@@ -6,7 +9,10 @@ import { belongs, isVoter } from '../protocol/members';
 import { knowsCommitted } from '../protocol/reads';
 import type { RaftState } from '../protocol/types';
 
-/** A few entries are on their way at any time; from so many on, a log is behind. */
+/**
+ * A log counts as lagging when it is this many entries behind. A few entries are normally in
+ * flight.
+ */
 const BEHIND = 5;
 
 export const underLeaderTexts = {

@@ -1,6 +1,6 @@
 /**
- * How Raft looks: glyphs, pills, arcs, the quorum ring, the cells of a log. Data and pure functions
- * of a state; nothing is drawn here.
+ * Presentation of Raft: glyphs, pills, arcs, the quorum ring and log cells. Contains only data and
+ * pure functions of state; the UI does the drawing.
  */
 import type {
   AnyMessage,
@@ -40,9 +40,9 @@ import type {
   RaftState,
 } from '../protocol/types';
 
-/** As many cells of a log as fit beside a node. */
+/** The number of log cells that fit beside a node. */
 const CELLS = 8;
-/** As many entries as the Node panel lists. */
+/** The number of log entries shown in the Node panel. */
 const LISTED = 12;
 
 function isRoutine(message: AnyMessage): boolean {
@@ -52,8 +52,9 @@ function isRoutine(message: AnyMessage): boolean {
 }
 
 /**
- * The quorum ring of a candidate or pre-candidate: one segment per voter. In a joint configuration it shows those of
- * whom more are missing, and beside the name stands how many there are of both.
+ * Builds the quorum ring of a candidate or pre-candidate, with one segment per voter. In a joint
+ * configuration, the ring shows the group that needs more votes, and both counts appear beside the
+ * node's name.
  */
 function votes({ members, votes: given, role }: RaftState): readonly Ornament[] {
   const { voters, old } = members;
@@ -83,8 +84,9 @@ function votes({ members, votes: given, role }: RaftState): readonly Ornament[] 
 }
 
 /**
- * Who has no vote, whether it knows of that or not: as the leader that it follows has it, else by the configuration in
- * force, unless it knows a later one. Two leaders may each have one of their own.
+ * Marks a learner or non-member, even if the node does not know its status yet. Uses the
+ * configuration of the node's leader (two leaders may differ) or else the one in effect, unless the
+ * node's own is newer.
  */
 function standing(
   world: WorldView,
@@ -104,7 +106,10 @@ function standing(
   ];
 }
 
-/** What a leader can be asked to do about a node, as the configuration in force has it. */
+/**
+ * Creates a predicate that tests a node's status in the current configuration, which decides the
+ * membership actions offered for it.
+ */
 const isNow =
   (...standings: readonly ('voter' | 'learner' | 'outside')[]) =>
   (world: WorldView, node: NodeId): boolean => {
@@ -118,13 +123,16 @@ const isNow =
     return standings.includes(now);
   };
 
-/** The lease of a leader runs down on its own clock. A full ring: what it had when it was renewed. */
+/**
+ * The lease arc runs on the leader's own clock. A full ring is the time that was left at the last
+ * renewal.
+ */
 function lease(s: RaftState, node: NodeId): Ornament {
   const until = { untilUs: s.leaseUntilUs, clock: node };
   return { kind: 'arc', until, wholeUs: s.leaseLengthUs, label: 'mark.lease' };
 }
 
-/** The last cells of a log. */
+/** Shows the most recent log entries. */
 function cells(s: RaftState): Ornament {
   const { log } = s.stable;
   const from = Math.max(0, lastIndex(log) - CELLS, (s.stable.snapshot?.index ?? 0) - 1);
@@ -144,7 +152,7 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
   }
   worn.push(...standing(world, node, s));
   if (snapshot !== null) {
-    // A disc has room for four signs.
+    // A token has room for four characters.
     const value = snapshot.index < 1000 ? `S${snapshot.index}` : 'S…';
     worn.push({ kind: 'token', value, label: 'mark.snapshot' });
   }
@@ -152,13 +160,19 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
   return worn;
 }
 
-/** `n1, n2, n3; learner n4`. In a joint configuration the old voters stand first. */
+/**
+ * Formats a configuration as `n1, n2, n3; learner n4`. A joint configuration lists the old voters
+ * first.
+ */
 function membersText({ voters, old, learners }: Configuration): string {
   const now = old === null ? voters.join(', ') : `${old.join(', ')} and ${voters.join(', ')}`;
   return learners.length === 0 ? now : `${now}; learner ${learners.join(', ')}`;
 }
 
-/** A request as a person would write it: `x = 1`, `read x`; of a service built on the log: `n2: create`. */
+/**
+ * Formats an entry's command as `x = 1` or `read x`, or as `n2: create` for a service built on the
+ * log.
+ */
 function requestText(entry: Entry): string {
   if (entry.command === null) return '(no-op)';
   const op = JSON.parse(entry.command) as {
@@ -228,7 +242,7 @@ function variables(state: PartState): ReturnType<Face['variables']> {
   return all;
 }
 
-/** What every sentence may name. */
+/** Placeholder values available to every caption. */
 function common({ after }: Told<RaftState, RaftParams>): Values {
   const { voters, old } = after.members;
   return {
@@ -275,7 +289,8 @@ export const face: Face = {
     promote: isNow('learner'),
     demote: isNow('voter'),
     remove: isNow('voter', 'learner'),
-    // Names several, for whom one word does not fit: only a scenario can ask for it.
+    // This action targets several nodes, so it is only available in scenarios and is not offered
+    // for a single node.
     change: () => false,
   },
   badge: (state) => ({ word: 'badge.term', value: (state as RaftState).stable.currentTerm }),

@@ -1,6 +1,4 @@
-/**
- * Raft's claims about committed entries: R4, R5, R7, R8, R9.
- */
+/** Raft properties about committed entries: R4, R5, R7, R8 and R9. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { Entry, Log, RaftState } from '../protocol/types';
 import { breach, history, journal, remembering, stateless } from '../../../properties/history';
@@ -22,7 +20,7 @@ import {
 } from './view';
 import type { Stepped } from './view';
 
-/** A leader that moves its commit index in this step; null if none does. */
+/** Returns the leader's transition if it advances its commit index in this step, otherwise null. */
 function committing(step: Step): Stepped | null {
   const seen = stepped(step);
   if (seen === null || seen.after.role !== 'leader') return null;
@@ -34,20 +32,22 @@ function isLeading({ world }: Step, node: NodeId): boolean {
   return up && (state as RaftState).role === 'leader';
 }
 
-/** The last entry committed by the leader of a term. Log matching (R3) covers those before it. */
+/**
+ * The last entry committed by the leader of a term. Log Matching (R3) covers the entries before it.
+ */
 interface Committed extends Commit {
   readonly index: number;
   readonly entry: Entry;
 }
 
 interface Led extends Leadership {
-  /** The log with which it began to lead; as a leader it never loses an entry (R2). */
+  /** The leader's log at the time of its election. A leader never loses an entry (R2). */
   readonly log: Log;
 }
 
 /**
- * The term that counts is that in which the commit happened: a cut-off leader of a term between the
- * entry's and the commit's may lack the entry.
+ * Leaders are compared with the term of the commit, not the term of the entry: a partitioned leader
+ * from a term between the two may lack the entry.
  */
 export const leaderCompleteness: Property = {
   id: 'R4',
@@ -63,7 +63,10 @@ export const leaderCompleteness: Property = {
     const campaigns = history<NodeId, number>();
     /** The latest leadership of each node. */
     const latest = history<NodeId, Led>();
-    /** The greatest term led; the place in `commits` of the greatest index. */
+    /**
+     * The highest term that had a leader, and the position in `commits` of the commit with the
+     * highest index.
+     */
     const greatest = history<'term' | 'commit', number>();
 
     const lacks = (step: Step, led: Led, committed: Committed): Breach | null => {
@@ -126,10 +129,13 @@ export const leaderCompleteness: Property = {
   },
 };
 
-/** The key at which a table is not what the entries applied in this step make of it; null: there is none. */
+/**
+ * Returns a key whose value in the state machine does not match the entries applied in this step,
+ * or null if all match.
+ */
 function misapplied({ before, after }: Stepped): string | null {
   if (after.lastApplied <= before.lastApplied) return null;
-  // A snapshot was taken over: what it holds is looked at by R19.
+  // The server installed a snapshot, whose contents R19 checks.
   if (isDropped(after.stable.log, before.lastApplied + 1)) return null;
   const expected = new Map<string, string>();
   for (let index = before.lastApplied + 1; index <= after.lastApplied; index++) {
@@ -166,7 +172,7 @@ export const stateMachineSafety: Property = {
           const entry = entryAt(after.stable.log, index);
           if (entry === undefined) {
             if (isDropped(after.stable.log, index)) continue;
-            return null; // R7 says so.
+            return null; // R7 reports a missing entry.
           }
           const first = applied.get(index);
           if (first === undefined) applied.set(index, { entry, node });
@@ -246,7 +252,8 @@ export const durableCommits: Property = {
         return breach(step, why, [seen.node]);
       }
       const share = shareOf(seen.after.members, holders);
-      // What it committed may have let it write the next configuration in the same step.
+      // The commit may have let the leader append the next configuration in the same step, so
+      // accept either configuration.
       if (isMajority(share) || isMajority(shareOf(seen.before.members, holders))) return null;
       const why = `${seen.node} committed entry ${index}, which is on only ${share.have} of ${share.voters} disks`;
       return breach(step, why, [seen.node]);

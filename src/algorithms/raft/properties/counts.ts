@@ -1,6 +1,4 @@
-/**
- * Raft's numbers: R13. Counted as long as a run is free of faults.
- */
+/** Raft's message complexity (R13), which is checked until the first fault of a run. */
 import type { Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
 import { breach, history, remembering } from '../../../properties/history';
@@ -8,19 +6,19 @@ import type { History } from '../../../properties/history';
 import type { Breach, Property } from '../../../properties/types';
 import { handled, sends, stepped } from './view';
 
-/** One election: who asked, how many requests and answers. */
+/** The candidate of one election and the number of requests and replies sent. */
 interface Ballot {
   readonly candidate: NodeId;
-  /** Another candidate asked in the same term: then nothing is claimed. */
+  /** True if the term has a second candidate, in which case the property does not apply. */
   readonly disputed: boolean;
   readonly requests: number;
   readonly replies: number;
 }
 
 interface Memory {
-  /** By term. */
+  /** Keyed by term. */
   readonly ballots: History<number, Ballot>;
-  /** Set for good by the first complete election and the first round of heartbeats. */
+  /** Set permanently by the first complete election and the first round of heartbeats. */
   readonly counted: History<'elections' | 'rounds', true>;
 }
 
@@ -48,7 +46,7 @@ function count(
   return null;
 }
 
-/** With CheckQuorum or a lease, one that has a leader does not answer others who want to lead. */
+/** With CheckQuorum or a leader lease, a server that knows a leader may ignore vote requests. */
 function isProtected(step: Step): boolean {
   const { checkQuorum, leaderLease } = step.params as RaftParams;
   const { before } = stepped(step) ?? {};
@@ -82,7 +80,7 @@ function countElection(memory: Memory, step: Step, others: number): Breach | nul
 function countRound({ counted }: Memory, step: Step, others: number): Breach | null {
   if (step.event.kind !== 'timer' || step.event.timer?.name !== 'heartbeat') return null;
   const round = sends(step, 'AppendEntries').length;
-  if (round === 0) return null; // Fired by hand where nobody leads.
+  if (round === 0) return null; // The timer was fired manually on a server that is not the leader.
   counted.set('rounds', true);
   if (round === others) return null;
   return breach(step, `${step.node} sent ${round} heartbeats to ${others} followers`, []);

@@ -1,6 +1,4 @@
-/**
- * Raft's claims about elections and votes: R1, R6, R10.
- */
+/** Raft properties about elections and votes: R1, R6 and R10. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
 import type { Breach, Property } from '../../../properties/types';
@@ -43,11 +41,11 @@ export const stableVotes: Property = {
   source: 'Raft §5.1, §5.2, Figure 2: persistent state',
   subscribesTo: isEventful,
   start: () => {
-    /** By server: the highest term that it had on disk or answered in. */
+    /** For each server, the highest term that it has persisted or used in a vote reply. */
     const reached = history<NodeId, number>();
-    /** By term and voter: for whom. */
+    /** The candidate that received the vote, keyed by term and voter. */
     const votes = history<string, NodeId>();
-    /** What was on each disk when it was last looked at. */
+    /** The contents of each disk at the last check. */
     const disks = history<NodeId, object>();
 
     const checkTerm = (step: Step, { node, before, after }: Stepped): Breach | null => {
@@ -56,7 +54,7 @@ export const stableVotes: Property = {
       const least = Math.max(proven, before.stable.currentTerm);
       if (term < least)
         return breach(step, `${node}'s term decreased from ${least} to ${term}`, [node]);
-      // A term that is neither on disk nor answered in may be taken back by a crash.
+      // A crash may roll back a term that was neither persisted nor used in a reply.
       let now = Math.max(proven, onDisk(step, node).currentTerm);
       for (const reply of sends(step, 'RequestVoteReply')) now = Math.max(now, reply.message.term);
       if (now > proven) reached.set(node, now);
@@ -92,7 +90,7 @@ export const stableVotes: Property = {
   },
 };
 
-/** True if the log that ends in (term, index) goes at least as far as the voter's. */
+/** True if the candidate's log is at least as up-to-date as the voter's. */
 function goesAsFar(
   asked: { readonly lastLogTerm: number; readonly lastLogIndex: number },
   ownTerm: number,

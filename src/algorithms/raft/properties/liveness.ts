@@ -1,6 +1,7 @@
 /**
- * Raft's claim about progress: R11. It needs a majority that is up and linked, quiet, and delays well
- * below the election timeout; whether that held is read from what happened.
+ * Raft's liveness property (R11). It assumes a connected majority, no recent faults, and delays
+ * well below the election timeout. The checker decides from the run itself whether these
+ * assumptions held.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { RaftParams, RaftState } from '../protocol/types';
@@ -12,9 +13,12 @@ import { isEventful } from './subscription';
 import { newLeader, stepped } from './view';
 import { majorityOf } from '../../../properties/steps';
 
-/** A leader is there after so many of the longest election timeouts. */
+/** A leader must be elected within this many maximum election timeouts. */
 const TIMEOUTS_TO_ELECT = 50;
-/** The shortest election timeout is at least so many times the longest delay or write. */
+/**
+ * The minimum election timeout must be at least this many times the longest message delay or disk
+ * write.
+ */
 const MARGIN = 10;
 
 /** A request that the leader has appended and not yet committed. */
@@ -25,7 +29,7 @@ interface Pending {
   readonly us: Micros;
 }
 
-/** The servers that are up and linked with each other as one group; the largest such group. */
+/** Returns the largest connected group of servers that are up and not paused. */
 function largestCore(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
@@ -38,7 +42,10 @@ function largestCore(world: WorldView): readonly NodeId[] {
   return largest;
 }
 
-/** Why this group cannot be expected to keep a leader; empty if it can. */
+/**
+ * Returns the reason why this group cannot be expected to keep a leader, or an empty string if it
+ * can.
+ */
 function unfit(world: WorldView, core: readonly NodeId[], voters: readonly NodeId[]): string {
   if (core.length < majorityOf(voters))
     return 'no majority of nodes is up and connected in both directions';
@@ -57,8 +64,8 @@ function unfit(world: WorldView, core: readonly NodeId[], voters: readonly NodeI
 }
 
 /**
- * The state of the server whose configuration counts: of the leader of the newest term, or where nobody leads, of
- * the log that goes furthest.
+ * Returns the state whose configuration is in effect: that of the leader with the highest term or,
+ * without a leader, that of the server with the most up-to-date log.
  */
 function newest(states: readonly RaftState[]): RaftState | undefined {
   const rank = ({ role, stable: { currentTerm, log } }: RaftState): readonly number[] =>
@@ -72,7 +79,10 @@ function newest(states: readonly RaftState[]): RaftState | undefined {
     : states.reduce((best, one) => (isHigher(rank(one), rank(best)) ? one : best));
 }
 
-/** The same where the members have been changed, or some nodes stand outside from the start. */
+/**
+ * Like `explainUnstableGroup`, for a cluster whose membership changed or that started with
+ * non-members. Returns null for any other cluster.
+ */
 function unfitMembers(world: WorldView, ids: readonly NodeId[]): string | null {
   const stateOf = (id: NodeId): RaftState => world.node(id).state as RaftState;
   const isStill = ids.every((id) => {
@@ -85,7 +95,7 @@ function unfitMembers(world: WorldView, ids: readonly NodeId[]): string | null {
   const { members, commitIndex } = best;
   const { voters, old } = members;
   if (old !== null || members.index > commitIndex) return 'a membership change is in progress';
-  /** True if it has no vote and may still ask for some. */
+  /** True for a non-voter that may still request votes. */
   const isRival = (id: NodeId): boolean => {
     if (voters.includes(id) || !world.node(id).up) return false;
     const { members: own, commitIndex: known } = stateOf(id);
@@ -114,15 +124,18 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Le
   return '';
 }
 
-/** Why time itself was not what it would have been; empty if it was. */
+/**
+ * Returns the reason why manual control affected the run's timing, or an empty string if it did
+ * not.
+ */
 function tampered(world: WorldView, ledger: Ledger): string {
   if (world.holding.length > 0) return 'events are being held for manual control';
   return ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
 }
 
 /**
- * Which assumption about speed failed; empty if none. A jump of a clock moves no timer of Raft, so none
- * is made about it.
+ * Returns the timing assumption that failed, or an empty string. Clock jumps do not affect Raft's
+ * timers, so they need no assumption.
  */
 function tooSlow(params: RaftParams, ledger: Ledger): string {
   const { leastUs, mostUs, beatUs } = pace(params);
@@ -136,7 +149,8 @@ function tooSlow(params: RaftParams, ledger: Ledger): string {
   if (beatUs * 11 + delay * 20 > leastUs * 10) {
     return 'the heartbeat interval is too long for the minimum election timeout';
   }
-  // A lease is a tenth shorter than the timeout; an answer to prolong it may wait for a disk.
+  // A lease is about a tenth shorter than the timeout, and the reply that renews it may wait for a
+  // disk write.
   const isWatched = params.leaderLease || params.checkQuorum;
   if (isWatched && beatUs * 12 + (delay * 2 + ledger.writeUsMax) * 12 > leastUs * 10) {
     return 'the heartbeat interval is too long for the lease or the quorum check';
@@ -151,7 +165,9 @@ function tooSlow(params: RaftParams, ledger: Ledger): string {
   return '';
 }
 
-/** The timers as they run: of n ticks, the first may come at once. */
+/**
+ * Returns the effective timer durations. With ticks, the first of n ticks may occur immediately.
+ */
 function pace(params: RaftParams): {
   readonly leastUs: Micros;
   readonly mostUs: Micros;
@@ -171,24 +187,23 @@ function pace(params: RaftParams): {
   };
 }
 
-/** True if the step lost a message that could have arrived. */
+/** True if the step dropped a message although the link and the receiver were up. */
 function losesMessage(step: Step): boolean {
   if (step.event.kind !== 'drop' || step.node === null || step.from === null) return false;
   return step.world.node(step.node).up && step.world.linked(step.from, step.node);
 }
 
-/** What the checker remembers of a run. */
 interface Memory {
-  /** When something last disturbed the run. */
+  /** The time of the last fault or manual action. */
   readonly quietSince: History<'us', Micros>;
-  /** When each leader was last seated. */
+  /** The time at which each node last became the established leader. */
   readonly seated: History<NodeId, Micros>;
   readonly pending: History<'request', Pending>;
-  /** The first undisturbed reign that ended all the same. */
+  /** The first leadership that ended without any fault. */
   readonly deposed: History<'first', Breach>;
 }
 
-/** Follows the oldest request that a leader has appended and not yet committed. */
+/** Tracks the oldest request that a leader has appended but not yet committed. */
 function watchRequest({ pending }: Memory, step: Step): void {
   const seen = stepped(step);
   if (seen === null || seen.after.role !== 'leader') return;
@@ -196,14 +211,16 @@ function watchRequest({ pending }: Memory, step: Step): void {
   const { currentTerm, log } = after.stable;
   const open = pending.get('request');
   const isDone = open?.node === node && after.commitIndex >= open.index;
-  // Not judged by terms: after a wipe, a new leadership can reuse an old term.
+  // Terms are not compared here because, after a disk wipe, a new leadership can reuse an old term.
   if (isDone || newLeader(step) !== null) pending.delete('request');
   if (pending.get('request') !== undefined || step.event.kind !== 'request') return;
   if (after.commitIndex >= log.length) return;
   pending.set('request', { node, term: currentTerm, index: log.length, us: step.event.us });
 }
 
-/** The request that a seated leader should have committed by now. */
+/**
+ * Returns a violation if an established leader should have committed the pending request by now.
+ */
 function overdue({ pending }: Memory, world: WorldView, since: Micros): Breach | null {
   const open = pending.get('request');
   if (open === undefined) return null;
@@ -217,7 +234,7 @@ function overdue({ pending }: Memory, world: WorldView, since: Micros): Breach |
   return { event: world.events - 1, us: world.us, why, nodes: [node] };
 }
 
-/** Remembers the first leader that was deposed though nothing had disturbed its reign. */
+/** Records the first leader that was deposed although no fault occurred during its leadership. */
 function watchReigns(
   memory: Memory,
   step: Step,
@@ -230,7 +247,8 @@ function watchReigns(
   for (const fact of facts) {
     if (fact.fact === 'seated') seated.set(fact.node, us);
     if (fact.fact !== 'unseated' || fact.why !== 'steppedDown') continue;
-    // Before all have heard of it, another candidate may still be on its way.
+    // Until all servers have heard from the new leader, another candidate's requests may still be
+    // in flight.
     const from = seated.get(fact.node) ?? us;
     const isSettled = us - from > electionTimeoutUsMin;
     if (!isSettled || (quietSince.get('us') ?? 0) >= from) continue;
@@ -244,7 +262,7 @@ function watchReigns(
 function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   if (step.byHand || losesMessage(step)) return true;
   if (facts.length === 0) return false;
-  // A pause that ends by itself is no command, but it disturbs all the same.
+  // A pause that ends automatically is not a command, but it still disturbs the run.
   return facts.some(
     (fact) => fact.fact === 'resumed' || (fact.fact === 'command' && fact.effect === 'done'),
   );
@@ -260,7 +278,7 @@ export const liveness: Property = {
   source: 'Raft §5.6: broadcastTime << electionTimeout << MTBF',
   subscribesTo: isEventful,
   start: (run) => {
-    /** All parameters that were in force: a run may change them. */
+    /** Every parameter set used so far, since parameters can change during a run. */
     const versions = cell<readonly RaftParams[]>([run.params as RaftParams]);
     const noteParams = (params: object): void => {
       if (versions.now.at(-1) !== params) versions.now = [...versions.now, params as RaftParams];

@@ -1,5 +1,6 @@
 /**
- * Raft's claims about logs: R2 and R3. Both look only at what a step changed in one log.
+ * Raft properties about logs: R2 and R3. Both check only the entries that a step changed in one
+ * log.
  */
 import type { Log } from '../protocol/types';
 import { breach, history, remembering, stateless } from '../../../properties/history';
@@ -33,7 +34,10 @@ export const leaderAppendOnly: Property = {
     }),
 };
 
-/** What an entry is, beside its index and term: its request and the term of the one before. */
+/**
+ * The command of an entry with a given index and term, the term of the entry before it, and the
+ * node that first had it.
+ */
 interface Known {
   readonly command: string | null;
   readonly prevTerm: number | null;
@@ -41,8 +45,8 @@ interface Known {
 }
 
 /**
- * Each (index, term) is remembered with its request and the term of the entry before it. If every log
- * agrees with that, then by induction logs that share (index, term) share all that precedes it.
+ * Records the command and the previous term for each (index, term). If every log agrees with these
+ * records, then by induction logs that share an (index, term) are identical up to that entry.
  */
 export const logMatching: Property = {
   id: 'R3',
@@ -64,7 +68,7 @@ export const logMatching: Property = {
         const { log } = after.stable;
         const isBirth = step.event.kind === 'start' || step.event.kind === 'restart';
         const same = sharedLength(isBirth ? nothing : before.stable.log, log);
-        /** Null: the entry before was dropped, and what it was is no longer known. */
+        /** Null if the previous entry was compacted, so its term is unknown. */
         let prevTerm: number | null = same === 0 ? 0 : (entryAt(log, same)?.term ?? null);
         for (let index = same + 1; index <= log.length; index++) {
           const entry = entryAt(log, index);

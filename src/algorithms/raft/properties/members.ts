@@ -1,6 +1,6 @@
 /**
- * Raft's claims about who belongs to the cluster: R17 (each server goes by its log) and R18 (a leader changes it so
- * that whoever decides next shares a server with whoever decided before).
+ * Raft properties about membership: each server uses the latest configuration in its log (R17), and
+ * the majorities of consecutive configurations overlap (R18).
  */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { Configuration, Log, Members, RaftParams } from '../protocol/types';
@@ -12,7 +12,10 @@ import { entryAt, isDropped, sharedLength, stepped } from './view';
 
 const HEAD = '{"members":';
 
-/** The index of the last configuration among the entries from `from` down to `to`; 0: there is none. */
+/**
+ * Searches backward from index `from` to index `to` for a configuration entry. Returns 0 if there
+ * is none.
+ */
 function lastIn(log: Log, from: number, to: number): number {
   for (let index = from; index >= to; index--) {
     if (entryAt(log, index)?.command?.startsWith(HEAD) === true) return index;
@@ -23,7 +26,10 @@ function lastIn(log: Log, from: number, to: number): number {
 const named = ({ voters, old, learners }: Configuration): string =>
   `${voters.join()} ${old === null ? '' : old.join()} ${learners.join()}`;
 
-/** What a server must go by if its last configuration stands at `index`. */
+/**
+ * Returns the serialized configuration that a server must use if its last configuration entry is at
+ * `index`.
+ */
 function membersAt(log: Log, index: number, all: readonly NodeId[], first: number | null): string {
   const command = entryAt(log, index)?.command ?? null;
   if (command !== null) return named((JSON.parse(command) as { members: Configuration }).members);
@@ -38,7 +44,7 @@ export const knownMembers: Property = {
   source: 'Raft §6; Raft thesis §4.1',
   subscribesTo: isEventful,
   start: () => {
-    /** Where the last configuration stands in each log that has one. */
+    /** The index of the last configuration entry in each log that has one. */
     const last = history<NodeId, number>();
     return remembering([last], {
       see: (step) => {
@@ -50,12 +56,12 @@ export const knownMembers: Property = {
         if (!isBirth && log === before.stable.log && after.members === before.members) return null;
         const same = isBirth ? 0 : sharedLength(before.stable.log, log);
         const noted = last.get(node) ?? 0;
-        // A leader's snapshot may have taken the place of an entry that was never committed.
+        // A leader's snapshot may have replaced a configuration entry that was never committed.
         const known = isDropped(log, noted) ? 0 : noted;
         const index =
           lastIn(log, log.length, same + 1) || (known > same ? lastIn(log, same, 1) : known);
         if (index !== noted) last.set(node, index);
-        // What it was is dropped with the entries that a snapshot stands for: R19 looks at those.
+        // The configuration entry was compacted into a snapshot, which R19 checks.
         if (
           after.members.index <= (after.stable.snapshot?.index ?? 0) &&
           index <= after.members.index
@@ -75,14 +81,17 @@ export const knownMembers: Property = {
   },
 };
 
-/** True if a majority of the one and a majority of the other always share a server. */
+/** True if every majority of `a` shares a server with every majority of `b`. */
 function overlap(a: readonly string[], b: readonly string[]): boolean {
   const gone = a.filter((id) => !b.includes(id)).length;
   const come = b.filter((id) => !a.includes(id)).length;
   return gone + come <= 1;
 }
 
-/** Why the second configuration may not follow the first; empty if it may. */
+/**
+ * Returns the reason why the change from one configuration to the next is unsafe, or an empty
+ * string if it is safe.
+ */
 function unsafe(from: Members, to: Members): string {
   if (to.old !== null) {
     const isOurs = from.old === null && to.old.join() === from.voters.join();

@@ -1,6 +1,4 @@
-/**
- * Raft's claims about what its switches add to elections: R15 (PreVote) and R16 (CheckQuorum).
- */
+/** Raft properties of the optional election features: PreVote (R15) and CheckQuorum (R16). */
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
 import { breach, cell, history, remembering } from '../../../properties/history';
@@ -17,7 +15,7 @@ export const harmlessPreVotes: Property = {
   source: 'Raft thesis §9.6',
   subscribesTo: isEventful,
   start: (run) => {
-    /** By term asked for, voter and candidate: said yes. */
+    /** Granted pre-votes, keyed by proposed term, voter and candidate. */
     const would = history<string, true>();
 
     const changed = (step: Step, { node, before, after }: Stepped): Breach | null => {
@@ -59,7 +57,10 @@ export const harmlessPreVotes: Property = {
   },
 };
 
-/** When each leader began to lead or was last answered by a majority, on its own clock. */
+/**
+ * The local time at which a leader was elected or last heard from a majority, and the servers that
+ * have replied since.
+ */
 interface Contact {
   readonly term: number;
   readonly sinceUs: Micros;
@@ -76,7 +77,8 @@ export const answeredLeaders: Property = {
   start: (run) => {
     const contacts = history<NodeId, Contact>();
     const changes = cell(0);
-    // A write that was let go is no event by hand: whoever waited for its disk was held back all the same.
+    // Releasing a held write does not count as a manual event, but the node was still delayed while
+    // it waited for its disk.
     const writesHeld = cell(0);
     const disksSet = cell(0);
     const { electionTimeoutUsMin, tickUs } = run.params as RaftParams;
@@ -85,7 +87,8 @@ export const answeredLeaders: Property = {
       see: (step, facts) => {
         if (step.params !== run.params) changes.now = 1;
         for (const fact of facts) {
-          // Its timers waited with it, or its clock no longer says how long it was.
+          // Restart the measurement: a pause also delayed the node's timers, and a clock change
+          // makes the elapsed local time meaningless.
           if (fact.fact === 'resumed' || fact.fact === 'clock') contacts.delete(fact.node);
           if (fact.fact === 'holding' && fact.kinds.includes('writes')) writesHeld.now = 1;
           if (fact.fact === 'disk') disksSet.now = 1;
@@ -100,7 +103,7 @@ export const answeredLeaders: Property = {
         const nowUs = step.world.node(node).clock.localUs;
         const term = after.stable.currentTerm;
         const known = contacts.get(node);
-        // A check that somebody made come early begins a new span.
+        // A quorum check that was fired manually starts a new interval.
         const isForced = step.byHand && step.event.timer?.name === 'quorum';
         if (known?.term !== term || newLeader(step) !== null || isForced) {
           contacts.set(node, { term, sinceUs: nowUs, answered: [node] });
@@ -111,7 +114,7 @@ export const answeredLeaders: Property = {
         if (reply?.term === term && step.from !== null && !answered.includes(step.from)) {
           answered = [...answered, step.from];
         }
-        // A server that joins counts as active: it has had no chance to reply.
+        // A server that has just joined counts as active, because it has had no chance to reply.
         if (after.members !== before.members) {
           const joined = listMembers(after.members).filter(
             (id) => !listMembers(before.members).includes(id),

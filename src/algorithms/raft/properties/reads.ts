@@ -1,5 +1,6 @@
 /**
- * Raft's claim about reads: R14. Whoever asks gets what had been committed when it asked, or no answer.
+ * Raft's read property (R14): a read either reflects everything committed before it was requested,
+ * or gets no reply.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
@@ -8,12 +9,15 @@ import type { Assumed, Ledger, Property } from '../../../properties/types';
 import { forgotten } from './durability';
 import { stepped } from './view';
 
-/** A lease is safe while no clock is faster than another by more than a tenth. */
+/** A lease is safe as long as no clock runs more than 10% faster than another. */
 const FASTEST_BY = { of: 11, to: 10 } as const;
-/** A request for a vote that is so old may come from before the lease. */
+/**
+ * Message delays must stay below the minimum election timeout divided by this factor, or a delayed
+ * vote request could predate the lease.
+ */
 const MARGIN = 10;
 
-/** Why a read may be stale; empty if it may not. */
+/** Returns the reason why reads may be stale in this run, or an empty string if they may not. */
 function mayBeStale(params: RaftParams, ledger: Ledger): string {
   const { reads, leaderLease, electionTimeoutUsMin } = params;
   if (reads === 'local' || reads === 'leader')
@@ -40,9 +44,9 @@ export const currentReads: Property = {
     'The leader confirms its leadership with a majority before serving a read. Alternatively, it holds a lease, clocks run at nearly the same rate, and no node pauses or restarts.',
   source: 'Raft §8; Raft thesis §6.4',
   start: (run) => {
-    /** The highest index that anybody knows to be committed. */
+    /** The highest index that any server knows to be committed. */
     const committed = cell(0);
-    /** By server and read: how far that was when it was asked. */
+    /** The highest committed index when each read was requested, keyed by server and read ID. */
     const asked = history<string, number>();
     const versions = cell<readonly RaftParams[]>([run.params as RaftParams]);
     const keyOf = (node: NodeId, read: number): string => `${node} ${read}`;

@@ -1,4 +1,7 @@
-/** Raft's claim about snapshots: R19. What one holds is worked out from the entries that were applied, one by one. */
+/**
+ * Raft's snapshot property (R19), checked by replaying the applied entries and comparing the result
+ * with the snapshot.
+ */
 import type { Machine, Members } from '../protocol/types';
 import { breach, history, remembering } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
@@ -21,10 +24,13 @@ export const trueSnapshots: Property = {
   source: 'Raft thesis §5.1',
   subscribesTo: isEventful,
   start: () => {
-    /** The request at each index, as the first server that applied it had it. */
+    /** The command at each index, taken from the first server that applied it. */
     const applied = history<number, string>();
 
-    /** The table and the members after so many entries; null: not all of them were seen. */
+    /**
+     * Returns the state machine and configuration after `index` entries, or null if some of those
+     * entries were not observed.
+     */
     const after = (index: number) => {
       const machine = new Map<string, string>();
       let members: Omit<Members, 'index'> | null = null;

@@ -1,5 +1,6 @@
 /**
- * Reading a step of Raft as a checker needs it: plain states and logs, nothing of the handlers.
+ * Typed accessors that let property checkers read Raft states, logs and messages from a step
+ * without depending on the handlers.
  */
 import type { AnyMessage, Step } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
@@ -14,14 +15,14 @@ import type {
 import { findSends, majorityOf, readStep } from '../../../properties/steps';
 import type { SendFinder, Stepped as SteppedNode } from '../../../properties/steps';
 
-/** A server that has just made a step. */
+/** A server's state before and after a step. */
 export type Stepped = SteppedNode<RaftState>;
 
-/** The step that was looked at last, since every checker asks for the same one. */
+/** Caches the most recent step, because every checker asks for the same one. */
 let lastStep: Step | null = null;
 let lastSeen: Stepped | null = null;
 
-/** The server that stepped, or null if none did. */
+/** Returns null if the step did not run on a server. */
 export function stepped(step: Step): Stepped | null {
   if (step === lastStep) return lastSeen;
   lastStep = step;
@@ -29,7 +30,7 @@ export function stepped(step: Step): Stepped | null {
   return lastSeen;
 }
 
-/** A server that begins to lead in this step; null if the step is nothing of the kind. */
+/** Returns the server's transition if it becomes the leader in this step, otherwise null. */
 export function newLeader(step: Step): Stepped | null {
   const seen = stepped(step);
   if (seen === null || seen.after.role !== 'leader') return null;
@@ -38,12 +39,11 @@ export function newLeader(step: Step): Stepped | null {
   return led && sameTerm ? null : seen;
 }
 
-/** What a server has on disk now. */
 export function onDisk(step: Step, node: string): RaftStable {
   return step.world.node(node).durable as RaftStable;
 }
 
-/** The message handled in this step if it is of this type. */
+/** Returns the message handled in this step if it has the given type, otherwise null. */
 export function handled<T extends keyof RaftMessages & string>(
   step: Step,
   type: T,
@@ -52,20 +52,20 @@ export function handled<T extends keyof RaftMessages & string>(
   return step.message as AnyMessage & RaftMessages[T];
 }
 
-/** The messages of this type that the step sent, with their receivers. */
+/** Returns the messages of the given type that the step sent, with their recipients. */
 export const sends: SendFinder<RaftMessages> = findSends;
 
-/** The entry at an index of the paper, from 1. */
+/** `index` is 1-based, as in the paper. */
 export function entryAt(log: Log, index: number): Entry | undefined {
   return at(log, index - 1);
 }
 
-/** True for an entry that a snapshot stands for: it is in the log, and no longer written there. */
+/** True if the entry is within the log's length but has been replaced by a snapshot. */
 export function isDropped(log: Log, index: number): boolean {
   return index >= 1 && index <= log.length && entryAt(log, index) === undefined;
 }
 
-/** True if a log has this entry at its index, or has dropped it. */
+/** True if the log has this entry at `index` or has compacted that index. */
 export function hasEntry(log: Log, index: number, entry: Entry | undefined): boolean {
   return isDropped(log, index) || sameEntry(entryAt(log, index), entry);
 }
@@ -75,8 +75,8 @@ export function sameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
 }
 
 /**
- * How many first entries two logs share. Parts that are the same object are not looked into; what one of them has
- * dropped counts as shared.
+ * Counts the leading entries that two logs share. Identical chunk objects are not compared entry by
+ * entry, and an entry compacted in either log counts as shared.
  */
 export function sharedLength(a: Log, b: Log): number {
   if (a === b) return a.length;
@@ -105,14 +105,17 @@ export function listMembers({ voters, old, learners }: Configuration): readonly 
   return [...voters, ...(old ?? []), ...learners];
 }
 
-/** How many of a majority there are among some servers: in a joint configuration where more are missing. */
+/**
+ * Progress toward a majority. In a joint configuration, it describes the group that is further from
+ * its majority.
+ */
 export interface Share {
   readonly have: number;
   readonly needed: number;
   readonly voters: number;
 }
 
-/** Counts those who have a say in this configuration. */
+/** Counts how many of the given nodes are voters in this configuration. */
 export function shareOf({ voters, old }: Configuration, some: readonly string[]): Share {
   const [first, second] = [voters, old ?? voters].map((group): Share => {
     const have = group.filter((id) => some.includes(id)).length;

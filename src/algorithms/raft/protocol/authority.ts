@@ -1,17 +1,23 @@
-/** Who can still commit: a leader and its term, with a majority of the voters in its configuration behind it. */
+/**
+ * Finds the leader that can still commit entries, and its term. Such a leader is backed by a
+ * majority of the voters in its configuration.
+ */
 import type { NodeId, VoterGroups, WorldView } from '../../../engine/protocol';
 import { authorityByNumber } from '../../shared/quorum';
 import type { Members, RaftState } from './types';
 
 const stateOf = (world: WorldView, node: NodeId): RaftState => world.node(node).state as RaftState;
 
-/** The live server whose log goes furthest: where nobody leads, its configuration is the one that counts. */
+/**
+ * Returns the running server with the most up-to-date log. Its configuration is in effect while
+ * there is no leader.
+ */
 function furthest(world: WorldView): NodeId | null {
   let best: NodeId | null = null;
   let bestTerm = -1;
   let bestLength = -1;
   for (const id of world.candidates) {
-    if (!world.node(id).up) continue; // It reads its log when it starts again.
+    if (!world.node(id).up) continue; // A crashed server is skipped: it reads its log only when it restarts.
     const { log } = stateOf(world, id).stable;
     const term = log.chunks.at(-1)?.at(-1)?.term ?? 0;
     if (term < bestTerm || (term === bestTerm && log.length <= bestLength)) continue;
@@ -20,7 +26,10 @@ function furthest(world: WorldView): NodeId | null {
   return best;
 }
 
-/** The configuration in force: that of the leader with the newest term, else that of the furthest log. */
+/**
+ * Returns the configuration in effect: that of the leader with the highest term, or else that of
+ * the most up-to-date log.
+ */
 export function membersNow(world: WorldView): Members | null {
   let leader: NodeId | null = null;
   let newest = -1;

@@ -1,6 +1,6 @@
 /**
- * How a leader changes who belongs to the cluster: by one voter at a time (Raft thesis 4.1), or by several at once by
- * way of a joint configuration (Raft §6, thesis 4.3). What a configuration is, is in `members.ts`.
+ * Membership changes on the leader: one voter at a time (Raft thesis 4.1), or several at once
+ * through a joint configuration (Raft §6, thesis 4.3).
  */
 import type { Json, Missed, NodeId } from '../../../engine/protocol';
 import { append } from '../../../lib/list';
@@ -12,7 +12,7 @@ import { hasLearnerCaughtUp, recordAppend, updateProgress } from './progress';
 import { MAX_ENTRIES, sendToAll } from './sending';
 import type { Configuration, RaftContext, RaftState } from './types';
 
-/** What becomes of the servers that are named. */
+/** The status that each action gives to the servers it names. */
 const BECOMES = {
   add: 'voter',
   addLearner: 'learner',
@@ -28,19 +28,25 @@ const VERBS: readonly Verb[] = ['add', 'addLearner', 'promote', 'demote', 'remov
 
 interface Change {
   readonly to: ReadonlyMap<NodeId, Standing>;
-  /** Without waiting for anything, and several at once without a joint configuration: how clusters were lost. */
+  /**
+   * Skips all waiting and changes several voters without a joint configuration, to reproduce
+   * failures of real clusters.
+   */
   readonly careless: boolean;
   readonly hasUnknownNode: boolean;
 }
 
-// ----------------------------------------------------------------------------- what is asked for
+// Parsing a request
 
 function standing({ voters, learners }: Configuration, id: NodeId): Standing {
   if (voters.includes(id)) return 'voter';
   return learners.includes(id) ? 'learner' : 'outside';
 }
 
-/** Whether there is anything to do for the word: nobody is promoted or demoted who is not a member. */
+/**
+ * True if the action applies to a server with this status. For example, a non-member cannot be
+ * promoted or demoted.
+ */
 function fits(verb: Verb, now: Standing): boolean {
   if (verb === 'promote') return now === 'learner';
   if (verb === 'demote') return now === 'voter';
@@ -52,7 +58,7 @@ function idsIn(named: Json | undefined): readonly Json[] {
   return Array.isArray(named) ? (named as readonly Json[]) : [named as Json];
 }
 
-/** Reads `{"add": ["n4", "n5"], "remove": "n1"}`. */
+/** Parses arguments such as `{"add": ["n4", "n5"], "remove": "n1"}`. */
 function changeOf(args: Json, { members }: RaftState, all: readonly NodeId[]): Change {
   const asked = (typeof args === 'object' && args !== null ? args : {}) as { [verb: string]: Json };
   const to = new Map<NodeId, Standing>();
@@ -67,19 +73,19 @@ function changeOf(args: Json, { members }: RaftState, all: readonly NodeId[]): C
   return { to, careless: asked['careless'] === true, hasUnknownNode };
 }
 
-/** The configuration after a change, in list order. */
+/** Returns the configuration after a change, with servers in node list order. */
 function changed(members: Configuration, { to }: Change, all: readonly NodeId[]): Configuration {
   const are = (wanted: Standing): readonly NodeId[] =>
     all.filter((id) => (to.get(id) ?? standing(members, id)) === wanted);
   return { voters: are('voter'), old: null, learners: are('learner') };
 }
 
-/** Voters of one that are none of the other. */
+/** Counts the servers in the first list that are not in the second. */
 function less(one: readonly NodeId[], other: readonly NodeId[]): number {
   return one.filter((id) => !other.includes(id)).length;
 }
 
-/** True if the majorities of both need not share a server. */
+/** True if a majority of one configuration might not overlap a majority of the other. */
 function isFar(a: Configuration, b: Configuration): boolean {
   return less(a.voters, b.voters) + less(b.voters, a.voters) > 1;
 }
@@ -88,14 +94,17 @@ function isSame(a: Configuration, b: Configuration): boolean {
   return `${a.voters.join()} ${a.learners.join()}` === `${b.voters.join()} ${b.learners.join()}`;
 }
 
-// ------------------------------------------------------------------------------------ the change
+// Making the change
 
-/** True until the last change is over: committed, and in no joint configuration. */
+/**
+ * True until the last change is complete, which means committed and no longer in a joint
+ * configuration.
+ */
 export function isChanging({ members, wanted, commitIndex }: RaftState): boolean {
   return members.index > commitIndex || members.old !== null || wanted !== null;
 }
 
-/** Why a change cannot be made at all; null if it can. */
+/** Returns the reason why a change is invalid, or null if it is valid. */
 function findInvalid(s: RaftState, change: Change, next: Configuration): Missed | null {
   if (change.hasUnknownNode) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
@@ -129,7 +138,7 @@ function onChange(s: RaftState, args: Json, ctx: RaftContext): void {
   begin(s, next, change.careless, ctx);
 }
 
-/** Without an entry of its own, a leader could wait for ever for one to be committed. */
+/** Without an entry from its own term, a leader could wait forever for one to be committed. */
 function appendEmpty(s: RaftState, ctx: RaftContext): void {
   s.stable.log = append(s.stable.log, { term: s.stable.currentTerm, command: null });
   sendToAll(s, MAX_ENTRIES, ctx);
@@ -145,7 +154,7 @@ function begin(s: RaftState, next: Configuration, isCareless: boolean, ctx: Raft
   write(s, isJoint ? { ...next, old: voters } : next, ctx);
 }
 
-/** It counts as soon as it stands in the log. */
+/** A configuration takes effect as soon as it is appended to the log. */
 function write(s: RaftState, next: Configuration, ctx: RaftContext): void {
   s.stable.log = append(s.stable.log, entryOf(next, s.stable.currentTerm));
   const members = { index: lastIndex(s.stable.log), ...next };
@@ -161,7 +170,10 @@ function told({ voters }: Configuration) {
   return { count: voters.length, members: voters.join(', ') };
 }
 
-/** What a leader does once something is committed. Called where it has written nothing in this step. */
+/**
+ * Takes the next step of a membership change after a commit. Call it only if the leader has not
+ * written to disk in this step.
+ */
 export function goOn(s: RaftState, ctx: RaftContext): void {
   const { members, wanted, commitIndex } = s;
   const isSettled = members.index === 0 && wanted === null;
@@ -180,7 +192,7 @@ export function goOn(s: RaftState, ctx: RaftContext): void {
   }
 }
 
-/** One action for each word, which takes a server or a list of them, and `change` for a mixture. */
+/** Each action takes a server or a list of servers. `change` combines several actions. */
 export const changes = {
   add: (s: RaftState, args: Json, ctx: RaftContext) => onChange(s, { add: args }, ctx),
   addLearner: (s: RaftState, args: Json, ctx: RaftContext) =>

@@ -7,8 +7,8 @@ import { compact } from './snapshots';
 import type { RaftContext, RaftState } from './types';
 
 /**
- * What a majority holds is committed, but only by way of an entry of the leader's own term. Called when the whole log
- * of the leader is on its disk. True if it moved.
+ * Commits up to the highest index stored on a majority, but only if that entry is from the leader's
+ * own term. The leader's whole log must be on disk. Returns true if the commit index advanced.
  */
 export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
   const { commitIndex, matchIndex, members } = s;
@@ -28,8 +28,8 @@ export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
 }
 
 /**
- * True if an entry of the leader's own term is committed: only then does it know all that was committed before, and
- * that nobody can lead any more who lacks it.
+ * True if an entry from the leader's own term is committed. Only then does the leader know every
+ * earlier commit, and that no server lacking that entry can be elected.
  */
 export function hasCommittedOwn({ commitIndex, stable }: RaftState): boolean {
   return termAt(stable.log, commitIndex) === stable.currentTerm;

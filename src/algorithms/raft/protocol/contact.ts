@@ -1,7 +1,7 @@
 /**
- * Whether a leader still has its majority: CheckQuorum (etcd-io/raft), the leader lease (thesis 6.4.1, and
- * hashicorp/raft, whose leader ends with its lease), and the voters' side of both: a server that hears from
- * a leader does not listen to others who want to lead (thesis 4.2.3).
+ * Tracks whether a leader still has a majority: CheckQuorum (etcd-io/raft) and the leader lease
+ * (thesis 6.4.1; as in hashicorp/raft, the leader steps down when it expires). With either, a
+ * server that hears from a leader ignores vote requests (thesis 4.2.3).
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -11,12 +11,15 @@ import { becomeFollower, believe } from './terms';
 import { hasLeader, keepsLease, leaseUs, setTimer } from './timing';
 import type { RaftContext, RaftMessageContext, RaftParams, RaftState } from './types';
 
-/** True if heartbeats are numbered, so that a leader knows which of them a majority has answered. */
+/**
+ * True if heartbeat rounds are numbered, so that a leader knows which round a majority has
+ * acknowledged.
+ */
 export function countsRounds({ leaderLease, reads }: RaftParams): boolean {
   return leaderLease || reads === 'lease' || reads === 'readIndex';
 }
 
-/** What a new leader assumes: that nobody has answered it yet. */
+/** A new leader starts with no acknowledged rounds and no lease. */
 export function beginContact(s: RaftState, ctx: RaftContext): void {
   const { checkQuorum } = ctx.params;
   s.round = 0;
@@ -26,21 +29,21 @@ export function beginContact(s: RaftState, ctx: RaftContext): void {
   if (keepsLease(ctx.params)) ctx.setTimer('lease', leaseUs(ctx.params));
 }
 
-/** Steps down in its own term: it can do nothing for anybody, and does not know who can. */
+/** Steps down without changing the term. The server does not know of another leader. */
 export function stepDown(s: RaftState, why: string, ctx: RaftContext): void {
   becomeFollower(s, s.stable.currentTerm, why, ctx);
   believe(s, null, ctx);
 }
 
-// ------------------------------------------------------------------------------- CheckQuorum
+// CheckQuorum
 
 function quorumUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams): Micros {
   return us ?? electionTimeoutUsMin;
 }
 
-/** Now and then: did a majority answer since the last time? */
+/** Periodically checks that a majority has replied since the last check. */
 export function onQuorumTimer(s: RaftState, ctx: RaftContext): void {
-  if (s.role !== 'leader') return; // Fired by hand at a server that does not lead.
+  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
   const { have: active, needed } = countVoters(
     s.members,
     (voter) => voter === ctx.self || getOwn(s.active, voter) === true,
@@ -55,8 +58,8 @@ export function onQuorumTimer(s: RaftState, ctx: RaftContext): void {
 }
 
 /**
- * True if a request for a vote in `term` is not even looked at, because this server has a leader. One that
- * the leader itself asked for (`transfer`) always is.
+ * True if this server ignores a vote request for `term` because it has a leader. A request that is
+ * part of a leadership transfer is never ignored.
  */
 export function ignores(
   s: RaftState,
@@ -70,9 +73,9 @@ export function ignores(
   return ctx.when('CQ3', hasLeader(s, ctx.now, ctx.params), { role, leader });
 }
 
-// ------------------------------------------------------------------------------- the lease
+// Leader lease
 
-/** A follower has answered, and so still takes this server for the leader of its term. */
+/** A reply shows that the follower still accepts this server as the leader of its term. */
 export function noteContact(s: RaftState, from: NodeId, round: number, ctx: RaftContext): void {
   if (ctx.params.checkQuorum && getOwn(s.active, from) !== true)
     s.active = { ...s.active, [from]: true };
@@ -81,14 +84,16 @@ export function noteContact(s: RaftState, from: NodeId, round: number, ctx: Raft
   renewLease(s, ctx);
 }
 
-/** The last round that a majority has answered, this server included; 0: none. */
+/**
+ * Returns the last round acknowledged by a majority, counting this server, or 0 if there is none.
+ */
 export function confirmedRound(s: RaftState, self: NodeId): number {
   return reachedByMajority(s.members, (voter) =>
     voter === self ? s.round : (getOwn(s.answeredRound, voter) ?? 0),
   );
 }
 
-/** The lease runs from when the last round was sent that a majority has answered. */
+/** The lease runs from the send time of the last round that a majority has acknowledged. */
 export function renewLease(s: RaftState, ctx: RaftContext): void {
   if (!keepsLease(ctx.params)) return;
   const confirmed = confirmedRound(s, ctx.self);
@@ -100,9 +105,9 @@ export function renewLease(s: RaftState, ctx: RaftContext): void {
   ctx.setTimer('lease', Math.max(0, s.leaseUntilUs - ctx.now));
 }
 
-/** The lease has run out: no majority has answered for that long. */
+/** The lease expired before a majority renewed it. */
 export function onLeaseTimer(s: RaftState, ctx: RaftContext): void {
-  if (s.role !== 'leader') return; // Fired by hand at a server that does not lead.
+  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
   ctx.rule('LL2');
   stepDown(s, 'leaseOver', ctx);
 }

@@ -1,7 +1,4 @@
-/**
- * Leader election: RequestVote and its answers. Raft §5.2 and §5.4.1. What makes a server stand is in
- * `suspicion.ts`; how a winner takes up its work is in `replication.ts`.
- */
+/** Leader election: RequestVote and its replies (Raft §5.2 and §5.4.1). */
 import { ignores } from './contact';
 import { isUpToDate, lastIndex, lastTerm } from './log';
 import { otherVoters } from './members';
@@ -16,7 +13,10 @@ import type {
   RequestVoteReply,
 } from './types';
 
-/** Begins a term of its own: by its timer, after a pre-vote, or because the leader said so. */
+/**
+ * Starts a new term as a candidate, after an election timeout, a successful pre-vote or a
+ * TimeoutNow.
+ */
 export function startElection(
   s: RaftState,
   why: 'timeout' | 'preVoted' | 'told',
@@ -45,10 +45,10 @@ export function startElection(
     ...(transfer && { transfer }),
   } as const;
   for (const voter of voters) ctx.send(voter, request);
-  // The requests may travel during the write: the node counts no answer before its own vote is
-  // on disk, because it handles nothing until then.
+  // The requests can be sent during the write. The node handles no messages until the write
+  // completes, so it counts no reply before its own vote is on disk.
   ctx.persist();
-  // Alone, nobody else will ever answer: its own vote, now on disk, is the answer that decides.
+  // A sole voter gets no replies, so it sends itself one that arrives once its vote is on disk.
   if (voters.length === 0) {
     ctx.send(ctx.self, { type: 'RequestVoteReply', term: currentTerm, granted: true });
   }
@@ -68,13 +68,16 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
   if (granted) {
     ctx.rule('RV4');
     s.stable.votedFor = m.candidate;
-    resetElectionTimer(s, ctx); // Only a granted vote is a reason to wait longer.
+    resetElectionTimer(s, ctx); // Only granting a vote resets the election timer.
   }
   if (termIsNew || s.stable.votedFor !== votedFor) ctx.persist();
   ctx.reply({ type: 'RequestVoteReply', term: currentTerm, granted });
 }
 
-/** Decides the rule by which a vote is refused to a log that is older than the own one (§5.4.1). */
+/**
+ * Evaluates and records the rule that rejects a candidate whose log is less up-to-date than the
+ * voter's (§5.4.1).
+ */
 export function refusesLog(
   rule: 'RV2' | 'PV3',
   { stable: { log } }: RaftState,

@@ -1,6 +1,4 @@
-/**
- * The follower's side of log replication: what AppendEntries does to a server. Raft §5.3, Figure 2.
- */
+/** The follower's side of log replication: the AppendEntries handler (Raft §5.3, Figure 2). */
 import { compare, lastIndex, repaired, termAt } from './log';
 import { commitUpTo } from './machine';
 import { readMembers } from './members';
@@ -49,10 +47,10 @@ export function onAppendEntries(s: RaftState, given: AppendEntries, ctx: RaftMes
   answer(m, { term: currentTerm, success: true, matchIndex: lastNew, hint: null }, ctx);
 }
 
-/** Cuts off what contradicts, adds what is missing. True if the log changed. */
+/** Deletes conflicting entries and appends missing ones. Returns true if the log changed. */
 function storeEntries(s: RaftState, m: AppendEntries, ctx: RaftMessageContext): boolean {
   const found = compare(s.stable.log, m.prevIndex, m.entries);
-  if (found.missingFrom === m.entries.length) return false; // An old message, or a repeated one.
+  if (found.missingFrom === m.entries.length) return false; // The message is old or a duplicate.
   const { conflictIndex: first } = found;
   const last = m.prevIndex + m.entries.length;
   ctx.when('AE5', first !== 0, { first, last });
@@ -62,7 +60,7 @@ function storeEntries(s: RaftState, m: AppendEntries, ctx: RaftMessageContext): 
   return true;
 }
 
-/** Names the round of heartbeats that is answered, if the leader counts them. */
+/** Echoes the heartbeat round if the leader included one. */
 function answer(
   { round }: AppendEntries,
   { term, success, matchIndex, hint }: Omit<AppendEntriesReply, 'type'>,

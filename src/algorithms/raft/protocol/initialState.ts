@@ -1,6 +1,7 @@
 /**
- * A cluster that has run before: the scenario lays down logs and may name the leader. This replaces
- * the start of every server, so that the history it stands for must be one that Raft could have had.
+ * Starts a cluster from the logs and the optional leader that a scenario specifies. This replaces
+ * the normal start of every server, so the resulting state must be one that Raft could have
+ * reached.
  */
 import type { Seating } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -17,7 +18,7 @@ export function onSeat(s: RaftState, seating: Seating, ctx: RaftContext): void {
   drawPhase(s, ctx);
   const terms = getOwn(seating.logs, ctx.self) ?? [];
   s.stable.log = append(empty(), ...terms.map((term) => ({ term, command: null })));
-  // Who does not belong to the cluster has heard of nothing but what its own log says.
+  // A non-member knows only what is in its own log.
   const isMember = belongs(s.members, ctx.self);
   const leader = isMember ? seating.leader : null;
   s.stable.currentTerm = isMember ? termOf(seating, ctx) : (terms.at(-1) ?? 0);
@@ -39,9 +40,9 @@ export function onSeat(s: RaftState, seating: Seating, ctx: RaftContext): void {
 }
 
 /**
- * The term in which all servers are: the highest in any log, since a majority voted in it. A leader
- * leads it, at least term 1; but if entries of that term are missing in its log, somebody else made
- * them, so it must be the leader of the next.
+ * Returns the initial term of all servers: the highest term in any log, since a majority voted in
+ * it. With a leader, the term is at least 1. If the leader lacks entries from the highest term,
+ * another leader created them, so it leads the next term.
  */
 function termOf(seating: Seating, ctx: RaftContext): number {
   let highest = 0;

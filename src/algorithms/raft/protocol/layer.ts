@@ -1,5 +1,6 @@
 /**
- * The part `raft`: which handler answers what, and how a server starts and restarts.
+ * The Raft protocol layer, which maps messages, timers and actions to handlers, and starts and
+ * restarts a server.
  */
 import type { Part } from '../../../engine/protocol';
 import { changes } from './changing';
@@ -26,7 +27,7 @@ function onStart(s: RaftState, ctx: RaftContext): void {
   resetElectionTimer(s, ctx);
 }
 
-/** `s.stable` is what the disk held; all else is as at birth. */
+/** `s.stable` has been loaded from disk. All other state has its initial value. */
 function onRestart(s: RaftState, ctx: RaftContext): void {
   ctx.rule('RS1');
   s.members = membersIn(s.stable, s.stable.log.length, ctx);
@@ -36,7 +37,7 @@ function onRestart(s: RaftState, ctx: RaftContext): void {
   resetElectionTimer(s, ctx);
 }
 
-/** Raft (Figure 2, and what its switches add) as one part of a node. */
+/** Raft as specified in Figure 2, plus the optional features. */
 export const raft: Part<RaftState, RaftMessages, RaftTimer, RaftParams> = {
   messages: MESSAGES,
   timers: ['election', 'heartbeat', 'quorum', 'lease', 'transfer'],

@@ -1,6 +1,6 @@
 /**
- * Reading a log by the paper's indices, which start at 1, and storing what a leader sends. Index 0
- * stands for the empty beginning that all logs share; its term is 0.
+ * Helpers for reading a log with the paper's 1-based indexes and for storing a leader's entries.
+ * Index 0 is the empty prefix that all logs share, and its term is 0.
  */
 import { append, at, truncate } from '../../../lib/list';
 import type { Entry, Log, RaftState } from './types';
@@ -9,7 +9,7 @@ export function lastIndex(log: Log): number {
   return log.length;
 }
 
-/** Term of the entry at `index`; 0 at index 0; -1, which is no term, beyond the end. */
+/** Returns the term of the entry at `index`: 0 for index 0, and -1 if there is no such entry. */
 export function termAt(log: Log, index: number): number {
   if (index === 0) return 0;
   return at(log, index - 1)?.term ?? -1;
@@ -25,11 +25,14 @@ export function isUpToDate(index: number, term: number, log: Log): boolean {
   return term > ownTerm || (term === ownTerm && index >= log.length);
 }
 
-/** Where a leader's entries part from a log: what of the log contradicts them, what is missing. */
+/** The point at which a leader's entries diverge from a follower's log. */
 export interface Difference {
-  /** Index of the first entry of the log that contradicts; 0: none does. */
+  /** Index of the first conflicting entry in the log, or 0 if there is no conflict. */
   readonly conflictIndex: number;
-  /** Position in `entries` of the first one the log lacks; their number if it lacks none. */
+  /**
+   * Position in `entries` of the first entry that the log lacks, or `entries.length` if it has them
+   * all.
+   */
   readonly missingFrom: number;
 }
 
@@ -44,15 +47,15 @@ export function compare(log: Log, prevIndex: number, entries: readonly Entry[]):
   return { conflictIndex: 0, missingFrom: entries.length };
 }
 
-/** The log with what contradicts cut off and what was missing added. */
+/** Returns the log with conflicting entries removed and missing entries appended. */
 export function repaired(log: Log, entries: readonly Entry[], found: Difference): Log {
   const kept = found.conflictIndex === 0 ? log : truncate(log, found.conflictIndex - 1);
   return append(kept, ...entries.slice(found.missingFrom));
 }
 
 /**
- * How many requests the leader of `term` has taken whose outcome it cannot tell: entries of its own that
- * are not committed, and reads without an entry that are not answered.
+ * Counts the requests accepted by the leader of `term` whose outcome is unknown: its uncommitted
+ * entries, and unserved reads that have no entry.
  */
 export function unanswered(s: RaftState, term: number): number {
   const { log } = s.stable;

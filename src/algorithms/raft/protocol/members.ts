@@ -1,7 +1,6 @@
 /**
- * Who belongs to the cluster, and what a majority of it is. A configuration is an entry of the log, and the last
- * one in its log counts for a server from when it is stored, committed or not. Raft thesis 4.1 and 4.3. How a leader
- * changes it is in `changing.ts`.
+ * Cluster membership and majorities. A configuration is a log entry, and a server uses the last one
+ * in its log as soon as it is stored, whether or not it is committed (Raft thesis 4.1 and 4.3).
  */
 import type { Env, NodeId } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
@@ -18,15 +17,14 @@ import type {
 
 type Servers = Pick<Env<RaftParams>, 'all' | 'params'>;
 
-/** With whom the cluster begins. */
 export function firstMembers({ all, params }: Servers): Members {
   const voters = params.members === null ? all : all.slice(0, params.members);
   return { index: 0, voters, old: null, learners: [] };
 }
 
-// ---------------------------------------------------------------------------------- in the log
+// Configuration entries
 
-/** No request begins so. */
+/** No client request starts with this prefix. */
 const HEAD = '{"members":';
 
 export function entryOf({ voters, old, learners }: Configuration, term: number): Entry {
@@ -37,7 +35,10 @@ export function isConfiguration({ command }: Entry): boolean {
   return command !== null && command.startsWith(HEAD);
 }
 
-/** The last configuration among the first `end` entries; the first one of all if there is none. */
+/**
+ * Returns the last configuration among the first `end` entries, falling back to the snapshot's and
+ * then to the initial configuration.
+ */
 export function membersIn({ log, snapshot }: RaftStable, end: number, servers: Servers): Members {
   const first = snapshot?.index ?? 0;
   for (let index = end; index > first; index--) {
@@ -49,7 +50,10 @@ export function membersIn({ log, snapshot }: RaftStable, end: number, servers: S
   return snapshot?.members ?? firstMembers(servers);
 }
 
-/** The log was cut off from `cutFrom` on (0: nowhere), and these entries were stored: who belongs to it now? */
+/**
+ * Updates the server's configuration after its log was truncated from `cutFrom` (0 if it was not
+ * truncated) and the `stored` entries were appended.
+ */
 export function readMembers(
   s: RaftState,
   cutFrom: number,
@@ -66,7 +70,7 @@ export function readMembers(
   s.members = members;
 }
 
-// -------------------------------------------------------------------------------- who is what
+// Member roles
 
 export function isVoter({ voters, old }: Configuration, id: NodeId): boolean {
   return voters.includes(id) || (old !== null && old.includes(id));
@@ -76,7 +80,7 @@ export function belongs(members: Configuration, id: NodeId): boolean {
   return isVoter(members, id) || members.learners.includes(id);
 }
 
-/** What a server that neither leads nor wants to is called. */
+/** Returns the displayed role of a server that is neither a leader nor a candidate. */
 export function followerRole(
   members: Configuration,
   id: NodeId,
@@ -85,21 +89,21 @@ export function followerRole(
   return members.learners.includes(id) ? 'learner' : 'outside';
 }
 
-/** All others that are sent the log, in list order. */
+/** Returns all other servers that receive the log, in node list order. */
 export function others({ members }: RaftState, ctx: RaftContext): readonly NodeId[] {
-  if (members.voters === ctx.all) return ctx.peers; // As most clusters are, for ever.
+  if (members.voters === ctx.all) return ctx.peers; // Fast path for the common case of a membership that never changes.
   return ctx.peers.filter((id) => belongs(members, id));
 }
 
-/** All others whose vote counts, in list order. */
+/** Returns the voters other than this server, in node list order. */
 export function otherVoters({ members }: RaftState, ctx: RaftContext): readonly NodeId[] {
   if (members.voters === ctx.all) return ctx.peers;
   return ctx.peers.filter((id) => isVoter(members, id));
 }
 
 /**
- * Whether a server begins elections: a voter does. So does one that was a voter before the last change, until it
- * knows that to be committed: the others may still need it. Raft thesis 4.2.2.
+ * A voter can start elections. So can a voter removed by the last change, until it knows that the
+ * change is committed, because the others may still need it (Raft thesis 4.2.2).
  */
 export function mayStand({ members, commitIndex, stable }: RaftState, ctx: RaftContext): boolean {
   if (members.voters === ctx.all || isVoter(members, ctx.self)) return true;
@@ -107,9 +111,12 @@ export function mayStand({ members, commitIndex, stable }: RaftState, ctx: RaftC
   return isVoter(membersIn(stable, members.index - 1, ctx), ctx.self);
 }
 
-// ---------------------------------------------------------------------------------- majorities
+// Majorities
 
-/** The largest number that a majority has reached; in a joint configuration one of either group. */
+/**
+ * Returns the highest value that a majority has reached. A joint configuration needs a majority of
+ * both groups.
+ */
 export function reachedByMajority(
   { voters, old }: Configuration,
   reached: (voter: NodeId) => number,
@@ -118,14 +125,17 @@ export function reachedByMajority(
   return old === null ? number : Math.min(number, majorityReached(old.map(reached)));
 }
 
-/** How many there are of a majority. */
+/** Progress toward a majority. */
 export interface Count {
   readonly have: number;
   readonly needed: number;
   readonly voters: number;
 }
 
-/** Counts voters; in a joint configuration those of the group in which more are missing. */
+/**
+ * Counts the matching voters. In a joint configuration, returns the count of the group that is
+ * further from its majority.
+ */
 export function countVoters(
   { voters, old }: Configuration,
   isCounted: (voter: NodeId) => boolean,

@@ -1,15 +1,18 @@
-/** What servers say: the fields of each message, in hash order. */
+/** Schemas of Raft's messages. Fields are listed in the order in which they are hashed. */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull, textOrNull } from '../../../lib/orNull';
 
-/** A candidate, with index and term of its last entry; 0 and 0 for an empty log. */
+/** A candidate and the index and term of its last log entry. Both are 0 for an empty log. */
 const STANDING = { term: 'int', candidate: 'id', lastLogIndex: 'int', lastLogTerm: 'int' } as const;
 
 export const MESSAGES = {
-  /** `transfer`: the leader itself asked for this election, no voter may ignore it. Left out otherwise. */
+  /**
+   * `transfer` is set only when the leader requested this election, in which case voters must not
+   * ignore it.
+   */
   RequestVote: { ...STANDING, transfer: { maybe: 'bool' } },
   RequestVoteReply: { term: 'int', granted: 'bool' },
-  /** Also the heartbeat, when it carries no entries. */
+  /** An AppendEntries without entries is a heartbeat. */
   AppendEntries: {
     term: 'int',
     leader: 'id',
@@ -18,36 +21,44 @@ export const MESSAGES = {
     prevTerm: 'int',
     entries: { list: { term: 'int', command: textOrNull } },
     leaderCommit: 'int',
-    /** The round of heartbeats it belongs to, where a lease or ReadIndex counts them. */
+    /** The heartbeat round number, present only when leases or ReadIndex are in use. */
     round: { maybe: 'int' },
   },
   AppendEntriesReply: {
     term: 'int',
     success: 'bool',
-    /** On success: the follower's log equals the leader's up to here. Else 0. */
+    /** On success, the follower's log matches the leader's up to this index. Otherwise 0. */
     matchIndex: 'int',
-    /** If the log did not match: the largest index at which the two may still agree. Else null. */
+    /**
+     * On a log mismatch, the highest index at which the two logs may still agree. Otherwise null.
+     */
     hint: intOrNull,
-    /** The round that it answers, where the message named one. */
+    /** Echoes the request's round number, if it had one. */
     round: { maybe: 'int' },
   },
-  /** Would you vote for me? Asked before a term is begun; `term` is that one, one more than its own. */
+  /**
+   * Asks whether the receiver would vote for the sender. `term` is the proposed term, one higher
+   * than the sender's current term.
+   */
   PreVote: STANDING,
-  /** Granted: the term asked for. Refused: the voter's own. */
+  /**
+   * `term` is the proposed term if the pre-vote is granted, and the voter's current term if it is
+   * rejected.
+   */
   PreVoteReply: { term: 'int', granted: 'bool' },
-  /** In place of entries that the leader has dropped: what they come to. */
+  /** Sent instead of entries that the leader has compacted. */
   InstallSnapshot: {
     term: 'int',
     leader: 'id',
-    /** The last entry that it stands for. */
+    /** The last entry that the snapshot covers. */
     lastIndex: 'int',
     lastTerm: 'int',
     lastCommand: textOrNull,
-    /** The table and the members after that entry, as JSON text. */
+    /** The state machine and the configuration after the last covered entry, as JSON. */
     machine: 'text',
     members: 'text',
   },
-  /** The leader tells the receiver to stand for election at once. */
+  /** The leader asks the receiver to start an election immediately. */
   TimeoutNow: { term: 'int', leader: 'id' },
 } as const;
 

@@ -1,5 +1,6 @@
 /**
- * The parameters of Raft: what a scenario may say, and how it reaches the handlers.
+ * The Raft parameters that a scenario can set, and their conversion to the form that the handlers
+ * use.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { RaftParams, Reads } from './types';
@@ -121,7 +122,7 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** Validated parameters in milliseconds to what handlers read. */
+/** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
 export function resolveParams(given: { readonly [name: string]: Json }): RaftParams {
   const [shortest, longest] = asRange(given['electionTimeoutMs'] ?? [150, 300]);
   return {

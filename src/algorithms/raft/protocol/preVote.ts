@@ -1,7 +1,8 @@
 /**
- * PreVote (thesis 9.6): before it begins a term, a server asks whether the others would vote for it. Nothing
- * is written, no term changes and no timer of a voter is set. On a majority of yes the real election starts.
- * etcd-io/raft splits the voter's two checks: PreVote looks at the log, CheckQuorum at the leader.
+ * PreVote (thesis 9.6): before starting a term, a server asks whether the others would vote for it,
+ * and starts the election only if a majority would. Voters persist nothing, keep their term and do
+ * not reset their timers. etcd-io/raft splits the voter's two checks: PreVote checks the log, and
+ * CheckQuorum checks for a current leader.
  */
 import { refusesLog, startElection } from './election';
 import { lastIndex, lastTerm } from './log';
@@ -12,7 +13,7 @@ import { hasLeader } from './timing';
 import { countAnswer, tallied } from './voting';
 import type { PreVote, PreVoteReply, RaftContext, RaftMessageContext, RaftState } from './types';
 
-/** The election timer rang: would they vote for it? */
+/** Starts a pre-vote after an election timeout. */
 export function startPreVote(s: RaftState, ctx: RaftContext): void {
   s.role = 'precandidate';
   s.votes = { [ctx.self]: true };
@@ -29,7 +30,7 @@ export function startPreVote(s: RaftState, ctx: RaftContext): void {
     lastLogTerm: lastTerm(log),
   } as const;
   for (const voter of voters) ctx.send(voter, question);
-  // Alone, nobody else will ever answer.
+  // A sole voter gets no replies, so it sends itself one.
   if (voters.length === 0) {
     ctx.send(ctx.self, { type: 'PreVoteReply', term: currentTerm + 1, granted: true });
   }
@@ -53,7 +54,7 @@ export function onPreVote(s: RaftState, m: PreVote, ctx: RaftMessageContext): vo
 }
 
 export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageContext): void {
-  // A yes names the term that would be begun, a no the voter's own.
+  // A granted pre-vote carries the proposed term, so only a rejection can update the current term.
   if (!m.granted && updateTerm(s, m.term, null, ctx)) {
     ctx.persist();
     return;

@@ -1,6 +1,6 @@
 /**
- * What a leader knows about a server that joins the cluster, and when a learner has caught up. Raft thesis 4.2.1;
- * etcd-io/raft, `confchange/confchange.go`.
+ * The leader's replication state for servers that join or leave the cluster, and the check that a
+ * learner has caught up. Raft thesis 4.2.1; etcd-io/raft, `confchange/confchange.go`.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -22,7 +22,8 @@ export function updateProgress(s: RaftState, next: Members, ctx: RaftContext): v
     s.matchIndex = { ...s.matchIndex, [peer]: 0 };
     s.nextIndex = { ...s.nextIndex, [peer]: next.index };
     s.overdue = { ...s.overdue, [peer]: false };
-    // It has had no chance to reply yet, so the next quorum check must not count it as unreachable.
+    // A new member has had no chance to reply yet, so the next quorum check must not count it as
+    // unreachable.
     if (ctx.params.checkQuorum) s.active = { ...s.active, [peer]: true };
   }
 }

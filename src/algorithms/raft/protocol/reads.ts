@@ -1,6 +1,6 @@
 /**
- * Requests to read, and when they may be answered. Raft §8; thesis 6.4 (ReadIndex) and 6.4.1 (leases).
- * `local` and `leader` answer at once and promise nothing: they show what goes wrong without care.
+ * Client reads and when they can be served: Raft §8, thesis 6.4 (ReadIndex) and 6.4.1 (leases). The
+ * `local` and `leader` modes reply immediately with no guarantee, to demonstrate stale reads.
  */
 import { confirmedRound } from './contact';
 import { lastIndex, termAt } from './log';
@@ -8,12 +8,14 @@ import { lookUp } from './machine';
 import { sendToAll } from './sending';
 import type { PendingRead, RaftContext, RaftState } from './types';
 
-/** True if a read is answered, or refused, without an entry in the log. */
+/** True if reads are served or rejected without appending a log entry. */
 export function readsAside({ reads }: RaftContext['params']): boolean {
   return reads !== 'log';
 }
 
-/** A read of a server that may answer it: `local` of any, all else of a leader. */
+/**
+ * Handles a read on a server that may serve it: any server in `local` mode, otherwise the leader.
+ */
 export function onRead(s: RaftState, key: string, ctx: RaftContext): void {
   const { reads } = ctx.params;
   if (ctx.when('RD1', reads === 'local' || reads === 'leader', { reads })) {
@@ -30,22 +32,27 @@ export function onRead(s: RaftState, key: string, ctx: RaftContext): void {
   ctx.rule('RD3', { key });
   sendToAll(s, 0, ctx);
   take(s, key, { round: s.round, index: null });
-  answerReads(s, ctx); // A server that is alone is its own majority.
+  answerReads(s, ctx); // A single server is its own majority.
 }
 
-/** The lease runs, vouches for this leader, and what was committed before it led is known. */
+/**
+ * True if the lease has not expired, no leadership transfer has undermined it, and the leader knows
+ * the commit index.
+ */
 export function holdsLease(s: RaftState, now: number): boolean {
   const isHandingOver = s.transferee !== null || s.handedOver;
   return now < s.leaseUntilUs && !isHandingOver && knowsCommitted(s);
 }
 
-/** A leader knows how far the log is committed once an entry of its own term is, or all of it is. */
+/**
+ * A leader knows the commit index once an entry from its own term, or its whole log, is committed.
+ */
 export function knowsCommitted(s: RaftState): boolean {
   const { currentTerm, log } = s.stable;
   return s.commitIndex === lastIndex(log) || termAt(log, s.commitIndex) === currentTerm;
 }
 
-/** Notes a read that waits for a round, for an entry, or for nothing. */
+/** Queues a read that waits for a heartbeat round, for a log entry, or for nothing. */
 export function take(
   s: RaftState,
   key: string,
@@ -55,7 +62,7 @@ export function take(
   s.reading = [...s.reading, { id: s.readsTaken, key, ...awaited }];
 }
 
-/** The reads that have what they waited for. */
+/** Returns the pending reads whose round is confirmed or whose entry is applied. */
 export function answerable(s: RaftState, self: RaftContext['self']): readonly PendingRead[] {
   const confirmed = confirmedRound(s, self);
   const isKnown = knowsCommitted(s);
@@ -64,7 +71,6 @@ export function answerable(s: RaftState, self: RaftContext['self']): readonly Pe
   );
 }
 
-/** Answers what can be answered now. */
 export function answerReads(s: RaftState, ctx: RaftContext): void {
   if (s.reading.length === 0) return;
   const ready = answerable(s, ctx.self);

@@ -1,7 +1,6 @@
 /**
- * The leader's side of log replication: taking up leadership, heartbeats, the answers to AppendEntries, requests.
- * Raft §5.3. What it sends is in `sending.ts`, the commit rule in `committing.ts`, the follower's side in
- * `following.ts`.
+ * The leader's side of log replication: becoming the leader, heartbeats, AppendEntries replies and
+ * client requests (Raft §5.3).
  */
 import type { Op } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -28,7 +27,7 @@ import type {
   RaftState,
 } from './types';
 
-/** The winner of an election takes up its work and says so at once. */
+/** Makes the election winner the leader and announces it immediately with AppendEntries. */
 export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void {
   ctx.rule('L1');
   s.role = 'leader';
@@ -51,7 +50,10 @@ export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void 
   }
 }
 
-/** What a new leader assumes of every peer: that it has all, of which nothing is proven. */
+/**
+ * A new leader optimistically assumes that every peer has its whole log (`nextIndex`), but has
+ * confirmed none of it (`matchIndex`).
+ */
 export function takeOffice(s: RaftState, ctx: RaftContext): void {
   const next: { [node: string]: number } = {};
   const match: { [node: string]: number } = {};
@@ -72,11 +74,11 @@ export function takeOffice(s: RaftState, ctx: RaftContext): void {
 }
 
 /**
- * A heartbeat carries no entries: these were sent when they were made. A server that is down is so
- * asked again and again without being sent its log each time.
+ * Heartbeats carry no entries, because entries are sent when they are appended. This avoids
+ * resending the log to a crashed server on every heartbeat.
  */
 export function onHeartbeat(s: RaftState, ctx: RaftContext): void {
-  if (s.role !== 'leader') return; // Fired by hand at a node that does not lead.
+  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
   ctx.rule('L3');
   setTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
   sendToAll(s, 0, ctx);
@@ -102,34 +104,35 @@ export function onAppendEntriesReply(
   if (ctx.when('AER1', isIgnored, { role, asked: m.term, currentTerm })) return;
   noteContact(s, ctx.from, m.round ?? 0, ctx);
   if (ctx.when('AER2', m.success)) onStored(s, m.matchIndex, ctx);
-  else onRefused(s, m.hint ?? 0, ctx); // Without a hint only if the term was old: handled above.
+  else onRefused(s, m.hint ?? 0, ctx); // The hint is null only for a stale term, which is handled above.
   answerReads(s, ctx);
   goOn(s, ctx);
 }
 
-/** The follower holds this log up to `stored`. */
+/** The follower has acknowledged the leader's log up to index `stored`. */
 function onStored(s: RaftState, stored: number, ctx: RaftMessageContext): void {
   const match = getOwn(s.matchIndex, ctx.from) ?? 0;
   const next = getOwn(s.nextIndex, ctx.from) ?? 1;
   const isAhead = stored > match && !mayPredateRemoval(s, ctx.from, stored);
   if (isAhead) s.matchIndex = put(s.matchIndex, ctx.from, stored);
   if (stored >= next) s.nextIndex = put(s.nextIndex, ctx.from, stored + 1);
-  // Told once: if that is lost, the transfer comes to nothing.
+  // TimeoutNow is sent only once. If it is lost, the transfer fails.
   const isNews = isAhead && s.transferee === ctx.from;
   if (isNews && isCaughtUp(s, ctx.from)) handOver(s, ctx.from, ctx);
   if (isAhead && advanceCommit(s, ctx)) {
-    sendToAll(s, MAX_ENTRIES, ctx); // So that followers learn of it without waiting for a heartbeat.
+    sendToAll(s, MAX_ENTRIES, ctx); // Followers learn of the commit without waiting for a heartbeat.
     return;
   }
   if (!lacksEntries(s, ctx.from)) return;
-  // What it lacks is on its way, unless a full message left it behind or it was lost.
+  // The missing entries are already in flight, unless they did not fit in the last message or were
+  // lost.
   const wasLeftBehind = stored >= next && lastIndex(s.stable.log) >= next + MAX_ENTRIES;
   if (!wasLeftBehind && getOwn(s.overdue, ctx.from) !== true) return;
   s.overdue = { ...s.overdue, [ctx.from]: false };
   sendEntries(s, ctx.from, ctx);
 }
 
-/** The follower has no entry to build on: try again from further back. */
+/** The follower failed the consistency check, so retry from an earlier index. */
 function onRefused(s: RaftState, hint: number, ctx: RaftMessageContext): void {
   ctx.rule('AER3');
   if (lacksSnapshot(s, ctx.from, hint)) {
@@ -138,12 +141,12 @@ function onRefused(s: RaftState, hint: number, ctx: RaftMessageContext): void {
   }
   const lowest = (getOwn(s.matchIndex, ctx.from) ?? 0) + 1;
   const lowered = Math.max(lowest, hint + 1);
-  if (lowered >= (getOwn(s.nextIndex, ctx.from) ?? 1)) return; // A late or repeated refusal.
+  if (lowered >= (getOwn(s.nextIndex, ctx.from) ?? 1)) return; // The rejection is late or a duplicate.
   s.nextIndex = put(s.nextIndex, ctx.from, lowered);
   if (lacksEntries(s, ctx.from)) sendEntries(s, ctx.from, ctx);
 }
 
-/** A request from outside. Only a leader may append to its log. */
+/** Handles a client request. Only the leader may append to its log. */
 export function onRequest(s: RaftState, op: Op, ctx: RaftContext): void {
   const { leaderHint: leader } = s;
   const isAnybodys = 'get' in op && ctx.params.reads === 'local';
@@ -167,7 +170,8 @@ export function onRequest(s: RaftState, op: Op, ctx: RaftContext): void {
   recordAppend(s, ctx);
   if ('get' in op) take(s, op.get, { round: null, index: lastIndex(s.stable.log) });
   sendToAll(s, MAX_ENTRIES, ctx);
-  // Followers may store it while this disk still writes; the leader's own copy counts afterwards.
+  // Followers can store the entry in parallel with this write. The leader's own copy counts once
+  // the write completes.
   ctx.persist();
   if (advanceCommit(s, ctx)) answerReads(s, ctx);
 }

@@ -1,6 +1,6 @@
 /**
- * AppendEntries as a leader sends it: to all, or to one server that lacks entries. Raft §5.3. When a lease
- * or ReadIndex counts heartbeats, every message to all opens a round, which the answers name again.
+ * Builds and sends a leader's AppendEntries messages (Raft §5.3). When leases or ReadIndex are in
+ * use, each broadcast starts a numbered round, which the replies echo.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -11,19 +11,21 @@ import { belongs, otherVoters, others } from './members';
 import { keepsLease } from './timing';
 import type { Entry, RaftContext, RaftMessages, RaftState } from './types';
 
-/** At most so many entries travel in one message; the rest follows when these are stored. */
+/** Any remaining entries are sent once a full batch has been acknowledged. */
 export const MAX_ENTRIES = 64;
 
 const NO_ENTRIES: readonly Entry[] = [];
 
 type AppendEntriesMessage = { readonly type: 'AppendEntries' } & RaftMessages['AppendEntries'];
 
-/** True if it belongs to the cluster and is to be sent more. */
+/** True if the peer is a member and its `nextIndex` is within the leader's log. */
 export function lacksEntries(s: RaftState, peer: NodeId): boolean {
   return (getOwn(s.nextIndex, peer) ?? 1) <= lastIndex(s.stable.log) && belongs(s.members, peer);
 }
 
-/** AppendEntries to every other member, with up to `most` of the entries it lacks. */
+/**
+ * Sends AppendEntries to every other member, with up to `maxEntries` of the entries that it lacks.
+ */
 export function sendToAll(s: RaftState, most: number, ctx: RaftContext): void {
   openRound(s, ctx);
   let message: AppendEntriesMessage | null = null;
@@ -36,10 +38,10 @@ export function sendToAll(s: RaftState, most: number, ctx: RaftContext): void {
     }
     ctx.send(peer, message);
   }
-  if (otherVoters(s, ctx).length === 0) renewLease(s, ctx); // Alone, nobody else has to answer.
+  if (otherVoters(s, ctx).length === 0) renewLease(s, ctx); // A sole voter needs no acknowledgments.
 }
 
-/** To one server: what it lacks, as much as fits. */
+/** Sends one server as many of its missing entries as fit in a message. */
 export function sendEntries(s: RaftState, to: NodeId, ctx: RaftContext): void {
   ctx.send(to, appendEntriesFrom(s, getOwn(s.nextIndex, to) ?? 1, MAX_ENTRIES, ctx));
 }
@@ -58,7 +60,8 @@ function appendEntriesFrom(
   ctx: RaftContext,
 ): AppendEntriesMessage {
   const { currentTerm, log, snapshot } = s.stable;
-  // What a snapshot stands for cannot be sent: a follower that lacks it refuses, and gets the snapshot.
+  // Compacted entries cannot be sent. A follower that lacks them rejects the message and then
+  // receives the snapshot.
   const prevIndex = Math.max(next - 1, snapshot?.index ?? 0);
   const isEmpty = most === 0 || prevIndex === lastIndex(log);
   const message: AppendEntriesMessage = {

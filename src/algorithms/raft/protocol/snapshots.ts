@@ -1,6 +1,6 @@
 /**
- * Log compaction: a server writes down what its entries come to and drops them, and a follower that lacks dropped
- * entries is sent that instead. Raft thesis 5.1.
+ * Log compaction (Raft thesis 5.1): a server replaces applied entries with a snapshot, and a
+ * follower that lacks compacted entries receives the snapshot instead.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -22,22 +22,25 @@ import type {
 } from './types';
 
 /**
- * Drops entries that have been applied, when there are enough of them. It is on disk with the next write of the log;
- * before that a crash brings back the entries.
+ * Takes a snapshot and discards the applied entries once there are enough of them. The snapshot is
+ * persisted with the next log write; a crash before then restores the entries.
  */
 export function compact(s: RaftState, ctx: RaftContext): void {
   const { snapshotAfter } = ctx.params;
   if (snapshotAfter === null) return;
   const { lastApplied: index, machine, members, stable } = s;
   const first = stable.snapshot?.index ?? 0;
-  // A configuration that is not committed belongs to the log alone.
+  // A snapshot must not include an uncommitted configuration.
   const isEnough = index - first >= snapshotAfter && members.index <= index;
   if (!ctx.when('SN1', isEnough, { count: index - first, snapshotAfter })) return;
   stable.snapshot = { index, machine, members };
   stable.log = forget(stable.log, index - 1);
 }
 
-/** After a restart the table is what the snapshot says; later entries are applied when they are known to be committed. */
+/**
+ * Loads the state machine from the snapshot. Later entries are applied once they are known to be
+ * committed.
+ */
 export function restore(s: RaftState): void {
   const { snapshot } = s.stable;
   if (snapshot === null) return;
@@ -46,9 +49,12 @@ export function restore(s: RaftState): void {
   s.lastApplied = snapshot.index;
 }
 
-// ---------------------------------------------------------------------------------- the leader
+// Leader
 
-/** True if a follower whose log agrees up to `hint` at most lacks entries that are dropped here. */
+/**
+ * True if a follower whose log matches at most up to `hint` needs entries that this server has
+ * compacted.
+ */
 export function lacksSnapshot(
   { stable, matchIndex }: RaftState,
   from: NodeId,
@@ -75,9 +81,12 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {
   });
 }
 
-// -------------------------------------------------------------------------------- the follower
+// Follower
 
-/** Entries that the own snapshot stands for are known to agree: a late message may still bring them. */
+/**
+ * A late message may contain entries that this server's snapshot already covers. They are known to
+ * match, so they are removed.
+ */
 export function withoutKnown({ stable }: RaftState, m: AppendEntries): AppendEntries {
   const { snapshot, log } = stable;
   if (snapshot === null || m.prevIndex >= snapshot.index) return m;
@@ -87,7 +96,10 @@ export function withoutKnown({ stable }: RaftState, m: AppendEntries): AppendEnt
   return { ...m, prevIndex: index, prevTerm: termAt(log, index), entries };
 }
 
-/** The log after a snapshot: what follows its last entry stays if that is there, else nothing does. */
+/**
+ * Keeps the entries after the snapshot if the log contains the snapshot's last entry. Otherwise
+ * discards the whole log.
+ */
 function logAfter(log: Log, index: number, last: Entry): Log {
   if (termAt(log, index) === last.term) return forget(log, index - 1);
   const gone: Log = append(empty<Entry>(), ...Array.from({ length: index }, () => last));

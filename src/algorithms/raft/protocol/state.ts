@@ -1,6 +1,6 @@
 /**
- * The state of a server at birth, and how it is copied. Nested values are shared by copies and
- * replaced whole when they change; nothing here decides anything.
+ * Creates and copies a server's state. Copies share nested values, so those must be replaced rather
+ * than mutated.
  */
 import type { Env } from '../../../engine/protocol';
 import { empty } from '../../../lib/list';
@@ -27,7 +27,7 @@ export const NO_APPENDS: readonly Append[] = [];
 const NO_ANSWERS: readonly Answer[] = [];
 const EMPTY: Machine = {};
 
-/** A server that has never run: term 0, no vote, an empty log. */
+/** Returns the state of a server that has never run: term 0, no vote and an empty log. */
 export function init(env: Env<RaftParams>): RaftState {
   return {
     stable: { currentTerm: 0, votedFor: null, log: empty(), snapshot: null },

@@ -1,5 +1,6 @@
 /**
- * What makes a server stand for election: its timer, or the leader's word. Raft §5.2; thesis 3.10 and 9.6.
+ * The two events that make a server start an election: an election timeout and the leader's
+ * TimeoutNow (Raft §5.2; thesis 3.10 and 9.6).
  */
 import { startElection } from './election';
 import { isVoter, mayStand } from './members';
@@ -7,7 +8,6 @@ import { startPreVote } from './preVote';
 import { updateTerm } from './terms';
 import type { RaftContext, RaftMessageContext, RaftState, TimeoutNow } from './types';
 
-/** The election timer rang: nobody was heard from for too long. */
 export function onElectionTimeout(s: RaftState, ctx: RaftContext): void {
   if (ctx.when('E3', s.role === 'leader')) return;
   if (ctx.when('MC9', !mayStand(s, ctx))) {
@@ -18,7 +18,7 @@ export function onElectionTimeout(s: RaftState, ctx: RaftContext): void {
   else startElection(s, 'timeout', false, ctx);
 }
 
-/** The leader hands over: no pre-vote, and no voter may ignore the request. */
+/** A leadership transfer skips the pre-vote, and voters must not ignore its vote requests. */
 export function onTimeoutNow(s: RaftState, m: TimeoutNow, ctx: RaftMessageContext): void {
   const termIsNew = updateTerm(s, m.term, m.leader, ctx);
   const { role } = s;

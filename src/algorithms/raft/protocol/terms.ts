@@ -1,6 +1,6 @@
 /**
- * Terms and roles: what every server does when it hears of a newer term, and how it becomes a
- * follower. Raft §5.1; Figure 2, "Rules for Servers".
+ * Term handling: adopting a higher term and reverting to follower (Raft §5.1; Figure 2, "Rules for
+ * Servers").
  */
 import type { NodeId } from '../../../engine/protocol';
 import { unanswered } from './log';
@@ -16,20 +16,20 @@ export function resetElectionTimer(s: RaftState, ctx: RaftContext): void {
   ctx.setTimer('election', s.electionTimeoutUs);
 }
 
-/** Takes `leader` for the leader of the current term; null: hears from none. */
+/** Records `leader` as the leader of the current term. Null means that no leader is known. */
 export function believe(s: RaftState, leader: NodeId | null, ctx: RaftContext): void {
   s.leaderHint = leader;
   ctx.believes(leader, leader === null ? null : s.stable.currentTerm);
 }
 
-/** A candidate or leader of `term` gives up; a follower stays one. */
+/** Reverts a candidate or the leader of `term` to follower. Does nothing for a follower. */
 export function becomeFollower(s: RaftState, term: number, why: string, ctx: RaftContext): void {
   if (s.role === 'follower') return;
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
   s.votes = NO_VOTES;
   ctx.becomes(followerRole(s.members, ctx.self), why);
-  if (!wasLeader) return; // A candidate's election timer is running and stays as it is.
+  if (!wasLeader) return; // A candidate's election timer is already running and is not reset.
   const left = unanswered(s, term);
   if (ctx.when('CR4', left > 0, { unanswered: left, none: 0 })) {
     ctx.note(
@@ -40,7 +40,7 @@ export function becomeFollower(s: RaftState, term: number, why: string, ctx: Raf
   resetElectionTimer(s, ctx);
 }
 
-/** What only a leader keeps is forgotten, its timers end. */
+/** Resets the state that only a leader keeps, and cancels the leader's timers. */
 function leaveOffice(s: RaftState, ctx: RaftContext): void {
   s.nextIndex = NO_PEERS;
   s.matchIndex = NO_PEERS;
@@ -63,9 +63,9 @@ function leaveOffice(s: RaftState, ctx: RaftContext): void {
 }
 
 /**
- * UpdateTerm, at the top of every message handler: a newer term is adopted before anything else.
- * `leader` is the sender of an AppendEntries, else null. True if `stable` changed and so must be
- * written before the answer.
+ * Adopts a higher term before any other processing of a message. `leader` is the sender if only a
+ * leader sends that message, otherwise null. Returns true if `stable` changed and must be persisted
+ * before replying.
  */
 export function updateTerm(
   s: RaftState,

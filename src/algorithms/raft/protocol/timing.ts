@@ -1,22 +1,27 @@
 /**
- * How long a server waits: continuous timers, or timers that count the ticks of its own clock as etcd's
- * do (etcd-io/raft, `tickElection`). Ticks come at the same distance for ever, so a timer that is set to
- * ring at the n-th tick from now counts them; each server has a phase of its own. Decides no role.
+ * Raft's timers, which are either continuous or count ticks of the local clock like etcd's
+ * (etcd-io/raft, `tickElection`). Ticks are evenly spaced, so counting n ticks is one timer set for
+ * the nth tick from now. Each server has its own tick phase.
  */
 import type { Context, Micros } from '../../../engine/protocol';
 import type { RaftContext, RaftMessages, RaftParams, RaftState, RaftTimer } from './types';
 
-/** By so much may one clock run faster than another while leases are safe: thesis 6.4.1, driftBound. */
+/**
+ * The highest ratio between two clock rates at which leases are safe (thesis 6.4.1, driftBound).
+ */
 export const DRIFT_BOUND = { of: 11, to: 10 } as const;
 
 type Timing = Pick<RaftParams, 'electionTimeoutUsMin' | 'electionTimeoutUsMax' | 'tickUs'>;
 
-/** So many ticks last a time in us, at least one. */
+/** Converts microseconds to the nearest number of ticks, with a minimum of one. */
 export function ticksIn(us: Micros, tickUs: Micros): number {
   return Math.max(1, Math.round(us / tickUs));
 }
 
-/** The range of an election timeout in ticks: E to 2E - 1 where the range in ms is [E, 2E]. */
+/**
+ * Returns the election timeout range in ticks. A configured range of [E, 2E] becomes E to 2E - 1
+ * ticks.
+ */
 export function electionTicks(
   { electionTimeoutUsMin, electionTimeoutUsMax }: Timing,
   tickUs: Micros,
@@ -25,19 +30,22 @@ export function electionTicks(
   return { least, most: Math.max(least, ticksIn(electionTimeoutUsMax, tickUs) - 1) };
 }
 
-/** With ticks: draws when this server last ticked; what its clock reads decides nothing. */
+/**
+ * With ticks, picks a random time for this server's last tick, so the phase does not depend on the
+ * clock's value.
+ */
 export function drawPhase(s: RaftState, ctx: RaftContext): void {
   const { tickUs } = ctx.params;
   if (tickUs !== null) s.tickedUs = ctx.now - ctx.random.between(0, tickUs - 1);
 }
 
-/** From now to the n-th tick of this server, in us of its clock. */
+/** Returns the local microseconds until this server's nth next tick. */
 function untilTick(s: RaftState, count: number, tickUs: Micros, now: Micros): Micros {
   const gone = (((now - s.tickedUs) % tickUs) + tickUs) % tickUs;
   return count * tickUs - gone;
 }
 
-/** A new random election timeout, from now, in us. */
+/** Returns a duration in microseconds from now. */
 export function drawElectionTimeout(s: RaftState, ctx: RaftContext): Micros {
   const { electionTimeoutUsMin, electionTimeoutUsMax, tickUs } = ctx.params;
   if (tickUs === null) return ctx.random.between(electionTimeoutUsMin, electionTimeoutUsMax);
@@ -45,7 +53,7 @@ export function drawElectionTimeout(s: RaftState, ctx: RaftContext): Micros {
   return untilTick(s, ctx.random.between(least, most), tickUs, ctx.now);
 }
 
-/** Arms a timer for a fixed time: with ticks, for as many of them as it lasts. */
+/** Sets a timer for a fixed duration, rounded to whole ticks if ticks are enabled. */
 export function setTimer(
   s: RaftState,
   name: RaftTimer,
@@ -56,7 +64,7 @@ export function setTimer(
   ctx.setTimer(name, tickUs === null ? us : untilTick(s, ticksIn(us, tickUs), tickUs, ctx.now));
 }
 
-/** True if less than the shortest election timeout has gone since an instant of the local clock. */
+/** True if less than the minimum election timeout has passed since the local time `sinceUs`. */
 export function isRecent(s: RaftState, sinceUs: Micros, now: Micros, params: RaftParams): boolean {
   const { electionTimeoutUsMin, tickUs } = params;
   if (tickUs === null) return now - sinceUs < electionTimeoutUsMin;
@@ -64,7 +72,10 @@ export function isRecent(s: RaftState, sinceUs: Micros, now: Micros, params: Raf
   return tickAt(now) - tickAt(sinceUs) < ticksIn(electionTimeoutUsMin, tickUs);
 }
 
-/** Leads, or knows a leader and has heard from it within the shortest election timeout. */
+/**
+ * True if this server is the leader or has heard from the leader within the minimum election
+ * timeout.
+ */
 export function hasLeader(s: RaftState, now: Micros, params: RaftParams): boolean {
   if (s.role === 'leader') return true;
   const { leaderHint, heardLeaderUs } = s;
@@ -72,17 +83,21 @@ export function hasLeader(s: RaftState, now: Micros, params: RaftParams): boolea
 }
 
 /**
- * How long a lease lasts, on the leader's clock: no voter votes for another before its own clock has
- * gone through the shortest election timeout, and no clock is faster than `DRIFT_BOUND`.
+ * Returns the lease duration on the leader's clock. No voter votes for another server until the
+ * minimum election timeout passes on its own clock, and clock rates differ by at most
+ * `CLOCK_DRIFT_BOUND`.
  */
 export function leaseUs({ electionTimeoutUsMin, tickUs }: RaftParams): Micros {
-  // Of E ticks, the first may come at once.
+  // The first tick of a timeout may occur immediately, so it does not count.
   const guardedUs =
     tickUs === null ? electionTimeoutUsMin : (ticksIn(electionTimeoutUsMin, tickUs) - 1) * tickUs;
   return Math.floor((guardedUs * DRIFT_BOUND.to) / DRIFT_BOUND.of);
 }
 
-/** True if a leader keeps a lease: of a timeout of one tick, nothing is left that it could trust. */
+/**
+ * False if the lease would have zero length, which happens when the election timeout is a single
+ * tick.
+ */
 export function keepsLease(params: RaftParams): boolean {
   return params.leaderLease && leaseUs(params) > 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Leadership transfer: the leader takes no more requests, brings one follower up to date and tells it to
- * stand for election at once. Thesis 3.10. How the follower does so is in `suspicion.ts`.
+ * The leader's side of leadership transfer (thesis 3.10): it stops accepting requests, brings one
+ * follower up to date and sends it TimeoutNow.
  */
 import type { Json, Missed, NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -14,7 +14,7 @@ function readTarget(args: Json): Json | undefined {
   return typeof args === 'object' && args !== null && 'to' in args ? args.to : args;
 }
 
-/** Why rule TL1 applied. */
+/** Returns the reason why rule TL1 rejected the transfer. */
 function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): Missed {
   const named = readTarget(args);
   if (named !== null && !ctx.all.some((id) => id === named)) return 'unknownNode';
@@ -22,7 +22,10 @@ function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): Missed {
   return targetOf(s, args, findEligible(s, ctx)) === null ? 'noTransferee' : 'transferPending';
 }
 
-/** The follower that is meant; nobody named: the one that is furthest, the first of equals. */
+/**
+ * Returns the requested follower or, if none is named, the one with the highest `matchIndex` (the
+ * first on a tie).
+ */
 export function targetOf(s: RaftState, args: Json, peers: readonly NodeId[]): NodeId | null {
   const named = readTarget(args);
   if (named !== null) return peers.find((peer) => peer === named) ?? null;
@@ -39,7 +42,10 @@ function findEligible(s: RaftState, ctx: RaftContext): readonly NodeId[] {
   return otherVoters(s, ctx).filter((peer) => (s.wanted ?? s.members).voters.includes(peer));
 }
 
-/** The action `transfer`, to `{"to": "n2"}`, to `"n2"` or to whoever is furthest. */
+/**
+ * Handles the `transfer` action. The argument is `{"to": "n2"}`, `"n2"`, or null for the most
+ * up-to-date follower.
+ */
 export function onTransfer(s: RaftState, args: Json, ctx: RaftContext): void {
   const target = targetOf(s, args, findEligible(s, ctx));
   const { role } = s;
@@ -59,16 +65,22 @@ export function isCaughtUp(s: RaftState, target: NodeId): boolean {
   return s.wanted === null && (getOwn(s.matchIndex, target) ?? 0) === lastIndex(s.stable.log);
 }
 
-/** The follower has the whole log. From here on it may win at any time, whatever a lease says. */
+/**
+ * The target has the whole log. From now on it can win an election at any time, regardless of the
+ * lease.
+ */
 export function handOver(s: RaftState, target: NodeId, ctx: RaftContext): void {
   ctx.rule('TL3');
   s.handedOver = true;
   ctx.send(target, { type: 'TimeoutNow', term: s.stable.currentTerm, leader: ctx.self });
 }
 
-/** It has not taken over in time: back to work. */
+/**
+ * The target did not take over in time, so the leader aborts the transfer and accepts requests
+ * again.
+ */
 export function onTransferTimer(s: RaftState, ctx: RaftContext): void {
-  if (s.transferee === null) return; // Fired by hand where nothing is transferred.
+  if (s.transferee === null) return; // The timer was fired manually with no transfer in progress.
   ctx.rule('TL4', { target: s.transferee });
   s.transferee = null;
 }

@@ -1,8 +1,7 @@
 /**
- * The words of Raft as data: what a server keeps, what it says, what it can be told. Types only, so
- * that checkers can read a state without knowing a handler. Names are those of the paper:
- * D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014,
- * Figure 2.
+ * Types for Raft's state, messages and parameters. Checkers can import them without depending on
+ * the handlers. Names follow D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus
+ * Algorithm", USENIX ATC 2014, Figure 2.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { MESSAGES } from './messages';
@@ -11,172 +10,208 @@ import type { RaftRule } from '../presentation/rules';
 
 export type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
 
-/** One entry of the log. Its index is its place: the first entry has index 1. */
+/** An entry's index is its 1-based position in the log. */
 export interface Entry {
-  /** Term of the leader that made it. */
+  /** Term of the leader that created the entry. */
   readonly term: number;
-  /** The request, or a configuration, as JSON text; null for a no-op and for entries that the scenario laid down. */
+  /**
+   * A client request or a configuration, as JSON. Null for a no-op and for entries from the
+   * scenario's initial logs.
+   */
   readonly command: string | null;
 }
 
 export type Log = List<Entry>;
 
 /**
- * What stands for the beginning of a log whose entries have been dropped. The last of them is kept, so that what
- * follows can be attached to it.
+ * Replaces a compacted prefix of the log. The last covered entry stays in the log so that the
+ * consistency check works for the next one.
  */
 export interface Snapshot {
-  /** Index of the last entry that it stands for. */
+  /** Index of the last entry that the snapshot covers. */
   readonly index: number;
   readonly machine: Machine;
   readonly members: Members;
 }
 
-/** What must be on disk before any message is answered. Survives a crash. */
+/** State that must be on disk before the server replies to a message. It survives crashes. */
 export interface RaftStable {
-  /** Latest term this server has seen; 0 at first, only grows. */
+  /** The latest term this server has seen. Starts at 0 and never decreases. */
   currentTerm: number;
-  /** Who got this server's vote in `currentTerm`; null: nobody. */
+  /**
+   * The candidate that received this server's vote in `currentTerm`, or null if it has not voted.
+   */
   votedFor: NodeId | null;
   log: Log;
-  /** Null: the log is whole. */
+  /** Null if the log has never been compacted. */
   snapshot: Snapshot | null;
 }
 
-/** Who belongs to the cluster. It is written down as an entry of the log. */
+/** The members of the cluster. Stored as a log entry. */
 export interface Configuration {
-  /** Whose votes and copies count. */
+  /** The servers whose votes and log copies count toward a majority. */
   readonly voters: readonly NodeId[];
   /**
-   * In a joint configuration, between two that differ by more than one voter: the voters of the earlier one, of
-   * whom a majority must agree as well. Else null.
+   * In a joint configuration (used when more than one voter changes), the previous voters, a
+   * majority of whom must also agree. Otherwise null.
    */
   readonly old: readonly NodeId[] | null;
-  /** Who is sent the log and has no say. */
+  /** Servers that receive the log but do not vote. */
   readonly learners: readonly NodeId[];
 }
 
-/** The configuration that counts for a server: the last one in its log, committed or not. */
+/**
+ * The configuration that a server uses: the last one in its log, whether or not it is committed.
+ */
 export interface Members extends Configuration {
-  /** Index of its entry; 0: the cluster began with it. */
+  /** Log index of the configuration entry, or 0 for the initial configuration. */
   readonly index: number;
 }
 
-/** A number for each peer, by id. */
 export interface ByPeer {
   readonly [node: NodeId]: number;
 }
 
-/** The first answer of each voter that has answered, by id: granted or not. */
+/** Whether each voter granted its vote. Only a voter's first reply is recorded. */
 export interface Votes {
   readonly [node: NodeId]: boolean;
 }
 
-/** Something that is so of some peers. */
 export interface Flags {
   readonly [node: NodeId]: boolean;
 }
 
-/** What the state machine holds: what was last put under each key. */
+/** The state machine, which maps each key to its most recently written value. */
 export interface Machine {
   readonly [key: string]: string;
 }
 
-/** A read that a leader has taken and not yet answered. */
+/** A read that a leader has accepted but not yet served. */
 export interface PendingRead {
-  /** Numbered from 1 since this server started. */
+  /** Sequence number, counted from 1 since this server started. */
   readonly id: number;
   readonly key: string;
-  /** ReadIndex: the round of heartbeats that a majority must answer first. Null: it waits for none. */
+  /** With ReadIndex, the heartbeat round that a majority must acknowledge first. Otherwise null. */
   readonly round: number | null;
-  /** Through the log: the index of its entry, which must be applied first. Null: it has none. */
+  /**
+   * For a read through the log, the index of the entry that must be applied first. Otherwise null.
+   */
   readonly index: number | null;
 }
 
-/** A read that has been answered. */
 export interface Answer {
   readonly id: number;
   readonly key: string;
-  /** What was found; null: nothing was ever put there. */
+  /** The value read, or null if the key was never written. */
   readonly value: string | null;
-  /** How much of the log the answer rests on: `lastApplied` at that instant. */
+  /** The value of `lastApplied` when the read was served. */
   readonly index: number;
 }
 
-/** A round of heartbeats that no majority has answered yet. */
+/** A round of heartbeats that a majority has not acknowledged yet. */
 export interface Round {
   readonly round: number;
-  /** When it was sent, on the leader's clock. */
+  /** Send time on the leader's clock. */
   readonly sentUs: Micros;
 }
 
-/** An entry that a leader has appended. */
+/** Records when the leader appended an entry. */
 export interface Append {
   readonly index: number;
-  /** When, on the leader's clock. */
+  /** Append time on the leader's clock. */
   readonly us: Micros;
 }
 
-/** All that a server keeps. Everything outside `stable` is lost in a crash. */
+/** A server's complete state. Everything outside `stable` is lost in a crash. */
 export interface RaftState {
   stable: RaftStable;
   role: Role;
-  /** Index of the highest entry known to be committed; 0: none. */
+  /** Index of the highest entry known to be committed, or 0 if there is none. */
   commitIndex: number;
-  /** Index of the highest entry applied; follows `commitIndex` at once. */
+  /** Index of the highest applied entry. It catches up with `commitIndex` immediately. */
   lastApplied: number;
-  /** Whom this server takes for the leader of `currentTerm`; null: it has heard from none. */
+  /** The leader of `currentTerm` as far as this server knows, or null if unknown. */
   leaderHint: NodeId | null;
-  /** Who belongs to the cluster, as far as this server knows. Read from `log`, so that it survives with it. */
+  /**
+   * The membership as far as this server knows. It is derived from the log, so it can be restored
+   * after a crash.
+   */
   members: Members;
-  /** Leaders: a configuration that is written once an entry of this term is committed; null: none waits. */
+  /**
+   * Leader only: a configuration to append once an entry from this term is committed, or null if
+   * none is waiting.
+   */
   wanted: Configuration | null;
-  /** What the current election timer was set to, on the local clock; 0 while none is armed. */
+  /** Duration of the current election timer on the local clock, or 0 if none is set. */
   electionTimeoutUs: Micros;
-  /** Local time at which it was set. Told in sentences, decides nothing. */
+  /** Local time at which the election timer was set. Used only in captions. */
   waitingSinceUs: Micros;
-  /** Candidates: the answers in this term, its own vote included. Empty otherwise. */
+  /** Candidate only: the votes received in this term, including its own. Empty otherwise. */
   votes: Votes;
-  /** Leaders: index of the next entry to send to each peer. Empty otherwise. */
+  /** Leader only: index of the next entry to send to each peer. Empty otherwise. */
   nextIndex: ByPeer;
-  /** Leaders: index up to which each peer is known to hold this log. Empty otherwise. */
+  /**
+   * Leader only: index of the highest entry known to be replicated on each peer. Empty otherwise.
+   */
   matchIndex: ByPeer;
   /**
-   * Leaders: the peers that lacked entries when the last heartbeat went out, though these had been
-   * sent. If such a peer answers, the entries were lost, and are sent again.
+   * Leader only: peers that had not acknowledged all sent entries at the last heartbeat. If such a
+   * peer replies and still lacks them, the entries were lost and are resent.
    */
   overdue: Flags;
-  /** Leaders: for each peer removed in this term, the index of the configuration that removed it. */
+  /**
+   * Leader only: for each peer removed in this term, the index of the configuration that removed
+   * it.
+   */
   removedAt: ByPeer;
-  /** Leaders with learners: the entries appended within about one election timeout, oldest first. */
+  /**
+   * Leader with learners only: the entries appended within about one election timeout, oldest
+   * first.
+   */
   recentAppends: readonly Append[];
-  /** The state machine: the requests of the log up to `lastApplied`, applied in order. */
+  /** The state machine after applying the log in order up to `lastApplied`. */
   machine: Machine;
-  /** With ticks: an instant of the local clock at which this server ticked; its phase. Else 0. */
+  /** The local time of one of this server's ticks, which sets its tick phase. 0 without ticks. */
   tickedUs: Micros;
-  /** When this server last heard from the leader of its term, on its local clock; null: not yet. */
+  /**
+   * Local time at which this server last heard from the leader of its term, or null if it has not.
+   */
   heardLeaderUs: Micros | null;
-  /** Leaders with CheckQuorum: who has answered since the last check. Empty otherwise. */
+  /**
+   * Leader with CheckQuorum only: the peers that have replied since the last check. Empty
+   * otherwise.
+   */
   active: Flags;
-  /** Leaders with a lease or ReadIndex: the number of the last round of heartbeats; 0: none yet. */
+  /**
+   * Leader with a lease or ReadIndex only: the number of the latest heartbeat round, or 0 before
+   * the first.
+   */
   round: number;
-  /** The same leaders: the highest round that each peer has answered. Empty otherwise. */
+  /**
+   * Leader with a lease or ReadIndex only: the highest round that each peer has acknowledged. Empty
+   * otherwise.
+   */
   answeredRound: ByPeer;
-  /** Leaders with a lease: rounds sent that no majority has answered, oldest first. */
+  /**
+   * Leader with a lease only: the rounds that a majority has not acknowledged yet, oldest first.
+   */
   openRounds: readonly Round[];
-  /** Leaders with a lease: when it ends, on the local clock; 0: none. */
+  /** Local time at which the leader's lease expires, or 0 if there is no lease. */
   leaseUntilUs: Micros;
-  /** How long it was when it began, as wide as its picture; 0: none. */
+  /** The lease's full duration, used to scale its arc in the UI. 0 if there is no lease. */
   leaseLengthUs: Micros;
-  /** Leaders: to whom leadership is being transferred; null: to nobody. */
+  /** Leader only: the target of the leadership transfer in progress, or null. */
   transferee: NodeId | null;
-  /** Leaders: a TimeoutNow was sent in this term, so the lease proves nothing about reads any more. */
+  /**
+   * Leader only: true once TimeoutNow was sent in this term, after which the lease no longer makes
+   * reads safe.
+   */
   handedOver: boolean;
-  /** How many reads this server has taken since it started. */
+  /** The number of reads that this server has accepted since it started. */
   readsTaken: number;
-  /** Leaders: reads taken and not yet answered, oldest first. Empty otherwise. */
+  /** Leader only: reads accepted but not yet served, oldest first. Empty otherwise. */
   reading: readonly PendingRead[];
-  /** The reads answered last, at one instant. */
+  /** The most recent batch of served reads. */
   answered: readonly Answer[];
 }
 
@@ -192,33 +227,48 @@ export type InstallSnapshot = RaftMessages['InstallSnapshot'];
 
 export type RaftTimer = 'election' | 'heartbeat' | 'quorum' | 'lease' | 'transfer';
 
-/** Who answers a request to read, and what must come first. */
+/** Determines which servers can serve a read and what they must confirm first. */
 export type Reads = 'log' | 'local' | 'leader' | 'lease' | 'readIndex';
 
-/** Parameters as handlers read them: microseconds on the local clock. */
+/** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface RaftParams {
-  /** So many of the servers are the cluster at the start, the first of the list; null: all. */
+  /** The number of initial members, taken from the start of the node list. Null means all nodes. */
   readonly members: number | null;
-  /** After so many applied entries a server writes a snapshot and drops them; null: never. */
+  /**
+   * The number of applied entries after which a server takes a snapshot and compacts its log. Null
+   * means never.
+   */
   readonly snapshotAfter: number | null;
-  /** Each election timeout is drawn evenly from [min, max]. */
+  /** Each election timeout is chosen uniformly from [min, max]. */
   readonly electionTimeoutUsMin: Micros;
   readonly electionTimeoutUsMax: Micros;
   readonly heartbeatUs: Micros;
-  /** A new leader appends an empty entry of its term. */
+  /** If true, a new leader appends a no-op entry in its term. */
   readonly noop: boolean;
-  /** Before a term is begun, the others are asked whether they would vote for it (thesis 9.6). */
+  /**
+   * If true, a server asks whether the others would vote for it before starting a term (thesis
+   * 9.6).
+   */
   readonly preVote: boolean;
-  /** `thesis`: a voter that has just heard from a leader says no. `etcd`: only its log counts. */
+  /**
+   * With `thesis`, a voter that recently heard from a leader rejects a pre-vote. With `etcd`, it
+   * checks only the log.
+   */
   readonly preVoteReading: 'thesis' | 'etcd';
-  /** A leader that a majority does not answer steps down; voters protect a leader they hear from. */
+  /**
+   * If true, a leader steps down when a majority stops replying, and voters that hear from a leader
+   * ignore candidates.
+   */
   readonly checkQuorum: boolean;
-  /** How often such a leader looks; left out: each shortest election timeout. */
+  /** The interval between quorum checks. Defaults to the minimum election timeout. */
   readonly quorumUs?: Micros;
-  /** A leader keeps a lease, renewed by each round that a majority answers, and ends with it. */
+  /**
+   * If true, the leader holds a lease, renewed by each round that a majority acknowledges, and
+   * steps down when it expires.
+   */
   readonly leaderLease: boolean;
   readonly reads: Reads;
-  /** Timers count ticks of this length; null: they run continuously. */
+  /** The tick length for tick-based timers, or null for continuous timers. */
   readonly tickUs: Micros | null;
 }
 

@@ -1,17 +1,23 @@
-/** Counting answers to a request for votes, or for pre-votes: the first of each voter. Raft §5.2. */
+/**
+ * Counts replies to RequestVote and PreVote. Only the first reply from each voter counts (Raft
+ * §5.2).
+ */
 import { getOwn } from '../../../lib/getOwn';
 import { countVoters } from './members';
 import type { Count } from './members';
 import type { RaftMessageContext, RaftState } from './types';
 
-/** How a vote stands with the last answer in it. */
+/** The vote count after the latest reply. */
 export interface Ballot {
   readonly granted: Count;
-  /** Those who have not refused: so many may still grant it. */
+  /**
+   * The voters that have not rejected the request, which is the most votes the candidate can still
+   * get.
+   */
   readonly possible: Count;
 }
 
-/** Notes the answer of the sender; what all answers so far come to. */
+/** Records the sender's reply and returns the updated tally. */
 export function countAnswer(s: RaftState, granted: boolean, ctx: RaftMessageContext): Ballot {
   if (getOwn(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
   const { members, votes } = s;
@@ -21,7 +27,7 @@ export function countAnswer(s: RaftState, granted: boolean, ctx: RaftMessageCont
   };
 }
 
-/** What is noted of a vote where it is counted, decided and told. */
+/** Returns the values that the vote-counting rules record for their captions. */
 export function tallied(isGranted: boolean, { granted, possible }: Ballot) {
   const { have: yes, needed: majority, voters } = granted;
   return { granted: isGranted, yes, no: possible.voters - possible.have, majority, voters };

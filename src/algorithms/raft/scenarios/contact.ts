@@ -1,9 +1,9 @@
-/** Examples of CheckQuorum: links that work one way. */
+/** CheckQuorum scenarios, based on one-way link failures. */
 import type { Examples } from '../../../sdk/presetTable';
 import { five, put } from './parts';
 import type { Commands } from './parts';
 
-/** n2 hears nobody, and all hear n2. */
+/** n2 can send messages but cannot receive any. */
 const DEAF_FOLLOWER: Commands = [
   { atMs: 300, do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: 'n2', oneWay: true },
   { atMs: 3000, do: 'heal' },

@@ -1,7 +1,7 @@
-/** An example of a disk that keeps the log and loses the rest. */
+/** A scenario in which disks keep the log but lose the term and vote. */
 import type { Examples } from '../../../sdk/presetTable';
 
-/** Three entries, the last of a late term. */
+/** Three entries, the last of which has a high term. */
 const LOG = [1, 3, 5];
 
 export const disksExamples: Examples = {

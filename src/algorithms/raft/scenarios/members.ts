@@ -1,4 +1,4 @@
-/** Examples of changes of membership, and of the accidents that have happened with them. */
+/** Membership change scenarios, including failures reported in real systems. */
 import type { Json } from '../../../engine/protocol';
 import type { Examples } from '../../../sdk/presetTable';
 import { put } from './parts';
@@ -12,7 +12,10 @@ const act = (atMs: number, node: string, action: string, args: Json): Commands[n
   args,
 });
 
-/** The leader n1 and a few more; the others stand outside until they are added. */
+/**
+ * The first `members` nodes form the cluster, led by n1. The rest are non-members until they are
+ * added.
+ */
 function cluster(nodes: number, members: number, params: { [name: string]: Json }) {
   return {
     algorithm: 'raft',

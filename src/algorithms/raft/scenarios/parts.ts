@@ -1,11 +1,11 @@
-/** What the examples of Raft's features are made of. */
+/** Helpers for building the scenarios of Raft's optional features. */
 import type { Json } from '../../../engine/protocol';
 import type { Example } from '../../../sdk/presetTable';
 
 type Params = { readonly [name: string]: Json };
 export type Commands = readonly { readonly [field: string]: Json }[];
 
-/** Five servers, n1 leading. */
+/** n1 is the initial leader. */
 export function five(params: Params, commands: Commands): Example['scenario'] {
   return { algorithm: 'raft', nodes: 5, seed: '1', params, initial: { leader: 'n1' }, commands };
 }

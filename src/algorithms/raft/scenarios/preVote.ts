@@ -1,14 +1,14 @@
-/** Examples of PreVote: a server returns with and without it. */
+/** Scenarios in which a partitioned server rejoins, with and without PreVote. */
 import type { Examples } from '../../../sdk/presetTable';
 import { five, put } from './parts';
 import type { Commands } from './parts';
 
-/** n5 is away for a while, and misses an entry. */
+/** n5 is partitioned for a while and misses an entry. */
 const AWAY: Commands = [
   { atMs: 300, do: 'partition', groups: [['n5'], ['rest']] },
   put(600, 'leader', 'one'),
   { atMs: 1500, do: 'heal' },
-  // Its timer happens to ring before a heartbeat comes.
+  // n5's election timer fires before the next heartbeat arrives.
   { atMs: 1501, do: 'timeout', node: 'n5' },
 ];
 

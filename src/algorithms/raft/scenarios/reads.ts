@@ -1,9 +1,12 @@
-/** Examples of reads: what an old leader answers. */
+/** Scenarios that show how a stale leader handles a read in different read modes. */
 import type { Examples } from '../../../sdk/presetTable';
 import { five, get, put } from './parts';
 import type { Commands } from './parts';
 
-/** The old leader is left with one follower; the others write; the old leader is asked. */
+/**
+ * The old leader is partitioned with one follower. The majority writes a new value, and then the
+ * old leader receives a read.
+ */
 const OLD_LEADER: Commands = [
   put(200, 'n1', 'old'),
   { atMs: 400, do: 'partition', groups: [['n1', 'n2'], ['rest']] },

@@ -1,4 +1,4 @@
-/** Examples of timers that count ticks. */
+/** Scenarios with tick-based timers. */
 import type { Examples } from '../../../sdk/presetTable';
 
 export const ticksExamples: Examples = {

@@ -1,4 +1,4 @@
-/** Examples of leadership transfer. */
+/** Leadership transfer scenarios. */
 import type { Examples } from '../../../sdk/presetTable';
 import { five, put } from './parts';
 

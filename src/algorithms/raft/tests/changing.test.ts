@@ -1,4 +1,7 @@
-/** Membership changes together with replaced disks, CheckQuorum, leadership transfers and restarts. */
+/**
+ * Tests membership changes in combination with wiped disks, CheckQuorum, leadership transfers and
+ * restarts.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
 import { CHANGE_IN_TRANSFER, LATE_TIMEOUT_NOW, asked, changing } from './members';
@@ -10,7 +13,10 @@ function put(atMs: number): Command {
   return { atMs, do: 'request', node: 'n1', op: { put: ['x', `${atMs}`] } };
 }
 
-/** Plays a scenario and checks that it violates no property, except that a wiped server forgets its term (R6). */
+/**
+ * Runs a scenario and checks that it violates no property, except that a wiped server loses its
+ * term (R6).
+ */
 function play(scenario: Scenario, untilMs = 1500): Played {
   const run = playScenario(scenario).to(untilMs);
   const isWiped = run.facts.some(({ fact }) => fact === 'wiped');
@@ -53,14 +59,14 @@ describe('a server that is wiped, removed and added again', () => {
     expect(run.state('n3').machine).toEqual({ x: '1' });
   });
 
-  it('is not promoted for what it had acknowledged before', () => {
+  it("is not promoted based on acknowledgments from before the wipe", () => {
     const commands = [...replace('addLearner').slice(0, 3), asked(300, 'promote', 'n3')];
     const run = play(changing(3, 3, commands));
     expect(run.state('n1').matchIndex['n3']).toBe(0);
     expect(run.state('n1').members.learners).toEqual(['n3']);
   });
 
-  it('is what the caption recommends for a wiped server', () => {
+  it("is the remedy that the status caption recommends for a wiped server", () => {
     const commands = replace('add').filter((command) => command.do !== 'act');
     expect(findCaption(play(changing(3, 3, commands)))).toBe('under.wiped');
   });
@@ -72,7 +78,7 @@ describe('CheckQuorum', () => {
   it.each([
     ['one voter', 'n2'],
     ['several voters', ['n2', 'n3']],
-  ])('keeps a leader that adds %s just before the check', (_, added) => {
+  ])("keeps a leader that adds %s just before the quorum check", (_, added) => {
     const run = play(changing(3, 1, [asked(295, 'add', added)], { params }));
     expect(findNodesApplying(run, 'CQ2')).toEqual([]);
     expect(run.state('n2').commitIndex).toBe(run.state('n1').stable.log.length);
@@ -99,11 +105,11 @@ describe('promoting a learner under steady writes', () => {
     expect(promote(delayMs)).toContain('n4');
   });
 
-  it('is refused if a catch-up round takes longer than an election timeout', () => {
+  it("is rejected if a catch-up round takes longer than an election timeout", () => {
     expect(promote(100)).not.toContain('n4');
   });
 
-  it('is refused for a learner that has stopped replying', () => {
+  it("is rejected for a learner that has stopped replying", () => {
     expect(promote(35, { atMs: 800, do: 'crash', node: 'n4' })).not.toContain('n4');
   });
 });
@@ -111,7 +117,7 @@ describe('promoting a learner under steady writes', () => {
 describe('leadership transfer', () => {
   const JOINT = { add: ['n4', 'n5'], demote: 'n3' };
 
-  it('refuses a membership change until it is over', () => {
+  it("rejects a membership change while the transfer is in progress", () => {
     const run = play(CHANGE_IN_TRANSFER);
     expect(findNodesApplying(run, 'MC2')).toEqual(['n1']);
     expect(run.facts).toContainEqual(expect.objectContaining({ why: 'transferPending' }));
@@ -119,19 +125,19 @@ describe('leadership transfer', () => {
     expect(run.state('n2').members.voters).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('does not make a server campaign that is no longer a voter', () => {
+  it("does not start an election on a server that is no longer a voter", () => {
     const run = play(LATE_TIMEOUT_NOW);
     expect(findNodesApplying(run, 'TN1')).toEqual(['n2']);
     expect(findNodesApplying(run, 'E1')).toEqual([]);
   });
 
-  it('is refused to a voter that a joint change demotes', () => {
+  it("is rejected if a joint change demotes the target", () => {
     const run = play(changing(5, 3, [asked(100, 'change', JOINT), asked(101, 'transfer', 'n3')]));
     expect(findNodesApplying(run, 'TL1')).toEqual(['n1']);
     expect(run.in('leader')).toEqual(['n1']);
   });
 
-  it.each([101, 115, 125, 135, 145])('at %i ms lets a joint change complete', (atMs) => {
+  it.each([101, 115, 125, 135, 145])("lets a joint change complete when requested at %i ms", (atMs) => {
     const run = play(changing(5, 3, [asked(100, 'change', JOINT), asked(atMs, 'transfer', 'n2')]));
     expect(findNodesApplying(run, 'E1')).toEqual(['n2']);
     const { role, members, commitIndex } = run.state('n2');
@@ -140,7 +146,7 @@ describe('leadership transfer', () => {
     expect(commitIndex).toBeGreaterThanOrEqual(members.index);
   });
 
-  it('that times out lets the old leader complete the joint change', () => {
+  it("lets the old leader complete the joint change if the transfer times out", () => {
     const crash: Command = { atMs: 90, do: 'crash', node: 'n2' };
     const run = play(
       changing(5, 3, [crash, asked(100, 'change', JOINT), asked(101, 'transfer', 'n2')]),
@@ -169,7 +175,7 @@ describe('a new leader with an uncommitted configuration', () => {
     { atMs: 230, do: 'heal' },
   ];
 
-  it.each(['remove', 'demote'])('commits "%s" of itself and steps down without a write', (verb) => {
+  it.each(['remove', 'demote'])("commits its own \"%s\" change and steps down without a client write", (verb) => {
     const run = play(changing(2, 2, interrupt(asked(201, verb, 'n1'))), 210);
     expect(findCaption(run)).toBe('under.leaving');
     run.to(3000);
@@ -178,13 +184,13 @@ describe('a new leader with an uncommitted configuration', () => {
     expect(run.found).toEqual([]);
   });
 
-  it('accepts the next change without a write', () => {
+  it("accepts the next change without a client write", () => {
     const commands = [...interrupt(asked(201, 'addLearner', 'n3')), asked(2000, 'promote', 'n3')];
     expect(play(changing(3, 2, commands), 2200).state('n3').members.voters).toContain('n3');
   });
 });
 
-it('explains that reads wait for a write when the leader has no entry of its term', () => {
+it("explains that reads wait for a write when the leader has no entry from its term", () => {
   const scenario = changing(3, 3, [], {
     params: { reads: 'readIndex' },
     initial: { leader: 'n1', logs: { n1: [1], n2: [1], n3: [2] } },

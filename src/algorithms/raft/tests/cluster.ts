@@ -1,4 +1,7 @@
-/** A small cluster of Raft under the hand of a test, in the words of the published cases. For tests only. */
+/**
+ * A small Raft cluster that a test drives step by step, using the terminology of the published test
+ * cases.
+ */
 import type { NodeId } from '../../../engine/protocol';
 import { Driver } from '../../../engine/testing/driver';
 import type { DrivenOptions } from '../../../engine/testing/driver';
@@ -13,7 +16,7 @@ export class Cluster extends Driver {
   get nodes(): readonly NodeId[] {
     return this.kernel.view.candidates;
   }
-  /** Live nodes that think they lead. */
+  /** Running nodes that believe they are the leader. */
   get leaders(): readonly NodeId[] {
     const { view } = this.kernel;
     return this.nodes.filter((id) => view.node(id).up && this.role(id) === 'leader');
@@ -24,7 +27,7 @@ export class Cluster extends Driver {
   term(node: NodeId): number {
     return this.raft(node).stable.currentTerm;
   }
-  /** The terms of its entries. */
+  /** Returns the term of each entry in the node's log. */
   log(node: NodeId): readonly number[] {
     return toArray(this.raft(node).stable.log).map((entry) => entry.term);
   }
@@ -40,11 +43,11 @@ export class Cluster extends Driver {
   beat(node: NodeId): this {
     return this.fire(node, 'heartbeat');
   }
-  /** Leadership is to go to this server, whoever that is. */
+  /** Asks `node` to transfer leadership to `to`, which need not be a valid target. */
   transfer(node: NodeId, to: NodeId): this {
     return this.do({ do: 'act', node, action: 'transfer', args: { to } });
   }
-  /** What it remarked, in order. */
+  /** Returns the notes that the node recorded, in order. */
   notes(node: NodeId): readonly string[] {
     const of = this.steps.filter((step) => step.node === node);
     return of.flatMap(({ effects }) =>

@@ -1,6 +1,6 @@
 /**
- * The handlers of an election, one at a time: each test builds one server, hands it one message and
- * looks at what it became and what it asked for. The cases C-E3 to C-E6 are published tables.
+ * Unit tests of the election handlers. Each test builds one server, delivers a message, and checks
+ * the resulting state and effects. Cases C-E3 to C-E6 come from published tables.
  */
 import { describe, expect, it } from 'vitest';
 import type { RequestVote } from '../protocol/types';
@@ -27,8 +27,8 @@ const append = (term: number, leader = 'n2') => ({
   leaderCommit: 0,
 });
 
-describe('E: the election timer', () => {
-  it('E1 opens a new term, votes for itself, restarts the timer and asks everybody (Raft §5.2)', () => {
+describe("E: election timeout", () => {
+  it("E1 starts a new term, votes for itself, resets the timer and requests votes from all peers (Raft §5.2)", () => {
     const one = server({ term: 3, votedFor: 'n2', log: [1, 3] });
 
     one.ring('election');
@@ -48,7 +48,7 @@ describe('E: the election timer', () => {
     expect(one.last).toMatchObject({ term: 4, candidate: 'n1', lastLogIndex: 2, lastLogTerm: 3 });
   });
 
-  it('E3 means nothing to a leader', () => {
+  it("E3 ignores an election timeout on the leader", () => {
     const one = server({ term: 2, role: 'leader', votedFor: 'n1' });
 
     one.ring('election');
@@ -59,28 +59,28 @@ describe('E: the election timer', () => {
 });
 
 describe('RV: RequestVote', () => {
-  it('RV1 refuses an old term and says which term it is (Raft Figure 2)', () => {
+  it("RV1 rejects a stale term and replies with the current term (Raft Figure 2)", () => {
     const one = server({ term: 5 }).receive('n2', 'RequestVote', ask(4));
 
     expect(one.did).toEqual(['RV1', 'send n2 RequestVoteReply']);
     expect(one.last).toMatchObject({ term: 5, granted: false });
   });
 
-  it('RV3 denies a second vote in the same term and leaves the timer alone (Raft §5.2)', () => {
+  it("RV3 rejects a second vote in the same term without resetting the timer (Raft §5.2)", () => {
     const one = server({ term: 1, votedFor: 'n3' }).receive('n2', 'RequestVote', ask(1));
 
     expect(one.did).toEqual(['RV3', 'send n2 RequestVoteReply']);
     expect(one.s.stable.votedFor).toBe('n3');
   });
 
-  it('RV4 restarts the timer, writes the vote and only then grants it (Raft §5.2)', () => {
+  it("RV4 resets the timer and persists the vote before granting it (Raft §5.2)", () => {
     const one = server({ term: 1 }).receive('n2', 'RequestVote', ask(1));
 
     expect(one.did).toEqual(['RV4', 'set election', 'persist', 'send n2 RequestVoteReply']);
     expect(one.s.stable.votedFor).toBe('n2');
   });
 
-  it('T1 writes the newer term before a refusal, too', () => {
+  it("T1 persists a higher term even when it rejects the vote", () => {
     const one = server({ term: 1, log: [1, 1] }).receive('n2', 'RequestVote', ask(2, 1, 1));
 
     expect(one.did).toEqual(['T1', 'RV2', 'persist', 'send n2 RequestVoteReply']);
@@ -100,7 +100,7 @@ describe('C-E3 one-round outcomes', () => {
     [5, 'nn', 'candidate'],
     [5, 'ynnn', 'follower'],
     [5, 'nnnn', 'follower'],
-  ])('%i servers, answers "%s": %s, still in term 1', (nodes, answers, role) => {
+  ])("a candidate among %i servers that receives replies \"%s\" ends as %s in term 1", (nodes, answers, role) => {
     const one = candidate(nodes);
 
     [...answers].forEach((answer, i) => {
@@ -114,7 +114,7 @@ describe('C-E3 one-round outcomes', () => {
     expect(one.did.includes('RVR4')).toBe(role === 'follower');
   });
 
-  it('makes a server that is alone leader through its own vote, once that is written', () => {
+  it("elects a single server once its own vote is persisted", () => {
     const one = candidate(1);
     expect(one.s.role).toBe('candidate');
     expect(one.did.slice(-2)).toEqual(['persist', 'send n1 RequestVoteReply']);
@@ -124,7 +124,7 @@ describe('C-E3 one-round outcomes', () => {
     expect(one.s.role).toBe('leader');
   });
 
-  it('counts a voter once, however often its answer arrives', () => {
+  it("counts duplicate replies from a voter only once", () => {
     const one = candidate(5);
     const yes = { term: 1, granted: true };
 
@@ -134,7 +134,7 @@ describe('C-E3 one-round outcomes', () => {
     expect(one.s.votes).toEqual({ n1: true, n2: true });
   });
 
-  it('does not count a vote of an older term', () => {
+  it("ignores a vote from an earlier term", () => {
     const one = candidate(3);
     one.ring('election');
 
@@ -153,7 +153,7 @@ describe('C-E4 one vote per term', () => {
     ['n3', 'n3', true],
     ['n2', 'n3', false],
     ['n3', 'n2', false],
-  ])('voted for %s, asked by %s: granted %s', (votedFor, asker, granted) => {
+  ])("after voting for %s, replies to %s with granted = %s", (votedFor, asker, granted) => {
     const one = server({ term: 1, votedFor });
 
     one.receive(asker, 'RequestVote', ask(1, 0, 0, asker));
@@ -174,7 +174,7 @@ describe('C-E5 up-to-date check', () => {
     [[2, 2], 1, 1, false],
     [[], 0, 0, true],
     [[1], 0, 0, false],
-  ])('log %j, candidate ends in (term %i, index %i): granted %s', (log, term, index, granted) => {
+  ])("a voter with log %j replies to a candidate ending in (term %i, index %i) with granted = %s", (log, term, index, granted) => {
     const one = server({ term: 3, log });
 
     one.receive('n2', 'RequestVote', ask(3, index, term));
@@ -182,7 +182,7 @@ describe('C-E5 up-to-date check', () => {
     expect(one.last).toMatchObject({ granted });
   });
 
-  it.each(['candidate', 'leader'] as const)('a %s refuses in its own term', (role) => {
+  it.each(['candidate', 'leader'] as const)("a %s rejects a vote request for its own term", (role) => {
     const one = server({ term: 3, votedFor: 'n1', role });
 
     one.receive('n2', 'RequestVote', ask(3, 9, 3));
@@ -200,7 +200,7 @@ describe('C-E6 term rules', () => {
   ];
 
   it.each(roles)(
-    'a %s that is asked for a vote in term 3 follows, knowing no leader',
+    "a %s that receives a vote request for term 3 becomes a follower with no known leader",
     (_, given) => {
       const one = server(given).receive('n2', 'RequestVote', ask(3));
 
@@ -209,7 +209,7 @@ describe('C-E6 term rules', () => {
     },
   );
 
-  it.each(roles)('a %s that gets an AppendEntries of term 3 follows its sender', (_, given) => {
+  it.each(roles)("a %s that receives AppendEntries for term 3 follows the sender", (_, given) => {
     const one = server(given).receive('n2', 'AppendEntries', append(3));
 
     expect(one.s).toMatchObject({ role: 'follower', leaderHint: 'n2' });
@@ -218,7 +218,7 @@ describe('C-E6 term rules', () => {
     expect(one.last).toMatchObject({ term: 3, success: true });
   });
 
-  it('a leader that steps down waits for the next one with a fresh timer', () => {
+  it("a leader that steps down starts a new election timer", () => {
     const one = server({ term: 2, role: 'leader' });
 
     one.receive('n2', 'AppendEntriesReply', { term: 3, success: false, matchIndex: 0, hint: null });
@@ -232,7 +232,7 @@ describe('C-E6 term rules', () => {
     ]);
   });
 
-  it('a candidate that hears from the leader of its own term concedes (AE2)', () => {
+  it("a candidate becomes a follower when it hears from the leader of its term (AE2)", () => {
     const one = candidate(3).receive('n2', 'AppendEntries', append(1));
 
     expect(one.s).toMatchObject({ role: 'follower', leaderHint: 'n2', votes: {} });
@@ -240,7 +240,7 @@ describe('C-E6 term rules', () => {
     expect(one.did).toContain('becomes follower concedes');
   });
 
-  it('a leader ignores a rival of its own term instead of failing', () => {
+  it("a leader ignores a second leader of the same term instead of throwing", () => {
     const one = server({ term: 2, role: 'leader' }).receive('n2', 'AppendEntries', append(2));
 
     expect(one.s.role).toBe('leader');

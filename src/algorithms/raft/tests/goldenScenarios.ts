@@ -1,4 +1,7 @@
-/** Raft in every trouble there is, and in its own: requests, logs, switches, messages, timers and parameters. */
+/**
+ * Golden scenarios for Raft: the shared fault scenarios, plus Raft-specific ones for requests,
+ * logs, optional features, messages, timers and parameters.
+ */
 import type { Json } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
 import { HAND_TROUBLES } from '../../../tests/golden/handTroubles';
@@ -13,7 +16,7 @@ function get(atMs: number, node: string): Command {
   return { atMs, do: 'request', node, op: { get: 'x' } };
 }
 
-/** Requests, logs, its own messages, timers and parameters. */
+/** Scenarios with client requests, initial logs, and Raft's own messages, timers and parameters. */
 const OWN: readonly Trouble[] = [
   {
     name: 'requests and slow disks',
@@ -107,7 +110,6 @@ const OWN: readonly Trouble[] = [
   },
 ];
 
-/** With its switches turned. */
 const SWITCHED: readonly Trouble[] = [
   {
     name: 'a server returns, with PreVote',
@@ -175,7 +177,6 @@ function change(atMs: number, action: string, args: Json): Command {
   return { atMs, do: 'act', node: 'leader', action, args };
 }
 
-/** Members that come and go, and logs that are shortened. */
 const CHANGED: readonly Trouble[] = [
   {
     name: 'members come and go',

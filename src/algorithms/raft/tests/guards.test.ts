@@ -1,4 +1,7 @@
-/** The values beside Raft's rules in a few steps everybody knows; agreement at large is in conformance. */
+/**
+ * Checks the condition values shown beside Raft's rules in a few well-known steps. The conformance
+ * tests check them across whole runs.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import { Driver } from '../../../engine/testing/driver';
@@ -21,19 +24,19 @@ function asked(driver: Driver, type: string, from: string, to: string): Step {
   return step;
 }
 
-/** `+ condition | values` for what holds, `- ...` for what does not. */
+/** Formats each condition as `+ condition | values` if it holds, and with `-` if it does not. */
 function said(step: Step, rule: string): readonly string[] | null {
   const found = guards[rule]?.(step) ?? null;
   return found && found.map(({ text, value, holds }) => `${holds ? '+' : '-'} ${text} | ${value}`);
 }
 
-describe('what decided a vote', () => {
+describe("rule conditions during an election", () => {
   const driver = new Driver(algorithm, { nodes: 3 });
   driver.hup('n1');
   driver.hup('n2');
   driver.settle();
 
-  it('says of a first vote that the term is newer and the vote is free', () => {
+  it("show a higher term and no earlier vote for a first vote", () => {
     const step = asked(driver, 'RequestVote', 'n1', 'n3');
     expect(said(step, 'T1')).toEqual(['+ message.term > currentTerm | 1 > 0']);
     expect(said(step, 'RV1')).toEqual(['- message.term < currentTerm | 1 = 1']);
@@ -42,28 +45,28 @@ describe('what decided a vote', () => {
     expect(said(step, 'RV4')).toEqual([]);
   });
 
-  it('says of a refused one who has the vote', () => {
+  it("show the earlier vote for a rejected request", () => {
     const step = asked(driver, 'RequestVote', 'n2', 'n3');
     expect(said(step, 'T1')).toEqual(['- message.term > currentTerm | 1 = 1']);
     expect(said(step, 'RV3')).toEqual(['+ votedFor is another server | n1']);
-    // It never came to these.
+    // These rules were never evaluated.
     expect([said(step, 'RV2'), said(step, 'RV4')]).toEqual([null, null]);
   });
 
-  it('counts the answers with the one that has just come', () => {
+  it("include the current reply in the vote count", () => {
     const step = asked(driver, 'RequestVoteReply', 'n3', 'n1');
     expect(said(step, 'RVR3')).toContain('+ votes granted >= majority | 2 = 2');
     expect(said(step, 'L1')).toEqual([]);
     expect(said(step, 'L2')).toEqual(['- noop | ']);
   });
 
-  it('has nothing to say of the rules of another handler', () => {
+  it("are null for the rules of other handlers", () => {
     const step = asked(driver, 'RequestVote', 'n1', 'n3');
     expect([said(step, 'AE1'), said(step, 'E1'), said(step, 'C1')]).toEqual([null, null, null]);
   });
 });
 
-it('says of an older log which entry came last in each', () => {
+it("shows the last entry of both logs when the candidate's log is out of date", () => {
   const driver = new Driver(algorithm, { nodes: 3, logs: { n1: [1], n2: [1, 2], n3: [1, 2] } });
   driver.hup('n1');
   driver.settle();

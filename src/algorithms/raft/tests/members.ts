@@ -1,4 +1,4 @@
-/** Runs in which the members of a cluster change in every way there is. For tests only. */
+/** Test scenarios that cover every kind of membership change. */
 import type { Json } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
 
@@ -10,7 +10,7 @@ export const asked = (atMs: number, action: string, args: Json, node = 'n1'): Co
   args,
 });
 
-/** n1 leads, the first `members` are the cluster, and all messages take 10 ms. */
+/** The first `members` nodes form the cluster, n1 is the leader, and every message takes 10 ms. */
 export function changing(
   nodes: number,
   members: number,
@@ -31,7 +31,7 @@ export function changing(
 }
 
 const JOINT = { add: ['n4', 'n5'], remove: ['n2', 'n3'] };
-/** Nobody hears of the joint configuration in time to end it. */
+/** The leader crashes before it can complete the joint configuration. */
 const stuck = (more: Partial<Scenario>, ...commands: readonly Command[]): Scenario =>
   changing(
     5,
@@ -40,7 +40,7 @@ const stuck = (more: Partial<Scenario>, ...commands: readonly Command[]): Scenar
     more,
   );
 
-/** n2 knows of the joint configuration and lacks what came after it. */
+/** n2 has the joint configuration but lacks the entry after it. */
 const behind = (more: Partial<Scenario>): Scenario =>
   changing(
     5,
@@ -74,7 +74,7 @@ export const MEMBERS: readonly Scenario[] = [
   LATE_TIMEOUT_NOW,
   // A reply from n3 is in flight when n3 is removed.
   changing(3, 3, [asked(80, 'add', 'n9'), asked(90, 'add', 'n3'), asked(105, 'remove', 'n3')]),
-  // One after the other, up to four and down to one, which then decides alone.
+  // Changes the membership one server at a time, ending with a single voter that commits alone.
   changing(4, 1, [
     asked(100, 'add', 'n2'),
     asked(200, 'addLearner', 'n3'),
@@ -88,14 +88,14 @@ export const MEMBERS: readonly Scenario[] = [
     asked(950, 'add', 'n1'),
   ]),
   changing(5, 3, [asked(100, 'change', { add: ['n4', 'n5'], careless: true })]),
-  // What was asked for before is committed by both majorities.
+  // A request from before the change is committed by both majorities.
   changing(5, 3, [
     asked(100, 'addLearner', ['n4', 'n5']),
     { atMs: 299, do: 'request', node: 'n1', op: { put: ['x', '2'] } },
     asked(300, 'promote', ['n4', 'n5']),
   ]),
   stuck({}),
-  // The new leader's empty entry is lost, so both majorities first acknowledge older entries.
+  // The new leader's no-op entry is lost, so both majorities first acknowledge older entries.
   stuck(
     {},
     asked(45, 'addLearner', ['n4', 'n5']),
@@ -107,7 +107,7 @@ export const MEMBERS: readonly Scenario[] = [
   behind({ params: { preVote: true } }),
   stuck({ params: { preVote: true } }),
   stuck({ params: { noop: true } }),
-  // One that has shortened its log starts again.
+  // A server restarts after compacting its log.
   changing(
     3,
     3,
@@ -119,7 +119,8 @@ export const MEMBERS: readonly Scenario[] = [
     ],
     { params: { snapshotAfter: 1 } },
   ),
-  // In a joint configuration a leader needs the answers of both majorities, and gets them, or does not.
+  // In a joint configuration, the quorum check needs replies from both majorities. It passes once
+  // and then fails.
   changing(
     5,
     3,

@@ -1,6 +1,6 @@
 /**
- * How Raft looks and speaks: one sentence for each step, every key has a text, every value a sentence
- * names is given, and the ornaments show what the state says.
+ * Tests Raft's presentation: each step has one caption, every key has a text, every placeholder has
+ * a value, and decorations match the state.
  */
 import { describe, expect, it } from 'vitest';
 import type { Phrase, Step } from '../../../engine/protocol';
@@ -16,7 +16,7 @@ import { examplesOf } from '../../../scenario/examples';
 const { face } = algorithm;
 const texts = face.texts.en;
 
-/** A run with a bit of everything. */
+/** A scenario with a mix of requests and faults. */
 const BUSY: Scenario = {
   v: 2,
   algorithm: 'raft',
@@ -42,9 +42,9 @@ const BUSY: Scenario = {
   ],
 };
 
-/** Runs in which something happens that is seldom seen. */
+/** Scenarios that trigger rarely used captions. */
 const RARE: readonly Scenario[] = [
-  // A server asks in an old term and gets two answers of two newer ones.
+  // A server requests votes in a stale term and gets replies from two different higher terms.
   rare({ network: { delayMs: 10, links: { 'n3>n1': { delayMs: 15 } } } }, [
     { atMs: 10, do: 'partition', groups: [['n1'], ['n2'], ['n3']] },
     { atMs: 20, do: 'timeout', node: 'n2' },
@@ -55,14 +55,14 @@ const RARE: readonly Scenario[] = [
     { atMs: 100, do: 'timeout', node: 'n1' },
     { atMs: 101, do: 'heal' },
   ]),
-  // A candidate that was cut off hears from the leader of a newer term.
+  // A partitioned candidate hears from the leader of a higher term.
   rare({}, [
     { atMs: 10, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
     { atMs: 20, do: 'timeout', node: ['n1', 'n2'] },
     { atMs: 60, do: 'timeout', node: 'n3' },
     { atMs: 85, do: 'heal' },
   ]),
-  // A leader that has lost and won again gets an answer from its first term.
+  // A deposed and reelected leader receives a reply from its first term.
   rare(
     { initial: { leader: 'n1' }, network: { delayMs: 10, links: { 'n3>n1': { delayMs: 200 } } } },
     [
@@ -70,7 +70,7 @@ const RARE: readonly Scenario[] = [
       { atMs: 60, do: 'timeout', node: 'n1' },
     ],
   ),
-  // A leader, and then a candidate, hear of a newer term from a server with a shorter log.
+  // A leader, and then a candidate, learn of a higher term from a server with a shorter log.
   rare({ initial: { leader: 'n1', logs: { n1: [1], n3: [1] } } }, [
     { atMs: 20, do: 'timeout', node: 'n2' },
   ]),
@@ -80,7 +80,7 @@ const RARE: readonly Scenario[] = [
     { atMs: 40, do: 'timeout', node: 'n2' },
     { atMs: 41, do: 'heal' },
   ]),
-  // One that has heard of a term without voting in it comes back.
+  // A server restarts after seeing a term in which it did not vote.
   rare({}, [
     { atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
     { atMs: 20, do: 'timeout', node: 'n1' },
@@ -88,7 +88,7 @@ const RARE: readonly Scenario[] = [
     { atMs: 130, do: 'crash', node: 'n3' },
     { atMs: 150, do: 'restart', node: 'n3' },
   ]),
-  // They begin in the middle of a wait, sleep through their time, and a disk is emptied.
+  // Timers start partly elapsed, servers are paused past their timeouts, and a disk is wiped.
   rare({ initial: { timers: 'random' } }, [
     { atMs: 0, do: 'partition', groups: [['n1'], ['n2'], ['n3']] },
     { atMs: 1, do: 'pause', node: 'n2', forMs: 400 },
@@ -115,9 +115,9 @@ const NEAR = { 'n2>n3': { delayMs: 2 }, 'n3>n2': { delayMs: 2 } };
 const WIDE = { 'n1>n2': { delayMs: [2, 100] } } as const;
 const seatedN1 = { initial: { leader: 'n1' } } as const;
 
-/** The same for what the switches add. */
+/** Scenarios that trigger rarely used captions of the optional features. */
 const SWITCHED: readonly Scenario[] = [
-  // Nobody has written anything: read from one's own table, under a lease, after asking, twice at once.
+  // Reads of an unwritten key: local, under a lease, with ReadIndex, and two at once.
   rare({ ...seatedN1, params: { reads: 'local' } }, [asks(50, 'n2')]),
   rare({ ...seatedN1, params: { reads: 'lease', leaderLease: true } }, [
     asks(50, 'n1'),
@@ -128,7 +128,8 @@ const SWITCHED: readonly Scenario[] = [
     asks(5, 'n1'),
     asks(6, 'n1'),
   ]),
-  // To itself; to the same once more; told twice, when it stands or leads already.
+  // Transfers to the leader itself, twice to the same target, and a duplicate TimeoutNow that
+  // reaches a candidate or leader.
   rare({ ...seatedN1, network: { delayMs: 10, links: NEAR } }, [
     hand(50, 'n1'),
     hand(105, 'n2'),
@@ -140,7 +141,8 @@ const SWITCHED: readonly Scenario[] = [
     ]),
   ),
   rare({ ...seatedN1, seed: '1', network: { delayMs: [5, 60], duplicate: 1 } }, [hand(105, 'n2')]),
-  // Would they vote: they hear from a leader, lead themselves, or are in that term already.
+  // Pre-votes sent to voters that hear from a leader, are the leader, or are already in the
+  // proposed term.
   rare({ ...seatedN1, params: { preVote: true } }, [
     { atMs: 60, do: 'timeout', node: 'n2' },
     { atMs: 200, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
@@ -158,7 +160,8 @@ const SWITCHED: readonly Scenario[] = [
     { atMs: 65, do: 'heal' },
     { atMs: 66, do: 'timeout', node: 'n1' },
   ]),
-  // Two terms behind the others; and one behind, asked of one that has not voted and hears the leader.
+  // A pre-candidate two terms behind, and then one a term behind that asks a follower that has not
+  // voted but knows the leader.
   rare({ params: { preVote: true, preVoteReading: 'etcd' } }, [
     { atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
     { atMs: 20, do: 'timeout', node: 'n1' },
@@ -197,11 +200,11 @@ function spoken(phrase: Phrase): string {
   });
 }
 
-/** The scenario of the run above, step by step, while it happens. */
+/** A shared run of `MIXED_SCENARIO`, with every step recorded. */
 const busy = playScenario(BUSY).to(8000);
 
-describe('sentences', () => {
-  it('each step that applied a rule has exactly one, with all its values', () => {
+describe("captions", () => {
+  it("gives each step that applied a rule exactly one caption, with all placeholders filled", () => {
     let count = 0;
     for (const step of busy.steps) {
       if (!step.effects.some((effect) => effect.do === 'rule')) continue;
@@ -214,7 +217,7 @@ describe('sentences', () => {
     expect(busy.found.filter((one) => one.id !== 'R13')).toEqual([]);
   });
 
-  it('tells how long a follower waited, from the step alone', () => {
+  it("reports how long a follower waited, using only the step", () => {
     const first = busy.steps.find((step) =>
       step.effects.some((effect) => effect.do === 'rule' && effect.id === 'E1'),
     ) as Step;
@@ -225,7 +228,7 @@ describe('sentences', () => {
     );
   });
 
-  it('does not call a wait complete that was cut short by hand', () => {
+  it("does not describe a manually fired timer as a full timeout", () => {
     const keys = busy.steps
       .filter((step) => step.event.us === 5_000_000 && step.event.kind === 'timer')
       .map((step) => said(step)[0]?.key);
@@ -234,7 +237,7 @@ describe('sentences', () => {
     for (const key of keys) expect(['say.E1.early', 'say.E3']).toContain(key);
   });
 
-  it('speaks every sentence it has in some run', () => {
+  it("uses every caption in at least one run", () => {
     const put = (atMs: number, node: string) =>
       ({ atMs, do: 'request', node, op: { put: ['x', '1'] } }) as const;
     const long = Array.from({ length: 100 }, () => 1);
@@ -268,7 +271,7 @@ describe('sentences', () => {
 });
 
 describe('texts', () => {
-  it('has a word for every pill, role, wait, parameter, variable and reason', () => {
+  it("include every message, role, timer, parameter, variable and reason", () => {
     const keys = [
       ...Object.values(face.roles).map((role) => role.word),
       ...Object.values(face.waits).map((wait) => wait.word),
@@ -283,15 +286,15 @@ describe('texts', () => {
     for (const key of new Set(keys)) expect(texts[key], key).toBeTypeOf('string');
   });
 
-  it('has no exclamation mark', () => {
+  it("contain no exclamation marks", () => {
     for (const text of Object.values(texts)) expect(text).not.toContain('!');
   });
 });
 
-describe('ornaments', () => {
+describe("decorations", () => {
   const world = busy.kernel.view;
 
-  it('a candidate wears the ring of voters, with the majority as notch', () => {
+  it("shows a candidate's quorum ring with a notch at the majority", () => {
     const state: RaftState = {
       ...busy.state('n1'),
       role: 'candidate',
@@ -315,7 +318,7 @@ describe('ornaments', () => {
     ]);
   });
 
-  it('a log shows its last eight cells and how far it is committed', () => {
+  it("shows the last eight log entries and the commit index", () => {
     const state: RaftState = {
       ...busy.state('n1'),
       role: 'follower',
@@ -335,7 +338,7 @@ describe('ornaments', () => {
     expect(face.ornaments(empty, world, 'n1')).toEqual([]);
   });
 
-  it('lists requests in the log as a person would write them', () => {
+  it("lists log entries in readable form", () => {
     const log = face.variables(busy.state('n1')).find((one) => one.name === 'log');
 
     expect(log).toMatchObject({ durable: true });
@@ -343,7 +346,7 @@ describe('ornaments', () => {
   });
 });
 
-describe('authority: who can still commit', () => {
+describe("authoritative leader", () => {
   const cut: Scenario = {
     v: 2,
     algorithm: 'raft',
@@ -353,7 +356,7 @@ describe('authority: who can still commit', () => {
     commands: [{ atMs: 400, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
   };
 
-  it('is the leader with a majority, nobody during an interregnum, then the new leader', () => {
+  it("is the leader with a majority, then null during the failover, then the new leader", () => {
     const run = playScenario(cut);
     expect(authority(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
     expect(authority(run.to(400).kernel.view)).toBeNull();
@@ -365,7 +368,7 @@ describe('authority: who can still commit', () => {
     expect(authority(run.kernel.view)).toEqual({ leader: next, token: term });
   });
 
-  it('ends when a majority has moved on to a newer term, before the leader knows', () => {
+  it("is null once a majority is in a higher term, even before the leader learns of it", () => {
     const run = playScenario({
       ...cut,
       network: { delayMs: 10 },

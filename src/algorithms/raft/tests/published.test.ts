@@ -1,7 +1,7 @@
 /**
- * Published cases, driven message by message: elections of etcd's Raft and Figure 8 of the paper.
- * Where a case starts at term 0 with entries of term 1, terms here are one higher: a server never has
- * entries of a term it has not reached.
+ * Published test cases, driven message by message: the election tests of etcd's Raft and Figure 8
+ * of the paper. Where a case starts in term 0 with entries from term 1, the terms here are one
+ * higher, because a server never has entries from a term it has not reached.
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
@@ -9,8 +9,8 @@ import { cluster } from './cluster';
 import type { Cluster } from './cluster';
 import type { RaftStable } from '../protocol/types';
 
-describe('C-E1 plain election', () => {
-  it('elects n1, whose empty entry is then on all and committed by all', () => {
+describe("C-E1 basic election", () => {
+  it("elects n1, whose no-op entry is then stored and committed on all servers", () => {
     const logs = { n1: [1, 1], n2: [1, 1], n3: [1, 1] };
     const c = cluster({ nodes: 3, logs, params: { noop: true } });
 
@@ -27,7 +27,7 @@ describe('C-E1 plain election', () => {
     }
   });
 
-  it('n2 and n3 have term and vote on disk before they answer', () => {
+  it("n2 and n3 persist their term and vote before replying", () => {
     const c = cluster({ nodes: 3, writeUs: 5000 });
 
     c.hup('n1').settle();
@@ -45,7 +45,7 @@ describe('C-E1 plain election', () => {
     }
   });
 
-  it('leads after the first grant', () => {
+  it("n1 becomes the leader after the first granted vote", () => {
     const c = cluster({ nodes: 3 });
 
     c.hup('n1').settle();
@@ -58,7 +58,7 @@ describe('C-E1 plain election', () => {
   });
 });
 
-describe('C-E2 election against reachability', () => {
+describe("C-E2 election with unreachable servers", () => {
   it.each<[string, number, NodeId[], string]>([
     ['(a)', 3, [], 'leader'],
     ['(b)', 3, ['n3'], 'leader'],
@@ -75,7 +75,7 @@ describe('C-E2 election against reachability', () => {
     expect(c.term('n1')).toBe(1);
   });
 
-  it('(f) a majority of refusals makes n1 a follower again, in the same term', () => {
+  it("(f) n1 reverts to follower in the same term when a majority rejects it", () => {
     const c = cluster({ nodes: 5, logs: { n2: [1], n3: [1], n4: [1, 1] } });
 
     c.hup('n1').settle();
@@ -86,8 +86,11 @@ describe('C-E2 election against reachability', () => {
   });
 });
 
-describe('C-E7 overwrite newer-term entry', () => {
-  /** n1, n2: an entry of term 1; n3: an entry of term 2; n4, n5: empty, voted for n3 in term 2. */
+describe("C-E7 overwriting an entry from a newer term", () => {
+  /**
+   * n1 and n2 have an entry from term 1, and n3 has one from term 2. n4 and n5 have empty logs and
+   * voted for n3 in term 2.
+   */
   function prepared(): Cluster {
     const c = cluster({ nodes: 5, logs: { n1: [1], n2: [1] } });
     c.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] });
@@ -98,7 +101,7 @@ describe('C-E7 overwrite newer-term entry', () => {
     return c.do({ do: 'unblock', types: ['AppendEntries'] });
   }
 
-  it('n1 fails, then wins, and all five logs become those of n1', () => {
+  it("n1 loses, then wins, and its log replaces all the others", () => {
     const c = prepared();
     expect(c.nodes.map((node) => c.log(node))).toEqual([[1], [1], [2], [], []]);
     expect(c.raft('n4').stable).toMatchObject({ currentTerm: 2, votedFor: 'n3' });
@@ -113,8 +116,11 @@ describe('C-E7 overwrite newer-term entry', () => {
   });
 });
 
-describe('C-E8 commit only entries of the own term (Raft Figure 8)', () => {
-  /** n1 leads; two entries reach n2 only; then n2 is elected while no AppendEntries pass. */
+describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)", () => {
+  /**
+   * Two entries from the leader n1 reach only n2. Then n2 is elected while AppendEntries is
+   * blocked.
+   */
   function prepared(noop: boolean): Cluster {
     const logs = { n1: [1], n2: [1], n3: [1], n4: [1], n5: [1] };
     const c = cluster({ nodes: 5, leader: 'n1', logs, params: { noop } });
@@ -130,7 +136,7 @@ describe('C-E8 commit only entries of the own term (Raft Figure 8)', () => {
     return c.do({ do: 'unblock', types: ['AppendEntries'] });
   }
 
-  it('n2 commits the old entries only together with one of its own', () => {
+  it("n2 commits the old entries only together with an entry from its own term", () => {
     const c = prepared(false);
 
     c.beat('n2').settle();
@@ -141,7 +147,7 @@ describe('C-E8 commit only entries of the own term (Raft Figure 8)', () => {
     expect(c.raft('n2').commitIndex).toBe(4);
   });
 
-  it('with the no-op: all are committed by one heartbeat, a request is entry 5', () => {
+  it("with noop, one heartbeat commits all entries and the next request is entry 5", () => {
     const c = prepared(true);
 
     c.beat('n2').settle();
@@ -152,8 +158,8 @@ describe('C-E8 commit only entries of the own term (Raft Figure 8)', () => {
   });
 });
 
-describe('C-E9 duelling candidates', () => {
-  it('leaves all in term 2 without a leader: the log of n3 is too short', () => {
+describe("C-E9 dueling candidates", () => {
+  it("leaves all servers in term 2 without a leader, because n3's log is too short", () => {
     const c = cluster({ nodes: 3, params: { noop: true } });
     c.cut('n1', 'n3');
 
@@ -169,7 +175,7 @@ describe('C-E9 duelling candidates', () => {
 });
 
 describe('C-E10 candidate concedes', () => {
-  it('n1 follows n3 in the same term and gets its log', () => {
+  it("n1 follows n3 in the same term and receives its log", () => {
     const c = cluster({ nodes: 3 });
     c.isolate('n1');
     c.hup('n1').hup('n3').settle();
@@ -186,7 +192,10 @@ describe('C-E10 candidate concedes', () => {
 });
 
 describe('C-E24 Figure 8 with five servers', () => {
-  /** Up to (c): n1 leads again and has put its old entry of term 2 on a majority. */
+  /**
+   * Runs to step (c): n1 is the leader again and has replicated its old entry from term 2 to a
+   * majority.
+   */
   function untilC(): Cluster {
     const logs = { n1: [1], n2: [1], n3: [1], n4: [1], n5: [1] };
     const c = cluster({ nodes: 5, logs });
@@ -198,10 +207,11 @@ describe('C-E24 Figure 8 with five servers', () => {
     c.hup('n5').settle();
     expect([c.role('n5'), c.term('n5')]).toEqual(['leader', 3]);
     c.do({ do: 'block', types: ['AppendEntries'], from: 'n5' });
-    c.put('n5', 'b').settle(); // (b) n5 leads term 3 with the votes of n3, n4; its entry is on n5.
+    c.put('n5', 'b').settle(); // (b) n5 leads term 3 with the votes of n3 and n4; its entry is only on n5.
     c.heal().crash('n5').restart('n1');
     c.hup('n1').settle();
-    // n2 has not heard of term 3; n3 and n4 refuse or grant, but they know it.
+    // n1 may first campaign in term 3, in which n3 and n4 have already voted, and need a second
+    // election.
     if (c.role('n1') !== 'leader') c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 4]);
     c.cut('n1', 'n4');
@@ -232,7 +242,7 @@ describe('C-E24 Figure 8 with five servers', () => {
     expect(c.log('n3')).toEqual([1, 3, 5]);
   });
 
-  it('(e) once an entry of term 4 is on a majority, n5 cannot win any more', () => {
+  it("(e) n5 can no longer win once an entry from term 4 is on a majority", () => {
     const c = untilC();
     c.put('n1', 'c').settle();
     expect(c.raft('n1').commitIndex).toBe(3);
@@ -245,8 +255,8 @@ describe('C-E24 Figure 8 with five servers', () => {
   });
 });
 
-describe('O-E16 message count of an undisputed election', () => {
-  it.each([3, 5, 7])('%i servers: requests, votes, the no-op, and the commit index', (nodes) => {
+describe("O-E16 message count of an uncontested election", () => {
+  it.each([3, 5, 7])("%i servers exchange one round each for votes, the no-op entry and the commit index", (nodes) => {
     const c = cluster({ nodes, params: { noop: true } });
 
     c.hup('n1').settle();
@@ -261,7 +271,7 @@ describe('O-E16 message count of an undisputed election', () => {
 });
 
 describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
-  it('elects nobody on a side without a majority, and a lone old leader keeps believing', () => {
+  it("elects no leader without a majority, and an isolated leader does not step down", () => {
     const c = cluster({ nodes: 5, leader: 'n1', timers: true, seed: 'quorum', delayUs: 10_000 });
     c.advance(300_000);
 
@@ -278,7 +288,7 @@ describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
 });
 
 describe('O-E20 an isolated follower (without PreVote)', () => {
-  it('grows its term once per timeout of 1.5 E on average and deposes the leader once', () => {
+  it("increments its term every 1.5 E on average and deposes the leader once on rejoining", () => {
     const c = cluster({ nodes: 5, leader: 'n1', timers: true, seed: 'alone', delayUs: 10_000 });
     c.advance(300_000);
     c.isolate('n5');

@@ -1,4 +1,4 @@
-/** Published figures and cases of Raft. */
+/** The published numbers and test cases that Raft is checked against. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

@@ -1,6 +1,6 @@
 /**
- * Published cases in which timers run: elections and replication of MIT's 6.5840 labs 3A and 3B, hashicorp's
- * old leader, and the invariants of etcd's specification. Every claim about Raft is checked on every event.
+ * Published test cases that run with real timers: elections and replication from MIT's 6.5840 labs
+ * 3A and 3B, hashicorp's old leader test, and the invariants of etcd's specification.
  */
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../../../lib/random';
@@ -16,13 +16,12 @@ function running(nodes: number, seed: string, params = {}): Cluster {
   return cluster({ nodes, seed, params, timers: true, delayUs: 5 * MS }).advance(SECOND);
 }
 
-/** Cuts these off from all others, each alone. */
+/** Puts each of the given nodes in a partition of its own. */
 function cutOff(c: Cluster, ...away: readonly string[]): Cluster {
   const rest = c.nodes.filter((node) => !away.includes(node));
   return c.do({ do: 'partition', groups: [...away.map((node) => [node]), rest] });
 }
 
-/** The leaders among these. */
 function leadersOf(c: Cluster, nodes: readonly string[]): readonly string[] {
   return c.leaders.filter((node) => nodes.includes(node));
 }
@@ -31,7 +30,7 @@ const without = (c: Cluster, ...away: readonly string[]): readonly string[] =>
   c.nodes.filter((node) => !away.includes(node));
 
 describe('C-E19 a write on the old leader', () => {
-  it('ends in "leadership lost"; the one on the new leader succeeds, logs become equal', () => {
+  it("fails with \"leadership lost\", while a write on the new leader succeeds and the logs converge", () => {
     const c = running(3, 'old', { noop: true });
     const old = c.leaders[0] as string;
     c.put(old, 'a').advance(SECOND);
@@ -51,7 +50,7 @@ describe('C-E19 a write on the old leader', () => {
 });
 
 describe('C-E21 MIT ReElection3A', () => {
-  it.each(['1', '2', '3'])('three servers, cut off and joined again (seed %s)', (seed) => {
+  it.each(['1', '2', '3'])("reelects a leader among three servers as they disconnect and reconnect (seed %s)", (seed) => {
     const c = running(3, seed);
     const first = c.leaders[0] as string;
     cutOff(c, first).advance(2 * SECOND);
@@ -71,7 +70,7 @@ describe('C-E21 MIT ReElection3A', () => {
 });
 
 describe('C-E22 MIT ManyElections3A', () => {
-  it('seven servers, nine rounds of up to three cut off', () => {
+  it("elects a leader among seven servers in nine rounds with up to three disconnected", () => {
     const c = running(7, 'many');
     const draws = new Stream('many');
     for (let round = 0; round < 9; round++) {
@@ -85,7 +84,7 @@ describe('C-E22 MIT ManyElections3A', () => {
 });
 
 describe('C-E23 MIT FailNoAgree3B and LeaderFailure3B', () => {
-  it('without a majority nothing is committed; after the repair the next index is 2 or 3', () => {
+  it("commits nothing without a majority, and uses index 2 or 3 for the next entry after healing", () => {
     const c = running(5, 'agree');
     const leader = c.leaders[0] as string;
     c.put(leader, 'a').advance(SECOND);
@@ -103,7 +102,7 @@ describe('C-E23 MIT FailNoAgree3B and LeaderFailure3B', () => {
     expect(c.raft(now).machine).toEqual({ x: 'c' });
   });
 
-  it('two leaders cut off in turn: what is asked then is never committed', () => {
+  it("commits no request after two leaders are disconnected in turn", () => {
     const c = running(3, 'turn');
     const first = c.leaders[0] as string;
     c.put(first, 'a').advance(SECOND);
@@ -117,8 +116,8 @@ describe('C-E23 MIT FailNoAgree3B and LeaderFailure3B', () => {
   });
 });
 
-describe('C-E24 Figure 8 at random', () => {
-  it('leaders die soon after they were asked, many times: committed entries never conflict', () => {
+describe("C-E24 randomized Figure 8", () => {
+  it("committed entries never conflict when leaders repeatedly crash just after a request", () => {
     const draws = new Stream('figure 8');
     const commands: Command[] = [];
     for (let atMs = 500; atMs < 60_000; atMs += draws.between(20, 160)) {
@@ -144,8 +143,8 @@ describe('C-E24 Figure 8 at random', () => {
   }, 30_000);
 });
 
-describe('C-E25 what is no invariant: a vote says nothing of what the voter learns later', () => {
-  it('n3 voted for n1, whose log lacks what n3 has committed', () => {
+describe("C-E25 a non-invariant: a vote does not constrain what the voter commits later", () => {
+  it("n3 can commit an entry that is missing from the log of the candidate it voted for", () => {
     const c = cluster({ nodes: 5 });
     c.cut('n1', 'n4').cut('n1', 'n5').cut('n1', 'n2').cut('n2', 'n3');
     c.hup('n1').hup('n2').settle();
@@ -159,14 +158,14 @@ describe('C-E25 what is no invariant: a vote says nothing of what the voter lear
   });
 });
 
-describe('O-E17 MIT Count3B: how many calls', () => {
-  /** Calls, not answers, sent so far. */
+describe("O-E17 MIT Count3B: RPC counts", () => {
+  /** Counts the requests sent so far, excluding replies. */
   const calls = (c: Cluster): number => {
     const counts = c.counts();
     return (counts['RequestVote'] ?? 0) + (counts['AppendEntries'] ?? 0);
   };
 
-  it('up to the first leader, for ten requests, and in an idle second', () => {
+  it("stays within the RPC budget for the first election, ten requests and an idle second", () => {
     const c = cluster({ nodes: 3, timers: true, seed: 'count', delayUs: 5 * MS });
     while (c.leaders.length === 0) c.advance(MS);
     expect(calls(c)).toBeGreaterThanOrEqual(1);

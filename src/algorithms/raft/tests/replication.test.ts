@@ -1,6 +1,6 @@
 /**
- * The handlers of log replication, one at a time: what a follower stores, what a leader sends again,
- * what it may commit, and what is written before what.
+ * Unit tests of the log replication handlers: what a follower stores, what a leader resends and
+ * commits, and the order of disk writes and messages.
  */
 import { describe, expect, it } from 'vitest';
 import { toArray } from '../../../lib/list';
@@ -36,7 +36,7 @@ function terms(one: Server): readonly number[] {
   return toArray(one.s.stable.log).map((entry) => entry.term);
 }
 
-/** A leader of three with this log, nothing known of the others. */
+/** Creates a leader with the given log that has not yet heard from its followers. */
 function leader(term: number, log: readonly number[], nodes = 3): Server {
   const next = log.length + 1;
   const peers = Array.from({ length: nodes - 1 }, (_, i) => `n${i + 2}`);
@@ -54,8 +54,8 @@ function leader(term: number, log: readonly number[], nodes = 3): Server {
   });
 }
 
-describe('AE: AppendEntries at a follower', () => {
-  it('AE1 refuses an old leader and neither follows it nor resets its timer', () => {
+describe("AE: AppendEntries on a follower", () => {
+  it("AE1 rejects a stale leader without following it or resetting the timer", () => {
     const one = server({ term: 5 }).receive('n2', 'AppendEntries', append(4));
 
     expect(one.did).toEqual(['AE1', 'send n2 AppendEntriesReply']);
@@ -69,7 +69,7 @@ describe('AE: AppendEntries at a follower', () => {
     [[1, 2, 2], 3, 3, 2],
     [[1, 2, 2, 2, 2], 3, 3, 2],
   ])(
-    'AE4 log %j lacks (index %i, term %i): refuses with hint %i',
+    "AE4 a follower whose log %j lacks (index %i, term %i) rejects with hint %i",
     (log, prevIndex, prevTerm, hint) => {
       const one = server({ term: 3, log });
 
@@ -81,7 +81,7 @@ describe('AE: AppendEntries at a follower', () => {
     },
   );
 
-  it('AE5, AE6 cuts off only what contradicts, and writes before it answers', () => {
+  it("AE5, AE6 deletes only conflicting entries and persists before replying", () => {
     const one = server({ term: 4, log: [1, 1, 2, 2], state: { leaderHint: 'n2' } });
 
     one.receive(
@@ -102,7 +102,7 @@ describe('AE: AppendEntries at a follower', () => {
     expect(one.last).toMatchObject({ success: true, matchIndex: 3 });
   });
 
-  it('keeps what follows when an old, shorter message arrives late', () => {
+  it("keeps later entries when an old, shorter message arrives late", () => {
     const one = server({ term: 2, log: [1, 2, 2] });
 
     one.receive('n2', 'AppendEntries', append(2, { entries: entries(1, 2) }));
@@ -117,7 +117,7 @@ describe('AE: AppendEntries at a follower', () => {
     [1, 1],
     [2, 2],
     [9, 2],
-  ])('AE7 leaderCommit %i with two known entries: commitIndex %i', (leaderCommit, commitIndex) => {
+  ])("AE7 leaderCommit %i with two matching entries sets commitIndex to %i", (leaderCommit, commitIndex) => {
     const one = server({ term: 2, log: [1, 2, 2] });
 
     one.receive('n2', 'AppendEntries', append(2, { entries: entries(1, 2), leaderCommit }));
@@ -125,7 +125,7 @@ describe('AE: AppendEntries at a follower', () => {
     expect(one.s).toMatchObject({ commitIndex, lastApplied: commitIndex });
   });
 
-  it('AE7 never moves the commit index back', () => {
+  it("AE7 never decreases the commit index", () => {
     const one = server({ term: 2, log: [1, 2], state: { commitIndex: 2, lastApplied: 2 } });
 
     one.receive('n2', 'AppendEntries', append(2, { leaderCommit: 1 }));
@@ -134,8 +134,8 @@ describe('AE: AppendEntries at a follower', () => {
   });
 });
 
-describe('AER: answers at the leader', () => {
-  it('AER2 raises matchIndex and nextIndex, and an older answer does not lower them', () => {
+describe("AER: AppendEntries replies on the leader", () => {
+  it("AER2 advances matchIndex and nextIndex, and an older reply does not lower them", () => {
     const one = leader(2, [1, 2, 2], 5).receive('n2', 'AppendEntriesReply', stored(2, 3));
 
     one.receive('n2', 'AppendEntriesReply', stored(2, 1));
@@ -145,14 +145,14 @@ describe('AER: answers at the leader', () => {
     expect(one.sent).toEqual([]);
   });
 
-  it('AER3 goes back to the hint and tries again at once', () => {
+  it("AER3 backs up to the hint and retries immediately", () => {
     const one = leader(3, [1, 1, 1, 2, 3]).receive('n2', 'AppendEntriesReply', refused(3, 2));
 
     expect(one.s.nextIndex['n2']).toBe(3);
     expect(one.last).toMatchObject({ prevIndex: 2, prevTerm: 1, entries: entries(1, 2, 3) });
   });
 
-  it('AER3 ignores a refusal that comes late or twice', () => {
+  it("AER3 ignores a late or duplicate rejection", () => {
     const one = leader(3, [1, 1, 1]).receive('n2', 'AppendEntriesReply', refused(3, 1));
 
     one.receive('n2', 'AppendEntriesReply', refused(3, 1));
@@ -163,14 +163,14 @@ describe('AER: answers at the leader', () => {
     expect(one.sent).toHaveLength(1);
   });
 
-  it('AER1 ignores answers of an older term', () => {
+  it("AER1 ignores replies from an earlier term", () => {
     const one = leader(3, [1]).receive('n2', 'AppendEntriesReply', stored(2, 1));
 
     expect(one.s.matchIndex['n2']).toBe(0);
     expect(one.did).toEqual(['AER1']);
   });
 
-  it('sends a long log in full messages, each as soon as the one before is stored', () => {
+  it("sends a long log in full batches, each as soon as the previous one is acknowledged", () => {
     const log = Array.from({ length: MAX_ENTRIES * 2 + 5 }, () => 1);
     const one = leader(2, log).receive('n2', 'AppendEntriesReply', refused(2, 0));
     const sizes = (): readonly number[] =>
@@ -185,7 +185,7 @@ describe('AER: answers at the leader', () => {
     expect(one.s.matchIndex['n2']).toBe(log.length);
   });
 
-  it('L3 sends empty messages to all and arms the next heartbeat', () => {
+  it("L3 sends heartbeats to all followers and schedules the next heartbeat", () => {
     const one = leader(2, [1, 2]);
     one.s.nextIndex = { n2: 3, n3: 1 };
 
@@ -201,9 +201,9 @@ describe('AER: answers at the leader', () => {
     expect(one.sent[1]?.message).toMatchObject({ prevIndex: 0, prevTerm: 0, entries: [] });
   });
 
-  it('AER2 sends lost entries again when the next heartbeat is answered, once', () => {
+  it("AER2 resends lost entries once, when the next heartbeat is acknowledged", () => {
     const one = leader(2, [1]).request('x', '1');
-    one.receive('n2', 'AppendEntriesReply', stored(2, 1)); // Of a heartbeat before the request.
+    one.receive('n2', 'AppendEntriesReply', stored(2, 1)); // This reply belongs to a heartbeat sent before the request.
     expect(one.sent).toHaveLength(2);
 
     one.ring('heartbeat').receive('n2', 'AppendEntriesReply', stored(2, 1));
@@ -216,7 +216,7 @@ describe('AER: answers at the leader', () => {
 });
 
 describe('C: the commit rule (Raft §5.4.2)', () => {
-  it('C1 commits what a majority holds, counting the leader, and tells all at once', () => {
+  it("C1 commits an entry stored on a majority, including the leader, and notifies all followers immediately", () => {
     const one = leader(2, [1, 2], 5).receive('n2', 'AppendEntriesReply', stored(2, 2));
     expect(one.s.commitIndex).toBe(0);
 
@@ -227,7 +227,7 @@ describe('C: the commit rule (Raft §5.4.2)', () => {
     expect(one.last).toMatchObject({ leaderCommit: 2 });
   });
 
-  it('C2 does not commit an entry of an older term by counting, only together with a newer one', () => {
+  it("C2 commits an entry from an earlier term only together with one from the current term", () => {
     const one = leader(4, [1, 2]).receive('n2', 'AppendEntriesReply', stored(4, 2));
     expect(one.s.commitIndex).toBe(0);
     expect(one.did).toContain('C2');
@@ -238,22 +238,22 @@ describe('C: the commit rule (Raft §5.4.2)', () => {
   });
 });
 
-describe('CR: requests', () => {
-  it('CR1 is sent on before it is written, and the own copy counts afterwards', () => {
+describe("CR: client requests", () => {
+  it("CR1 sends the entry to followers before persisting it", () => {
     const one = leader(2, []).request('x', '1');
 
     expect(one.did).toEqual(['CR1', 'send n2 AppendEntries', 'send n3 AppendEntries', 'persist']);
     expect(toArray(one.s.stable.log)).toEqual([{ term: 2, command: '{"put":["x","1"]}' }]);
   });
 
-  it('CR1 at a server that is alone commits as soon as it is written', () => {
+  it("CR1 commits on a single server as soon as the entry is persisted", () => {
     const one = leader(1, [], 1).request('x', '1');
 
     expect(one.did).toEqual(['CR1', 'persist', 'C1']);
     expect(one.s.commitIndex).toBe(1);
   });
 
-  it('CR2 a follower refuses and names the leader it knows', () => {
+  it("CR2 a follower rejects the request and redirects to the known leader", () => {
     const one = server({ term: 2, state: { leaderHint: 'n3' } }).request('x', '1');
 
     expect(one.did).toEqual(['CR2', 'note rejected: redirected to n3']);
@@ -262,7 +262,7 @@ describe('CR: requests', () => {
 });
 
 describe('L: a new leader', () => {
-  it('L2 writes its no-op after it has begun to lead and sent it on', () => {
+  it("L2 persists its no-op entry after becoming the leader and sending the entry", () => {
     const one = server({ term: 1, log: [1], params: { noop: true } }).ring('election');
 
     one.receive('n2', 'RequestVoteReply', { term: 2, granted: true });

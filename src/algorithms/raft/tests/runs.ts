@@ -1,6 +1,6 @@
 /**
- * Runs of Raft for tests: a scenario from its document to a given instant, with every claim about
- * Raft checked on every event. For tests only.
+ * Test helpers that run a Raft scenario up to a given time and check every Raft property after each
+ * event.
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
@@ -14,29 +14,29 @@ import type { Scenario } from '../../../scenario/types';
 import { algorithm as raft } from '../index';
 import type { RaftState } from '../protocol/types';
 
-/** A breach with the property it breaks. */
+/** A violation and the ID of the violated property. */
 export interface Found extends Breach {
   readonly id: string;
 }
 
-/** Running checks, each with the id of its property. */
+/** Running checkers, each with the ID of its property. */
 export type Checkers = readonly { readonly id: string; readonly checker: Checker }[];
 
-/** A run that has been played to an instant and can be played on. */
+/** A run that has advanced to some time and can be continued. */
 export interface Played {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  /** Everything that was found broken, in order. */
+  /** All violations found so far, in order. */
   readonly found: readonly Found[];
-  /** From now on these look at every step, instead of those there were. */
+  /** Replaces the checkers for all later steps. */
   watch(checkers: Checkers): void;
-  /** Plays on to an instant, in ms. */
+  /** Advances the run to the given time in ms. */
   to(ms: number): Played;
   state(node: NodeId): RaftState;
-  /** Terms of the entries of a node's log. */
+  /** Returns the term of each entry in the node's log. */
   terms(node: NodeId): readonly number[];
-  /** Nodes in a role, in list order. */
+  /** Returns the nodes that have the given role, in node list order. */
   in(role: string): readonly NodeId[];
 }
 
@@ -51,12 +51,12 @@ export function runFacts(spec: RunSpec): RunFacts {
   };
 }
 
-/** One checker per property, by id. */
+/** Starts one checker for each Raft property. */
 export function startCheckers(spec: RunSpec): Checkers {
   return properties.map((one) => ({ id: one.id, checker: one.start(runFacts(spec)) }));
 }
 
-/** Plays a run specification, checking every step. */
+/** Starts a run from its specification, with the checkers watching every step. */
 export function play(spec: RunSpec, given: Checkers = startCheckers(spec)): Played {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
@@ -101,7 +101,7 @@ export function play(spec: RunSpec, given: Checkers = startCheckers(spec)): Play
   return played;
 }
 
-/** Plays a scenario document, with another build of Raft if one is given. */
+/** Starts a run from a scenario document. Pass `algorithm` to run a mutant of Raft. */
 export function playScenario(scenario: Scenario, algorithm: Algorithm = raft): Played {
   return play(assemble(scenario, algorithm));
 }

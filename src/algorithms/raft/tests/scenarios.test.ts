@@ -1,6 +1,6 @@
 /**
- * What each preset promises in its `watch` text is what happens, no claim about Raft is broken on the
- * way, and every document passes the schema.
+ * Checks that each Raft preset behaves as its `watch` text describes, violates only the expected
+ * properties, and passes schema validation.
  */
 import { describe, expect, it } from 'vitest';
 import { validate } from '../../../scenario/schema';
@@ -20,7 +20,7 @@ function opened(id: string): Played {
 
 const everybody = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** Leaders seated, as `n1 in 2`, in order. */
+/** Lists the established leaders in order, formatted as `n1 in 2`. */
 function reigns(run: Played): readonly string[] {
   return run.facts.flatMap((fact) =>
     fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : [],
@@ -31,26 +31,26 @@ function commandsMissed(run: Played): readonly Fact[] {
   return run.facts.filter((fact) => fact.fact === 'command' && fact.effect === 'missed');
 }
 
-/** What the examples of accidents are there to break. */
+/** The properties that the failure scenarios are meant to violate. */
 const BROKEN: { readonly [id: string]: readonly string[] } = {
   'stale-read': ['R14'],
-  // A disk that forgets the term breaks what hangs on it.
+  // Losing the term violates the properties that depend on it.
   'forgotten-terms': ['R6', 'R4', 'R5'],
   'two-at-once': ['R18', 'R4', 'R1'],
   'changed-too-early': ['R18', 'R4', 'R5'],
 };
 
 describe('presets', () => {
-  it.each(examplesOf(algorithm).map((preset) => preset.id))('%s breaks no claim', (id) => {
+  it.each(examplesOf(algorithm).map((preset) => preset.id))("%s violates only the expected properties", (id) => {
     const run = opened(id).to(8000);
 
     expect([...new Set(run.found.map((one) => one.id))]).toEqual(BROKEN[id] ?? []);
     expect(commandsMissed(run)).toEqual([]);
-    // Two of one term stay so: neither ever hears of a newer one.
+    // Two leaders of the same term both remain leaders, because neither sees a higher term.
     expect(run.in('leader')).toHaveLength(id === 'two-at-once' ? 2 : 1);
   });
 
-  it('leader-crashes: the first to time out leads the next term, the old leader follows', () => {
+  it("leader-crashes: the first server to time out wins the next term, and the old leader rejoins as a follower", () => {
     const run = opened('leader-crashes').to(999);
     const [old] = run.in('leader');
     const term = run.state(old as string).stable.currentTerm;
@@ -67,7 +67,7 @@ describe('presets', () => {
     expect(reigns(run)).toHaveLength(2);
   });
 
-  it('forgotten-terms: what a majority had committed is overwritten', () => {
+  it("forgotten-terms: a committed entry is overwritten", () => {
     const run = opened('forgotten-terms').to(1100);
     expect(run.state('n1')).toMatchObject({ role: 'leader', commitIndex: 4 });
     const lastTerms = () => ['n1', 'n2', 'n3'].map((id) => lastTerm(run.state(id).stable.log));
@@ -77,7 +77,7 @@ describe('presets', () => {
     expect(lastTerms()).toEqual([2, 2, 2]);
   });
 
-  it('old-leader: n1 cannot commit, the other side can, and the heal overwrites the entry', () => {
+  it("old-leader: only the majority side commits, and n1's entry is overwritten after healing", () => {
     const run = opened('old-leader').to(1999);
 
     expect(run.in('leader')).toHaveLength(2);
@@ -97,7 +97,7 @@ describe('presets', () => {
     }
   });
 
-  it('split-vote: two of three needed for each, nobody leads term 2, the next attempt wins', () => {
+  it("split-vote: each candidate gets two of the three votes it needs, and the next election succeeds", () => {
     const run = opened('split-vote').to(480);
     expect(run.in('candidate')).toEqual(['n1', 'n2']);
     expect(run.state('n1').votes).toEqual({ n1: true, n2: false, n3: true, n4: false });
@@ -109,7 +109,7 @@ describe('presets', () => {
     expect(run.state(leader as string).stable.currentTerm).toBe(3);
   });
 
-  it('majority-lost: the term climbs without a leader until the third is back', () => {
+  it("majority-lost: the term keeps rising without a leader until a third server restarts", () => {
     const run = opened('majority-lost').to(2399);
     expect(run.in('leader')).toEqual([]);
     const climbed = run.state('n4').stable.currentTerm;
@@ -121,7 +121,7 @@ describe('presets', () => {
     expect(reigns(run)).toHaveLength(2);
   });
 
-  it('restart-all: term, vote and log come back, leader and commit index do not', () => {
+  it("restart-all: term, vote and log are restored, but the leader and commit index are not", () => {
     const run = opened('restart-all').to(799);
     const before = everybody.map((node) => run.state(node).stable);
     expect(run.state('n1').commitIndex).toBe(2);
@@ -141,7 +141,7 @@ describe('presets', () => {
     for (const node of everybody) expect(run.state(node).commitIndex).toBe(3);
   });
 
-  it('log-repair: refused by n4 and n5, n1 leads term 8 and all logs become its own', () => {
+  it("log-repair: n1 wins term 8 despite rejections from n4 and n5, and its log replaces all others", () => {
     const run = opened('log-repair').to(3000);
 
     expect(reigns(run)).toEqual(['n1 in 8']);
@@ -156,7 +156,7 @@ describe('presets', () => {
     );
   });
 
-  it('published-downtime: a first round that nobody wins, then a second that n2 wins', () => {
+  it("published-downtime: the first election has no winner, and n2 wins the second", () => {
     const run = opened('published-downtime').to(3000);
     const crash = run.facts.find((fact) => fact.fact === 'crashed');
     expect(crash).toMatchObject({ node: 'n1' });
@@ -168,7 +168,7 @@ describe('presets', () => {
     expect((seated?.us ?? 0) - (crash?.us ?? 0)).toBe(285_717);
   });
 
-  it('first-timeout: the first timer that rings wins at once', () => {
+  it("first-timeout: the first server to time out wins immediately", () => {
     const run = opened('first-timeout').to(1000);
     expect(reigns(run)).toHaveLength(2);
     const asked = run.facts.filter((fact) => fact.fact === 'attempt');

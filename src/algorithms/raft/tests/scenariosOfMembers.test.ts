@@ -1,4 +1,4 @@
-/** What each preset about changes of membership promises in its `watch` text is what happens. */
+/** Checks that each membership change preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { toArray } from '../../../lib/list';
 import { validate } from '../../../scenario/schema';
@@ -14,7 +14,7 @@ function opened(id: string): Played {
   return playScenario(checked.value);
 }
 
-/** Where and when (in ms) a rule was applied. */
+/** Returns the node and the time in ms of each application of a rule. */
 function applied(run: Played, rule: string): readonly (readonly [string | null, number])[] {
   return run.steps
     .filter((step) => step.effects.some((effect) => effect.do === 'rule' && effect.id === rule))
@@ -26,11 +26,11 @@ const brokenIn = (run: Played): readonly string[] => [...new Set(run.found.map((
 const reigns = (run: Played): readonly string[] =>
   run.facts.flatMap((fact) => (fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : []));
 
-describe('presets of membership', () => {
-  it('learner-joins: no vote before it has caught up, and none that others depend on', () => {
+describe("membership presets", () => {
+  it("learner-joins: the learner does not count toward a majority and is promoted only after catching up", () => {
     const run = opened('learner-joins').to(590);
     expect(applied(run, 'MC3')).toEqual([['n1', 500]]);
-    // Three of three have the change, n4 has nothing.
+    // All three voters have the change, and n4's log is empty.
     expect(run.state('n1')).toMatchObject({ commitIndex: 3, members: { learners: ['n4'] } });
     expect(run.state('n4').stable.log.length).toBe(0);
     run.to(1300);
@@ -39,7 +39,7 @@ describe('presets of membership', () => {
     expect(brokenIn(run)).toEqual([]);
   });
 
-  it('leader-removed: n1 leads until the others have agreed, then never asks again', () => {
+  it("leader-removed: n1 leads until its removal is committed and is never elected again", () => {
     const run = opened('leader-removed').to(390);
     expect(applied(run, 'MC1')).toEqual([['n2', 300]]);
     run.to(430);
@@ -57,7 +57,7 @@ describe('presets of membership', () => {
     expect(brokenIn(run)).toEqual([]);
   });
 
-  it('both-majorities: old and new agree, one change at a time, and the old ones are not needed', () => {
+  it("both-majorities: joint consensus blocks a second change, and the removed voters are then not needed", () => {
     const run = opened('both-majorities').to(410);
     expect(run.state('n1').members).toMatchObject({
       old: ['n1', 'n2', 'n3'],
@@ -71,7 +71,7 @@ describe('presets of membership', () => {
     expect(brokenIn(run)).toEqual([]);
   });
 
-  it('removed-returns: n5 deposes leader after leader', () => {
+  it("removed-returns: n5 deposes one leader after another", () => {
     const run = opened('removed-returns').to(1500);
     expect(run.state('n5').members.voters).toContain('n5');
     expect(reigns(run)).toEqual(['n1 in 1']);
@@ -81,7 +81,7 @@ describe('presets of membership', () => {
     expect(brokenIn(run)).toEqual([]);
   });
 
-  it('removed-ignored: the same, and n1 leads on', () => {
+  it("removed-ignored: n5 is ignored, and n1 remains the leader", () => {
     const run = opened('removed-ignored').to(4000);
     expect(run.state('n5').role).toBe('precandidate');
     expect(applied(run, 'CQ3').length).toBeGreaterThan(10);
@@ -89,7 +89,7 @@ describe('presets of membership', () => {
     expect(brokenIn(run)).toEqual([]);
   });
 
-  it('added-empty: one crash more than the new member, and nothing is decided', () => {
+  it("added-empty: nothing is committed while the new voter is unreachable and another voter is down", () => {
     const run = opened('added-empty').to(2500);
     expect(run.state('n1')).toMatchObject({
       role: 'leader',
@@ -102,18 +102,19 @@ describe('presets of membership', () => {
     expect(brokenIn(run)).toEqual([]);
   });
 
-  it('two-at-once: two majorities elect two leaders in one term', () => {
+  it("two-at-once: two disjoint majorities elect two leaders in one term", () => {
     const run = opened('two-at-once').to(400);
     expect(run.in('leader')).toEqual(['n1', 'n4']);
     expect(run.state('n1').stable.currentTerm).toBe(run.state('n4').stable.currentTerm);
     expect(brokenIn(run)).toEqual(['R18', 'R4', 'R1']);
   });
 
-  it('changed-too-early: what two of three had committed is lost', () => {
+  it("changed-too-early: an entry committed by two of three voters is lost", () => {
     const run = opened('changed-too-early').to(440);
     expect(run.state('n2').machine).toEqual({ x: 'paid' });
     expect(run.state('n3').machine).toEqual({ x: 'paid' });
-    // Without n1 two are a majority, so n2 leads from its change on.
+    // Without n1, two voters are a majority, so n2 is an established leader from the time of its
+    // change.
     expect(run.kernel.view.seats).toMatchObject([{ node: 'n2', sinceUs: 350_000 }]);
     run.to(600);
     expect(run.in('leader')).toContain('n1');
@@ -129,7 +130,7 @@ describe('presets of membership', () => {
   });
 });
 
-it('snapshot-sent: one message in place of forty entries, then only the rest', () => {
+it("snapshot-sent: one snapshot replaces forty entries, and only the remaining entries are sent", () => {
   const run = opened('snapshot-sent').to(1499);
   const { snapshot, log } = run.state('n1').stable;
   expect(log.length).toBe(44);

@@ -1,4 +1,4 @@
-/** What each preset of the switches promises in its `watch` text is what happens. */
+/** Checks that each preset for an optional feature behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { validate } from '../../../scenario/schema';
 import { algorithm } from '../index';
@@ -13,7 +13,7 @@ function opened(id: string): Played {
   return playScenario(checked.value);
 }
 
-/** Leaders seated, as `n1 in 2`, in order. */
+/** Lists the established leaders in order, formatted as `n1 in 2`. */
 function reigns(run: Played): readonly string[] {
   return run.facts.flatMap((fact) =>
     fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : [],
@@ -24,7 +24,7 @@ function depositions(run: Played): number {
   return run.facts.filter((fact) => fact.fact === 'unseated' && fact.why === 'steppedDown').length;
 }
 
-/** Where and when (in ms) a rule was applied. */
+/** Returns the node and the time in ms of each application of a rule. */
 function applied(run: Played, rule: string): readonly (readonly [string | null, number])[] {
   return run.steps
     .filter((step) => step.effects.some((effect) => effect.do === 'rule' && effect.id === rule))
@@ -39,8 +39,8 @@ function notes(run: Played, node: string): readonly string[] {
   );
 }
 
-describe('presets of the switches', () => {
-  it('returning-server: its term climbs, and on return it deposes the leader but cannot win', () => {
+describe("optional feature presets", () => {
+  it("returning-server: n5's term rises, and on rejoining it deposes the leader but cannot win", () => {
     const run = opened('returning-server').to(1500);
     const climbed = run.state('n5').stable.currentTerm;
     expect(climbed).toBeGreaterThan(3);
@@ -53,7 +53,7 @@ describe('presets of the switches', () => {
     expect(run.state(leader as string).stable.currentTerm).toBeGreaterThan(climbed);
   });
 
-  it('returning-pre-vote: its term stays, and so does the leader', () => {
+  it("returning-pre-vote: n5's term and the leader both stay the same", () => {
     const run = opened('returning-pre-vote').to(1500);
     expect(run.state('n5')).toMatchObject({ role: 'precandidate', stable: { currentTerm: 1 } });
     run.to(4000);
@@ -62,7 +62,7 @@ describe('presets of the switches', () => {
     expect(run.state('n5')).toMatchObject({ role: 'follower', commitIndex: 1 });
   });
 
-  it('one-way-link: leader after leader is deposed until the link is whole', () => {
+  it("one-way-link: one leader after another is deposed until the links are restored", () => {
     const run = opened('one-way-link').to(3000);
     expect(depositions(run)).toBeGreaterThan(4);
     const before = reigns(run).length;
@@ -71,7 +71,7 @@ describe('presets of the switches', () => {
     expect(run.in('leader')).toHaveLength(1);
   });
 
-  it('one-way-link-checked: n1 leads on, and one election makes the term good', () => {
+  it("one-way-link-checked: n1 remains the leader, and restoring the links causes one election", () => {
     const run = opened('one-way-link-checked').to(3000);
     expect(reigns(run)).toEqual(['n1 in 1']);
     expect(applied(run, 'CQ3').length).toBeGreaterThan(10);
@@ -80,26 +80,27 @@ describe('presets of the switches', () => {
     expect(run.in('leader')).toHaveLength(1);
   });
 
-  it('deaf-leader: n1 steps down in its own term, the others elect one that works', () => {
+  it("deaf-leader: n1 steps down in the same term, and the others elect a new leader", () => {
     const run = opened('deaf-leader').to(2000);
     const [down] = applied(run, 'CQ2');
     expect(down?.[0]).toBe('n1');
-    // Within two checks after the last answer.
+    // n1 steps down within two quorum checks of the last reply.
     expect(down?.[1]).toBeLessThanOrEqual(600 + 20);
     expect(run.in('leader')).not.toContain('n1');
     expect(run.in('leader')).toHaveLength(1);
-    // The entry reached the others, and n2 to n5 commit it with one of their own: not before.
+    // The entry reached n2 to n5, which can commit it only together with an entry from a later
+    // term.
     expect(notes(run, 'n1')).toContain('leadership lost: outcome unknown for 1 pending request');
   });
 
-  it('stale-read: n1 answers old when new has been committed', () => {
+  it("stale-read: n1 returns the old value after the new one is committed", () => {
     const run = opened('stale-read').to(1999);
     expect(notes(run, 'n1')).toContain('read served: x = old');
     const next = run.in('leader').find((node) => node !== 'n1') as string;
     expect(run.state(next).machine).toEqual({ x: 'new' });
   });
 
-  it('read-index: the old leader never answers, the new one says new', () => {
+  it("read-index: the old leader never replies, and the new leader returns the new value", () => {
     const run = opened('read-index').to(4000);
     expect(notes(run, 'n1')).toContain('leadership lost: outcome unknown for 1 pending request');
     expect(notes(run, 'n1').some((note) => note.startsWith('read served'))).toBe(false);
@@ -107,7 +108,7 @@ describe('presets of the switches', () => {
     expect(answers).toContain('read served: x = new');
   });
 
-  it('lease-read: answered at once under the lease; n1 stops leading before another can win', () => {
+  it("lease-read: n1 serves reads immediately under its lease and steps down before another server can win", () => {
     const run = opened('lease-read').to(1999);
     expect(applied(run, 'RD2')[0]).toEqual(['n1', 300]);
     expect(notes(run, 'n1')).toContain('read served: x = old');
@@ -121,7 +122,7 @@ describe('presets of the switches', () => {
     expect(answers).toContain('read served: x = new');
   });
 
-  it('hand-over: n3 catches up, stands at once and wins; later leadership goes back', () => {
+  it("hand-over: n3 catches up and wins an immediate election, then transfers leadership back", () => {
     const run = opened('hand-over').to(900);
     expect(notes(run, 'n1')).toContain('rejected: transferring leadership to n3');
     expect(applied(run, 'TL1')).toEqual([['n2', 305]]);
@@ -133,14 +134,14 @@ describe('presets of the switches', () => {
     expect(reigns(run)).toEqual(['n1 in 1', 'n3 in 2', 'n1 in 3']);
   });
 
-  it('hand-over-fails: requests are refused for one shortest timeout, then taken again', () => {
+  it("hand-over-fails: requests are rejected for one minimum election timeout and then accepted again", () => {
     const run = opened('hand-over-fails').to(2000);
     expect(applied(run, 'TL4')).toEqual([['n1', 550]]);
     expect(notes(run, 'n1')).toContain('rejected: transferring leadership to n3');
     expect(run.state('n1').machine).toEqual({ x: 'kept' });
   });
 
-  it('ticks: timers ring on ticks, two close together, and the vote is split', () => {
+  it("ticks: two timers fire close together and split the vote", () => {
     const run = opened('ticks').to(4000);
     const asked = run.facts.filter((fact) => fact.fact === 'attempt' && fact.key === 2);
     expect(asked.length).toBeGreaterThan(1);

@@ -1,6 +1,6 @@
 /**
- * One server alone, for handler tests: a state to start from, a context that only writes down what is
- * asked of it, and a way to hand it one message. For tests only.
+ * A single server for handler unit tests, with a configurable initial state, a fake context that
+ * records effects, and methods to deliver messages.
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
 import { append, empty } from '../../../lib/list';
@@ -15,12 +15,12 @@ import type {
   RaftTimer,
 } from '../protocol/types';
 
-/** What a server is given beside the defaults. */
+/** Overrides for the test server's default state and parameters. */
 export interface Given {
   readonly nodes?: number;
   readonly term?: number;
   readonly votedFor?: NodeId | null;
-  /** Terms of the entries of its log. */
+  /** The term of each log entry. */
   readonly log?: readonly number[];
   readonly role?: RaftState['role'];
   readonly state?: Partial<RaftState>;
@@ -31,7 +31,10 @@ export function logOf(...terms: readonly number[]): Log {
   return append(empty(), ...terms.map((term) => ({ term, command: null })));
 }
 
-/** What a handler asked of the world, as short lines in order: `send n2 RequestVote`, `persist`. */
+/**
+ * A server under test. `did` lists the handlers' effects in order as short strings, such as `send
+ * n2 RequestVote` or `persist`.
+ */
 export interface Server {
   readonly s: RaftState;
   readonly did: readonly string[];
@@ -47,7 +50,7 @@ export interface Server {
   readonly last: AnyMessage | undefined;
 }
 
-/** The server n1 among n1..nN. */
+/** Creates server n1 in a cluster of n1 to nN. */
 export function server(given: Given = {}): Server {
   const all = Array.from({ length: given.nodes ?? 3 }, (_, i) => `n${i + 1}`);
   const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));

@@ -1,7 +1,8 @@
 /**
- * Random schedules of faults: size, delays, loss, disks, crashes, pauses and partitions drawn from the
- * seed. Whatever they do, no claim that must hold may break; after the last fault the cluster must find
- * a leader and commit, unless it goes on losing messages. A found seed goes into `REGRESSIONS`.
+ * Runs Raft under random fault schedules, with cluster size, delays, loss, disks, crashes, pauses
+ * and partitions generated from a seed. No safety property may be violated, and after the last
+ * fault the cluster must elect a leader and commit unless messages are still being lost. Add any
+ * failing seed to `REGRESSIONS`.
  */
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../../../lib/random';
@@ -10,7 +11,7 @@ import { playScenario } from './runs';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => `swarm ${i}`);
 const REGRESSIONS: readonly string[] = [];
-/** The last fault. */
+/** The time at which all faults are healed. */
 const HEALED_MS = 6000;
 
 function drawn(seed: string): Scenario {

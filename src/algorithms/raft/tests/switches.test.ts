@@ -1,6 +1,6 @@
 /**
- * Published cases of what is not in Figure 2, driven message by message: etcd's and hashicorp's tests of
- * PreVote, CheckQuorum, leases and leadership transfer. The rest is in `published.test.ts`.
+ * Published test cases for features outside Figure 2, driven message by message: etcd's and
+ * hashicorp's tests of PreVote, CheckQuorum, leases and leadership transfer.
  */
 import { describe, expect, it } from 'vitest';
 import { cluster } from './cluster';
@@ -9,17 +9,17 @@ import type { RaftState } from '../protocol/types';
 
 const MS = 1000;
 
-/** As etcd has PreVote: a voter's own leader counts only with CheckQuorum. */
+/** PreVote as in etcd: a voter considers its current leader only if CheckQuorum is on. */
 const ETCD = { preVote: true, preVoteReading: 'etcd' } as const;
 
-describe('C-E2 election vs reachability, with PreVote', () => {
+describe("C-E2 election with unreachable servers, with PreVote", () => {
   it.each([
     [3, 0, 'leader', 1],
     [3, 1, 'leader', 1],
     [3, 2, 'precandidate', 0],
     [4, 2, 'precandidate', 0],
     [5, 2, 'leader', 1],
-  ])('%i nodes, %i dead: %s in term %i', (nodes, dead, role, term) => {
+  ])("with %i nodes and %i crashed, n1 is %s in term %i", (nodes, dead, role, term) => {
     const c = cluster({ nodes, params: { preVote: true } });
     for (let i = 0; i < dead; i++) c.crash(`n${i + 2}`);
     c.hup('n1').settle();
@@ -27,8 +27,8 @@ describe('C-E2 election vs reachability, with PreVote', () => {
   });
 });
 
-describe('C-E9 duelling candidates, with PreVote', () => {
-  it('n3, whose log is short, disturbs nobody: n1 leads term 1 to the end', () => {
+describe("C-E9 dueling candidates, with PreVote", () => {
+  it("n3, whose log is short, does not disrupt n1, which remains the leader of term 1", () => {
     const c = cluster({ nodes: 3, params: { ...ETCD, noop: true } });
     c.cut('n1', 'n3');
     c.hup('n1').settle().hup('n3').settle();
@@ -40,8 +40,11 @@ describe('C-E9 duelling candidates, with PreVote', () => {
   });
 });
 
-describe('a pre-vote for the term that the voter is in', () => {
-  /** n4 and n5 hear nothing of the election of n1; `of` has the voter's answer to n5. */
+describe("a pre-vote for the voter's current term", () => {
+  /**
+   * n4 and n5 miss the election of n1, though n4 later hears its heartbeat. Then n5 sends a
+   * pre-vote to `voter`.
+   */
   const asked = (voter: string): Cluster => {
     const c = cluster({ nodes: 5, params: ETCD }).isolate('n5').cut('n1', 'n4');
     c.do({ do: 'block', types: ['RequestVote', 'AppendEntries'], to: 'n4' });
@@ -51,7 +54,7 @@ describe('a pre-vote for the term that the voter is in', () => {
     return c.do({ do: 'join', from: 'n5', to: voter }).hup('n5').settle();
   };
 
-  it('is judged like a vote: no from one that voted, or that follows a leader in it', () => {
+  it("is rejected by a voter that has voted or follows a leader in that term", () => {
     for (const voter of ['n2', 'n4']) {
       const c = asked(voter);
       const rules = c.steps.flatMap(({ node, effects }) =>
@@ -61,7 +64,7 @@ describe('a pre-vote for the term that the voter is in', () => {
     }
   });
 
-  it('yes from one that has not voted in it and knows no leader', () => {
+  it("is granted by a voter that has not voted in that term and knows no leader", () => {
     const c = cluster({ nodes: 3, params: ETCD });
     c.raft('n2').stable.currentTerm = 1;
     c.hup('n3').settle();
@@ -80,7 +83,7 @@ describe('C-E12 PreVote and CheckQuorum together', () => {
     noop: true,
   };
 
-  it('a healthy leader is replaced once a majority of pre-candidates knows no leader', () => {
+  it("replaces a healthy leader once a majority are pre-candidates with no known leader", () => {
     const c = cluster({ nodes: 3, params });
     c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
@@ -102,20 +105,20 @@ describe('C-E12 PreVote and CheckQuorum together', () => {
   });
 });
 
-describe('C-E15 a stuck candidate is freed', () => {
+describe("C-E15 a candidate stuck in a higher term rejoins", () => {
   it.each([[{ checkQuorum: true, preVote: false }], [{ ...ETCD }]])('with %j', (params) => {
     const c = cluster({ nodes: 3, params });
     c.hup('n1').settle();
     c.isolate('n1');
     if (params.preVote) {
-      // With PreVote it asks in vain and stays in term 1: there is nothing to free.
+      // With PreVote, n3 fails its pre-votes and stays in term 1, so it never gets stuck.
       c.cut('n2', 'n3').hup('n3').hup('n3').settle();
       expect([c.role('n3'), c.term('n3')]).toEqual(['precandidate', 1]);
       c.heal().beat('n1').settle();
       expect([c.role('n3'), c.role('n1'), c.term('n1')]).toEqual(['follower', 'leader', 1]);
       return;
     }
-    // n2 has just heard from n1 and does not look at n3.
+    // n2 has just heard from n1, so it ignores n3.
     c.hup('n3').settle();
     c.hup('n3').settle();
     expect([c.role('n2'), c.term('n2')]).toEqual(['follower', 1]);
@@ -135,7 +138,7 @@ describe('C-E17 leadership transfer', () => {
   };
 
   it.each([[{}], [{ checkQuorum: true }], [{ leaderLease: true, reads: 'lease' }], [ETCD]])(
-    'to a follower that has everything, with %j',
+    "succeeds for an up-to-date follower, with %j",
     (params) => {
       const c = led(params).transfer('n1', 'n2').settle();
       expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
@@ -147,7 +150,7 @@ describe('C-E17 leadership transfer', () => {
     },
   );
 
-  it('to one that lags: first it catches up, then it takes over', () => {
+  it("brings a lagging follower up to date before it takes over", () => {
     const c = led().isolate('n3').put('n1').put('n1').settle();
     c.heal().transfer('n1', 'n3');
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: 'n3' });
@@ -156,13 +159,13 @@ describe('C-E17 leadership transfer', () => {
     expect(c.log('n3')).toEqual([1, 1, 1, 2]);
   });
 
-  it('to itself or to nobody known: nothing happens', () => {
+  it("does nothing if the target is the leader itself or an unknown node", () => {
     const c = led().transfer('n1', 'n1').transfer('n1', 'n9').settle();
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: null });
     expect(c.term('n1')).toBe(1);
   });
 
-  it('to one that is cut off: pending, requests refused, given up after one E', () => {
+  it("rejects requests while the target is unreachable, and aborts after one election timeout", () => {
     const c = cluster({ nodes: 3, leader: 'n1', timers: true, params: { noop: true } });
     c.advance(100 * MS)
       .isolate('n3')
@@ -173,7 +176,7 @@ describe('C-E17 leadership transfer', () => {
     expect(c.log('n1')).toEqual([]);
     expect(c.notes('n1')).toContain('rejected: transferring leadership to n3');
 
-    // The same again does not extend the time.
+    // Repeating the request does not extend the timeout.
     c.advance(90 * MS)
       .transfer('n1', 'n3')
       .advance(51 * MS);
@@ -182,7 +185,7 @@ describe('C-E17 leadership transfer', () => {
     expect(c.log('n1')).toEqual([1]);
   });
 
-  it('the word to take over is given once: if it is lost, the transfer comes to nothing', () => {
+  it("sends TimeoutNow only once, so the transfer fails if that message is lost", () => {
     const c = cluster({ nodes: 3, leader: 'n1', timers: true }).advance(100 * MS);
     c.do({ do: 'block', types: ['TimeoutNow'] }).transfer('n1', 'n2');
     c.advance(10 * MS)
@@ -193,21 +196,21 @@ describe('C-E17 leadership transfer', () => {
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: null });
   });
 
-  it('a request that names another replaces the first', () => {
+  it("replaces a pending transfer with a request for a different target", () => {
     const c = led().isolate('n3').put('n1').settle();
     c.transfer('n1', 'n3').transfer('n1', 'n2').settle();
     expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
   });
 
-  it('nobody named: to the one that is furthest', () => {
+  it("picks the most up-to-date follower if no target is named", () => {
     const c = led().isolate('n2').put('n1').settle().heal();
     c.do({ do: 'act', node: 'n1', action: 'transfer' }).settle();
     expect(c.role('n3')).toBe('leader');
   });
 });
 
-describe('C-E18 the leader lease runs out', () => {
-  it('two servers: cut off, the leader stops within twice the lease, and nobody leads after', () => {
+describe("C-E18 leader lease expiry", () => {
+  it("a partitioned leader of two servers steps down within two lease durations, leaving no leader", () => {
     const params = { leaderLease: true };
     const c = cluster({ nodes: 2, leader: 'n1', timers: true, params, seed: 'lease' });
     c.advance(500 * MS);
@@ -226,8 +229,8 @@ describe('C-E18 the leader lease runs out', () => {
   });
 });
 
-describe('C-E20, O-E19 PreVote and a follower that is cut off', () => {
-  it.each([['thesis'], ['etcd']])('for as long as it likes, read as %s', (preVoteReading) => {
+describe("C-E20, O-E19 PreVote with a partitioned follower", () => {
+  it.each([['thesis'], ['etcd']])("a long partition changes neither the term nor the leader (preVoteReading: %s)", (preVoteReading) => {
     const params = { preVote: true, preVoteReading };
     const options = { nodes: 5, leader: 'n1', timers: true, params, delayUs: 10 * MS };
     const c = cluster({ ...options, seed: 'away' }).advance(300 * MS);
@@ -249,7 +252,7 @@ describe('C-E20, O-E19 PreVote and a follower that is cut off', () => {
 
 describe('O-E18 leaders under loss of quorum, with CheckQuorum', () => {
   it.each(['1', '2', '3', '4', '5'])(
-    'a lone old leader steps down between E and 2E after the last reply (seed %s)',
+    "an isolated leader steps down between E and 2E after the last reply (seed %s)",
     (seed) => {
       const params = { checkQuorum: true };
       const c = cluster({ nodes: 5, leader: 'n1', timers: true, params, seed, delayUs: 5 * MS });
@@ -264,7 +267,7 @@ describe('O-E18 leaders under loss of quorum, with CheckQuorum', () => {
       );
       const waitedUs = (down?.event.us ?? 0) - lastUs;
       expect(down?.node).toBe('n1');
-      // A check that falls into a span in which they answered is passed.
+      // The first check still passes if the followers replied earlier in its interval.
       expect(waitedUs).toBeGreaterThan(150 * MS - 1);
       expect(waitedUs).toBeLessThanOrEqual(300 * MS);
       expect((down!.after as RaftState).stable.currentTerm).toBe(1);

@@ -1,4 +1,7 @@
-/** Timers that count ticks, as etcd's tests have them: what is drawn, and how often it is a tie. */
+/**
+ * Tests of tick-based timers, following etcd's tests: the distribution of election timeouts and the
+ * frequency of ties.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../engine/protocol';
 import { Stream } from '../../../lib/random';
@@ -8,12 +11,12 @@ import { raft } from '../protocol/layer';
 import { drawElectionTimeout, electionTicks } from '../protocol/timing';
 import type { RaftContext, RaftParams } from '../protocol/types';
 
-/** etcd's own: a tick of 100 ms, ten of them for an election, one for a heartbeat. */
+/** etcd's defaults: 100 ms ticks, ten ticks for the election timeout and one for the heartbeat. */
 const ETCD = resolveParams({ electionTimeoutMs: [1000, 2000], heartbeatMs: 100, tickMs: 100 });
 const TICK_US = 100_000;
 const E = 10;
 
-/** Election timeouts in ticks, drawn at an instant at which the server ticks. */
+/** Returns a function that samples election timeouts in ticks, starting exactly on a tick. */
 function draws(seed: string, params: RaftParams = ETCD): () => number {
   const stream = new Stream(seed);
   const env = { self: 'n1', all: [], peers: [], of: () => [], rank: () => 0, params };
@@ -24,7 +27,7 @@ function draws(seed: string, params: RaftParams = ETCD): () => number {
 }
 
 describe('O-E10, O-E15 election timeouts in ticks', () => {
-  it('are whole numbers from E to 2E - 1 with the defaults of etcd, evenly', () => {
+  it("are integers distributed uniformly from E to 2E - 1 with etcd's defaults", () => {
     expect(electionTicks(ETCD, TICK_US)).toEqual({ least: E, most: 2 * E - 1 });
     const next = draws('even');
     const counts = new Map<number, number>();
@@ -35,12 +38,12 @@ describe('O-E10, O-E15 election timeouts in ticks', () => {
     expect([...counts.keys()].sort((a, b) => a - b)).toEqual([
       10, 11, 12, 13, 14, 15, 16, 17, 18, 19,
     ]);
-    // Each is a tenth of the draws, give or take four standard deviations.
+    // Each value accounts for a tenth of the samples, within four standard deviations.
     for (const count of counts.values()) expect(Math.abs(count - 1000)).toBeLessThan(120);
   });
 });
 
-describe('O-E11 how many have timed out by a tick', () => {
+describe("O-E11 fraction of timers expired by a given tick", () => {
   it.each([
     [5, 0],
     [10, 0.1],
@@ -48,7 +51,7 @@ describe('O-E11 how many have timed out by a tick', () => {
     [15, 0.6],
     [18, 0.9],
     [20, 1],
-  ])('by tick %i: %d', (tick, share) => {
+  ])("by tick %i, the fraction is %d", (tick, share) => {
     const next = draws(`by ${tick}`);
     let passed = 0;
     for (let i = 0; i < 10_000; i++) if (next() <= tick) passed += 1;
@@ -56,15 +59,15 @@ describe('O-E11 how many have timed out by a tick', () => {
   });
 });
 
-describe('O-E12 every value occurs', () => {
-  it('within 50 E rounds', () => {
+describe("O-E12 range of election timeouts", () => {
+  it("every value occurs within 50 E rounds", () => {
     const next = draws('every');
     const seen = new Set(Array.from({ length: 50 * E }, () => next()));
     expect(seen.size).toBe(E);
   });
 });
 
-/** In how many of so many rounds several of the servers time out at the same earliest tick. */
+/** Returns the fraction of rounds in which several servers time out on the same earliest tick. */
 function ties(servers: number, rounds: number, seed: string): number {
   const next = draws(seed);
   let count = 0;
@@ -77,7 +80,7 @@ function ties(servers: number, rounds: number, seed: string): number {
 }
 
 describe('O-E13, O-E14 ties', () => {
-  it('of five servers in 1000 rounds: at most 30 %', () => {
+  it("occur in at most 30 percent of 1000 rounds with five servers", () => {
     expect(ties(5, 1000, 'conflict')).toBeLessThanOrEqual(0.3);
   });
 
@@ -86,7 +89,7 @@ describe('O-E13, O-E14 ties', () => {
     [3, 0.145],
     [4, 0.19],
     [5, 0.23335],
-  ])('of %i servers: %d', (servers, share) => {
+  ])("occur among %i servers with probability %d", (servers, share) => {
     const rounds = 20_000;
     const deviation = Math.sqrt((share * (1 - share)) / rounds);
     expect(Math.abs(ties(servers, rounds, 'exact') - share)).toBeLessThan(4 * deviation);
@@ -94,7 +97,7 @@ describe('O-E13, O-E14 ties', () => {
 });
 
 describe('ticks in a run', () => {
-  it('every timer of a server rings at its own ticks, and servers tick apart', () => {
+  it("every timer fires on its server's ticks, and each server has a different phase", () => {
     const run = playScenario({
       v: 2,
       algorithm: 'raft',

@@ -1,6 +1,6 @@
 /**
- * Golden traces: whole runs as text, with rules and notes, so that any change of behaviour shows up as
- * a diff that a person can judge. `npx vitest run -u` writes them anew.
+ * Golden traces of whole runs. They include rules and notes, so any change in behavior shows up as
+ * a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
 import { goldenTrace } from '../../../engine/testing/golden';

@@ -1,4 +1,6 @@
-/** Where the swarm hardly ever comes to by chance with the rings, and what leads there. */
+/**
+ * Ring coverage goals that random fuzzing rarely reaches, each with a scenario that does reach it.
+ */
 import type { Sights } from '../../../fuzz/coverage/types';
 import { askedTooLate } from './faultExperiments';
 

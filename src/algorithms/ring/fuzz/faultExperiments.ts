@@ -1,17 +1,18 @@
 /**
- * What faults do to elections on a ring: without acknowledgements they get stuck and never split, with
- * them they go on and may split. Left out: clocks, which play no part, and lost disks (nothing is kept).
+ * Fault experiments for the ring elections. Without acknowledgments, an election can stall but
+ * never causes split brain. With acknowledgments, it continues but can cause split brain. Not
+ * covered: clock faults (clocks play no role) and disk loss (nothing is stored).
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { isLeaderless, leadersNow, ledTogether } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens. */
+/** IDs of the properties that must hold under any fault. */
 const ALWAYS = ['G1', 'G5'];
 
 type Params = NonNullable<Scenario['params']>;
 
-/** Five nodes that follow n5. */
+/** Five nodes with n5 as the initial leader. */
 function five(
   seed: string,
   untilMs: number,
@@ -34,7 +35,7 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
   return { algorithm: 'ring', properties: ALWAYS, unbroken: ALWAYS, ...rest };
 }
 
-/** The leader crashes and a follower notices. */
+/** The leader crashes, and a follower then suspects it. */
 const LOST: readonly Command[] = [
   { atMs: [200, 300], do: 'crash', node: 'n5' },
   { atMs: [400, 500], do: 'timeout', node: 'follower' },
@@ -90,7 +91,7 @@ const orphan = cell({
     seed,
     network: { delayMs: 10 },
     params: { ackWaitMs: 50, pingEveryMs: 10_000 },
-    // Its id has come past all but the last of them.
+    // By this time, the ID of n5 has passed every node but the last.
     commands: isFaulty ? [{ atMs: [41, 49], do: 'crash', node: 'n5' }] : [],
     untilMs: 3000,
   }),
@@ -110,7 +111,7 @@ const hasty = cell({
   isSeen: (run) => ledTogether(run),
 });
 
-/** A PING that is under way until its receiver follows another: n1's to n3, while n4 stands. */
+/** A scenario in which a PING from n1 reaches n3 only after n3 has started following n4. */
 export function askedTooLate(seed: string): Scenario {
   return {
     v: 2,

@@ -1,4 +1,7 @@
-/** The ring elections with one mistake each: all that a reader of the papers can overlook. */
+/**
+ * Mutants of the ring elections. Each has one bug that is easy to introduce when implementing the
+ * algorithms from the papers.
+ */
 import type { MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import { disguised, onMessage } from '../../../fuzz/mutation/wrap';
@@ -6,14 +9,14 @@ import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const CHANG_ROBERTS = ['chang-roberts', 'passive'];
 
-/** A field of a message whose type the wrapper does not know. */
+/** Reads a field from a message whose type is not known statically. */
 function field(message: object, name: string): unknown {
   return (message as { readonly [name: string]: unknown })[name];
 }
 
 const mutant = createMutantFactory('ring', { variants: CHANG_ROBERTS });
 
-/** Nobody's id is worse than one's own. */
+/** The node never considers an incoming ID to be worse than its own. */
 const passesAll = onMessage('ELECTION', (handle) => (s, m, ctx) => {
   const isOwn = field(m, 'id') === ctx.rank(ctx.self);
   handle(s, m, isOwn ? ctx : disguised<MessageContext>(ctx, { rank: () => 0 }));
@@ -24,7 +27,7 @@ const swallowsBetter = onMessage('ELECTION', (handle) => (s, m, ctx) => {
   if (!isBetter) handle(s, m, ctx);
 });
 
-/** Any id that comes counts as the own one. */
+/** The node treats every incoming ID as its own. */
 const winsAtOnce = onMessage('ELECTION', (handle) => (s, m, ctx) => {
   handle(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
 });
@@ -81,7 +84,7 @@ const probesAll = onMessage('PROBE', (handle) => (s, m, ctx) => {
   handle(s, m, isOwn ? ctx : disguised<MessageContext>(ctx, { rank: () => 0 }));
 });
 
-/** Compares as if the smallest should win. */
+/** Reverses the ID comparison for the second message of a phase. */
 const comparesWrongly = onMessage('ELECTION', (handle) => (s, m, ctx) => {
   const winner = 'winner' in ctx.params && ctx.params.winner === 'min' ? 'max' : 'min';
   const params = field(m, 'second') === true ? { ...ctx.params, winner } : ctx.params;

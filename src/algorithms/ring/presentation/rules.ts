@@ -1,6 +1,7 @@
 /**
- * The rule table of each ring election: pseudocode, conditions and sentences. `i` is the node itself and `id`
- * is its ID. "Outranks" means higher or lower, depending on `winner`. The handlers decide which rule applies.
+ * The rule table of each ring election: pseudocode, conditions and captions. `i` is the node itself
+ * and `id` is its ID. "Outranks" means higher or lower, depending on `winner`. The handlers decide
+ * which rule applies.
  */
 import { shown } from '../../../sdk/conditions';
 import type { Condition, Rule, Rules } from '../../../sdk/ruleTable';
@@ -69,7 +70,7 @@ const withPhase = (text: string): Condition =>
       `phase ${shown(phase)}, now ${shown(currentPhase)}; ${shown(status)}`,
   );
 
-// Sentences that several variants use
+// Captions that several variants share
 
 const SENDS_ID = 'sends ELECTION({{own}}) to its successor, {{next}}.';
 const DISCARDS = '{{node}} discards {{type}}({{id}}), because its own ID, {{own}}, is {{better}}.';
@@ -83,7 +84,7 @@ const UNEXPECTED = '{{node}} ignores the {{type}} message, which it was not expe
 
 // Rules that several variants share
 
-/** `action` completes the sentence of each rule that starts an election. */
+/** `action` completes the caption of each rule that starts an election. */
 function createStartRules(action: string): RingRules {
   return {
     ST1: {
@@ -191,7 +192,7 @@ const forwarding: RingRules = {
   },
 };
 
-/** The table of a variant that can skip crashed nodes and retry an election. */
+/** Builds the rule table of a variant that can skip crashed nodes and retry an election. */
 function addRecoveryRules(action: string, own: RingRules): RingRules {
   return {
     ...createStartRules(action),

@@ -1,11 +1,11 @@
-/** The values that the sentences of the ring elections read from a step. */
+/** Extracts the placeholder values for ring election captions from a step. */
 import type { NodeId, Values } from '../../../engine/protocol';
 import type { Told } from '../../../sdk/ruleTable';
 import type { RingParams, RingState } from '../protocol/types';
 
 type RingStep = Told<RingState, RingParams>;
 
-/** How captions describe a winning ID, for each value of the `winner` parameter. */
+/** The words that captions use for a winning ID, for each value of the `winner` parameter. */
 const COMPARISON_WORDS = {
   max: { better: 'higher', best: 'highest' },
   min: { better: 'lower', best: 'lowest' },
@@ -17,7 +17,7 @@ export function findSend({ step }: RingStep) {
   return sends.find(({ message }) => message.type !== 'ACK');
 }
 
-/** The values that any sentence may use. */
+/** Placeholder values that are available to every caption. */
 export function common(told: RingStep): Values {
   const { step, before, params } = told;
   const { world, node, message } = step;

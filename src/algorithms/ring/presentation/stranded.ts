@@ -1,13 +1,13 @@
 /**
- * A leader of whom some will never hear: their election died out, at a gap in the ring or at a cut, and nothing of
- * their own wakes them. Why, and what would reach them.
+ * Detects nodes that will never learn of the leader, because their election stalled at a crashed
+ * node or a partition and they have no timer running. Reports the cause and a remedy.
  */
 import type { NodeId, Stranded, WorldView } from '../../../engine/protocol';
 import { neighbour } from '../protocol/order';
 
 /**
- * `bothWays`: elections use both directions. `renews`: what the leader begins anew goes all the way round, past those
- * that still wait.
+ * `isBidirectional`: elections use both directions of the ring. `canReelect`: a new election
+ * started by the leader gets past the waiting nodes and all the way around the ring.
  */
 export function strandedOn(bothWays: boolean, renews: boolean) {
   return ({ candidates, node, linked }: WorldView, leader: NodeId): Stranded | null => {
@@ -29,7 +29,8 @@ export function strandedOn(bothWays: boolean, renews: boolean) {
     });
     if (isTorn) return { phrase: { key: 'stranded.torn', values }, wayOn: 'heal' };
     const phrase = { key: `stranded.${lost.length === 1 ? 'one' : 'many'}`, values };
-    // Those that wait swallow every id that is worse than theirs: only the leader's own comes through.
+    // Waiting nodes discard every ID that is worse than their own, so only the leader's ID can get
+    // through.
     return renews ? { phrase, wayOn: 'timeout', node: leader } : { phrase, wayOn: 'replay' };
   };
 }

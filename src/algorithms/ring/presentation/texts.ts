@@ -1,4 +1,6 @@
-/** The English labels and help texts of the ring elections. The step sentences are in `rules.ts`. */
+/**
+ * The English labels and help texts of the ring elections. Step captions are in the rule tables.
+ */
 
 const words = {
   'role.idle': 'non-participant',
@@ -25,7 +27,6 @@ const words = {
   'ring.standsFor': 'temporary ID',
 };
 
-/** Why a role changed. */
 const why = {
   'why.started': 'it has just started',
   'why.returned': 'it restarted and does not know the coordinator',
@@ -48,7 +49,7 @@ const why = {
   'why.seated': 'the scenario starts with a coordinator in place',
 };
 
-/** Why some do not hear of the leader. */
+/** Explanations of why some nodes never learn of the leader. */
 const stranded = {
   'stranded.gap':
     '{{leader}} is the leader, but the ring is broken at {{gap}}. Until that node restarts, {{others}} cannot complete an election.',
@@ -139,7 +140,9 @@ const presets = {
     'Each candidate compares the previous candidate’s ID with its own ID and with the ID before that. Only local maxima advance to the next phase. Eventually one node receives its temporary ID back and announces the winner: the node that this ID originally belonged to.',
 };
 
-/** What it assumes, and where it differs from its source; the README says more. */
+/**
+ * The algorithms' assumptions and their deviations from the sources. The README has the details.
+ */
 const about = {
   'about.assumes.1':
     'Every message is eventually delivered, and no node crashes during an election. Message delays do not need to be bounded.',
@@ -160,7 +163,7 @@ const about = {
     'The election ends as in the equivalent algorithm by Dolev, Klawe and Rodeh: the node that discovers the winning ID announces it. A non-participant joins the election when it receives its first message.',
 };
 
-/** The English texts of the ring elections by key. */
+/** All English texts of the ring elections, by translation key. */
 export const en: { readonly [key: string]: string } = {
   toWin: 'The winner is known once a message has gone all the way around the ring.',
   ...words,

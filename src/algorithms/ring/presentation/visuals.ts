@@ -1,6 +1,7 @@
 /**
- * How the ring elections look: the coin with the id a node stands for, what it swallowed, the id that a
- * message carries. Data and pure functions of a state; nothing is drawn here.
+ * The presentation of the ring elections: each node's ID token, the ID it last discarded, and the
+ * ID that a message carries. This file holds only data and pure functions of node state, and draws
+ * nothing.
  */
 import type {
   AnyMessage,
@@ -50,7 +51,7 @@ const ACK: MessageFace = { word: 'word.ack', initial: 'ACK', shape: 'routine', c
 const PING: MessageFace = { word: 'word.ping', initial: 'PI', shape: 'routine', colour: 'quiet' };
 const PONG: MessageFace = { word: 'word.pong', initial: 'PO', shape: 'routine', colour: 'quiet' };
 
-/** The same look with the id the message carries. */
+/** Extends a message style to show the ID that the message carries. */
 function carrying(face: MessageFace): (message: AnyMessage) => MessageFace {
   return ({ id }) => ({ ...face, carries: Number(id) });
 }
@@ -58,7 +59,7 @@ function carrying(face: MessageFace): (message: AnyMessage) => MessageFace {
 const signs: Face['messages'] = { PING: () => PING, PONG: () => PONG };
 const common: Face['messages'] = { ACK: () => ACK, ...signs };
 
-/** What travels in each of the variants. */
+/** Message styles for each variant. */
 const changRoberts: Face['messages'] = {
   ELECTION: carrying(TAKING),
   ELECTED: carrying(LEADS),
@@ -81,7 +82,7 @@ const peterson: Face['messages'] = {
   ...signs,
 };
 
-/** The coin: the id for which a node stands, and the one it stopped last. */
+/** A token that shows the ID a node represents and the ID it last discarded. */
 function ornaments(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
   const { status, tid, swallowed } = state as RingState;
   const value = tid ?? world.node(node).priority;
@@ -96,14 +97,17 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
   ];
 }
 
-/** The same where ids change hands: who only passes on has none, or one id would stand at two nodes. */
+/**
+ * In Peterson's algorithm IDs move between nodes, so a relay shows no token. Otherwise one ID would
+ * appear on two nodes.
+ */
 function standing(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
   return (state as RingState).status === 'outbid' ? [] : ornaments(state, world, node);
 }
 
 /**
- * Whom a node sends to now: the one that owes it an acknowledgement; else, where the dead are skipped, the
- * next live one; else the next, dead or alive.
+ * Returns the node whose ACK is pending, if any. Otherwise returns the next live node if crashed
+ * nodes are skipped, or the next node if they are not.
  */
 function sendsTo(state: PartState, world: WorldView, node: NodeId): NodeId {
   const { ackWaitUs } = world.params as RingParams;
@@ -213,6 +217,7 @@ export const petersonFace: Face = {
     'about.differs.peterson',
   ]),
   ornaments: standing,
-  // Whoever waits takes the first id that comes for one of the phase in which it was left.
+  // A new election does not help, because a waiting node treats the first ID it receives as part of
+  // its stalled phase.
   stranded: strandedOn(false, false),
 };

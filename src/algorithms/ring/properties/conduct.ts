@@ -1,6 +1,6 @@
 /**
- * G1 and G5: what every node keeps whatever happens around it. Looked at step by step, against the states
- * and messages of the step and not against the rules it says it applied.
+ * Properties G1 and G5: the rules that every ring node must follow under any fault. Each step is
+ * checked against its states and messages, not against the rules that the handler reports.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, stateless } from '../../../properties/history';
@@ -10,7 +10,10 @@ import type { Stepped } from './view';
 
 type Rank = RunFacts['rank'];
 
-/** Why a node may announce: what went round and came back to it. */
+/**
+ * True if the node's own message has returned after a full lap, which entitles the node to announce
+ * a leader.
+ */
 function comesBack(step: Step, { node, before }: Stepped, rank: Rank): boolean {
   const message = handled(step);
   if (message === null) return false;
@@ -31,14 +34,14 @@ function comesBack(step: Step, { node, before }: Stepped, rank: Rank): boolean {
   }
 }
 
-/** Whoever announces a leader has seen come back what it sent round. */
+/** A node may announce a leader only after its own message has traveled around the ring. */
 function announces(step: Step, seen: Stepped, rank: Rank): Breach | null {
   const message = handled(step);
   if (message !== null && isAnnouncement(message)) return null;
-  // What is only sent once more, because nobody acknowledged it, was announced before.
+  // A resend after an ACK timeout is not a new announcement.
   if (step.event.kind === 'timer' && step.event.timer?.name === 'ackWait') return null;
   const announced = sent(step).find(isAnnouncement);
-  // Who leads may say so again.
+  // The current leader may repeat its announcement.
   const leads = seen.before.leader === seen.node && seen.after.leader === seen.node;
   if (announced === undefined || leads || comesBack(step, seen, rank)) return null;
   return breach(step, `${seen.node} announced a coordinator before its own message had returned`, [
@@ -46,7 +49,7 @@ function announces(step: Step, seen: Stepped, rank: Rank): Breach | null {
   ]);
 }
 
-/** The list's leader is the best on it. */
+/** In the list variant, the announced leader must be the top-ranked node on the list. */
 function namesBest(step: Step, { node }: Stepped, rank: Rank): Breach | null {
   const { variant, winner } = paramsOf(step);
   const announced = variant === 'list' ? sent(step).find(isAnnouncement) : undefined;
@@ -64,7 +67,10 @@ function namesBest(step: Step, { node }: Stepped, rank: Rank): Breach | null {
   );
 }
 
-/** Who comes to lead has won, was announced, was named by the scenario, or found nobody else. */
+/**
+ * A node may become the leader only if it won, was announced, is the scenario's initial leader, or
+ * found no other live node.
+ */
 function comesToLead(step: Step, seen: Stepped, rank: Rank): Breach | null {
   const { node, before, after } = seen;
   if (after.leader !== node || before.leader === node) return null;
@@ -75,7 +81,7 @@ function comesToLead(step: Step, seen: Stepped, rank: Rank): Breach | null {
     (message['leader'] === node || message['id'] === rank(node));
   const isAlone = step.event.kind === 'timer' || step.event.kind === 'start';
   if (isNamed || isAlone || comesBack(step, seen, rank)) return null;
-  // What is chosen by hand is told as the command; a timer that ran out has no message.
+  // A manually triggered event is reported as a command, and has no message if it is a timeout.
   if (step.event.kind === 'command' && message === null) return null;
   return breach(step, `${node} became the coordinator before its ID had returned`, [node]);
 }
@@ -97,7 +103,7 @@ export const wonByReturn: Property = {
     }),
 };
 
-/** An id that is worse than the node's own is not passed on by one that stands against it. */
+/** A competing node must not forward an ID that is worse than its own. */
 function passesWorse(step: Step, { node, before }: Stepped, rank: Rank): Breach | null {
   const { variant, winner } = paramsOf(step);
   const type = variant === 'hirschberg-sinclair' ? 'PROBE' : 'ELECTION';
@@ -116,7 +122,10 @@ function passesWorse(step: Step, { node, before }: Stepped, rank: Rank): Breach 
   return null;
 }
 
-/** One thing comes, one goes on: more are made only by who begins, or asks farther. */
+/**
+ * A node forwards at most one message per message received, unless it starts an election or a new
+ * phase.
+ */
 function multiplies(step: Step, { node, before, after }: Stepped): Breach | null {
   if (began(step) || after.phase > before.phase) return null;
   const isSentAgain = step.event.kind === 'timer' || step.event.kind === 'command';

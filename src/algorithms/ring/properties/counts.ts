@@ -1,4 +1,4 @@
-/** G4: how many messages an undisturbed Chang-Roberts election takes. */
+/** Property G4: the number of messages in a fault-free Chang-Roberts election. */
 import type { RingParams } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { breach, history, remembering } from '../../../properties/history';
@@ -6,7 +6,7 @@ import type { Breach, Property } from '../../../properties/types';
 import { ASSUMES, assumedOf, roundOf } from './surroundings';
 import type { Round } from './surroundings';
 
-/** The least and the most of a number of messages. */
+/** Inclusive bounds on a message count. */
 type Bounds = readonly [least: number, most: number];
 
 function outside(step: Step, what: string, count: number, [least, most]: Bounds): Breach | null {

@@ -1,6 +1,6 @@
 /**
- * What must hold of the ring elections, found by the id of the algorithm. The checkers know its states and
- * messages and nothing of its handlers; they stand beside, by what they look at.
+ * The correctness properties of the ring elections, loaded by algorithm ID. The checkers read
+ * states and messages and do not depend on the handlers.
  */
 import { passesOn, wonByReturn } from './conduct';
 import { messageCounts } from './counts';

@@ -1,4 +1,4 @@
-/** G2 and G3: what an undisturbed election comes to, and how soon. */
+/** Properties G2 and G3: a fault-free ring election has the right winner and finishes in time. */
 import type { RingParams, RingState } from '../protocol/types';
 import type { Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { breach, cell, remembering } from '../../../properties/history';
@@ -12,8 +12,8 @@ function findBest(run: RunFacts, nodes: readonly NodeId[]): NodeId | null {
 }
 
 /**
- * How the outcome of a finished election violates G2; empty if it does not. `contenders` are the nodes that
- * may win, crashed or not.
+ * Describes how the outcome of a finished election violates G2, or returns an empty string if it
+ * does not. `contenders` are the nodes that may win, whether or not they have crashed.
  */
 function describeViolation(world: WorldView, run: RunFacts, contenders: readonly NodeId[]): string {
   const isUp = (id: NodeId): boolean => world.node(id).up;
@@ -54,7 +54,7 @@ export const oneWinner: Property = {
         if (led.now === null && round.initiators().length > 0) {
           led.now = run.candidates.filter((id) => step.world.node(id).belief.leader === id);
         }
-        // Alone, it talks to itself only, and what goes round is not seen.
+        // A single node sends only to itself, and those messages are not tracked.
         const isAlone = run.candidates.length === 1;
         if (isAlone || round.initiators().length === 0 || !round.isOver(step.world)) return null;
         // In the passive variant only the initiators and the previous leader compete.
@@ -71,11 +71,12 @@ export const oneWinner: Property = {
   },
 };
 
-/** Within how many message delays an election is over, its announcement gone round. */
+/** The maximum duration of an election, including the announcement, in message delays. */
 function hopsMax({ variant }: RingParams, n: number): number {
   let phases = 0;
   for (let reach = 1; reach < n; reach *= 2) phases += 1;
-  // There and back in ways that double; or two messages round the ring for each phase.
+  // Hirschberg-Sinclair makes round trips of doubling length. Peterson sends two messages around
+  // the ring per phase.
   if (variant === 'hirschberg-sinclair') return 8 * n + 2 * phases + 4;
   if (variant === 'peterson') return 2 * n * (phases + 2);
   return 3 * n;

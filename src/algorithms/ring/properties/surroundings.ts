@@ -1,6 +1,7 @@
 /**
- * What the ring elections assume of the world, and whether it held: a whole ring, nothing lost, and where
- * sends are acknowledged, acknowledgements in time. Read from what happened.
+ * Checks whether the assumptions of the ring elections held during a run: the ring is intact, no
+ * message is lost, and any acknowledgments arrive in time. The check uses what actually happened in
+ * the run.
  */
 import type { RingParams, RingState } from '../protocol/types';
 import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -12,7 +13,7 @@ import { began, handled, isToken, sent, stepped, takesPart } from './view';
 export const ASSUMES =
   'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
 
-/** What is on its way round, and who began. */
+/** Tracks the messages and initiators of the current ring election. */
 export interface Round {
   readonly memory: readonly Rewindable[];
   see(step: Step): void;
@@ -20,17 +21,26 @@ export interface Round {
   isOver(world: WorldView): boolean;
   /** True if a node started another election before the current one was over. */
   hasOverlap(): boolean;
-  /** Who began since all was quiet, in this order: not those that a message made begin. */
+  /**
+   * The nodes that initiated the current election, in order. Excludes nodes that joined because of
+   * a message.
+   */
   initiators(): readonly NodeId[];
-  /** When somebody last began, us; null: nobody has. */
+  /** The time at which a node last started an election, or null if none has. */
   lastBeginUs(): Micros | null;
-  /** Messages that went round since all was quiet: of elections, and to announce. */
+  /** The numbers of election and announcement messages sent in the current election. */
   counts(): { readonly election: number; readonly announced: number };
-  /** Once quiet: the next election is counted by itself. */
+  /** Call this when an election is over, so that the next one is counted separately. */
   close(): void;
-  /** The run, or the part that is looked at, began amid an election that had been broken off. */
+  /**
+   * Describes an interrupted election that was still unfinished when checking began. Empty if there
+   * was none.
+   */
   spoilt(): string;
-  /** Who was the first to begin anew while an announcement went round, in words; empty: nobody was. */
+  /**
+   * Describes the first node that started an election while an announcement was circulating. Empty
+   * if none did.
+   */
   behind(): string;
 }
 
@@ -39,7 +49,10 @@ interface Counted {
   readonly announced: number;
 }
 
-/** When its acknowledgment timer fires, such a node sends the message on to the next node. */
+/**
+ * A node that is waiting for an ACK resends its message to the next node when the ACK timeout
+ * expires.
+ */
 function isAwaitingAck({ up, state }: NodeView): boolean {
   return up && (state as RingState).unacked.length > 0;
 }
@@ -119,20 +132,20 @@ function failing(ledger: Ledger, { ackWaitUs }: RingParams): string {
   if (ackWaitUs === null) return '';
   if (ledger.pauseUsMax > 0) return 'a node paused';
   if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
-  // A little is left for clocks that all run slow.
+  // The comparison is strict to leave a small margin for clocks that all run slow.
   if (ledger.delayUsMax * 2 >= ackWaitUs)
     return 'an acknowledgment can arrive after the ACK timeout';
   return '';
 }
 
-/** Whether all that G2, G3 and G4 assume held so far. */
+/** Reports whether the assumptions of G2, G3 and G4 have held so far. */
 export function assumedOf(
   run: RunFacts,
   ledger: Ledger,
   world: WorldView,
   { spoilt, behind }: Round,
 ): Assumed {
-  // The ring is made of all nodes, also where only some of them are looked at.
+  // The ring consists of all nodes, even if only some of them are being checked.
   const ring = world.candidates;
   const down = ring.find((id) => !world.node(id).up);
   const isWhole = ring.every((a) => ring.every((b) => a === b || world.linked(a, b)));
@@ -143,7 +156,8 @@ export function assumedOf(
     (isWhole ? '' : 'a network link is down') ||
     (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
     spoilt() ||
-    // Its winner is the best of those who stand: who stands, the announcement has not been told.
+    // In the passive variant the best candidate wins, and a circulating announcement does not
+    // account for a later candidate.
     (params.variant === 'passive' ? behind() : '') ||
     // An election message that overtakes the announcement is discarded as part of the previous election.
     (ledger.reordered > 0 && behind() !== '' ? `${behind()}, and messages were reordered` : '');

@@ -1,13 +1,16 @@
-/** Reading a step of a ring election as a checker needs it: plain states and messages, no handlers. */
+/**
+ * Helpers that the ring property checkers use to read states and messages from a step. They do not
+ * depend on the handlers.
+ */
 import type { RingParams, RingState } from '../protocol/types';
 import type { AnyMessage, Step } from '../../../engine/protocol';
 import { readStep } from '../../../properties/steps';
 import type { Stepped as SteppedNode } from '../../../properties/steps';
 
-/** A node that has just made a step. */
+/** A node with its state before and after a step. */
 export type Stepped = SteppedNode<RingState>;
 
-/** The node that stepped, or null if none did. */
+/** Returns null if no node ran in this step. */
 export const stepped = readStep<RingState>;
 
 export function paramsOf(step: Step): RingParams {
@@ -16,17 +19,17 @@ export function paramsOf(step: Step): RingParams {
 
 const TOKENS: readonly string[] = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
 
-/** True for what goes round the ring; false for acknowledgements and signs of life. */
+/** True for messages that travel around the ring, and false for ACK, PING and PONG. */
 export function isToken(message: AnyMessage | null): boolean {
   return message !== null && TOKENS.includes(message.type);
 }
 
-/** True for the message by which others learn who leads. */
+/** True for a message that announces the leader. */
 export function isAnnouncement({ type }: AnyMessage): boolean {
   return type === 'ELECTED' || type === 'COORDINATOR';
 }
 
-/** What goes round and was sent in this step; copies that a link makes are not counted. */
+/** The ring messages sent in this step, excluding duplicates created by the network. */
 export function sent(step: Step): readonly AnyMessage[] {
   const found: AnyMessage[] = [];
   for (const effect of step.effects) {
@@ -36,13 +39,13 @@ export function sent(step: Step): readonly AnyMessage[] {
   return found;
 }
 
-/** The message of the step, if it handled one that goes round. */
+/** Returns null if the step did not handle a ring message. */
 export function handled(step: Step): AnyMessage | null {
   const { event, message, node } = step;
   return event.kind !== 'drop' && node !== null && isToken(message) ? message : null;
 }
 
-/** True if the step began an election of its own. */
+/** True if the node started an election in this step. */
 export function began(step: Step): boolean {
   return step.effects.some((effect) => effect.do === 'attempt');
 }

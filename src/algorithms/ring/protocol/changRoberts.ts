@@ -1,16 +1,16 @@
 /**
- * Chang and Roberts: one id travels round the ring, and who sees its own come back has won. E. Chang,
- * R. Roberts, "An improved algorithm for decentralized extrema-finding in circular configurations of
- * processes", CACM 22(5), 1979. Two variants: the textbooks' (Coulouris et al.), where a node that took no
- * part yet puts its own better id in place of a worse one, and the one of the TLA+ specification by S.
- * Merz (variant `passive`), where who did not begin only passes on.
+ * The Chang-Roberts election: IDs travel around the ring, and the node that receives its own ID
+ * back wins. E. Chang, R. Roberts, "An improved algorithm for decentralized extrema-finding in
+ * circular configurations of processes", CACM 22(5), 1979. In the textbook variant (Coulouris et
+ * al.), a non-participant replaces a worse ID with its own. In the `passive` variant, from the TLA+
+ * specification by S. Merz, a node that is not an initiator only forwards messages.
  */
 import { giveWay, run, settleOn, takesPart } from './leading';
 import { beats, ownId } from './order';
 import { passOn, receive, send } from './passing';
 import type { Elected, Election, RingContext, RingMessageContext, RingState } from './types';
 
-/** Sends the own id on its way. */
+/** Becomes a candidate and sends the node's own ID to its successor. */
 export function begin(s: RingState, why: string, ctx: RingContext): void {
   ctx.rule('CR1');
   run(s, why, ctx);
@@ -37,12 +37,11 @@ export function onElection(s: RingState, m: Election, ctx: RingMessageContext): 
   if (!ctx.when('CR4', takesPart(s), { status })) answerWorse(s, ctx);
 }
 
-/** In the passive variant: a candidate, or the one that has won. */
 function stands(s: RingState, ctx: RingContext): boolean {
   return s.status === 'running' || s.leader === ctx.self;
 }
 
-/** A worse id has come to a node that takes no part yet, or, in the passive variant, to the leader. */
+/** Handles a worse ID that reaches a non-participant or, in the passive variant, the leader. */
 function answerWorse(s: RingState, ctx: RingContext): void {
   const id = ownId(ctx);
   if (ctx.params.variant === 'passive') {
@@ -55,7 +54,7 @@ function answerWorse(s: RingState, ctx: RingContext): void {
   send(s, { type: 'ELECTION', id }, 'right', ctx);
 }
 
-/** The own id has come all the way round. */
+/** Called when the node's own ID has traveled all the way around the ring. */
 function win(s: RingState, ctx: RingMessageContext): void {
   const id = ownId(ctx);
   settleOn(s, id, 'ownId', ctx);

@@ -1,7 +1,8 @@
 /**
- * Hirschberg and Sinclair: whoever still stands asks twice as far as before, both ways, and goes on only
- * if nobody there is better. D. Hirschberg, J. Sinclair, "Decentralized extrema-finding in circular
- * configurations of processors", CACM 23(11), 1980; N. Lynch, "Distributed Algorithms", chapter 3.
+ * The Hirschberg-Sinclair election: in each phase, every remaining candidate probes twice as far in
+ * both directions, and continues only if it finds no better ID. D. Hirschberg, J. Sinclair,
+ * "Decentralized extrema-finding in circular configurations of processors", CACM 23(11), 1980; N.
+ * Lynch, "Distributed Algorithms", chapter 3.
  */
 import { giveWay, run, settleOn, takesPart } from './leading';
 import { beats, holderOf, opposite, ownId } from './order';
@@ -20,7 +21,7 @@ function wayOf({ right }: { readonly right: boolean }): Way {
   return right ? 'right' : 'left';
 }
 
-/** Begins with its neighbours. */
+/** Becomes a candidate and probes the two immediate neighbors. */
 export function begin(s: RingState, why: string, ctx: RingContext): void {
   ctx.rule('HS1');
   run(s, why, ctx);
@@ -28,7 +29,7 @@ export function begin(s: RingState, why: string, ctx: RingContext): void {
   probe(s, ctx);
 }
 
-/** Asks as far as this phase goes, both ways. */
+/** Sends a PROBE 2^phase hops in each direction. */
 function probe(s: RingState, ctx: RingContext): void {
   s.answered = [];
   let hopsLeft = 1;
@@ -51,17 +52,17 @@ export function onProbe(s: RingState, m: Probe, ctx: RingMessageContext): void {
   }
   const goesOn = ctx.when('HS2', hopsLeft > 1, { hopsLeft, lastHop: 1 });
   if (!goesOn) ctx.rule('HS3');
-  // One of its two questions can come late, when its victory is known already.
+  // One of the winner's two probes can arrive after the winner has been announced.
   if (s.leader !== holderOf(id, ctx)) giveWay(s, 'better', ctx);
   const way = wayOf(m);
   if (goesOn) toNext({ type: 'PROBE', id, phase, hopsLeft: hopsLeft - 1, right }, way, ctx);
   else toNext({ type: 'REPLY', id, phase, right: !right }, opposite(way), ctx);
 }
 
-/** The own question has come all the way round: nobody on the ring is better. */
+/** The node's own PROBE has circled the ring, so no node has a better ID. */
 function meetItself(s: RingState, ctx: RingMessageContext): void {
   if (!ctx.when('HS7', s.status === 'running', { status: s.status })) {
-    // The question that went the other way has come round already.
+    // The PROBE sent in the other direction has already returned.
     ctx.rule('HS8');
     return;
   }

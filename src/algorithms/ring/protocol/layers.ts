@@ -1,6 +1,6 @@
 /**
- * The tables of handlers, one for each protocol: which message and which timer leads where. Start reading
- * here, then `changRoberts.ts`.
+ * Maps each message and timer to its handler, for each ring protocol. Start reading here, then
+ * continue with Chang-Roberts.
  */
 import type { MessageMap, Part } from '../../../engine/protocol';
 import { onPing, onPingDue, onPong } from '../../shared/pinging';
@@ -34,7 +34,7 @@ type Signs = 'ping' | 'pingWait';
 const onSigns = { PING: onPing, PONG: onPong };
 const onCommon = { ACK: onAck, ...onSigns };
 
-/** Everything but the messages, for a ring that stays whole. */
+/** The state, timers and startup handlers of a protocol that requires an intact ring. */
 function around(begin: Begin) {
   const { onStart, onRestart, onSeat, onSuspect } = beginnings(begin);
   return {
@@ -49,7 +49,7 @@ function around(begin: Begin) {
   };
 }
 
-/** The same for one that can close up over dead nodes. */
+/** Extends the base layer with the timers needed to skip crashed nodes and retry an election. */
 function closing(begin: Begin) {
   const whole = around(begin);
   const { onNoResult } = beginnings(begin);
@@ -86,7 +86,7 @@ export const hirschbergSinclairPart: RingPart<HirschbergSinclairMessages, Signs>
 export const petersonPart: RingPart<PetersonMessages, Signs> = {
   ...around(peterson.begin),
   messages: PETERSON,
-  // Compares what comes first with what comes second.
+  // Peterson needs FIFO links, because it compares the first message of a phase with the second.
   ordered: true,
   on: { ELECTION: peterson.onElection, ELECTED: peterson.onElected, ...onSigns },
 };

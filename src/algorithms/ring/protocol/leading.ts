@@ -1,13 +1,16 @@
 /**
- * What every ring election shares: a bid begins, a node is outbid, a leader is known. Who wins, and how
- * that is found out, is each protocol's own.
+ * Role transitions that all ring elections share: becoming a candidate, becoming a relay and
+ * adopting a leader. Each protocol decides for itself which node wins.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { unwatch, watch } from '../../shared/pinging';
 import { holderOf } from './order';
 import type { RingContext, RingState } from './types';
 
-/** Takes part with the own id. `why` is the reason of the role shown on the page. */
+/**
+ * Joins the election with the node's own ID. `why` is the reason that the UI shows for the role
+ * change.
+ */
 export function run(s: RingState, why: string, ctx: RingContext): void {
   openBid(s, ctx);
   unwatch(s, ctx);
@@ -18,7 +21,7 @@ export function run(s: RingState, why: string, ctx: RingContext): void {
   if (ctx.params.restartUs !== null) ctx.setTimer('restart', ctx.params.restartUs);
 }
 
-/** Takes part, but stands no longer, or never stood. */
+/** Makes the node a participant that forwards messages but does not compete. */
 export function giveWay(s: RingState, why: string, ctx: RingContext): void {
   if (s.status === 'outbid') return;
   unwatch(s, ctx);
@@ -28,7 +31,7 @@ export function giveWay(s: RingState, why: string, ctx: RingContext): void {
   ctx.believes(null, null);
 }
 
-/** Knows from now on who leads. */
+/** Ends the node's part in the election and makes it the leader or a follower. */
 export function settle(s: RingState, leader: NodeId | null, why: string, ctx: RingContext): void {
   unwatch(s, ctx);
   if (ctx.params.restartUs !== null) ctx.cancelTimer('restart');
@@ -43,25 +46,29 @@ export function settle(s: RingState, leader: NodeId | null, why: string, ctx: Ri
   if (!leads) watch(ctx);
 }
 
-/** As `settle`, for a leader named by its id. */
+/** Like `adoptLeader`, but takes the leader's numeric ID. */
 export function settleOn(s: RingState, id: number, why: string, ctx: RingContext): void {
   settle(s, holderOf(id, ctx), why, ctx);
 }
 
-/** Nobody else acknowledges anything: this node is the whole ring. */
+/**
+ * Called when no other node acknowledges a message, so this node assumes that it is alone on the
+ * ring.
+ */
 export function settleAlone(s: RingState, ctx: RingContext): void {
   s.members = [ctx.self];
   settle(s, ctx.self, 'alone', ctx);
 }
 
-/** True while it takes part in an election. */
+/** True while the node is a candidate or a relay in an election. */
 export function takesPart(s: RingState): boolean {
   return s.status === 'running' || s.status === 'outbid';
 }
 
 /**
- * Numbers what this node begins, for the page: rings have no terms, so the number is made of the node's
- * place and its own count and is never sent. Different for every bid of every node.
+ * Gives this election an attempt number for the UI. Ring elections have no terms, so the number is
+ * derived from the node's index and its election count. It is unique across nodes and is never
+ * sent.
  */
 function openBid(s: RingState, ctx: RingContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);

@@ -1,7 +1,7 @@
 /**
- * The list that goes round: every live node writes itself on it, and who began reads off the best. A.
- * Tanenbaum, M. van Steen, "Distributed Systems", ring election, after G. Le Lann, "Distributed systems:
- * towards a formal approach", 1977.
+ * The circulating list election: every live node appends itself to a list, and the initiator picks
+ * the top-ranked node when the list returns. A. Tanenbaum, M. van Steen, "Distributed Systems",
+ * ring election, based on G. Le Lann, "Distributed systems: towards a formal approach", 1977.
  */
 import { giveWay, run, settle } from './leading';
 import { best } from './order';
@@ -14,7 +14,7 @@ import type {
   RingState,
 } from './types';
 
-/** Sends a list on its way with only itself on it. */
+/** Sends the successor a list that contains only this node. */
 export function begin(s: RingState, why: string, ctx: RingContext): void {
   ctx.rule('LI1');
   run(s, why, ctx);
@@ -24,7 +24,8 @@ export function begin(s: RingState, why: string, ctx: RingContext): void {
 export function onElection(s: RingState, m: ListElection, ctx: RingMessageContext): void {
   const { initiator, list } = m;
   acknowledge(m, ctx);
-  // Who began was passed over, dead or slow: nobody is left to read the list off.
+  // Discard a list that has skipped its crashed or slow initiator, because no other node can
+  // complete that election.
   if (
     ctx.given('LI4', initiator !== ctx.self, { initiator }) &&
     ctx.when('LI4', list.includes(ctx.self), { members: list })

@@ -1,10 +1,14 @@
-/** What travels round the rings, and the signs of life: the fields of each message, in hash order. */
+/**
+ * The message schemas of the ring elections. Fields are listed in the order in which they are
+ * hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/orNull';
 
 /**
- * Who made a message and its number there, kept while it travels, so that it can be acknowledged and told
- * from another like it. Both null where nothing is acknowledged.
+ * Identifies a message by its originator and sequence number, for acknowledgment and duplicate
+ * detection. The tag is kept when the message is forwarded. Both fields are null if acknowledgments
+ * are off.
  */
 export const MARK = { origin: idOrNull, number: intOrNull } as const;
 const SIGNS = { PING: {}, PONG: {} } as const;
@@ -23,7 +27,7 @@ export const LIST = {
 } as const;
 
 export const HIRSCHBERG_SINCLAIR = {
-  /** `right`: it travels in the order of the nodes. */
+  /** `right` is true if the message travels in the order of the node list. */
   PROBE: { id: 'int', phase: 'int', hopsLeft: 'int', right: 'bool' },
   REPLY: { id: 'int', phase: 'int', right: 'bool' },
   ELECTED: { id: 'int' },
@@ -31,14 +35,20 @@ export const HIRSCHBERG_SINCLAIR = {
 } as const;
 
 export const PETERSON = {
-  /** `second`: the second message of a phase, the id received, handed on. */
+  /**
+   * `second` is true for the second message of a phase, which forwards the ID received in the
+   * first.
+   */
   ELECTION: { id: 'int', second: 'bool' },
-  /** `by`: who found out and says so; with it the announcement ends. */
+  /**
+   * `by` is the node that announced the winner. The announcement stops when it returns to that
+   * node.
+   */
   ELECTED: { id: 'int', by: 'id' },
   ...SIGNS,
 } as const;
 
-/** For all variants. */
+/** The message types that count as election messages, across all variants. */
 export const ELECTION_MESSAGES: ElectionMessages<
   keyof typeof CHANG_ROBERTS | keyof typeof LIST | keyof typeof HIRSCHBERG_SINCLAIR
 > = {

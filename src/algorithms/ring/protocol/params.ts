@@ -1,8 +1,11 @@
-/** The parameters of the ring elections: what a scenario may say, and how it reaches the handlers. */
+/**
+ * The parameters that a scenario can set for the ring elections, and their conversion to the values
+ * that handlers read.
+ */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { RingParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours, the longest duration that a scenario may specify. */
 const LONGEST_MS = 14_400_000;
 const OURS = 'Conclave’s default. The algorithms do not specify a failure detector';
 
@@ -21,12 +24,15 @@ function time(name: string, ms: number | null, source: string, typical?: number)
   };
 }
 
-/** How long the next node may take to acknowledge, ms. */
+/** The default time that a node waits for its successor's ACK. */
 const ACK_WAIT_MS = 50;
-/** When who began begins again, ms. */
+/** The default time after which an initiator retries its election. */
 const RESTART_MS = 2000;
 
-/** How a ring closes up over dead nodes: `on` as the list does it, else only if told to. */
+/**
+ * The parameters for skipping crashed nodes and retrying. They are on by default only in the list
+ * variant.
+ */
 function repair(on: boolean): readonly ParamSpec[] {
   return [
     time(
@@ -45,9 +51,10 @@ function repair(on: boolean): readonly ParamSpec[] {
 }
 
 /**
- * The parameters of a variant. The list closes up over dead nodes unless told otherwise, Chang-Roberts if told
- * to. Hirschberg-Sinclair and Peterson need a ring that stays whole: there, a message that reached two
- * nodes, because a slow one was skipped, would make each of them send new ones, without end.
+ * Returns the parameters of a variant. The list variant skips crashed nodes by default, and
+ * Chang-Roberts does so optionally. Hirschberg-Sinclair and Peterson need an intact ring: skipping
+ * a slow node would deliver a message to two nodes, and each would keep generating new messages
+ * forever.
  */
 export function paramsOf(closesUp: 'always' | 'can' | 'never'): readonly ParamSpec[] {
   return [
@@ -85,7 +92,7 @@ export function paramsOf(closesUp: 'always' | 'can' | 'never'): readonly ParamSp
   ];
 }
 
-/** Validated parameters in milliseconds to what handlers read. */
+/** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
 export function resolveParams(given: { readonly [name: string]: Json }): RingParams {
   const us = (name: string, usual: number): number =>
     Math.round(Number(given[name] ?? usual) * 1000);

@@ -1,9 +1,9 @@
 /**
- * How a message gets to the next node. Without acknowledgements it is simply sent to the neighbour, dead
- * or alive. With them (`ackWaitMs`) a neighbour that does not acknowledge in time is skipped: the ring
- * closes up over the dead. Tanenbaum and van Steen, ring election. Ours is that a message then bears the
- * mark of who made it, and that nobody passes on the same one twice: else each slow acknowledgement would
- * double it, and a message whose maker has died would circle for ever.
+ * Forwards messages around the ring. Without acknowledgments, a message goes to the neighbor even
+ * if it has crashed. With them (`ackWaitMs`), a neighbor that does not acknowledge in time is
+ * skipped (Tanenbaum and van Steen, ring election). Conclave also tags each message so that no node
+ * forwards it twice. Otherwise every late ACK would duplicate the message, and a message whose
+ * originator has crashed would circulate forever.
  */
 import { settleAlone } from './leading';
 import { neighbour } from './order';
@@ -18,28 +18,34 @@ import type {
   Way,
 } from './types';
 
-/** A token as its protocol makes it; it gets its mark when it is sent. */
+/** A ring message as a protocol creates it. The tag is added when the message is sent. */
 export type Unmarked = Token extends infer T
   ? T extends Token
     ? Omit<T, keyof Marked>
     : never
   : never;
 
-/** So many marks are remembered. A node sees fewer messages in one election of 50 nodes. */
+/**
+ * How many message tags a node remembers. A node receives fewer messages than this in one election
+ * among 50 nodes.
+ */
 const SEEN_MAX = 128;
-/** After a crash a node numbers on from another place, or its messages would be taken for old ones. */
+/**
+ * Sequence numbers start at a random value, so that messages sent after a restart are not mistaken
+ * for duplicates.
+ */
 const FIRST_NUMBER_MAX = 1_000_000_000;
 
 function markOf({ origin, number }: Marked): string {
   return `${origin}/${number}`;
 }
 
-/** Gives something to the next node on a ring that is taken to be whole. */
+/** Sends a message without expecting an ACK, for protocols that assume an intact ring. */
 export function toNext(token: PlainToken, way: Way, ctx: RingContext): void {
   ctx.send(neighbour(ctx.all, ctx.self, way), token);
 }
 
-/** Sends something new round the ring. */
+/** Sends a new message around the ring, with a new tag if acknowledgments are on. */
 export function send(s: RingState, token: Unmarked, way: Way, ctx: RingContext): void {
   if (ctx.params.ackWaitUs === null) {
     handOver(s, { ...token, origin: null, number: null } as Token, way, ctx);
@@ -49,7 +55,7 @@ export function send(s: RingState, token: Unmarked, way: Way, ctx: RingContext):
   handOver(s, { ...token, origin: ctx.self, number: s.serial } as Token, way, ctx);
 }
 
-/** Passes on what came, changed or not; it stays the same message. */
+/** Forwards a received message. It keeps its tag even if its contents have changed. */
 export function passOn(
   s: RingState,
   token: Unmarked,
@@ -69,20 +75,22 @@ function handOver(s: RingState, token: Token, way: Way, ctx: RingContext): void 
   ctx.setTimer('ackWait', ackWaitUs, markOf(token));
 }
 
-/** Says that a message has come; false if the same one has come before, and is dropped. */
+/** Acknowledges a message. Returns false if it is a duplicate and must be discarded. */
 export function receive(s: RingState, m: Marked, ctx: RingMessageContext): boolean {
   acknowledge(m, ctx);
   return isNew(s, m, ctx);
 }
 
-/** Says that a message has come, if that is wanted. */
+/** Replies with ACK if the message is tagged, which means that acknowledgments are on. */
 export function acknowledge({ origin, number }: Marked, ctx: RingMessageContext): void {
   const isMarked = origin !== null && number !== null;
   ctx.when('PA1', isMarked);
   if (isMarked) ctx.reply({ type: 'ACK', origin, number });
 }
 
-/** False if the same message has come before, and is dropped. */
+/**
+ * Remembers the message's tag. Returns false if the message is a duplicate and must be discarded.
+ */
 export function isNew(s: RingState, { origin, number }: Marked, ctx: RingMessageContext): boolean {
   const mark = origin === null || number === null ? null : markOf({ origin, number });
   if (ctx.when('PA6', mark !== null && s.seen.includes(mark), { origin })) return false;
@@ -90,7 +98,7 @@ export function isNew(s: RingState, { origin, number }: Marked, ctx: RingMessage
   return true;
 }
 
-/** The next node has it. */
+/** Cancels the ACK timeout once the successor has confirmed receipt. */
 export function onAck(s: RingState, m: Ack, ctx: RingMessageContext): void {
   const mark = markOf(m);
   const isAwaited = s.unacked.some((one) => markOf(one.token) === mark && one.to === ctx.from);
@@ -102,11 +110,11 @@ export function onAck(s: RingState, m: Ack, ctx: RingMessageContext): void {
   ctx.cancelTimer('ackWait', mark);
 }
 
-/** No acknowledgement in time: the node after it gets the message, and so on round the ring. */
+/** Handles the ACK timeout by skipping the unresponsive node and resending to its successor. */
 export function onAckWait(s: RingState, ctx: RingContext, key: string): void {
   const unanswered = s.unacked.find((one) => markOf(one.token) === key);
   const { ackWaitUs } = ctx.params;
-  if (unanswered === undefined || ackWaitUs === null) return; // Made to ring by hand.
+  if (unanswered === undefined || ackWaitUs === null) return; // The timer was fired manually.
   const { to: silent, way, token } = unanswered;
   const to = neighbour(ctx.all, silent, way);
   const others = s.unacked.filter((one) => one !== unanswered);

@@ -1,8 +1,9 @@
 /**
- * Peterson, and Dolev, Klawe and Rodeh: with one-way links, whoever stands compares the id before it with
- * the one before that, and only local winners go on, each with the id it has beaten the others with. G.
- * Peterson, "An O(n log n) unidirectional algorithm for the circular extrema problem", TOPLAS 4(4), 1982;
- * D. Dolev, M. Klawe, M. Rodeh, Journal of Algorithms 3(3), 1982. Needs links that keep the order.
+ * Peterson's election for unidirectional rings, also published by Dolev, Klawe and Rodeh. Each
+ * candidate compares the previous candidate's ID with its own and with the ID before that. Only
+ * local winners advance, as temporary IDs. Requires FIFO links. G. Peterson, "An O(n log n)
+ * unidirectional algorithm for the circular extrema problem", TOPLAS 4(4), 1982; D. Dolev, M.
+ * Klawe, M. Rodeh, Journal of Algorithms 3(3), 1982.
  */
 import { giveWay, run, settleOn, takesPart } from './leading';
 import { beats, ownId } from './order';
@@ -15,14 +16,14 @@ import type {
   RingState,
 } from './types';
 
-/** Stands for its own id. */
+/** Becomes a candidate with the node's own ID as its temporary ID. */
 export function begin(s: RingState, why: string, ctx: RingContext): void {
   ctx.rule('PD1');
   run(s, why, ctx);
   standFor(s, ownId(ctx), ctx);
 }
 
-/** A new phase: says for which id it stands. */
+/** Starts a phase by sending the temporary ID `tid` to the successor. */
 function standFor(s: RingState, tid: number, ctx: RingContext): void {
   s.tid = tid;
   s.ntid = null;
@@ -30,7 +31,7 @@ function standFor(s: RingState, tid: number, ctx: RingContext): void {
 }
 
 export function onElection(s: RingState, m: PetersonElection, ctx: RingMessageContext): void {
-  // Woken by the first message it gets, it takes part before it looks at it.
+  // A non-participant joins the election before it handles its first message.
   if (!takesPart(s)) begin(s, 'asked', ctx);
   const { id, second } = m;
   if (ctx.when('PD5', s.status === 'outbid', { status: s.status })) {
@@ -51,7 +52,10 @@ export function onElection(s: RingState, m: PetersonElection, ctx: RingMessageCo
   toNext({ type: 'ELECTION', id, second: true }, 'right', ctx);
 }
 
-/** Is the id before it better than its own and than the one before that? */
+/**
+ * The node advances to the next phase only if the previous candidate's ID outranks both its own
+ * temporary ID and `nntid`, the ID before that.
+ */
 function compare(s: RingState, nntid: number, ctx: RingMessageContext): void {
   const { tid, ntid } = s;
   const isUnexpected = tid === null || ntid === null;

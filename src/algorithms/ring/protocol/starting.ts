@@ -1,21 +1,24 @@
 /**
- * How a node begins: for the first time, after a crash, or in a ring that has run before; and what makes
- * it begin an election later. `begin` is the protocol's own.
+ * Handlers for the events that can start a ring election: startup, restart, a suspected leader
+ * failure and the election timeout. Each protocol supplies its own `startElection`.
  */
 import type { Seating } from '../../../engine/protocol';
 import { settle, takesPart } from './leading';
 import type { RingContext, RingState } from './types';
 
-/** What each protocol does when an election begins at this node. */
+/** A protocol's function for starting an election at this node. */
 export type Begin = (s: RingState, why: string, ctx: RingContext) => void;
 
 export interface Beginnings {
   onStart(s: RingState, ctx: RingContext): void;
   onRestart(s: RingState, ctx: RingContext): void;
   onSeat(s: RingState, seating: Seating, ctx: RingContext): void;
-  /** The leader seems dead: a PING was not answered in time, or a person says so. */
+  /**
+   * Runs when the node suspects its leader, because a PING timed out or the user fired the timeout
+   * manually.
+   */
   onSuspect(s: RingState, ctx: RingContext): void;
-  /** Nobody was announced in all this time. */
+  /** Runs when the election timeout expires before a leader is announced. */
   onNoResult(s: RingState, ctx: RingContext): void;
 }
 
@@ -35,7 +38,7 @@ export function beginnings(begin: Begin): Beginnings {
   };
   return {
     onStart,
-    // Nothing is remembered, and nobody would tell: who comes back asks.
+    // A restarted node has no state and no other way to find the leader, so it starts an election.
     onRestart: (s, ctx) => {
       ctx.rule('ST3');
       begin(s, 'returned', ctx);

@@ -1,8 +1,8 @@
-/** The state of a node at birth, and how it is copied. Nothing here decides anything. */
+/** Creates and copies the state of a ring node. */
 import type { Env } from '../../../engine/protocol';
 import type { RingParams, RingState } from './types';
 
-/** A node that knows its own id and nobody's leader. */
+/** A new node knows its own ID and has no leader. */
 export function init(env: Env<RingParams>): RingState {
   return {
     stable: { id: env.self },

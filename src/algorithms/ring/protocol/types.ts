@@ -1,7 +1,7 @@
 /**
- * The words of the ring elections as data: what a node keeps, what it says, what it can be told. Types
- * only, so that checkers can read a state without knowing a handler. Five protocols share one state;
- * what only some of them use says so.
+ * State, message and parameter types of the ring elections. This file has only types, so that
+ * checkers can read a state without importing handlers. All five protocols share one state type,
+ * and protocol-specific fields are labeled.
  */
 import type {
   Context,
@@ -15,41 +15,51 @@ import type { CHANG_ROBERTS, HIRSCHBERG_SINCLAIR, LIST, MARK, PETERSON } from '.
 import type { PingParams, Pinging } from '../../shared/pinging';
 
 /**
- * `idle`: knows no leader and takes no part. `running`: its own id is in the running. `outbid`: takes
- * part, but knows of a better id, or only passes on what others send. `settled`: knows who leads.
+ * `idle`: the node knows no leader and is not a participant. `running`: it is a candidate.
+ * `outbid`: it is a participant that has seen a better ID or only relays messages. `settled`: it
+ * knows the leader.
  */
 export type Status = 'idle' | 'running' | 'outbid' | 'settled';
 
-/** The two ways round: in the order of the nodes, and against it. */
+/** `right` follows the order of the node list, and `left` is the reverse. */
 export type Way = 'right' | 'left';
 
-/** A message that was passed on and not acknowledged yet. */
+/** A message that has been sent but not yet acknowledged. */
 export interface Unacked {
   readonly to: NodeId;
   readonly way: Way;
   readonly token: Token;
 }
 
-/** All that a node keeps. Everything outside `stable` is lost in a crash. */
+/** The state of a ring node. Everything outside `stable` is lost in a crash. */
 export interface RingState extends Pinging {
-  /** The algorithms need nothing on disk but the node's own id. */
+  /** The node's own ID is the only state that the algorithms need on disk. */
   stable: { readonly id: NodeId };
   status: Status;
-  /** How often it has begun an election since it started. Bookkeeping for the page's records. */
+  /**
+   * The number of elections that this node has started since it started up. Used only to number
+   * attempts in the UI.
+   */
   bids: number;
-  /** Where sends are acknowledged: the number of the last message it made, and those still unanswered. */
+  /**
+   * With acknowledgments on: the sequence number of the last message this node created, and the
+   * messages awaiting an ACK.
+   */
   serial: number;
   unacked: readonly Unacked[];
-  /** The marks of what has come to it lately: nothing is passed on twice. */
+  /** The tags of recently received messages, so that none is forwarded twice. */
   seen: readonly string[];
-  /** The id it stopped last; for the picture. */
+  /** The last ID that this node discarded. Used only for display. */
   swallowed: number | null;
-  /** List: those who stood on the list of the election that named the leader. */
+  /** List variant: the nodes that were on the list when the leader was chosen. */
   members: readonly NodeId[];
-  /** Hirschberg-Sinclair: how many phases it has survived, and the sides that answered in this one. */
+  /**
+   * Hirschberg-Sinclair: the number of phases survived, and the directions that have replied in the
+   * current phase.
+   */
   phase: number;
   answered: readonly Way[];
-  /** Peterson: the id it stands for, and the first one it received in this phase. */
+  /** Peterson: the node's temporary ID, and the first ID that it received in the current phase. */
   tid: number | null;
   ntid: number | null;
 }
@@ -74,36 +84,43 @@ export type PetersonMessages = MessagesOf<typeof PETERSON>;
 export type PetersonElection = PetersonMessages['ELECTION'];
 export type PetersonElected = PetersonMessages['ELECTED'];
 
-/** What travels round a ring that can close up over dead nodes. */
+/** A message of a protocol that can skip crashed nodes (Chang-Roberts or the circulating list). */
 export type Token =
   | ({ readonly type: 'ELECTION' } & (Election | ListElection))
   | ({ readonly type: 'ELECTED' } & Elected)
   | ({ readonly type: 'COORDINATOR' } & ListCoordinator);
 
-/** What travels round a ring that cannot. */
+/** A message of a protocol that requires an intact ring (Hirschberg-Sinclair or Peterson). */
 export type PlainToken =
   | ({ readonly type: 'PROBE' } & Probe)
   | ({ readonly type: 'REPLY' } & Reply)
   | ({ readonly type: 'ELECTION' } & PetersonElection)
   | ({ readonly type: 'ELECTED' } & (PlainElected | PetersonElected));
 
-/** `pingWait` is the suspicion that the leader is dead. */
+/** When `pingWait` fires, the node suspects that the leader has crashed. */
 export type RingTimer = 'ping' | 'pingWait' | 'ackWait' | 'restart';
 
-/** Parameters as handlers read them: microseconds on the local clock. */
+/** Resolved parameters. Durations are in microseconds on the node's local clock. */
 export interface RingParams extends PingParams {
   readonly variant: 'chang-roberts' | 'passive' | 'list' | 'hirschberg-sinclair' | 'peterson';
-  /** Which id wins. */
+  /** Whether the highest or the lowest ID wins. */
   readonly winner: 'max' | 'min';
-  /** Who begins an election when it starts: all, nobody (until a leader is missed), or these. */
+  /**
+   * The nodes that start an election at startup: all, none (`detector`: only on a suspected leader
+   * failure), or those listed.
+   */
   readonly initiators: 'all' | 'detector' | readonly NodeId[];
-  /** How long the next node may take to acknowledge before it is skipped; null: nothing is acknowledged. */
+  /**
+   * How long a node waits for an ACK before it skips its successor. Null turns acknowledgments off.
+   */
   readonly ackWaitUs: Micros | null;
-  /** After so long without a leader, who began begins again; null: never. */
+  /**
+   * How long an initiator waits for a leader before it retries. Null means that it never retries.
+   */
   readonly restartUs: Micros | null;
 }
 
-/** What travels, as any of the protocols may send it. */
+/** The messages that any of the ring protocols may send. */
 export type RingMessages = Pick<ChangRobertsMessages, 'ACK' | 'PING' | 'PONG'> & {
   ELECTION: object;
   ELECTED: object;

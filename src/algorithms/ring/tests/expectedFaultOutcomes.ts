@@ -1,10 +1,13 @@
-/** What theory lets one expect of the rings under each fault, and why some cells come out otherwise. */
+/**
+ * The outcome that theory predicts for the ring elections under each fault, and the reasons why
+ * some observed outcomes differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
-  // A ring that cannot close up is stuck, never split.
+  // A ring that cannot skip crashed nodes stalls, but never has split brain.
   ['ring', 'H S, H S, H S, H, H S, V, H, H S, H S, H, H, H, H, X'],
-  // One that closes up over whom it takes for dead can close into two.
+  // A ring that skips suspected nodes can split into two rings.
   ['ring list', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
 ];
 

@@ -1,7 +1,10 @@
-/** The ring elections: every variant, closing up over dead nodes, two rings, ids placed at random. */
+/**
+ * Golden scenarios for the ring elections. They cover every variant, skipping crashed nodes, a
+ * partitioned ring and random ID placement.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
-/** Ids of 10 to 70 that neither rise nor fall along the ring. */
+/** IDs from 10 to 70, in neither ascending nor descending order around the ring. */
 const MIXED: Trouble['nodes'] = [40, 10, 70, 30, 60, 20, 50].map((priority, index) => ({
   id: `n${index + 1}`,
   priority,

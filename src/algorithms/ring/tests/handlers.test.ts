@@ -1,6 +1,6 @@
 /**
- * Single rules of the ring elections that a smooth election never comes to: who comes back, who is passed
- * over, what is old news. Delays are 10 ms, so that every instant is known.
+ * Tests the ring election rules that a fault-free election never reaches: restarts, skipped nodes
+ * and stale messages. Every delay is 10 ms, so all times are predictable.
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
@@ -8,7 +8,7 @@ import type { Command } from '../../../scenario/types';
 import type { Played } from './runs';
 import { playDocument, ringOf, rising } from './runs';
 
-/** The rules a node applied, in order. */
+/** The IDs of the rules that a node applied, in order. */
 function rulesAt({ steps }: Played, node: NodeId): readonly string[] {
   return steps
     .filter((step) => step.node === node)
@@ -19,21 +19,21 @@ const crash = (atMs: number, node: NodeId): Command => ({ atMs, do: 'crash', nod
 const suspect = (atMs: number, node: NodeId): Command => ({ atMs, do: 'timeout', node });
 
 describe('Chang-Roberts', () => {
-  it('CR3: a node that took no part puts its better id in place of a worse one', () => {
+  it("CR3: a non-participant replaces a worse ID with its own", () => {
     const run = ringOf({ ids: rising(3), params: { initiators: ['n1'] } }).to(900);
     expect(rulesAt(run, 'n2').slice(0, 3)).toEqual(['ST2', 'CR3', 'CR2']);
     expect(run.state('n2').swallowed).toBe(1);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
   });
 
-  it('SU2: who takes part in an election begins no other', () => {
+  it("SU2: a participant does not start another election", () => {
     const commands = [suspect(100, 'n1'), suspect(105, 'n1')];
     const run = ringOf({ ids: rising(3), leader: 'n3', commands }).to(900);
     expect(rulesAt(run, 'n1').slice(0, 4)).toEqual(['ST4', 'SU1', 'CR1', 'SU2']);
     expect(run.counts()['ELECTION']).toBe(5);
   });
 
-  it('SU3: a message that is lost in a dead node is sent anew, and lost again', () => {
+  it("SU3: retries an election whose message was lost at a crashed node, and loses it again", () => {
     const given = { ids: rising(3), leader: 'n3', params: { restartMs: 300 } };
     const run = ringOf({ ...given, commands: [crash(50, 'n3'), suspect(100, 'n1')] }).to(750);
     const again = run.steps.filter(({ event }) => event.timer?.name === 'restart');
@@ -47,14 +47,14 @@ describe('Chang-Roberts', () => {
     expect(run.beliefs()).toEqual([null, null]);
   });
 
-  it('ST3: who comes back begins an election, and wins it if its id is the best', () => {
+  it("ST3: a restarted node starts an election, and wins if it has the best ID", () => {
     const commands = [crash(50, 'n3'), { atMs: 200, do: 'restart', node: 'n3' } as const];
     const run = ringOf({ ids: rising(3), leader: 'n3', commands }).to(900);
     expect(rulesAt(run, 'n3')).toEqual(['ST4', 'ST3', 'CR1', 'CR5', 'CR8']);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
   });
 
-  it('CR9: in the passive variant a leader does not let a worse id past', () => {
+  it("CR9: in the passive variant, the leader discards a worse ID", () => {
     const given = { variant: 'passive', ids: rising(3), leader: 'n3' };
     const run = ringOf({ ...given, commands: [suspect(100, 'n1')] }).to(900);
     expect(rulesAt(run, 'n3')).toEqual(['ST4', 'CR9', 'CR8']);
@@ -62,8 +62,8 @@ describe('Chang-Roberts', () => {
   });
 });
 
-describe('the list', () => {
-  it('PA5: who finds nobody else leads alone', () => {
+describe("circulating list", () => {
+  it("PA5: a node that can reach no other node becomes the leader", () => {
     const commands = [crash(50, 'n2'), crash(50, 'n3'), suspect(100, 'n1')];
     const run = ringOf({ variant: 'list', ids: rising(3), leader: 'n3', commands }).to(900);
     expect(rulesAt(run, 'n1')).toEqual(['ST4', 'SU1', 'LI1', 'PA3', 'PA5']);
@@ -71,7 +71,7 @@ describe('the list', () => {
     expect(run.state('n1').members).toEqual(['n1']);
   });
 
-  it('LI4: a list whose maker has died ends at the first that stands on it', () => {
+  it("LI4: a list whose initiator has crashed is discarded by the first node that is already on it", () => {
     const commands = [crash(50, 'n4'), suspect(100, 'n1'), crash(105, 'n1')];
     const run = ringOf({
       variant: 'list',
@@ -81,7 +81,7 @@ describe('the list', () => {
       params: { restartMs: null },
     }).to(900);
     expect(rulesAt(run, 'n2')).toEqual(['ST4', 'PA1', 'LI2', 'PA2', 'PA1', 'LI4']);
-    // 110 at n2, 120 at n3, which waits 50 for n4 and 50 for n1.
+    // The list reaches n2 at 110 ms and n3 at 120 ms. Then n3 waits 50 ms for n4 and 50 ms for n1.
     const dropped = run.steps.find(({ effects }) =>
       effects.some((one) => one.do === 'rule' && one.id === 'LI4'),
     );
@@ -91,27 +91,27 @@ describe('the list', () => {
 });
 
 describe('Peterson', () => {
-  it('PD8: a second message without a first is let be', () => {
+  it("PD8: ignores the second message of a phase if the first is missing", () => {
     const commands = [crash(5, 'n2'), { atMs: 12, do: 'restart', node: 'n2' } as const];
     const run = ringOf({ variant: 'peterson', ids: [3, 1, 4, 2], commands }).to(900);
     expect(rulesAt(run, 'n2').slice(0, 5)).toEqual(['ST1', 'PD1', 'ST3', 'PD1', 'PD8']);
   });
 });
 
-describe('signs of life', () => {
-  it('PI1, PI2, PO1: a follower asks, its leader answers', () => {
+describe("failure detection", () => {
+  it("PI1, PI2, PO1: a follower pings its leader, which replies", () => {
     const run = ringOf({ ids: rising(2), leader: 'n2', params: { pingEveryMs: 300 } }).to(350);
     expect(rulesAt(run, 'n1')).toEqual(['ST4', 'PI1', 'PO1']);
     expect(rulesAt(run, 'n2')).toEqual(['ST4', 'PI2']);
   });
 
-  it('PO2: an answer that comes after the wait changes nothing', () => {
+  it("PO2: ignores a PONG that arrives after the timeout", () => {
     const params = { pingEveryMs: 300, pingWaitMs: 15 };
     const run = ringOf({ ids: rising(2), leader: 'n2', params }).to(325);
     expect(rulesAt(run, 'n1')).toEqual(['ST4', 'PI1', 'SU1', 'CR1', 'PO2']);
   });
 
-  it('PI3: who follows another stays silent', () => {
+  it("PI3: a node that follows another leader does not reply to PING", () => {
     const run = playDocument({
       v: 2,
       algorithm: 'ring',

@@ -1,6 +1,6 @@
 /**
- * Published and derived numbers of the ring elections: messages and times of one election, exact because
- * delays are constant, and independent of delays where the source says so.
+ * Checks the ring elections against published and derived message counts and election times. Delays
+ * are constant so that results are exact, and are varied where the source says they do not matter.
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
@@ -9,7 +9,7 @@ import { ringOf, rising } from './runs';
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 12];
 const falling = (n: number): readonly number[] => [...rising(n)].reverse();
 
-/** Every order of 1..n. */
+/** All permutations of 1 to n. */
 function orders(n: number): readonly (readonly number[])[] {
   if (n === 0) return [[]];
   return orders(n - 1).flatMap((rest) =>
@@ -17,7 +17,10 @@ function orders(n: number): readonly (readonly number[])[] {
   );
 }
 
-/** Messages an order costs if everybody begins: each id travels until it meets a better one. */
+/**
+ * The number of ELECTION messages if all nodes are initiators: each ID travels until it meets a
+ * better one.
+ */
 function hops(ids: readonly number[]): number {
   const n = ids.length;
   let all = 0;
@@ -45,8 +48,8 @@ describe('O-R2: Chang-Roberts, worst case', () => {
   });
 });
 
-describe('O-R1, O-R2, O-R8: every order of up to six ids', () => {
-  it.each([2, 3, 4, 5, 6])('n = %i: as enumerated, whatever the delays', (n) => {
+describe("O-R1, O-R2, O-R8: every permutation of up to six IDs", () => {
+  it.each([2, 3, 4, 5, 6])("n = %i: message counts match the hop count, regardless of delays", (n) => {
     let fewest = Infinity;
     let most = 0;
     for (const [index, ids] of orders(n).entries()) {
@@ -62,20 +65,21 @@ describe('O-R1, O-R2, O-R8: every order of up to six ids', () => {
   });
 });
 
-describe('O-R5, O-R6: one initiator, substitution', () => {
+describe("O-R5, O-R6: one initiator, with ID substitution", () => {
   const cases = [3, 5, 8].flatMap((n) => Array.from({ length: n }, (_, x) => [n, x] as const));
-  it.each(cases)('n = %i, place %i begins: n + hops to the highest, and n to announce', (n, x) => {
+  it.each(cases)("n = %i, initiator at index %i: n ELECTION messages plus the distance to the highest ID, and n ELECTED", (n, x) => {
     const ids = rising(n);
     const run = ringOf({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
     const toBest = (n - 1 - x + n) % n;
     expect(run.counts()).toEqual({ ELECTION: n + toBest, ELECTED: n });
-    // O-R6: the worst of all is 3n - 1, where the highest comes just before the one who begins.
+    // O-R6: the worst case is 3n - 1 messages, when the highest node is the initiator's
+    // predecessor.
     if (x === 0) expect(n + toBest + n).toBe(3 * n - 1);
   });
 });
 
-describe('O-R7: time with a constant delay d', () => {
-  it.each(SIZES.slice(1))('n = %i: n d, (2n - 1) d, 2n d', (n) => {
+describe("O-R7: election time with a constant delay d", () => {
+  it.each(SIZES.slice(1))("n = %i: the winner knows after nd, all nodes after (2n - 1)d, and the announcement returns after 2nd", (n) => {
     const d = 10;
     const run = ringOf({ ids: rising(n), delayMs: d }).to(2 * n * d);
     const best: NodeId = `n${n}`;
@@ -87,14 +91,14 @@ describe('O-R7: time with a constant delay d', () => {
   });
 });
 
-describe('O-R9: the list', () => {
+describe("O-R9: circulating list", () => {
   const cases = [
     [5, ['n1']],
     [5, ['n2', 'n4']],
     [8, ['n1', 'n3', 'n6']],
     [4, ['n1', 'n2', 'n3', 'n4']],
   ] as const;
-  it.each(cases)('%i live nodes, %j begin: 2 a r messages', (a, initiators) => {
+  it.each(cases)("a = %i live nodes and r initiators %j send 2ar messages", (a, initiators) => {
     const run = ringOf({ variant: 'list', ids: rising(a), params: { initiators } }).to(900);
     const each = a * initiators.length;
     expect(run.counts()).toEqual({ ELECTION: each, COORDINATOR: each });
@@ -102,8 +106,8 @@ describe('O-R9: the list', () => {
   });
 });
 
-describe('O-R10: k dead successors at one place', () => {
-  it.each([0, 1, 2, 3])('k = %i: k more sends and k T more time on each pass', (k) => {
+describe("O-R10: k consecutive crashed nodes", () => {
+  it.each([0, 1, 2, 3])("k = %i: each lap takes k more messages and k more ACK timeouts", (k) => {
     const n = 7;
     const T = 50;
     const dead = Array.from({ length: k }, (_, i) => `n${4 + i}`);
@@ -128,7 +132,7 @@ describe('O-R10: k dead successors at one place', () => {
 });
 
 describe('O-R11: Hirschberg-Sinclair', () => {
-  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])('n = %i: at most 8n(1 + ceil(log2 n))', (n) => {
+  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])("n = %i: at most 8n(1 + ceil(log2 n)) messages", (n) => {
     let phases = 0;
     for (let reach = 1; reach < n; reach *= 2) phases += 1;
     for (const ids of [rising(n), falling(n), shuffled(n)]) {
@@ -142,13 +146,14 @@ describe('O-R11: Hirschberg-Sinclair', () => {
 });
 
 describe('Peterson', () => {
-  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])('n = %i: the highest wins, O(n log n)', (n) => {
+  it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])("n = %i: the highest ID wins with O(n log n) messages", (n) => {
     let phases = 0;
     for (let reach = 1; reach < n; reach *= 2) phases += 1;
     for (const ids of [rising(n), falling(n), shuffled(n)]) {
       const run = ringOf({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
       const { ELECTION = 0, ELECTED = 0 } = run.counts();
-      // Peterson 1982: two messages a node and phase, at most log2 n phases and one round to find out.
+      // Peterson 1982: two messages per node and phase, at most log2 n phases, and one more round
+      // to detect the winner.
       expect(ELECTION).toBeLessThanOrEqual(2 * n * phases + 2 * n);
       expect(ELECTED).toBe(n === 1 ? 0 : n);
       expect(new Set(run.beliefs())).toEqual(new Set([`n${ids.indexOf(n) + 1}`]));
@@ -156,7 +161,7 @@ describe('Peterson', () => {
   });
 });
 
-describe('the lowest wins where it is asked for', () => {
+describe("the lowest ID wins if winner is \"min\"", () => {
   const VARIANTS = ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'];
   it.each(VARIANTS)('%s', (variant) => {
     const ids = shuffled(7);
@@ -165,7 +170,7 @@ describe('the lowest wins where it is asked for', () => {
   });
 });
 
-/** A fixed order that is neither rising nor falling. */
+/** A deterministic order of 1 to n that is neither ascending nor descending. */
 function shuffled(n: number): readonly number[] {
   const step = [7, 5, 3, 2].find((one) => n % one !== 0 && one < n) ?? 1;
   return Array.from({ length: n }, (_, i) => ((i * step) % n) + 1);

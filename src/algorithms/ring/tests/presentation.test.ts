@@ -1,4 +1,7 @@
-/** What the picture of a ring is told: whom a node sends to, which id it wears, what a message carries. */
+/**
+ * Tests the data that the ring view displays: each node's successor, the ID shown on a node and the
+ * ID that a message carries.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Played } from './runs';
 import { ringOf, rising } from './runs';
@@ -6,7 +9,7 @@ import { algorithm } from '../index';
 import { variantsOf } from '../../../engine/variants';
 import type { NodeId, PartState } from '../../../engine/protocol';
 
-/** Whom each node that is up sends to now. */
+/** Each live node and its current successor, formatted as `n1>n2`. */
 function arrows({ kernel }: Played): readonly string[] {
   const { view } = kernel;
   const next = algorithm.face.ring?.next;
@@ -15,7 +18,7 @@ function arrows({ kernel }: Played): readonly string[] {
     .map((id) => `${id}>${next?.(view.node(id).state, view, id) ?? 'nobody'}`);
 }
 
-/** The id that a node wears; null: none. */
+/** The ID shown on a node, or null if none is shown. */
 function worn(variant: string, { kernel }: Played, node: NodeId): unknown {
   const played = algorithm.variants?.[variant];
   const { state } = kernel.view.node(node);
@@ -26,13 +29,13 @@ function worn(variant: string, { kernel }: Played, node: NodeId): unknown {
 const crash = { atMs: 50, do: 'crash', node: 'n3' } as const;
 const suspect = { atMs: 100, do: 'timeout', node: 'n1' } as const;
 
-describe('whom a node sends to', () => {
-  it('is the next one, dead or alive, where nothing is acknowledged', () => {
+describe("the displayed successor", () => {
+  it("is the next node, even a crashed one, when acknowledgments are off", () => {
     const run = ringOf({ ids: rising(4), leader: 'n4', commands: [crash] }).to(60);
     expect(arrows(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
   });
 
-  it('is the dead one until it is skipped, then the one after it', () => {
+  it("is the crashed node until it is skipped, and then the node after it", () => {
     const given = { variant: 'list', ids: rising(4), leader: 'n4', commands: [crash, suspect] };
     const run = ringOf(given).to(115);
     expect(arrows(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
@@ -40,8 +43,8 @@ describe('whom a node sends to', () => {
   });
 });
 
-describe('the id a node wears', () => {
-  it('is the one it stands for; with Peterson, none while it only passes on', () => {
+describe("the ID shown on a node", () => {
+  it("is the temporary ID in Peterson, and is hidden on relays", () => {
     const run = ringOf({ variant: 'peterson', ids: [3, 8, 1, 5, 2, 7, 4, 6] }).to(35);
     const ids = run.kernel.view.candidates.map((id) => worn('peterson', run, id));
     const standing = ids.filter((id) => id !== null);
@@ -50,7 +53,7 @@ describe('the id a node wears', () => {
   });
 });
 
-it('every variant names what its messages say', () => {
+it("every variant labels its messages with the ID that they carry", () => {
   const carried = variantsOf(algorithm).map(({ face }) =>
     Object.entries(face.messages).map(
       ([type, look]) =>

@@ -1,4 +1,4 @@
-/** Published figures and cases of ring elections. */
+/** Published results for the ring elections, used as test oracles. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

@@ -1,6 +1,6 @@
 /**
- * Runs of the ring elections for tests: a scenario from its document to a given instant, with what was
- * sent and who believed what. For tests only.
+ * Test helpers that run a ring scenario up to a given time and report the messages sent and each
+ * node's leader.
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Fact, Json, NodeId, Step } from '../../../engine/protocol';
@@ -11,7 +11,7 @@ import type { Command, Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import type { RingState } from '../protocol/types';
 
-/** A ring to be run; ids are given in the order of the ring. */
+/** Options for a test ring. `ids` are listed in ring order. */
 export interface Given {
   readonly variant?: string;
   readonly ids: readonly number[];
@@ -28,17 +28,20 @@ export interface Played {
   readonly facts: readonly Fact[];
   to(ms: number): Played;
   state(node: NodeId): RingState;
-  /** Sends so far by type; signs of life and acknowledgements are left out. */
+  /** The number of messages sent so far by type, excluding PING, PONG and ACK. */
   counts(): { readonly [type: string]: number };
-  /** Whom each live node takes for the leader. */
+  /** The leader according to each live node. */
   beliefs(): readonly (NodeId | null)[];
-  /** When each node came to believe in this leader for the first time, ms. */
+  /** The time in ms at which each node first recognized this leader. */
   learnt(leader: NodeId): ReadonlyMap<NodeId, number>;
 }
 
 const QUIET = ['PING', 'PONG', 'ACK'];
 
-/** Plays a scenario document, checked as strictly as a link. */
+/**
+ * Creates a run from a scenario document, after applying the strict validation used for share
+ * links.
+ */
 export function playDocument(document: unknown): Played {
   const checked = validate(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
@@ -89,7 +92,7 @@ export function playScenario(scenario: Scenario): Played {
   return played;
 }
 
-/** A ring of these ids. */
+/** Creates a run on a ring with the given IDs. */
 export function ringOf(given: Given): Played {
   const { ids, variant = 'chang-roberts', params, delayMs = 10, seed = '7' } = given;
   return playDocument({
@@ -97,16 +100,18 @@ export function ringOf(given: Given): Played {
     algorithm: 'ring',
     nodes: ids.map((priority, index) => ({ id: `n${index + 1}`, priority })),
     seed,
-    // No message overtakes another: one that comes after the announcement begins another election.
+    // Use FIFO links, because a message that arrives after the announcement would start another
+    // election.
     network: { delayMs, fifo: true },
-    // Nobody asks for signs of life: only what the scenario sets going is counted.
+    // The long ping interval prevents pings, so that only the elections that the scenario starts
+    // are counted.
     params: { variant, pingEveryMs: 1_000_000, ...params },
     ...(given.leader !== undefined && { initial: { leader: given.leader } }),
     ...(given.commands !== undefined && { commands: given.commands }),
   });
 }
 
-/** 1..n, rising along the ring. */
+/** Returns the IDs 1 to n. */
 export function rising(n: number): readonly number[] {
   return Array.from({ length: n }, (_, i) => i + 1);
 }

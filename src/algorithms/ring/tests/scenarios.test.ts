@@ -1,4 +1,4 @@
-/** What each preset promises in its `watch` text is what happens. */
+/** Checks that each ring preset behaves as its description (`watch` text) says. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import type { Played } from './runs';
@@ -18,26 +18,26 @@ function firstRound(run: Played): Readonly<Record<string, number>> {
   return run.to(190).counts();
 }
 
-describe('presets of the ring', () => {
-  it('typical: only id 5 comes home', () => {
+describe("ring presets", () => {
+  it("typical: only ID 5 returns to its sender", () => {
     const run = playPreset('typical');
     expect(firstRound(run)['ELECTED']).toBe(5);
     expect(leaders(run)).toEqual(['n5']);
   });
 
-  it('best and worst: 9 and 15 messages, and 5 to announce', () => {
+  it("best and worst: 9 and 15 ELECTION messages, plus 5 ELECTED", () => {
     expect(firstRound(playPreset('best'))).toEqual({ ELECTION: 9, ELECTED: 5 });
     expect(firstRound(playPreset('worst'))).toEqual({ ELECTION: 15, ELECTED: 5 });
   });
 
-  it('lost-token: nobody ever leads again, and nobody claims to', () => {
+  it("lost-token: no node ever becomes the leader again", () => {
     const run = playPreset('lost-token').to(20_000);
     expect(leaders(run)).toEqual([]);
     expect(run.kernel.view.seats).toEqual([]);
     expect(run.kernel.view.candidates.filter((id) => run.state(id)?.leader === 'n5')).toEqual([]);
   });
 
-  it('orphan: nobody wins until n1 begins again', () => {
+  it("orphan: no node wins until n1 retries", () => {
     const run = playPreset('orphan').to(1900);
     expect(leaders(run)).toEqual([]);
     run.to(4000);
@@ -45,12 +45,12 @@ describe('presets of the ring', () => {
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it('passive: the better of the two that began', () => {
+  it("passive: the higher of the two initiators wins", () => {
     const run = playPreset('passive').to(400);
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it('list: n3 skips n4 and n5 and leads the three that live', () => {
+  it("list: n3 skips n4 and n5 and becomes the leader of the three live nodes", () => {
     const run = playPreset('list').to(1000);
     expect(run.beliefs()).toEqual(['n3', 'n3', 'n3']);
     const skipped = run.steps.filter(({ effects }) =>
@@ -59,19 +59,19 @@ describe('presets of the ring', () => {
     expect(skipped.map(({ node }) => node)).toEqual(['n3', 'n3', 'n3', 'n3']);
   });
 
-  it('two-lists: twice the messages, one leader', () => {
+  it("two-lists: concurrent elections double the messages but elect one leader", () => {
     const run = playPreset('two-lists').to(900);
-    // Four live nodes, two lists, and one send in vain to n5 on each pass.
+    // There are two lists. Each lap sends to the four live nodes and once to the crashed n5.
     expect(run.counts()).toEqual({ ELECTION: 10, COORDINATOR: 10 });
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it('two-rings: each side elects its best', () => {
+  it("two-rings: each side elects its highest node", () => {
     const run = playPreset('two-rings').to(4000);
     expect(leaders(run)).toEqual(['n3', 'n5']);
   });
 
-  it('hirschberg-sinclair: the highest of eight, after ways of 1, 2 and 4', () => {
+  it("hirschberg-sinclair: the highest of eight nodes wins as the probe distance doubles", () => {
     const run = playPreset('hirschberg-sinclair').to(900);
     expect(new Set(run.beliefs())).toEqual(new Set(['n2']));
     const ways = run.steps.flatMap(({ effects }) =>
@@ -82,7 +82,7 @@ describe('presets of the ring', () => {
     expect(new Set(ways)).toEqual(new Set([1, 2, 3, 4, 5, 6, 7, 8]));
   });
 
-  it('peterson: found out by another node than the one that wins', () => {
+  it("peterson: a node other than the winner announces the result", () => {
     const run = playPreset('peterson').to(900);
     expect(new Set(run.beliefs())).toEqual(new Set(['n2']));
     const told = run.steps.find(({ effects }) =>

@@ -1,6 +1,6 @@
 /**
- * A run for the tests of services with clients: a scenario from its document to a given instant, with every
- * step and fact, and the questions such tests ask of it. For tests only.
+ * A test helper for services with clients. It runs a scenario up to a given time, records every
+ * step and fact, and provides common queries over them.
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
@@ -9,7 +9,7 @@ import { assemble } from '../../../scenario/assemble';
 import { validate } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
 
-/** The scenario of a document, checked as strictly as a link. */
+/** Applies the strict validation used for share links. */
 export function scenarioOf(document: unknown, algorithm: Algorithm): Scenario {
   const checked = validate(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
@@ -40,7 +40,7 @@ export class Playing {
     });
   }
 
-  /** Runs on to this instant, ms. */
+  /** Advances the run to the given time in ms. */
   to(ms: number): this {
     const { kernel } = this;
     for (let us = kernel.nextUs(); us !== null && us <= ms * 1000; us = kernel.nextUs()) {
@@ -49,7 +49,7 @@ export class Playing {
     return this;
   }
 
-  /** Messages sent so far, by type; what a node sends to itself is not counted. */
+  /** The number of messages sent so far by type, excluding messages that a node sends to itself. */
   counts(): { readonly [type: string]: number } {
     const counts: { [type: string]: number } = {};
     for (const { effects } of this.steps) {
@@ -61,7 +61,7 @@ export class Playing {
     return counts;
   }
 
-  /** Messages delivered of a type, since an instant in ms: when, to whom. */
+  /** The time in ms and the recipient of each message of this type delivered since `sinceMs`. */
   delivered(type: string, sinceMs = 0): readonly (readonly [number, NodeId])[] {
     return this.steps.flatMap(({ event, message, node }) =>
       event.kind === 'deliver' && message?.type === type && event.us >= sinceMs * 1000
@@ -70,28 +70,28 @@ export class Playing {
     );
   }
 
-  /** When a node took each role, ms. */
+  /** The node's role changes, as pairs of time in ms and role. */
   roles(node: NodeId): readonly (readonly [number, string])[] {
     return this.facts.flatMap((fact) =>
       fact.fact === 'role' && fact.node === node ? [[fact.us / 1000, fact.role] as const] : [],
     );
   }
 
-  /** Who began to lead, and when, ms: `['n1', 25]`. */
+  /** Each node that took the leader role and the time in ms, such as `['n1', 25]`. */
   led(): readonly (readonly [NodeId, number])[] {
     return this.facts.flatMap((fact) =>
       fact.fact === 'role' && fact.role === 'leader' ? [[fact.node, fact.us / 1000] as const] : [],
     );
   }
 
-  /** Who was seated, in order: who, token, ms. */
+  /** The established leaders in order, as tuples of node, fencing token and time in ms. */
   seated(): readonly (readonly [NodeId, number, number])[] {
     return this.facts.flatMap((fact) =>
       fact.fact === 'seated' ? [[fact.node, fact.attempt, fact.us / 1000] as const] : [],
     );
   }
 
-  /** When a rule was applied, by anybody or by one node, ms. */
+  /** The times in ms at which a rule was applied, by `node` if given or otherwise by any node. */
   applied(rule: string, node?: NodeId): readonly number[] {
     return this.steps.flatMap((step) =>
       (node === undefined || step.node === node) &&
@@ -102,7 +102,7 @@ export class Playing {
   }
 }
 
-/** How many believed at most at one instant that they lead. */
+/** The largest number of nodes that had the leader role at the same time. */
 export function leadersAtOnce({ facts }: Playing): number {
   const leaders = new Set<string>();
   let most = 0;

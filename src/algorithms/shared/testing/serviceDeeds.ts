@@ -1,10 +1,10 @@
 /**
- * What befalls the replicas of a service in the conformance suite: crashes of whoever leads them, a cut, and
- * one that is left behind. For tests only.
+ * The faults that the conformance suite injects into a service's replicas: leader crashes,
+ * partitions and a lagging replica.
  */
 import type { Deed } from '../../../scenario/types';
 
-/** When, in ms, and what. */
+/** Pairs of time in ms and command. */
 export const SERVICE_DEEDS: readonly (readonly [number, Deed])[] = [
   [100, { do: 'timeout', node: ['s1', 's2'] }],
   [3000, { do: 'crash', node: 'store-leader' }],
@@ -16,7 +16,7 @@ export const SERVICE_DEEDS: readonly (readonly [number, Deed])[] = [
   [9000, { do: 'timeout', node: ['s1', 's2', 's3'] }],
   [10_000, { do: 'crash', node: ['s1', 's2', 's3'] }],
   [11_000, { do: 'restart', node: ['s1', 's2', 's3'] }],
-  // One is left behind by several elections, and then stands.
+  // s1 misses several elections while partitioned, and then becomes a candidate.
   [13_000, { do: 'partition', groups: [['s1'], ['rest']] }],
   [13_050, { do: 'timeout', node: 's2' }],
   [13_400, { do: 'timeout', node: 's3' }],
@@ -24,7 +24,7 @@ export const SERVICE_DEEDS: readonly (readonly [number, Deed])[] = [
   [13_750, { do: 'timeout', node: 's3' }],
   [13_900, { do: 'heal' }],
   [13_900, { do: 'timeout', node: 's1' }],
-  // Another time it has begun more terms than the others, and lacks what they wrote.
+  // This time s1 reaches a higher term than the other replicas, but lacks their log entries.
   [14_300, { do: 'partition', groups: [['s1'], ['rest']] }],
   ...[14_350, 14_450, 14_550, 14_650, 14_750].map(
     (atMs) => [atMs, { do: 'timeout', node: 's1' }] as const,

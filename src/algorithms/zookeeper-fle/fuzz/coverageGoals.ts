@@ -1,4 +1,7 @@
-/** What the swarm must show of ZooKeeper's election: two leaders, and one ahead of whom it elected. */
+/**
+ * Swarm coverage goals for ZooKeeper FLE: two simultaneous leaders, and a follower whose log is
+ * ahead of the elected server's.
+ */
 import { sight, together } from '../../../fuzz/coverage/lookouts';
 import type { Sights } from '../../../fuzz/coverage/types';
 import { aheadOfElected, oldLeaderIsSlow } from './faultExperiments';

@@ -1,6 +1,7 @@
 /**
- * What faults do to ZooKeeper's election: who is elected need not be alive, alone, or best; who leads is
- * safe until a disk forgets. Left out: a jump of a clock, which moves no timer and is not asked here.
+ * Fault experiments for ZooKeeper FLE. An elected server may be down, may not be the only one
+ * elected, or may lack the best log, but an active leader is safe unless a disk is wiped. Clock
+ * jumps are omitted because they move no timer and FLE does not depend on wall-clock time.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { ObservedRun } from '../../../fuzz/observed';
@@ -21,7 +22,7 @@ const SAFE = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];
 
 type More = Partial<Pick<Scenario, 'params' | 'network' | 'initial' | 'nodes' | 'clocks'>>;
 
-/** Five servers that look for a leader, and these commands. */
+/** Creates a scenario in which five servers start without a leader. */
 function five(
   seed: string,
   untilMs: number,
@@ -31,7 +32,7 @@ function five(
   return { v: 2, algorithm: 'zookeeper-fle', nodes: 5, seed, commands, untilMs, ...more };
 }
 
-/** The same, n5 leading. */
+/** Creates a five-server scenario with n5 as the initial leader. */
 function led(
   seed: string,
   untilMs: number,
@@ -45,7 +46,10 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partia
   return { algorithm: 'zookeeper-fle', properties: SAFE, unbroken: SAFE, ...rest };
 }
 
-/** True if at some instant two live servers were LEADING, elected or active. */
+/**
+ * True if two live servers were ever LEADING at the same time, whether only elected or already
+ * active.
+ */
 function elected(run: ObservedRun): boolean {
   const leading = new Set<NodeId>();
   return run.facts.some((fact) => {
@@ -57,7 +61,7 @@ function elected(run: ObservedRun): boolean {
   });
 }
 
-/** True if somebody decided to follow n5 while it was down. */
+/** True if any server decided to follow n5 while n5 was down. */
 function followedTheDead(run: ObservedRun): boolean {
   let isDown = false;
   return run.facts.some((fact) => {
@@ -76,8 +80,8 @@ const electedDies = cell({
 });
 
 /**
- * n4 soon hears that n1 and n2 vote for it, and they soon hear of n5; but n4 hears of n5 late, and n1 and
- * n2 of each other.
+ * Link delays under which n4 quickly receives the votes of n1 and n2, which hear from n5 soon
+ * afterward. Messages from n5 to n4, and between n1 and n2, are slow.
  */
 const UNEVEN: NonNullable<Scenario['network']> = {
   delayMs: [9, 11],
@@ -102,7 +106,10 @@ const twoElected = cell({
   isSeen: elected,
 });
 
-/** A server with the longest log is heard too late, and turned away by the one that was elected. */
+/**
+ * The server with the longest log is heard from too late, and the elected server rejects its
+ * connection.
+ */
 export function aheadOfElected(seed: string, finalizeWaitMs = 1): Scenario {
   return five(seed, 2500, [{ atMs: 200, do: 'pause', node: 'n2', forMs: 500 }], {
     nodes: 3,
@@ -177,7 +184,9 @@ const minorityWaits = cell({
   },
 });
 
-/** The leader is cut off, and its clock runs at another rate than those of the others. */
+/**
+ * The leader is partitioned, and its clock runs at a different rate from the other servers' clocks.
+ */
 export function oldLeaderIsSlow(seed: string, ppm = -500_000): Scenario {
   const commands = [{ atMs: [300, 400], do: 'partition', groups: [['n5'], ['rest']] }] as const;
   return led(seed, 3500, commands, { clocks: { n5: { ppm } } });
@@ -211,7 +220,6 @@ const slowMessages = cell({
   isSeen: (run) => depositions(run) > 0 || isLeaderless(run),
 });
 
-/** What faults do to ZooKeeper's election. */
 export const cells: readonly Cell[] = [
   electedDies,
   twoElected,

@@ -1,4 +1,7 @@
-/** ZooKeeper's election with one mistake each: what can be overlooked in the election and after it. */
+/**
+ * Mutants of ZooKeeper FLE. Each injects one plausible bug into the election, leader activation or
+ * broadcast.
+ */
 import type { Context, MessageContext } from '../../../engine/protocol';
 import type { Stepped } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -11,7 +14,7 @@ type Heard = Votes[string];
 
 const mutant = createMutantFactory('zookeeper-fle');
 
-/** A field of a message whose type the wrapper does not know. */
+/** Reads a field from a message whose type is unknown to the handler wrapper. */
 function field(message: object, name: string): unknown {
   return (message as { readonly [name: string]: unknown })[name];
 }
@@ -23,7 +26,7 @@ const hardlyWaits = everywhere(['NOTIFICATION'], (ctx) =>
   }),
 );
 
-/** Whoever is named counts as having said that it leads. */
+/** Treats the leader named in a vote as if it had itself reported that it is LEADING. */
 const noCheckLeader = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
   const s = as<FleState>(state);
   const leader = String(field(m, 'leader'));
@@ -45,7 +48,7 @@ const keepsOldVotes = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
   if (s.state === 'LOOKING' && s.round > round) s.recvset = { ...kept, ...s.recvset };
 });
 
-/** Compares as if all logs went equally far, and writes down what it really heard. */
+/** Compares votes as if all zxids were equal, but records the zxid that was actually received. */
 const ignoresZxid = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
   const s = as<FleState>(state);
   if (s.state !== 'LOOKING' || field(m, 'state') !== 'LOOKING') {
@@ -61,7 +64,7 @@ const ignoresZxid = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
   if (s.vote.leader !== vote.leader) s.vote = { ...s.vote, zxid };
 });
 
-/** An epoch that was acknowledged before is acknowledged again, to whoever offers it. */
+/** Acknowledges an already accepted epoch again, to any server that proposes it. */
 const acknowledgesTwice = onMessage('LEADERINFO', (handle) => (state, m, ctx) => {
   const s = as<FleState>(state);
   const { currentEpoch } = s.stable;
@@ -90,7 +93,7 @@ const servesAtOnce = onMessage('ACKEPOCH', (handle) => (state, m, ctx) => {
   ctx.believes(ctx.self, s.epoch);
 });
 
-/** A follower keeps whatever it has, and adds what it is sent. */
+/** A follower appends the leader's entries without truncating its own log first. */
 const cutsNothing = onMessage('NEWLEADER', (handle) => (state, m, ctx) => {
   const s = as<FleState>(state);
   const last = s.stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0;

@@ -1,6 +1,6 @@
 /**
- * From a decision to a leader that serves: rules by id, with what is said of them. The page "Internals" of
- * ZooKeeper, Leader Activation.
+ * Pseudocode and captions for leader activation, from the election result to an active leader.
+ * Source: ZooKeeper Internals, Leader Activation.
  */
 import type { Rules } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';

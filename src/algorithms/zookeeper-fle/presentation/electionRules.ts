@@ -1,6 +1,6 @@
 /**
- * Fast Leader Election: rules by id, with what is said of them, in the order in which things happen. From a
- * start to a decision; what follows one is in `activationRules.ts`.
+ * Pseudocode and captions for Fast Leader Election, in execution order from server start to the
+ * decision. `activationRules` covers the steps after the decision.
  */
 import type { Values } from '../../../engine/protocol';
 import type { Rules, Told } from '../../../sdk/ruleTable';
@@ -13,7 +13,7 @@ const RUN = 'QuorumPeer.java, run';
 type Step = Told<FleState, FleParams>;
 
 const isOwn = ({ step }: Step): boolean => step.from === step.node;
-/** Whether a decision is for the server itself. */
+/** Selects the caption variant by whether the server elected itself or another server. */
 const forWhom = ({ step, after }: Step): Values => ({
   whom: after.vote.leader === step.node ? 'self' : 'other',
 });
@@ -120,7 +120,7 @@ const waiting = {
 
 const onLooking = { group: 'On NOTIFICATION n from a LOOKING server, while LOOKING', source: FLE };
 
-/** Whose vote it was, and whether it is that of the server. */
+/** Classifies a received vote as the server's own, the same as its current vote, or worse. */
 function counted(told: Step): Values {
   if (isOwn(told)) return { vote: 'own' };
   return { vote: told.message['leader'] === told.after.vote.leader ? 'same' : 'worse' };

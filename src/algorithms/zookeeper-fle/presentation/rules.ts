@@ -1,6 +1,6 @@
 /**
- * Fast Leader Election, the activation and the broadcast as numbered pseudocode, in the order in which
- * things happen, with the values that all their sentences may name.
+ * Combines the election, activation and broadcast rules into numbered pseudocode, in execution
+ * order, and defines the values available to all captions.
  */
 import type { Values } from '../../../engine/protocol';
 import { majority } from '../../shared/quorum';
@@ -19,7 +19,10 @@ export const rules = pseudocodeOf(table);
 
 const ms = (us: number): number => Math.round(us / 1000);
 
-/** What every sentence may name, beside what was noted: the server as it is after the step. */
+/**
+ * Returns the placeholder values available to every caption in addition to those a rule records.
+ * Most describe the server after the step.
+ */
 export function common({
   step,
   before,
@@ -32,9 +35,9 @@ export function common({
     round: after.round,
     leader: after.vote.leader,
     tries: after.tries,
-    /** Whom it voted for or followed before. */
+    /** The server that this server voted for or followed before the step. */
     lost: before.vote.leader,
-    /** Whom the message votes for. */
+    /** The candidate that the received message votes for. */
     named: typeof message['leader'] === 'string' ? message['leader'] : null,
     epoch: after.epoch > 0 ? after.epoch : after.stable.acceptedEpoch,
     zxid: shownZxid(lastZxid(after.stable.log)),

@@ -1,4 +1,4 @@
-/** The broadcast and lost contact: rules by id, with what is said of them. */
+/** Pseudocode and captions for transaction broadcast, pings and lost connections. */
 import type { Rules } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';
 

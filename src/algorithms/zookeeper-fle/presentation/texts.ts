@@ -1,4 +1,4 @@
-/** The words of ZooKeeper's election in English; its sentences stand with the rules. */
+/** English UI text for ZooKeeper FLE. Captions are defined with the rules. */
 
 const roles = {
   'role.looking': 'looking',
@@ -113,7 +113,7 @@ const presets = {
     'Only two of the five servers are still up. They agree on a vote but cannot form a quorum, so they keep resending it, doubling the interval each time. A leader is elected as soon as a third server restarts.',
 };
 
-/** What it assumes, and where it differs from its source; the README says more. */
+/** The algorithm's assumptions and its differences from real ZooKeeper. The README has details. */
 const about = {
   'about.assumes.1':
     'Safety does not depend on timing. Servers may crash and restart, connections may break, and messages may be delayed, as long as data on disk survives.',
@@ -131,7 +131,6 @@ const about = {
     'Observers, weighted and hierarchical quorums, sessions, snapshots and reconfiguration are not modeled. Followers do not forward requests, and reads go through the log.',
 };
 
-/** The English texts by key. */
 export const en: { readonly [key: string]: string } = {
   toWin:
     'A quorum must vote for the same server. The most recent log wins, and the highest ID breaks ties.',

@@ -1,6 +1,6 @@
 /**
- * How ZooKeeper's election looks: who votes like a server, its wait for better votes, the log. Data and
- * pure functions of a state; nothing is drawn here.
+ * Presentation of ZooKeeper FLE: message styles and decorations for votes, the finalize wait and
+ * the log. Contains only data and pure functions, with no rendering.
  */
 import type {
   AnyMessage,
@@ -24,9 +24,9 @@ import type { AckEpoch, FleParams, FleState, Log, Notification } from '../protoc
 import { isSame } from '../protocol/votes';
 import { epochOf, lengthUpTo, shownZxid } from '../protocol/zxid';
 
-/** As many cells of a log as fit beside a node. */
+/** The number of log entries that fit beside a node. */
 const CELLS = 8;
-/** As many transactions as the Node panel lists. */
+/** The maximum number of transactions listed in the Node panel. */
 const LISTED = 12;
 
 function look(
@@ -55,7 +55,7 @@ const COMMIT = look('commit', 'CM', 'announce', 'lead');
 const PING = look('ping', 'P', 'routine', 'quiet');
 const CLOSED = look('close', 'CL', 'refusal', 'no');
 
-/** A vote shows whom it names; the panel has its epoch and transaction. */
+/** A vote message shows only its candidate. The panel shows the epoch and zxid. */
 function vote(message: AnyMessage): MessageFace {
   const { leader, state } = message as AnyMessage & Notification;
   return { ...(VOTES[state] ?? CLOSED), carries: leader };
@@ -65,7 +65,7 @@ const numbered =
   (face: MessageFace) =>
   ({ epoch }: AnyMessage): MessageFace => ({ ...face, carries: Number(epoch) });
 
-/** Who is known to vote like this server: agreeing, voting otherwise, not heard of. */
+/** Shows for each server whether its vote matches this server's, differs, or has not arrived. */
 function voters(s: FleState, world: WorldView): Ornament {
   const wanted = { ...s.vote, round: s.round, state: s.state };
   return {
@@ -79,7 +79,10 @@ function voters(s: FleState, world: WorldView): Ornament {
   };
 }
 
-/** Who has joined a server that is elected: at first by agreeing on the epoch, then on the log. */
+/**
+ * Shows which servers have joined an elected server: first by accepting its epoch, then by
+ * synchronizing their logs.
+ */
 function joined(s: FleState, world: WorldView): Ornament {
   const isIn = (node: NodeId): boolean => {
     const learner = getOwn(s.learners, node);
@@ -94,7 +97,7 @@ function joined(s: FleState, world: WorldView): Ornament {
   };
 }
 
-/** The last cells of a log, each with its epoch. */
+/** Shows the last log entries, each labeled with its epoch. */
 function cells({ stable: { log }, committed }: FleState): Ornament {
   const from = Math.max(0, log.length - CELLS);
   const shown: number[] = [];
@@ -110,7 +113,7 @@ function cells({ stable: { log }, committed }: FleState): Ornament {
 function ornaments(state: PartState, world: WorldView): readonly Ornament[] {
   const s = state as FleState;
   const worn: Ornament[] = [];
-  // Once a quorum agrees, the wait for better votes takes the ring.
+  // Once a quorum agrees, the finalize timer replaces the votes on the ring around the node.
   if (s.finalizing) worn.push({ kind: 'window', timer: 'finalize', label: 'until.finalize' });
   else if (s.state === 'LOOKING') worn.push(voters(s, world));
   if (s.state === 'LEADING' && s.zab !== 'BROADCAST') worn.push(joined(s, world));
@@ -135,7 +138,7 @@ function listed(log: Log): Json {
   return lines;
 }
 
-/** A vote as one line: whom, in which epoch, with which last transaction. */
+/** Formats a vote as its candidate, epoch and last zxid. */
 function voteText({ leader, peerEpoch, zxid }: FleState['vote']): string {
   return `${leader} (epoch ${peerEpoch}, zxid ${shownZxid(zxid)})`;
 }
@@ -163,7 +166,7 @@ function variables(state: PartState): ReturnType<Face['variables']> {
     one('committed', shownZxid(s.committed)),
   ];
   if (s.state === 'LOOKING') {
-    // Names in the order in which they came in: this is shown and decides nothing.
+    // The keys are in arrival order, which affects only the display.
     all.push(one('recvset', votesText(s.recvset, Object.keys(s.recvset))));
     all.push(one('outofelection', votesText(s.outofelection, Object.keys(s.outofelection))));
   }
@@ -173,7 +176,10 @@ function variables(state: PartState): ReturnType<Face['variables']> {
   return all;
 }
 
-/** Elected is not leading: whoever was elected waits for a majority. */
+/**
+ * Reports the elected server that is still waiting for a quorum to join it. Returns null unless
+ * exactly one live server is in that state.
+ */
 function awaits({ candidates, node }: WorldView): Awaited | null {
   const [elected, second] = candidates.filter((id) => node(id).up && node(id).role === 'elected');
   if (elected === undefined || second !== undefined) return null;

@@ -1,4 +1,4 @@
-/** F5 to F7: how a server that looks for a leader may decide. */
+/** Properties F5 to F7: the conditions under which a LOOKING server may decide on a leader. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { Notification, Vote } from '../protocol/types';
 import { breach, history, remembering, stateless } from '../../../properties/history';
@@ -16,7 +16,9 @@ function notification(step: Step): Notification | null {
   return message?.type === 'NOTIFICATION' ? (message as unknown as Notification) : null;
 }
 
-/** True if the decision is the server's own count of votes, and not taken over from others. */
+/**
+ * True if the server decided by counting votes itself, rather than by adopting an existing leader.
+ */
 function isOwnCount(step: Step, { before }: Stepped): boolean {
   const told = notification(step);
   return told === null || (told.state === 'LOOKING' && !before.finalizing);
@@ -27,12 +29,14 @@ function firstVote({ node, before }: Stepped): Vote {
   return { leader: node, zxid: lastOf(log)?.zxid ?? 0, peerEpoch: currentEpoch };
 }
 
-/** What is wrong with a decision by one's own count; null: nothing. */
+/**
+ * Checks a decision that a server reached by counting votes. Returns null if the decision is valid.
+ */
 function notBest(step: Step, seen: Stepped, all: readonly NodeId[], rank: Rank): Breach | null {
   const { node, before, after } = seen;
   const { vote, round, recvset } = before;
   const known = looking(recvset, all);
-  // Who follows already counts as well, if all of its vote is the same.
+  // A server that is already following also counts if every field of its vote matches.
   const count = all.filter((id) => {
     const one = getOwn(recvset, id);
     if (one === undefined || one.round !== round || one.leader !== vote.leader) return false;
@@ -84,9 +88,12 @@ export const leaderWasHeard: Property = {
   assumes: '',
   source: 'FastLeaderElection.java, checkLeader',
   start: ({ candidates }) => {
-    /** How often each server has begun to look for a leader: what it heard before is void. */
+    /**
+     * The number of elections each server has started. Notifications from its earlier elections no
+     * longer count.
+     */
     const begun = history<NodeId, number>();
-    /** Who has named whom to it since then, and who has said to it that it leads. */
+    /** The votes and LEADING confirmations each server has received, keyed by election. */
     const told = history<string, true>();
     const key = (node: NodeId, what: string): string => `${node} ${begun.get(node) ?? 0} ${what}`;
     const judge = (step: Step, { node, before, after }: Stepped): Breach | null => {

@@ -1,4 +1,4 @@
-/** F1 to F4: epochs and who may lead in them. Looked at over the whole history, not at one instant. */
+/** Properties F1 to F4: epochs and their leaders, checked over the whole run history. */
 import type { NodeId } from '../../../engine/protocol';
 import { breach, history, remembering, stateless } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
@@ -103,7 +103,7 @@ export const activatedByQuorum: Property = {
   start: ({ candidates }) =>
     stateless((step) => {
       const seen = activated(step);
-      // A leader that the scenario seats has its quorum by the scenario's word.
+      // An initial leader set by the scenario is assumed to have a quorum.
       if (seen === null || step.event.kind === 'start') return null;
       const { node, after } = seen;
       const have = candidates.filter(

@@ -1,6 +1,6 @@
 /**
- * What must hold of ZooKeeper's election, found by the id of the algorithm. The checkers know its states
- * and messages and nothing of its handlers; they stand beside, by what they look at.
+ * The safety and liveness properties of ZooKeeper FLE, loaded by algorithm ID. The checkers read
+ * only states and messages and do not depend on the handlers.
  */
 import { activatedByQuorum, oneAckPerEpoch, oneLeaderPerEpoch, risingEpochs } from './epochs';
 import { bestOfQuorum, leaderWasHeard, waitedForBetter } from './elections';

@@ -1,6 +1,6 @@
 /**
- * F12: progress. It needs a majority that is up and linked, quiet, and delays well below the limits;
- * whether that held is read from what happened.
+ * Property F12: liveness. It assumes a live, connected majority, no recent faults, and delays well
+ * below the timeouts. These assumptions are checked against the recorded run.
  */
 import type { FleParams, FleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
@@ -8,12 +8,14 @@ import { breach, cell, history, remembering } from '../../../properties/history'
 import type { Breach, Ledger, Property } from '../../../properties/types';
 import { majorityOf } from '../../../properties/steps';
 
-/** The shortest wait is at least so many times the longest delay or write. */
+/**
+ * The shortest timeout must be at least this many times the longest message delay or disk write.
+ */
 const MARGIN = 10;
-/** A leader is there after so many elections that came to nothing. */
+/** The number of failed elections tolerated before a leader must exist. */
 const ELECTIONS = 4;
 
-/** Live servers that are linked with each other as one group; the largest such group. */
+/** Returns the running servers of the connected group that has the most of them. */
 function largestCore(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
@@ -26,7 +28,9 @@ function largestCore(world: WorldView): readonly NodeId[] {
   return largest;
 }
 
-/** Why no group can be expected to keep a leader; empty if one can. */
+/**
+ * Returns the reason why no group can be expected to keep a leader, or an empty string if one can.
+ */
 function unfit(world: WorldView, voters: readonly NodeId[]): string {
   const core = largestCore(world);
   if (core.length < majorityOf(voters))
@@ -45,7 +49,7 @@ function unfit(world: WorldView, voters: readonly NodeId[]): string {
   return '';
 }
 
-/** Which assumption about speed failed; empty if none. */
+/** Returns the violated timing assumption, or an empty string if all hold. */
 function tooSlow({ finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams, ledger: Ledger): string {
   const shortest = Math.min(finalizeWaitUs, syncLimitUs, initLimitUs);
   if (ledger.delayUsMax * MARGIN > shortest) {
@@ -58,7 +62,10 @@ function tooSlow({ finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams, ledger
   return '';
 }
 
-/** True if something else than the algorithm has just decided what happens. */
+/**
+ * True if the step involved outside interference: a manual action, a dropped message, a resumed
+ * node or a command.
+ */
 function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   if (step.byHand || (step.event.kind === 'drop' && step.node !== null)) return true;
   return facts.some(
@@ -66,7 +73,10 @@ function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   );
 }
 
-/** How long an election that comes to nothing may take, and the longest silence in between. */
+/**
+ * Returns how long the cluster may be leaderless, allowing for failed elections and the longest
+ * resend timeout.
+ */
 function patience(params: FleParams, world: WorldView, voters: readonly NodeId[]): Micros {
   const { finalizeWaitUs, initLimitUs, syncLimitUs } = params;
   let silence = 0;

@@ -1,4 +1,4 @@
-/** F8 to F11: what is committed stays, and logs agree. */
+/** Properties F8 to F11: committed transactions are durable, and all logs agree. */
 import type { Entry, FleState, Log, Zxid } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
@@ -20,13 +20,13 @@ import {
 import type { Stepped } from './view';
 import { majorityOf } from '../../../properties/steps';
 
-/** A transaction that a leader has committed, and in which epoch it did so. */
+/** A committed transaction, with the leadership period in which it was committed. */
 interface Committed extends Commit {
   readonly zxid: Zxid;
 }
 
 interface Led extends Leadership {
-  /** The log with which it began to serve; as a leader it never loses anything of it. */
+  /** The leader's log when it started serving. A leader never removes entries from its log. */
   readonly log: Log;
 }
 
@@ -48,7 +48,7 @@ export const leaderCompleteness: Property = {
     const commits = journal<Committed>();
     const leaders = journal<Led>();
     const campaigns = history<NodeId, number>();
-    /** The latest leadership of each node. */
+    /** The most recent leadership period of each node. */
     const latest = history<NodeId, Led>();
     const activation = (step: Step, { node, after }: Stepped): Breach | null => {
       const electedEvent = step.event.number;
@@ -95,7 +95,7 @@ export const leaderCompleteness: Property = {
   },
 };
 
-/** What a transaction is, wherever it stands: its request, and what comes before it. */
+/** A transaction's request and preceding zxid, which must be the same in every log. */
 interface Place {
   readonly command: string | null;
   readonly after: Zxid;
@@ -132,7 +132,8 @@ export const oneOrder: Property = {
         const old = before.stable.log;
         const { log } = after.stable;
         if (old === log) return null;
-        // What is kept was looked at when it came; the first that differs is new.
+        // Unchanged entries were checked when they were appended, so start at the first entry that
+        // differs.
         let from = Math.min(old.length, log.length);
         while (from > 0 && at(old, from - 1)?.zxid !== at(log, from - 1)?.zxid) from--;
         return look(step, node, log, step.event.kind === 'restart' ? 0 : from);
@@ -189,7 +190,7 @@ export const storedByQuorum: Property = {
   start: ({ candidates }) =>
     stateless((step) => {
       const seen = stepped(step);
-      // What a scenario lays down is committed by the scenario's word.
+      // Entries from the scenario's initial state are assumed to be validly committed.
       if (seen === null || step.event.kind === 'start' || !leads(seen.after)) return null;
       const { node, before, after } = seen;
       if (after.committed <= before.committed) return null;

@@ -1,6 +1,6 @@
 /**
- * Reading a step of ZooKeeper's election as a checker needs it: plain states, votes and logs, nothing of
- * the handlers. What is compared here is compared anew and not by the algorithm's own functions.
+ * Helpers that the ZooKeeper FLE property checkers use to read states, votes and logs. Comparisons
+ * are reimplemented here so that the checkers are independent of the algorithm's code.
  */
 import type {
   Entry,
@@ -22,12 +22,15 @@ import type { Stepped as SteppedNode } from '../../../properties/steps';
 
 export const DURABLE = 'Data written to disk is never lost.';
 
-/** What no server can make good. */
+/**
+ * Reports a disk wipe, which no server can recover from. Returns an empty string if no disk was
+ * wiped.
+ */
 export function forgotten({ wiped }: Ledger): string {
   return wiped > 0 ? 'a disk was wiped' : '';
 }
 
-/** A server that has just made a step. */
+/** A server's state before and after one step. */
 export type Stepped = SteppedNode<FleState>;
 
 export const stepped = readStep<FleState>;
@@ -38,7 +41,7 @@ export function paramsOf(step: Step): FleParams {
 
 const serves = ({ state, zab }: FleState): boolean => state === 'LEADING' && zab === 'BROADCAST';
 
-/** A server that begins to serve as a leader in this step. */
+/** Returns the transition if a server starts serving as leader in this step, otherwise null. */
 export function activated(step: Step): Stepped | null {
   const seen = stepped(step);
   if (seen === null || !serves(seen.after)) return null;
@@ -49,19 +52,18 @@ export function leads(state: FleState): boolean {
   return serves(state);
 }
 
-/** A server that decides in this step: it looked for a leader before and does not any more. */
+/** Returns the transition if a server leaves the LOOKING state in this step, otherwise null. */
 export function deciding(step: Step): Stepped | null {
   const seen = stepped(step);
   if (seen === null || step.event.kind === 'start') return null;
   return seen.before.state === 'LOOKING' && seen.after.state !== 'LOOKING' ? seen : null;
 }
 
-/** What the disk of a server holds. */
 export function onDisk(world: WorldView, id: NodeId): FleStable {
   return world.node(id).durable as FleStable;
 }
 
-/** The order of votes: newer epoch, then longer log, then higher rank. */
+/** Votes are ranked by epoch, then zxid, then server rank. */
 export function beats(a: Vote, b: Vote, rank: (id: NodeId) => number): boolean {
   if (a.peerEpoch > b.peerEpoch) return true;
   if (a.peerEpoch < b.peerEpoch) return false;
@@ -69,7 +71,6 @@ export function beats(a: Vote, b: Vote, rank: (id: NodeId) => number): boolean {
   return rank(a.leader) > rank(b.leader);
 }
 
-/** The votes of LOOKING servers among these. */
 export function looking(votes: Votes, all: readonly NodeId[]): readonly Heard[] {
   return all.flatMap((id) => {
     const vote = getOwn(votes, id);
@@ -81,7 +82,10 @@ export function lastOf(log: Log): Entry | undefined {
   return at(log, log.length - 1);
 }
 
-/** How many entries a log has up to and with this one; 0 for none, -1: it is not there. */
+/**
+ * Returns the number of entries up to and including `zxid`: 0 for zxid 0, or -1 if the log does not
+ * contain it.
+ */
 export function lengthTo(log: Log, zxid: Zxid): number {
   if (zxid === 0) return 0;
   for (let length = log.length; length > 0; length--) {
@@ -90,7 +94,7 @@ export function lengthTo(log: Log, zxid: Zxid): number {
   return -1;
 }
 
-/** A transaction as a person would name it: epoch, dot, number. */
+/** Formats a zxid as `epoch.counter`. */
 export function named(zxid: Zxid): string {
   const epoch = Math.floor(zxid / 4_294_967_296);
   return `${epoch}.${zxid - epoch * 4_294_967_296}`;

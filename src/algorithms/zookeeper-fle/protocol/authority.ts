@@ -1,4 +1,4 @@
-/** Who can still commit: a leader that serves, and its epoch: see `authorityByNumber`. */
+/** Determines which active leader can still commit, and in which epoch. See `authorityByNumber`. */
 import { authorityByNumber } from '../../shared/quorum';
 import type { FleState } from './types';
 

@@ -1,7 +1,7 @@
 /**
- * Fast Leader Election: NOTIFICATION, the window in which better votes are waited for, the decision.
- * FastLeaderElection.java, lookForLeader and Messenger. What follows a decision is in `leading.ts` and
- * `following.ts`.
+ * Fast Leader Election: handles NOTIFICATION, waits for better votes and decides on a leader.
+ * Source: FastLeaderElection.java, lookForLeader and Messenger. Activation continues in
+ * `startLeading` and `startFollowing`.
  */
 import type { Values } from '../../../engine/protocol';
 import { majority } from '../../shared/quorum';
@@ -41,7 +41,7 @@ export function onNotification(s: FleState, m: Notification, ctx: FleMessageCont
 
 const rounds = (s: FleState, m: Notification): Values => ({ its: m.round, own: s.round });
 
-/** The vote of somebody who looks for a leader as well. */
+/** Handles a vote from a server that is also LOOKING. */
 function readLooking(s: FleState, m: Notification, ctx: FleMessageContext): void {
   if (ctx.when('NO3', m.round < s.round, rounds(s, m))) return;
   const isNewer = ctx.when('NO1', m.round > s.round, rounds(s, m));
@@ -65,7 +65,7 @@ function readLooking(s: FleState, m: Notification, ctx: FleMessageContext): void
   ctx.setTimer('finalize', ctx.params.finalizeWaitUs);
 }
 
-/** The vote of somebody who follows or leads already. */
+/** Handles a vote from a server that is already FOLLOWING or LEADING. */
 function readSettled(s: FleState, m: Notification, ctx: FleMessageContext): void {
   const said = heard(m);
   const isOfRound = ctx.given('NO6', m.round === s.round, rounds(s, m));
@@ -80,7 +80,9 @@ function readSettled(s: FleState, m: Notification, ctx: FleMessageContext): void
   decide(s, ctx);
 }
 
-/** True if a quorum of these votes is like this one, and whom it names is there. */
+/**
+ * True if a quorum of `votes` matches the received vote and its leader passes the checkLeader test.
+ */
 function isConfirmed(
   rule: 'NO6' | 'NO8',
   votes: Votes,
@@ -95,18 +97,18 @@ function isConfirmed(
   return ctx.when(rule, leaderIsThere(votes, said, ctx.self, round), { state });
 }
 
-/** Nothing was heard for a while: says its vote again, and waits twice as long the next time. */
+/** Resends the vote when no notification arrived in time, and doubles the timeout. */
 export function onResend(s: FleState, ctx: FleContext): void {
-  if (s.state !== 'LOOKING' || s.finalizing) return; // Made to ring by hand.
+  if (s.state !== 'LOOKING' || s.finalizing) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('LK2');
   s.notTimeoutUs = Math.min(2 * s.notTimeoutUs, RESEND_MAX_US);
   ctx.setTimer('resend', s.notTimeoutUs);
   notifyAll(s, ctx);
 }
 
-/** No better vote has come for as long as one waits. */
+/** Decides on the current vote because no better vote arrived during the finalize wait. */
 export function onFinalize(s: FleState, ctx: FleContext): void {
-  if (s.state !== 'LOOKING' || !s.finalizing) return; // Made to ring by hand.
+  if (s.state !== 'LOOKING' || !s.finalizing) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('FW3');
   decide(s, ctx);
 }

@@ -1,7 +1,7 @@
 /**
- * The follower's side of the activation and of the broadcast: connecting, acknowledging one server for
- * an epoch, taking over its log, storing what it proposes. Learner.java, Follower.java; the page
- * "Internals", Leader Activation.
+ * The follower's side of leader activation and broadcast: connecting, accepting an epoch from one
+ * leader, synchronizing the log and storing proposals. Source: Learner.java, Follower.java, and
+ * ZooKeeper Internals, Leader Activation.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { append } from '../../../lib/list';
@@ -19,10 +19,13 @@ import type {
   UpToDate,
 } from './types';
 
-/** So often a follower tries to connect before it gives up. Learner.connectToLeader. */
+/**
+ * The number of times a follower tries to connect before giving up. Source:
+ * Learner.connectToLeader.
+ */
 export const TRIES = 5;
 
-/** DE2: the decision names somebody else: connects to it. */
+/** DE2: another server was elected, so this server connects to it. */
 export function follow(s: FleState, ctx: FleContext): void {
   ctx.rule('DE2');
   s.state = 'FOLLOWING';
@@ -32,22 +35,25 @@ export function follow(s: FleState, ctx: FleContext): void {
   sendInfo(s, ctx);
 }
 
-/** A connection begins. Its end, and every answer on it while joining, may take initLimit. */
+/**
+ * Opens a connection to the leader. Connecting, and each reply while joining, may take up to
+ * initLimit.
+ */
 function sendInfo(s: FleState, ctx: FleContext): void {
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   const { acceptedEpoch } = s.stable;
   ctx.send(s.vote.leader, { type: 'FOLLOWERINFO', acceptedEpoch });
 }
 
-/** The pause after a refused connection is over. */
+/** Retries a refused connection after the retry delay. */
 export function onConnect(s: FleState, ctx: FleContext): void {
-  if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // Made to ring by hand.
+  if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('CN1');
   s.tries += 1;
   sendInfo(s, ctx);
 }
 
-/** True for a message of the leader it follows, on a connection that has come so far. */
+/** True if `from` is this follower's leader and the follower is in the given Zab phase. */
 function isLeaders(s: FleState, from: NodeId, zab: FleState['zab']): boolean {
   return s.state === 'FOLLOWING' && s.vote.leader === from && s.zab === zab;
 }
@@ -73,14 +79,14 @@ export function onLeaderInfo(s: FleState, m: LeaderInfo, ctx: FleMessageContext)
   ctx.reply({ type: 'ACKEPOCH', currentEpoch, zxid });
 }
 
-/** The log as NEWLEADER makes it; null: it does not fit this log. */
+/** Returns the log after applying NEWLEADER, or null if the log lacks the transaction `m.after`. */
 function logAfter(log: Log, m: NewLeader): Log | null {
   return replaced(log, m.after, m.entries);
 }
 
 /**
- * True if it would cut off what this very leader made: then it is older than what is here. On a real
- * connection such a message cannot come; here somebody may hold it back.
+ * True if NEWLEADER would truncate entries from the same leader, which means that the message is
+ * stale. This cannot happen on a real connection, but the user can hold a message back.
  */
 function isOutdated(log: Log, m: NewLeader): boolean {
   const after = logAfter(log, m);
@@ -110,7 +116,8 @@ export function onUpToDate(s: FleState, m: UpToDate, ctx: FleMessageContext): vo
   if (m.epoch !== s.stable.currentEpoch) return;
   ctx.rule('UD1');
   s.zab = 'BROADCAST';
-  // From now on all who follow tell newcomers the same vote, however they came by their leader.
+  // With the new epoch in the vote, all followers report the same vote to joining servers, however
+  // they found the leader.
   s.vote = { ...s.vote, peerEpoch: m.epoch };
   commitUpTo(s, m.committed);
   ctx.cancelTimer('initLimit');
@@ -118,7 +125,7 @@ export function onUpToDate(s: FleState, m: UpToDate, ctx: FleMessageContext): vo
   ctx.becomes('following', 'upToDate');
 }
 
-/** True for what its leader sends once it has taken over its log. */
+/** True if this follower has synchronized its log with `from` in the given epoch. */
 export function isServed(s: FleState, from: NodeId, epoch: number): boolean {
   const isJoined = s.state === 'FOLLOWING' && s.vote.leader === from && s.synced;
   return isJoined && epoch === s.stable.currentEpoch;
@@ -128,7 +135,7 @@ export function onProposal(s: FleState, m: Proposal, ctx: FleMessageContext): vo
   if (!isServed(s, ctx.from, m.epoch)) return;
   hear(s, ctx);
   const { log } = s.stable;
-  if (m.zxid <= lastZxid(log)) return; // A copy: NEWLEADER had it already.
+  if (m.zxid <= lastZxid(log)) return; // The check above skips a duplicate proposal that NEWLEADER already contained.
   const next = nextZxid(log, m.epoch);
   if (ctx.when('BR1', m.zxid !== next, { its: m.zxid, next })) {
     look(s, 'gap', ctx);
@@ -152,21 +159,24 @@ export function onCommit(s: FleState, m: Commit, ctx: FleMessageContext): void {
   commitUpTo(s, m.zxid);
 }
 
-/** Commits what is there of it; never goes back. */
+/** Commits up to `zxid` if the log contains it. The commit point never decreases. */
 export function commitUpTo(s: FleState, zxid: number): void {
   const known = lengthUpTo(s.stable.log, zxid) >= 0 ? zxid : 0;
   s.committed = Math.max(s.committed, known);
 }
 
-/** A sign of life of the leader. */
+/** Restarts the leader timeout after a message from the leader. */
 export function hear(s: FleState, ctx: FleContext): void {
   if (s.zab !== 'BROADCAST') return;
   ctx.setTimer('syncLimit', ctx.params.syncLimitUs);
 }
 
-/** The leader was silent for too long; also what a person means by "suspect your leader". */
+/**
+ * Starts an election because the leader timed out. Also runs when the user makes this server
+ * suspect its leader.
+ */
 export function onSyncLimit(s: FleState, ctx: FleContext): void {
-  if (s.state !== 'FOLLOWING') return; // Made to ring by hand.
+  if (s.state !== 'FOLLOWING') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('SL1');
   look(s, 'silence', ctx);
 }

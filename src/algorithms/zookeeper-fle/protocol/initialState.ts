@@ -1,6 +1,6 @@
 /**
- * A cluster that has run before: the scenario lays down logs and may name the leader. This replaces the
- * start of every server, so that the history it stands for must be one that ZooKeeper could have had.
+ * Starts a server from the logs and optional leader that a scenario specifies. This replaces the
+ * normal startup, so the resulting state must be one that ZooKeeper could have reached.
  */
 import type { NodeId, Seating } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -12,7 +12,7 @@ import { epochOf, laidDown, lastZxid } from './zxid';
 
 type Logs = Seating['logs'];
 
-/** The newest epoch in any log: a quorum has accepted it. */
+/** Returns the highest epoch in any log. A quorum must have accepted that epoch. */
 function newestEpoch(logs: Logs, all: readonly NodeId[]): number {
   let newest = 0;
   for (const node of all)
@@ -21,8 +21,8 @@ function newestEpoch(logs: Logs, all: readonly NodeId[]): number {
 }
 
 /**
- * The epoch in which the seated leader leads: the newest there is, at least 1; the next one, if entries
- * of the newest are missing in its log, since then somebody else made them.
+ * Returns the initial leader's epoch: the highest epoch in any log, and at least 1. If the leader
+ * lacks entries of that epoch, another server created them, so the next epoch is used.
  */
 function epochOfLeader(logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
   const newest = newestEpoch(logs, all);
@@ -33,7 +33,7 @@ function epochOfLeader(logs: Logs, leader: NodeId, all: readonly NodeId[]): numb
   return Math.max(1, madeAll ? newest : newest + 1);
 }
 
-/** True if this server has the leader's log, no more and no less. */
+/** True if this server's log is identical to the leader's. */
 function isLevel(logs: Logs, leader: NodeId, node: NodeId): boolean {
   const own = getOwn(logs, node) ?? [];
   const wanted = getOwn(logs, leader) ?? [];
@@ -73,7 +73,10 @@ export function onSeat(s: FleState, { leader, logs }: Seating, ctx: FleContext):
   ctx.persist();
 }
 
-/** What a synchronized server knows to be committed: its whole log, if a quorum has the leader's. */
+/**
+ * Returns the commit point of a synchronized server: its last zxid if a quorum has the leader's
+ * log, otherwise 0.
+ */
 function committedOf(s: FleState, logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
   const level = all.filter((node) => isLevel(logs, leader, node)).length;
   return level >= majority(all.length) ? lastZxid(s.stable.log) : 0;

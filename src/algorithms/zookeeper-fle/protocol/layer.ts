@@ -1,9 +1,9 @@
 /**
- * The part `fle`: which handler answers what, and how a server starts and restarts.
+ * The `fle` protocol layer: maps messages and timers to handlers, and starts and restarts a server.
  *
- * Servers talk over TCP: between each two of them, what is sent arrives in order and once, whatever the
- * scenario says of its links (`ordered`). What a link loses all the same is a connection that broke: the
- * next message shows the gap, or nothing more is heard; either way the server looks for a leader anew.
+ * Servers communicate over TCP, so messages arrive in order and without duplicates regardless of
+ * the scenario's link settings (`ordered`). A lost message models a broken connection: the receiver
+ * either detects the gap or times out, and starts a new election.
  */
 import type { Part } from '../../../engine/protocol';
 import { onFinalize, onNotification, onResend } from './election';
@@ -29,13 +29,13 @@ function onStart(s: FleState, ctx: FleContext): void {
   look(s, 'start', ctx);
 }
 
-/** `s.stable` is what the disk held; all else is as at birth. */
+/** `s.stable` has been restored from disk. All other fields have their initial values. */
 function onRestart(s: FleState, ctx: FleContext): void {
   ctx.rule('RS1');
   look(s, 'restart', ctx);
 }
 
-/** Fast Leader Election with its activation step and a plain broadcast, as one part of a node. */
+/** Fast Leader Election, leader activation and a simple broadcast, as one protocol layer. */
 export const fle: Part<FleState, FleMessages, FleTimer, FleParams> = {
   messages: MESSAGES,
   timers: ['resend', 'finalize', 'connect', 'initLimit', 'syncLimit', 'ping'],

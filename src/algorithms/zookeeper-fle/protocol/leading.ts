@@ -1,6 +1,7 @@
 /**
- * The leader's side of the activation: collecting those who follow, proposing the next epoch, giving
- * them its log, serving once a quorum has it. Leader.java, lead; the page "Internals", Leader Activation.
+ * The leader's side of leader activation: collecting followers, proposing the next epoch,
+ * synchronizing logs, and serving once a quorum has synchronized. Source: Leader.java, lead, and
+ * ZooKeeper Internals, Leader Activation.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { majority } from '../../shared/quorum';
@@ -19,7 +20,7 @@ import type {
   Learner,
 } from './types';
 
-/** DE1: the decision names this server. It is elected, and leads nobody yet. */
+/** DE1: this server was elected. It becomes the active leader only after a quorum joins it. */
 export function lead(s: FleState, ctx: FleContext): void {
   s.state = 'LEADING';
   s.zab = 'DISCOVERY';
@@ -28,7 +29,8 @@ export function lead(s: FleState, ctx: FleContext): void {
   s.pings = 0;
   ctx.becomes('elected', 'decided');
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
-  // It answers its own questions, and counts like everybody else.
+  // The leader sends the handshake messages to itself, so it counts toward the quorum like any
+  // follower.
   ctx.send(ctx.self, { type: 'FOLLOWERINFO', acceptedEpoch: s.stable.acceptedEpoch });
 }
 
@@ -61,7 +63,10 @@ export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageCont
   ctx.send(ctx.self, { type: 'ACKEPOCH', currentEpoch, zxid: lastZxid(log) });
 }
 
-/** True if a quorum of all servers has connected and is like this: the last condition of a rule. */
+/**
+ * True if the learners that match `predicate` form a quorum. Records the result as the last
+ * condition of `rule`.
+ */
 function isQuorum(
   rule: FleRule,
   { learners }: FleState,
@@ -73,7 +78,7 @@ function isQuorum(
   return ctx.when(rule, count >= quorum, { count, quorum });
 }
 
-/** Does something for every other server that has connected, in list order. */
+/** Calls `callback` for every connected server except this one, in node order. */
 function toLearners(s: FleState, ctx: FleContext, act: (peer: NodeId) => void): void {
   for (const peer of ctx.peers) if (getOwn(s.learners, peer) !== undefined) act(peer);
 }
@@ -107,7 +112,10 @@ export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): vo
   ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: lastZxid(s.stable.log) });
 }
 
-/** True if somebody who accepts its epoch has more than this server: it should not have been elected. */
+/**
+ * True if a server that accepted the epoch has a more recent log, so this server should not have
+ * been elected.
+ */
 function isElectedInVain(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
   if (!ctx.given('AE2', m.currentEpoch !== null) || m.currentEpoch === null) return false;
   const its = { epoch: m.currentEpoch, last: m.zxid };
@@ -116,7 +124,7 @@ function isElectedInVain(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
   return ctx.when('AE2', isAhead(its, own), values);
 }
 
-/** NEWLEADER with what the follower lacks. */
+/** Sends NEWLEADER with the transactions that the follower is missing. */
 function tellLeads(s: FleState, peer: NodeId, ctx: FleContext): void {
   const learner = getOwn(s.learners, peer);
   if (learner === undefined || learner.zxid === null) return;
@@ -144,7 +152,10 @@ export function sendBacklogs(s: FleState, ctx: FleContext): void {
   }
 }
 
-/** True for an acknowledgement that a leader waits for. */
+/**
+ * True if the ACK is for this leader's epoch and comes from the leader itself or a follower that
+ * was sent NEWLEADER.
+ */
 function isAwaitedAck(s: FleState, m: Ack, from: NodeId, self: NodeId): boolean {
   const learner = getOwn(s.learners, from);
   const isOpen = s.zab === 'SYNCHRONIZATION' || s.zab === 'BROADCAST';
@@ -170,7 +181,7 @@ export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
   advanceCommit(s, ctx);
 }
 
-/** AK2: a quorum has its log and its epoch: from now on it leads. */
+/** AK2: starts serving as leader, because a quorum has stored this server's log and epoch. */
 function activate(s: FleState, ctx: FleContext): void {
   s.zab = 'BROADCAST';
   s.vote = { ...s.vote, peerEpoch: s.epoch };
@@ -185,7 +196,10 @@ function activate(s: FleState, ctx: FleContext): void {
   });
 }
 
-/** CO1: what a quorum has stored is committed, and all who have taken over the log are told. */
+/**
+ * CO1: commits the transactions that a quorum has stored, and sends COMMIT to every follower that
+ * was sent NEWLEADER.
+ */
 export function advanceCommit(s: FleState, ctx: FleContext): void {
   const stored = storedByQuorum(s.learners, ctx.all);
   if (!ctx.when('CO1', stored > s.committed, { stored, known: s.committed })) return;

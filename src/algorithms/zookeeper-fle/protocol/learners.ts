@@ -1,6 +1,6 @@
 /**
- * What a leader counts: who has connected, acknowledged the epoch, taken over the log. Pure; nothing
- * here sends anything.
+ * Pure helpers for a leader's table of learners (connected servers), which tracks who has accepted
+ * the epoch and synchronized the log.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { majorityReached } from '../../shared/quorum';
@@ -11,7 +11,6 @@ import { slice } from '../../../lib/list';
 
 type All = readonly NodeId[];
 
-/** How many of those that have connected are like this. */
 export function countOf(learners: Learners, all: All, isIn: (one: Learner) => boolean): number {
   let count = 0;
   for (const id of all) {
@@ -21,19 +20,19 @@ export function countOf(learners: Learners, all: All, isIn: (one: Learner) => bo
   return count;
 }
 
-/** One more than the newest epoch that anybody who has connected has accepted. */
+/** Returns the highest epoch that any connected server has accepted, plus one. */
 export function nextEpoch(learners: Learners, all: All): number {
   let newest = 0;
   for (const id of all) newest = Math.max(newest, getOwn(learners, id)?.acceptedEpoch ?? 0);
   return newest + 1;
 }
 
-/** Up to where a quorum has stored the log. */
+/** Returns the highest zxid that a quorum has stored. */
 export function storedByQuorum(learners: Learners, all: All): Zxid {
   return majorityReached(all.map((id) => getOwn(learners, id)?.acked ?? 0));
 }
 
-/** True if a server that has acknowledged the epoch has more than this one: a newer epoch, or a longer log. */
+/** True if `other` has a newer epoch than `own`, or the same epoch and a higher last zxid. */
 export function isAhead(
   its: { readonly epoch: number; readonly last: Zxid },
   own: { readonly epoch: number; readonly last: Zxid },
@@ -41,7 +40,10 @@ export function isAhead(
   return its.epoch === own.epoch ? its.last > own.last : its.epoch > own.epoch;
 }
 
-/** What a log lacks that ends in `zxid`; everything, if that is not in the leader's log (SNAP). */
+/**
+ * Returns the entries after `zxid`, or the whole log if the leader's log does not contain `zxid`
+ * (SNAP).
+ */
 export function missing(log: Log, zxid: Zxid): Pick<NewLeader, 'after' | 'entries'> {
   const shared = lengthUpTo(log, zxid);
   const entries: readonly Entry[] = slice(log, Math.max(0, shared), log.length);
@@ -49,8 +51,9 @@ export function missing(log: Log, zxid: Zxid): Pick<NewLeader, 'after' | 'entrie
 }
 
 /**
- * True if a connected server was heard from in time: within syncLimit, or initLimit while it has not taken over the
- * log, since it gets no pings before that. Counted in rounds of pings. LearnerHandler.synced, and its socket's timeout.
+ * True if a learner was heard from within syncLimit, measured in ping rounds. A learner that has
+ * not synchronized yet receives no pings, so initLimit applies instead. Source:
+ * LearnerHandler.synced and its socket timeout.
  */
 export function isHeard({ heardAt, acked }: Learner, pings: number, params: FleParams): boolean {
   const limitUs = acked === null ? params.initLimitUs : params.syncLimitUs;

@@ -1,6 +1,6 @@
 /**
- * Becoming LOOKING: how every server begins, and where it returns to when it loses its leader or its
- * followers. FastLeaderElection.lookForLeader, first lines; QuorumPeer.run.
+ * Enters the LOOKING state, which a server does on startup and after losing its leader or its
+ * quorum. Source: the start of FastLeaderElection.lookForLeader, and QuorumPeer.run.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -8,26 +8,32 @@ import { NO_LEARNERS, NO_VOTES } from './state';
 import { ownVote, toldVote } from './votes';
 import type { FleContext, FleMessageContext, FleState } from './types';
 
-/** Says its vote to everybody, itself included. */
+/** Sends this server's vote to all servers, including itself. */
 export function notifyAll(s: FleState, ctx: FleContext): void {
   ctx.broadcast({ type: 'NOTIFICATION', ...toldVote(s) });
   ctx.send(ctx.self, { type: 'NOTIFICATION', ...toldVote(s) });
 }
 
-/** True if it follows this one, or is followed by it: then they have a connection beside that for votes. */
+/**
+ * True if this server and `peer` have a leader-follower connection, which is separate from the
+ * connection used for votes.
+ */
 export function isConnected(s: FleState, peer: NodeId): boolean {
   return s.state === 'FOLLOWING' ? s.vote.leader === peer : getOwn(s.learners, peer) !== undefined;
 }
 
-/** A connection for votes begins with the last one, since that may have been lost with the one before. */
+/**
+ * Resends the latest vote on a new election connection, because the vote may have been lost with
+ * the previous connection.
+ */
 export function onNewConnection(s: FleState, ctx: FleMessageContext): void {
   if (!ctx.when('LK3', s.state === 'LOOKING', { state: s.state })) return;
   ctx.reply({ type: 'NOTIFICATION', ...toldVote(s) });
 }
 
 /**
- * LK1: gives up whatever it was, closes its connections and opens a round of elections for itself.
- * `closedBy`: who has closed the connection before, and need not be told.
+ * LK1: drops the current role, closes all connections and starts a new election round with a vote
+ * for this server. `closedBy` is a peer that has already closed its connection and needs no CLOSE.
  */
 export function look(
   s: FleState,

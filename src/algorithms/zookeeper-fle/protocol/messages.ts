@@ -1,17 +1,23 @@
-/** What servers say in an election, on activation and while they serve: fields in hash order. */
+/**
+ * Message schemas for the election, leader activation and broadcast. Fields are listed in the order
+ * in which they are hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull, textOrNull } from '../../../lib/orNull';
 
 export const MESSAGES = {
-  /** Whom the sender votes for, with the last transaction and its epoch; its round, and its state. */
+  /** The sender's vote (candidate, last zxid and epoch), election round and state. */
   NOTIFICATION: { leader: 'id', zxid: 'int', peerEpoch: 'int', round: 'int', state: 'text' },
   FOLLOWERINFO: { acceptedEpoch: 'int' },
   LEADERINFO: { epoch: 'int' },
-  /** `currentEpoch` null: this server has acknowledged the epoch before, so the answer does not count. */
+  /**
+   * `currentEpoch` is null if the sender had already accepted this epoch, in which case the reply
+   * does not count toward the quorum.
+   */
   ACKEPOCH: { currentEpoch: intOrNull, zxid: 'int' },
   /**
-   * What the follower lacks, and that it now belongs to this leader. Everything behind the transaction
-   * `after` is cut off; 0: the whole log is replaced.
+   * Announces the leader and carries the follower's missing entries. The follower truncates its log
+   * after the zxid `after`, or replaces the whole log if `after` is 0.
    */
   NEWLEADER: {
     epoch: 'int',
@@ -23,7 +29,10 @@ export const MESSAGES = {
   UPTODATE: { epoch: 'int', committed: 'int' },
   PROPOSAL: { epoch: 'int', zxid: 'int', command: textOrNull },
   COMMIT: { epoch: 'int', zxid: 'int' },
-  /** From the leader: how far its log goes and is committed. From a follower: how far it has stored it. */
+  /**
+   * From the leader, carries its last and committed zxids. From a follower, carries the last zxid
+   * it has stored.
+   */
   PING: { epoch: 'int', zxid: 'int', committed: 'int' },
   CLOSE: {},
 } as const;

@@ -1,15 +1,17 @@
 /**
- * The parameters of ZooKeeper's election: what a scenario may say, and how it reaches the handlers. Sources are
- * files of ZooKeeper 3.9.3 and later.
- * `finalizeWaitMs` and `resendMs` are the election's; the others are those of the activation step.
+ * Parameter definitions for ZooKeeper FLE and their conversion for the handlers. Sources refer to
+ * ZooKeeper 3.9.3 and later. `finalizeWaitMs` and `resendMs` control the election, and the others
+ * control leader activation.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { FleParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours, the longest duration a scenario may specify. */
 const LONGEST_MS = 14_400_000;
 
-/** The pause between two notifications is doubled up to this. Source: maxNotificationInterval. */
+/**
+ * Upper limit for the exponential backoff between notifications. Source: maxNotificationInterval.
+ */
 export const RESEND_MAX_US = 60_000_000;
 
 function time(name: string, ms: number, source: string): ParamSpec {
@@ -43,7 +45,7 @@ export const params: readonly ParamSpec[] = [
   time('syncLimitMs', 1000, 'zoo_sample.cfg: syncLimit, 5 ticks'),
 ];
 
-/** Validated parameters in milliseconds to what handlers read. */
+/** Converts validated parameters from milliseconds to the microseconds that handlers use. */
 export function resolveParams(given: { readonly [name: string]: Json }): FleParams {
   const number = (name: string): number =>
     Number(given[name] ?? params.find((one) => one.name === name)?.default);

@@ -1,6 +1,6 @@
 /**
- * What goes on while a leader serves: requests, pings both ways, connections that end, limits that run
- * out. Leader.java (propose, ping), LearnerHandler.java, Learner.java.
+ * Handlers for normal operation under an active leader: client requests, pings, closed connections
+ * and timeouts. Source: Leader.java (propose, ping), LearnerHandler.java, Learner.java.
  */
 import type { Op } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
@@ -13,7 +13,7 @@ import { look } from './looking';
 import { lastZxid, nextZxid } from './zxid';
 import type { FleContext, FleMessageContext, FleState, Ping } from './types';
 
-/** A request from outside. Only a leader that serves may make a transaction of it. */
+/** Handles a client request. Only an active leader may turn it into a transaction. */
 export function onRequest(s: FleState, op: Op, ctx: FleContext): void {
   const { state, zab } = s;
   if (ctx.when('RQ2', state !== 'LEADING' || zab !== 'BROADCAST', { state, zab })) {
@@ -25,7 +25,9 @@ export function onRequest(s: FleState, op: Op, ctx: FleContext): void {
   propose(s, [JSON.stringify(op)], ctx);
 }
 
-/** RQ1: makes transactions of some requests and sends them to all who have taken over the log. */
+/**
+ * RQ1: appends the commands to the log and proposes them to every follower that was sent NEWLEADER.
+ */
 export function propose(s: FleState, commands: readonly string[], ctx: FleContext): void {
   ctx.rule('RQ1');
   sendBacklogs(s, ctx);
@@ -38,14 +40,15 @@ export function propose(s: FleState, commands: readonly string[], ctx: FleContex
       ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, zxid, command });
     }
   }
-  // Followers may store it while this disk still writes; its own copy counts afterwards.
+  // Followers write in parallel with the leader. The leader's copy counts toward the quorum only
+  // after its own write completes.
   ctx.persist();
   ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid });
 }
 
-/** It is time for another ping. */
+/** Pings the followers, or steps down if fewer than a quorum are responsive. */
 export function onPingDue(s: FleState, ctx: FleContext): void {
-  if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // Made to ring by hand.
+  if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
   s.pings += 1;
   const self = getOwn(s.learners, ctx.self);
   if (self !== undefined) s.learners = put(s.learners, ctx.self, { ...self, heardAt: s.pings });
@@ -75,7 +78,7 @@ export function onPing(s: FleState, m: Ping, ctx: FleMessageContext): void {
   else if (isServed(s, ctx.from, m.epoch) && s.zab === 'BROADCAST') onPinged(s, m, ctx);
 }
 
-/** A follower answers, unless it finds that something was lost on the way. */
+/** A follower replies to a ping, unless the ping reveals that a proposal was lost. */
 function onPinged(s: FleState, m: Ping, ctx: FleMessageContext): void {
   const last = lastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
@@ -88,7 +91,7 @@ function onPinged(s: FleState, m: Ping, ctx: FleMessageContext): void {
   ctx.reply({ type: 'PING', epoch: m.epoch, zxid: last, committed: s.committed });
 }
 
-/** The answer of a follower, which says how far it has stored the log. */
+/** Handles a follower's ping reply, which reports the last zxid it has stored. */
 function onPong(s: FleState, m: Ping, ctx: FleMessageContext): void {
   const learner = getOwn(s.learners, ctx.from);
   if (learner === undefined || learner.acked === null || m.epoch !== s.epoch) return;
@@ -98,7 +101,7 @@ function onPong(s: FleState, m: Ping, ctx: FleMessageContext): void {
   advanceCommit(s, ctx);
 }
 
-/** The other end has closed the connection, or nobody has listened there. */
+/** Handles a connection that the peer closed or refused. */
 export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') {
     if (!ctx.when('CL1', getOwn(s.learners, ctx.from) !== undefined)) return;
@@ -115,9 +118,9 @@ export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
   look(s, 'closed', ctx, ctx.from);
 }
 
-/** Joining, or being joined, has taken too long. */
+/** Starts a new election because a phase of leader activation timed out. */
 export function onInitLimit(s: FleState, ctx: FleContext): void {
-  if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // Made to ring by hand.
+  if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('IL1');
   look(s, 'tooLate', ctx);
 }

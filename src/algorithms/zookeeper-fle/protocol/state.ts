@@ -1,6 +1,6 @@
 /**
- * The state of a server at birth, and how it is copied. Nested values are shared by copies and replaced
- * whole when they change; nothing here decides anything.
+ * Creates and copies a server's state. Copies share nested values, so handlers must replace those
+ * values instead of mutating them.
  */
 import type { Env } from '../../../engine/protocol';
 import { empty } from '../../../lib/list';
@@ -9,7 +9,7 @@ import type { FleParams, FleState, Learners, Votes } from './types';
 export const NO_VOTES: Votes = {};
 export const NO_LEARNERS: Learners = {};
 
-/** A server that has never run: epoch 0, an empty log, round 0. */
+/** Returns the state of a server that has never run: epoch 0, round 0 and an empty log. */
 export function init({ self }: Env<FleParams>): FleState {
   return {
     stable: { acceptedEpoch: 0, currentEpoch: 0, log: empty() },

@@ -1,72 +1,84 @@
 /**
- * The words of ZooKeeper's leader election as data: what a server keeps, what it says, what it can be
- * told. Types only, so that checkers can read a state without knowing a handler. Names are those of
- * Apache ZooKeeper: FastLeaderElection, Vote, Leader and Learner, and its page "Internals".
+ * State, message and parameter types for ZooKeeper FLE. This file has only types, so property
+ * checkers can read states without importing handlers. Names follow Apache ZooKeeper
+ * (FastLeaderElection, Vote, Leader, Learner, and the "Internals" page).
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { MESSAGES } from './messages';
 import type { FleRule } from '../presentation/rules';
 import type { List } from '../../../lib/list';
 
-/** What a server is in the election: it looks for a leader, follows one, or leads. */
+/** A server's election state: looking for a leader, following one, or leading. */
 export type ServerState = 'LOOKING' | 'FOLLOWING' | 'LEADING';
 
-/** How far it has come with a leader: none yet, agreeing on the epoch, on the log, serving. */
+/**
+ * The Zab phase: electing a leader, agreeing on the epoch, synchronizing the log, or serving
+ * requests.
+ */
 export type ZabState = 'ELECTION' | 'DISCOVERY' | 'SYNCHRONIZATION' | 'BROADCAST';
 
-/** The role as the page shows it; `elected` and `joining` lead and follow without an epoch yet. */
+/**
+ * The role shown in the UI. `elected` and `joining` are a leader and a follower that have not
+ * finished activation.
+ */
 export type Role = 'looking' | 'joining' | 'following' | 'elected' | 'leading';
 
 /**
- * Name of a transaction: the epoch of the leader that made it, times 2^32, plus its number within that
- * epoch, from 1. 0: before all transactions.
+ * A transaction ID: the proposing leader's epoch times 2^32, plus a counter that starts at 1 in
+ * each epoch. 0 precedes all transactions.
  */
 export type Zxid = number;
 
-/** One transaction of the log. */
+/** A transaction in the log. */
 export interface Entry {
   readonly zxid: Zxid;
-  /** The request as JSON text; null for entries that the scenario laid down. */
+  /** The client request as JSON, or null for entries from the scenario's initial state. */
   readonly command: string | null;
 }
 
 export type Log = List<Entry>;
 
-/** For whom a server votes, and how far the log of that one goes. */
+/** A vote for a candidate, with the position of that candidate's log. */
 export interface Vote {
   readonly leader: NodeId;
-  /** The last transaction of that server. */
+  /** The candidate's last zxid. */
   readonly zxid: Zxid;
-  /** The epoch in which that server was last. */
+  /** The candidate's current epoch. */
   readonly peerEpoch: number;
 }
 
-/** A vote as somebody told it: in which round of elections, and in which state that one was. */
+/** A vote together with its sender's election round and state. */
 export interface Heard extends Vote {
   readonly round: number;
   readonly state: ServerState;
 }
 
-/** The last vote heard of each server, by id. */
+/** The latest vote received from each server, by server ID. */
 export interface Votes {
   readonly [node: NodeId]: Heard;
 }
 
-/** What a leader knows of a server that has connected, itself included. */
+/** The leader's record of a connected server. The leader also keeps one for itself. */
 export interface Learner {
-  /** The epoch it had accepted when it connected. */
+  /** The learner's accepted epoch at the time it connected. */
   readonly acceptedEpoch: number;
-  /** The last transaction it said it has; null: it has not acknowledged the epoch yet. */
+  /** The last zxid that the learner reported in ACKEPOCH, or null before its ACKEPOCH arrives. */
   readonly zxid: Zxid | null;
-  /** Its acknowledgement of the epoch counts: it had not acknowledged this epoch before. */
+  /**
+   * True if the learner's ACKEPOCH counts toward the quorum, because it had not accepted this epoch
+   * before.
+   */
   readonly counts: boolean;
-  /** NEWLEADER was sent: from here on it is sent every proposal. */
+  /** True once NEWLEADER has been sent. From then on, the learner receives every proposal. */
   readonly told: boolean;
-  /** Up to which transaction it has stored this leader's log; null: NEWLEADER is not acknowledged. */
+  /** The last zxid that the learner has stored, or null until it acknowledges NEWLEADER. */
   readonly acked: Zxid | null;
-  /** The scenario started it behind the leader, which has not sent the missing entries yet. */
+  /**
+   * True if the scenario started this learner behind the leader and the missing entries have not
+   * been sent yet.
+   */
   readonly hasBacklog?: boolean;
-  /** How many rounds of pings the leader had sent when it last heard from it. */
+  /** The leader's ping count when it last heard from this learner. */
   readonly heardAt: number;
 }
 
@@ -74,45 +86,54 @@ export interface Learners {
   readonly [node: NodeId]: Learner;
 }
 
-/** What is on disk and survives a crash. */
+/** The persistent state, which survives a crash. */
 export interface FleStable {
-  /** The newest epoch that a leader has proposed to this server. */
+  /** The highest epoch this server has accepted from a prospective leader. */
   acceptedEpoch: number;
-  /** The epoch of the last leader whose log this server has taken over. */
+  /** The epoch of the last leader this server synchronized its log with. */
   currentEpoch: number;
   log: Log;
 }
 
-/** All that a server keeps. Everything outside `stable` is lost in a crash. */
+/** A server's complete state. Everything outside `stable` is lost in a crash. */
 export interface FleState {
   stable: FleStable;
   state: ServerState;
   zab: ZabState;
-  /** Logical clock of elections: grows with each one this server takes part in. */
+  /** The election's logical clock, which increases with each election this server takes part in. */
   round: number;
-  /** Its vote; while it follows or leads, the one that decided. */
+  /** This server's current vote. While FOLLOWING or LEADING, the vote that won the election. */
   vote: Vote;
-  /** LOOKING: the votes of this round. */
+  /** While LOOKING, the votes received in this round. */
   recvset: Votes;
-  /** LOOKING: what servers say that are already following or leading, whatever their round. */
+  /**
+   * While LOOKING, the votes from servers that are already FOLLOWING or LEADING, from any round.
+   */
   outofelection: Votes;
-  /** LOOKING: a quorum agrees, and better votes are waited for. */
+  /** While LOOKING, true if a quorum agrees and the server is waiting for better votes. */
   finalizing: boolean;
-  /** LOOKING: local time at which the quorum began to agree. Told in sentences, decides nothing. */
+  /**
+   * While LOOKING, the local time at which a quorum agreed. Informational only: no protocol
+   * decision depends on it.
+   */
   agreedAtUs: Micros;
-  /** LOOKING: the silence after which it says its vote again. */
+  /** While LOOKING, how long the server waits for a notification before resending its vote. */
   notTimeoutUs: Micros;
-  /** FOLLOWING: how often it has tried to connect to the leader. */
+  /** While FOLLOWING, the number of attempts to connect to the leader. */
   tries: number;
-  /** FOLLOWING: NEWLEADER has been acknowledged on this connection. */
+  /**
+   * While FOLLOWING, true once this server has acknowledged NEWLEADER on the current connection.
+   */
   synced: boolean;
-  /** LEADING: the epoch it proposes; 0 before it proposes one. FOLLOWING: 0. */
+  /**
+   * While LEADING, the epoch this server proposed. 0 before the proposal and in the other states.
+   */
   epoch: number;
-  /** LEADING: who has connected, itself included. */
+  /** While LEADING, the connected servers, including this one. */
   learners: Learners;
-  /** LEADING: rounds of pings sent. */
+  /** While LEADING, the number of ping rounds sent. */
   pings: number;
-  /** The last transaction known to be committed; 0: none. */
+  /** The last zxid known to be committed, or 0 if there is none. */
   committed: Zxid;
 }
 
@@ -130,16 +151,16 @@ export type Ping = FleMessages['PING'];
 
 export type FleTimer = 'resend' | 'finalize' | 'connect' | 'initLimit' | 'syncLimit' | 'ping';
 
-/** Parameters as handlers read them: microseconds on the local clock. */
+/** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface FleParams {
   readonly finalizeWaitUs: Micros;
   readonly resendUs: Micros;
   readonly connectUs: Micros;
-  /** From one PING of a leader to the next. */
+  /** The interval between a leader's pings. */
   readonly pingEveryUs: Micros;
-  /** Within this time each stage of joining, or of being joined, must be over. */
+  /** The timeout for each phase of leader activation. */
   readonly initLimitUs: Micros;
-  /** After this silence the other end is given up. */
+  /** How long a leader or follower may be silent before its peer considers it failed. */
   readonly syncLimitUs: Micros;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Transactions by their names: a zxid is an epoch and a number within it, so that comparing two numbers
- * compares the epochs first. Finding them in a log. Pure; nothing here decides anything.
+ * Pure helpers for zxids (transaction IDs) and log lookups. A zxid packs an epoch and a counter
+ * into one number, so comparing zxids compares their epochs first.
  */
 import type { Json } from '../../../engine/protocol';
 import { append, at, truncate } from '../../../lib/list';
@@ -22,22 +22,28 @@ export function counterOf(zxid: Zxid): number {
   return zxid - epochOf(zxid) * PER_EPOCH;
 }
 
-/** As sentences and panels write it: epoch, dot, number within the epoch. */
+/** Formats a zxid as `epoch.counter` for captions and panels. */
 export function shownZxid(zxid: Zxid): string {
   return zxid === 0 ? 'none' : `${epochOf(zxid)}.${counterOf(zxid)}`;
 }
 
-/** A noted value as a person reads it: numbers that only a transaction can have, by their parts. */
+/**
+ * Formats a value recorded by a rule condition. Numbers large enough to be a zxid are shown as
+ * `epoch.counter`.
+ */
 export function written(value: Json | undefined): string {
   return typeof value === 'number' && value >= PER_EPOCH ? shownZxid(value) : shown(value);
 }
 
-/** The name of the last transaction; 0 for an empty log. */
+/** Returns 0 for an empty log. */
 export function lastZxid(log: Log): Zxid {
   return at(log, log.length - 1)?.zxid ?? 0;
 }
 
-/** How many transactions a log has up to and with this one; 0 for zxid 0, -1: it is not there. */
+/**
+ * Returns the number of entries up to and including `zxid`: 0 for zxid 0, or -1 if the log does not
+ * contain it.
+ */
 export function lengthUpTo(log: Log, zxid: Zxid): number {
   if (zxid === 0) return 0;
   for (let length = log.length; length > 0; length--) {
@@ -46,13 +52,13 @@ export function lengthUpTo(log: Log, zxid: Zxid): number {
   return -1;
 }
 
-/** The name that a leader of this epoch gives to its next transaction. */
+/** Returns the zxid that the leader of `epoch` assigns to its next transaction. */
 export function nextZxid(log: Log, epoch: number): Zxid {
   const last = lastZxid(log);
   return epochOf(last) === epoch ? last + 1 : zxidOf(epoch, 1);
 }
 
-/** A log of entries of these epochs, numbered within each. */
+/** Creates one log entry per item of `epochs`, numbering the entries from 1 within each epoch. */
 export function laidDown(epochs: readonly number[]): Entry[] {
   const counters = new Map<number, number>();
   return epochs.map((epoch) => {
@@ -62,7 +68,10 @@ export function laidDown(epochs: readonly number[]): Entry[] {
   });
 }
 
-/** The log cut off behind `after` and continued with these; null if it has no such transaction. */
+/**
+ * Truncates the log after the zxid `after` and appends `entries`. Returns null if the log does not
+ * contain `after`.
+ */
 export function replaced(log: Log, after: Zxid, entries: readonly Entry[]): Log | null {
   const kept = lengthUpTo(log, after);
   return kept < 0 ? null : append(truncate(log, kept), ...entries);

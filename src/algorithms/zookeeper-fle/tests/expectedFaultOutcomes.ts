@@ -1,4 +1,4 @@
-/** What theory lets one expect of ZooKeeper's Fast Leader Election under each fault. */
+/** The outcomes that theory predicts for ZooKeeper FLE under each fault. */
 import type { Expected } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [

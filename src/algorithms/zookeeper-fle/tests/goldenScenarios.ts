@@ -1,4 +1,4 @@
-/** ZooKeeper's election in its own troubles: logs that decide, connections that break, limits that run out. */
+/** Golden scenarios for ZooKeeper FLE, covering divergent logs, broken connections and timeouts. */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const golden: readonly Trouble[] = [

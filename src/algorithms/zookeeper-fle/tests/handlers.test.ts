@@ -1,6 +1,6 @@
 /**
- * Single rules that a smooth election never comes to: broken connections, old news, servers that are not
- * what others think. Delays are 10 ms, so that every instant is known.
+ * Tests rules that a fault-free election never reaches: broken connections, stale messages and
+ * crashed peers. Message delays are a constant 10 ms, so all timings are exact.
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Part } from '../../../engine/protocol';
@@ -17,8 +17,8 @@ import type { FleState } from '../protocol/types';
 const put = (atMs: number, node = 'n3', value = '1') =>
   ({ atMs, do: 'request', node, op: { put: ['x', value] } }) as const;
 
-describe('transactions', () => {
-  it('are counted anew in each epoch', () => {
+describe("zxids", () => {
+  it("restart their counter in each epoch", () => {
     const entries = laidDown([1, 1, 2, 2, 2, 4]);
     expect(entries.map(({ zxid }) => shownZxid(zxid))).toEqual([
       '1.1',
@@ -40,7 +40,7 @@ describe('transactions', () => {
 });
 
 describe('a broken connection', () => {
-  it('BR1: a lost proposal shows with the next ping, and the follower joins anew', () => {
+  it("BR1: a follower detects a lost proposal on the next ping and rejoins", () => {
     const run = play({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -51,11 +51,11 @@ describe('a broken connection', () => {
     run.to(900);
     expect(run.state('n1').stable.log.length).toBe(1);
     expect(run.state('n1')).toMatchObject({ state: 'FOLLOWING', zab: 'BROADCAST' });
-    // Nobody else had to look for a leader.
+    // The other servers did not start an election.
     expect([run.rules('n2'), run.rules('n3')].flat()).not.toContain('LK1');
   });
 
-  it('a lost acknowledgement is made good by the answer to a ping', () => {
+  it("a ping reply makes up for a lost ACK", () => {
     const run = play({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -71,7 +71,7 @@ describe('a broken connection', () => {
     expect(run.rules('n3')).toContain('PO1');
   });
 
-  it('CL1: a follower that gives up is no longer counted, nor sent proposals', () => {
+  it("CL1: the leader removes a follower that closes its connection", () => {
     const run = play({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -85,7 +85,7 @@ describe('a broken connection', () => {
     expect(Object.keys(run.state('n3').learners)).toEqual(['n2', 'n3']);
   });
 
-  it('PI1, PI2: a follower that is joining is heard from, until it has been silent for initLimit', () => {
+  it("PI1, PI2: a joining follower counts as responsive until it has been silent for initLimit", () => {
     const joining = {
       nodes: 2,
       params: { pingEveryMs: 35 },
@@ -104,10 +104,10 @@ describe('a broken connection', () => {
     expect(silent.to(2200).rules('n2')).toContain('PI2');
   });
 
-  it('FI1, CL2, CN1, CL3: five refusals, each a while after the last, then another election', () => {
+  it("FI1, CL2, CN1, CL3: a follower starts a new election after five refused connection attempts", () => {
     const driver = new Driver(algorithm, { nodes: 3 });
     driver.settle();
-    // n1 alone decides for n3, which goes on looking.
+    // Only n1 decides on n3, which is still LOOKING.
     driver.fire('n1', 'finalize').settle();
     for (let tries = 2; tries <= 5; tries++) {
       expect(driver.role('n1')).toBe('joining');
@@ -118,7 +118,7 @@ describe('a broken connection', () => {
   });
 });
 
-describe('a process that dies', () => {
+describe("a server crash", () => {
   const crash = (how?: 'power') =>
     playDocument({
       v: 2,
@@ -129,24 +129,24 @@ describe('a process that dies', () => {
       commands: [{ atMs: 300, do: 'crash', node: 'leader', ...(how && { how }) }],
       untilMs: 4000,
     }).to(4000);
-  /** Without a leader, ms: from when n5 was gone until another serves. */
+  /** The time in milliseconds from n5's crash until another leader is serving. */
   const gap = ({ facts }: Played): number =>
     (facts.findLast(({ fact }) => fact === 'seated')?.us ?? 0) / 1000 - 300;
 
-  it('CL3: its followers hear of it one delay later and vote at once', () => {
+  it("CL3: followers notice after one message delay and start an election immediately", () => {
     const run = crash();
     for (const id of ['n1', 'n2', 'n3', 'n4']) {
       expect(run.roles(id).find(([, role]) => role === 'looking')?.[0]).toBe(310);
     }
-    // One delay, two to agree, 200 ms for better votes, five for the activation.
+    // One delay to notice, two to agree, 200 ms of finalize wait, and five delays for activation.
     expect(gap(run)).toBe(10 + 20 + 200 + 50);
   });
 
-  it('SL1: a machine without power is silent, and given up after syncLimit', () => {
+  it("SL1: followers detect a power loss only after syncLimit", () => {
     expect(gap(crash('power'))).toBeGreaterThan(1000);
   });
 
-  it('CL1, PI2: a leader counts its dead followers as gone, and steps down with the next ping', () => {
+  it("CL1, PI2: a leader removes crashed followers and steps down at the next ping", () => {
     const run = play({
       initial: { leader: 'n5' },
       commands: [{ atMs: 310, do: 'crash', node: ['n1', 'n2', 'n3'] }],
@@ -197,14 +197,17 @@ describe('a server that crashes before it is elected', () => {
       .find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
 
   it('refuses five connections, whereas a power loss takes initLimit to notice', () => {
-    // Decided at 220 ms; then five round trips with four pauses between them.
+    // n1 decides at 220 ms, followed by five round trips with four retry delays between them.
     expect(findGiveUpMs()).toBe(220 + 5 * 20 + 4 * 100);
     expect(findGiveUpMs('power')).toBe(220 + 2000);
   });
 });
 
 describe('a new connection', () => {
-  /** Of 300 elections in which n5, the best, is cut off for the first 25 ms: how often another one wins. */
+  /**
+   * Counts how many of 300 elections another server wins when n5, the best candidate, is
+   * partitioned for up to the first 25 ms.
+   */
   const worse = (algorithm?: Algorithm): number => {
     let count = 0;
     for (let seed = 1; seed <= 300; seed++) {
@@ -228,7 +231,7 @@ describe('a new connection', () => {
     return count;
   };
 
-  it('LK3: begins with the last vote, so that what a cut has swallowed decides no election', () => {
+  it("LK3: resends the latest vote, so votes lost in a partition do not change the result", () => {
     expect(worse()).toBe(0);
     const { onConnect: _, ...forgetful } = fle;
     const parts = { fle: forgetful as Part };
@@ -238,31 +241,32 @@ describe('a new connection', () => {
 });
 
 describe('slow links', () => {
-  /** With whom a run ends that has had a minute, and how often somebody has led. */
+  /** Runs for one minute and returns the final leaders and the number of leadership periods. */
   const led = (delayMs: number) => {
     const { facts, kernel } = play({ network: { delayMs }, untilMs: 60_000 }).to(60_000);
     const times = facts.filter(({ fact }) => fact === 'seated').length;
     return { leaders: kernel.view.seats.map(({ node }) => node), times };
   };
 
-  it('each stage of the activation has initLimit for itself: at 450 ms there is a leader', () => {
+  it("elects a leader at a 450 ms delay, because initLimit applies to each activation phase separately", () => {
     expect(led(450)).toEqual({ leaders: ['n5'], times: 1 });
   });
 
-  it('IL1: who is not answered in a stage gives up initLimit after it began', () => {
+  it("IL1: a server gives up initLimit after the start of an unanswered phase", () => {
     const run = play({
       nodes: 3,
       commands: [{ atMs: 0, do: 'block', types: ['NEWLEADER'] }],
     }).to(3000);
-    // Decided at 220 ms, the epoch proposed at 230, accepted at 240 and acknowledged at 250.
+    // The decision is at 220 ms. The epoch is proposed at 230, accepted at 240 and acknowledged at
+    // 250.
     const tooLate = (node: string) =>
       run.roles(node).find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
     expect([tooLate('n1'), tooLate('n3')]).toEqual([2240, 2250]);
   });
 });
 
-describe('old news', () => {
-  it('WR2, NO3, NO1: who is behind in rounds is told, and catches up', () => {
+describe("stale messages", () => {
+  it("WR2, NO3, NO1: a server in an older round receives a reply and catches up", () => {
     const run = play({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -279,7 +283,7 @@ describe('old news', () => {
     expect(run.state('n1').round).toBe(run.state('n2').round);
   });
 
-  it('a leader counts no answer of somebody who is not connected', () => {
+  it("a leader lists a restarted follower among its learners after it reconnects", () => {
     const driver = new Driver(algorithm, { nodes: 3, leader: 'n3' });
     driver.do({ do: 'crash', node: 'n1' });
     driver.do({ do: 'restart', node: 'n1' }).settle();
@@ -289,7 +293,7 @@ describe('old news', () => {
 });
 
 describe('requests', () => {
-  it('RQ1, PR1, CO1, CM1: stored by a quorum, then committed by all', () => {
+  it("RQ1, PR1, CO1, CM1: all servers commit a request once a quorum has stored it", () => {
     const run = play({
       nodes: 3,
       initial: { leader: 'n3' },
@@ -305,7 +309,7 @@ describe('requests', () => {
     ]);
   });
 
-  it('RQ2: a follower names its leader, and changes nothing', () => {
+  it("RQ2: a follower rejects a request and names its leader", () => {
     const run = play({ nodes: 3, initial: { leader: 'n3' }, commands: [put(50, 'n1')] }).to(90);
     expect(run.rules('n1')).toContain('RQ2');
     const notes = run.steps.flatMap(({ effects }) =>
@@ -316,8 +320,8 @@ describe('requests', () => {
   });
 });
 
-describe('what is written before what', () => {
-  it('an epoch is on disk before it is acknowledged, and a log before it is said to be stored', () => {
+describe("write ordering", () => {
+  it("persists the epoch before sending ACKEPOCH and the log before sending ACK", () => {
     const run = play({ nodes: 3, disk: { writeMs: 5 } }).to(600);
     for (const { effects, node, world, event } of run.steps) {
       for (const effect of effects) {

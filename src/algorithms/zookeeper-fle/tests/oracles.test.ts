@@ -1,6 +1,6 @@
 /**
- * Published test cases of ZooKeeper's election and the derived timing of its waits. Servers of the
- * published cases are numbered from 0; here they are n1, n2 ... in the same order, ranked by it.
+ * Reproduces ZooKeeper's own FLE test cases and checks the timing of its waits. The original cases
+ * number servers from 0. Here they are n1, n2 and so on, ranked in the same order.
  */
 import { describe, expect, it } from 'vitest';
 import { Driver } from '../../../engine/testing/driver';
@@ -24,7 +24,7 @@ const ids = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, i) => `n${i + 1}`);
 const rank = (id: NodeId): number => Number(id.slice(1));
 
-describe('C-Z1: the order of votes (FLEPredicateTest)', () => {
+describe("C-Z1: vote ordering (FLEPredicateTest)", () => {
   const vote = (epoch: number, zxid: number, id: number) => {
     return { peerEpoch: epoch, zxid, leader: `n${id}` };
   };
@@ -33,7 +33,7 @@ describe('C-Z1: the order of votes (FLEPredicateTest)', () => {
     [vote(1, 0, 0), vote(0, 0, 1), true],
     [vote(0, 1, 0), vote(0, 0, 1), true],
     [vote(0, 1, 1), vote(0, 1, 0), true],
-  ])('%j over %j: %s', (fresh, current, wanted) => {
+  ])("%j is better than %j: %s", (fresh, current, wanted) => {
     expect(isBetter(fresh, current, rank)).toBe(wanted);
     expect(isBetter(current, fresh, rank)).toBe(!wanted);
   });
@@ -47,7 +47,9 @@ const heard = (leader: NodeId, more: Partial<Heard> = {}): Heard => {
   return { leader, zxid: 0, peerEpoch: 2, round: 1, state: 'FOLLOWING', ...more };
 };
 
-/** A context for one server by itself: what it sends is kept, nothing travels. */
+/**
+ * Creates a single server with a stub context that records sent messages without delivering them.
+ */
 function alone(self: NodeId, count: number) {
   const sent: { to: NodeId; type: string; state: unknown }[] = [];
   const all = ids(count);
@@ -98,11 +100,11 @@ function alone(self: NodeId, count: number) {
   return { state, ctx, hear, sent, armed };
 }
 
-describe('C-Z2: counting those out of the election (FLEOutOfElectionTest)', () => {
+describe("C-Z2: votes from servers that have left the election (FLEOutOfElectionTest)", () => {
   const all = ids(5);
   const votes = (...said: (readonly [NodeId, Heard])[]): Votes => Object.fromEntries(said);
 
-  it('four votes for one leader in one epoch are a quorum, whatever their zxid and round', () => {
+  it("counts four votes for the same leader and epoch as a quorum, regardless of zxid and round", () => {
     const known = votes(
       ['n1', heard('n5', { zxid: 1, round: 1 })],
       ['n2', heard('n5', { zxid: 1, round: 2 })],
@@ -114,7 +116,7 @@ describe('C-Z2: counting those out of the election (FLEOutOfElectionTest)', () =
     expect(leaderIsThere(known, asked, 'n3', 1)).toBe(true);
   });
 
-  it('of servers that look for a leader, all fields must agree', () => {
+  it("requires all fields to match in votes from LOOKING servers", () => {
     const looking = { state: 'LOOKING', zxid: 1, round: 3 } as const;
     const same = votes(
       ...(['n1', 'n2', 'n4'] as const).map((id) => [id, heard('n5', looking)] as const),
@@ -126,7 +128,7 @@ describe('C-Z2: counting those out of the election (FLEOutOfElectionTest)', () =
     expect(supportersOf(votes(...rounds), heard('n5', { ...looking, round: 2 }), all)).toBe(1);
   });
 
-  it('a late joiner of round 1 adopts the leader of round 10 once that one says so itself', () => {
+  it("a late joiner in round 1 follows the leader of round 10 once that leader confirms", () => {
     const { state, ctx, hear } = alone('n1', 5);
     fle.onStart(state, ctx);
     const said = { zxid: 0, peerEpoch: 2, round: 10, leader: 'n5' };
@@ -140,8 +142,8 @@ describe('C-Z2: counting those out of the election (FLEOutOfElectionTest)', () =
   });
 });
 
-describe('C-Z3: no backward round (FLEBackwardElectionRoundTest)', () => {
-  it('old words that named it in round 1 do not make a leader of it in round 2', () => {
+describe("C-Z3: the round never decreases (FLEBackwardElectionRoundTest)", () => {
+  it("stale votes from round 1 do not elect a server in round 2", () => {
     const { state, ctx, hear } = alone('n1', 3);
     const old: Notification = { leader: 'n1', zxid: 0, peerEpoch: 0, round: 1, state: 'FOLLOWING' };
     fle.onStart(state, ctx);
@@ -156,12 +158,12 @@ describe('C-Z3: no backward round (FLEBackwardElectionRoundTest)', () => {
 });
 
 describe('C-Z4: a lost message (FLELostMessageTest)', () => {
-  it('n2 of three leads within 5 s though the vote of n1 for it is lost', () => {
+  it("n2 becomes the leader of three servers within 5 s although n1’s vote for it is lost", () => {
     const run = play({
       nodes: 3,
       commands: [
         { atMs: 0, do: 'crash', node: 'n3' },
-        // What n1 says once it has heard of n2.
+        // Drops the vote that n1 sends after hearing from n2.
         { atMs: 11, do: 'drop', message: 'n1>n2#2' },
       ],
     }).to(5000);
@@ -171,7 +173,7 @@ describe('C-Z4: a lost message (FLELostMessageTest)', () => {
 });
 
 describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
-  it('n2 and n3 elect n3; it stops, n1 starts: n1 and n2 finish together within 10 s', () => {
+  it("n1 and n2 agree on a leader within 10 s after the leader n3 stops and n1 starts", () => {
     const run = play({
       nodes: 3,
       commands: [
@@ -188,7 +190,7 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   });
 
   it.each(['n1', 'n2', 'n3'])(
-    '%s restarts right after its election: all three converge',
+    "all three servers converge when %s restarts right after the election",
     (node) => {
       const run = play({
         nodes: 3,
@@ -204,8 +206,8 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   );
 });
 
-describe('O-L12: the waits', () => {
-  it('nobody decides before 200 ms after a quorum agrees, and the last vote it heard', () => {
+describe("O-L12: election timing", () => {
+  it("each server decides 200 ms after the last vote it received", () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
       const run = play({ seed, network: { delayMs: [1, 40] } }).to(1000);
       for (const id of ids(5)) {
@@ -220,7 +222,7 @@ describe('O-L12: the waits', () => {
     }
   });
 
-  it('LK2: a lonely server says its vote again after 200, 400, 800 ms ... and at most every 60 s', () => {
+  it("LK2: an isolated server resends its vote with exponential backoff from 200 ms to 60 s", () => {
     const run = playDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
@@ -238,7 +240,7 @@ describe('O-L12: the waits', () => {
     expect(run.state('n1').notTimeoutUs).toBe(60_000_000);
   });
 
-  it('a better vote in the window takes the decision back', () => {
+  it("a better vote during the finalize wait cancels the pending decision", () => {
     const { state, ctx, hear, armed } = alone('n2', 3);
     fle.onStart(state, ctx);
     const vote = { zxid: 0, peerEpoch: 0, round: 1, state: 'LOOKING', leader: 'n2' } as const;
@@ -253,8 +255,8 @@ describe('O-L12: the waits', () => {
   });
 });
 
-describe('a follower acknowledges one server for an epoch', () => {
-  it('a second answer for the same epoch does not count', () => {
+describe("a follower accepts each epoch only once", () => {
+  it("a second ACKEPOCH for the same epoch does not count toward the quorum", () => {
     const driver = new Driver(algorithm, { nodes: 3, leader: 'n3' });
     driver.hup('n1').settle();
     const answers = driver.sent().filter(({ message }) => message.type === 'ACKEPOCH');

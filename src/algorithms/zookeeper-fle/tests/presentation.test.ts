@@ -1,4 +1,7 @@
-/** What the picture is told: who votes like a server, its wait, who has joined it, what a vote carries. */
+/**
+ * Tests the ZooKeeper FLE presentation: vote and join decorations, message styles and Node panel
+ * variables.
+ */
 import { describe, expect, it } from 'vitest';
 import type { NodeId, Ornament } from '../../../engine/protocol';
 import { algorithm } from '../index';
@@ -12,22 +15,22 @@ function worn({ kernel }: Played, node: NodeId): readonly Ornament[] {
   return face.ornaments(kernel.view.node(node).state, kernel.view, node);
 }
 
-/** `n1 yes, n2 no` of the ring of voters; empty: it wears none. */
+/** Formats a node's voter ring as `n1 yes, n2 no`, or returns an empty string if it has none. */
 function ring(run: Played, node: NodeId): string {
   const found = worn(run, node).find(({ kind }) => kind === 'voters');
   if (found?.kind !== 'voters') return '';
   return found.voters.map((one) => `${one.node} ${one.vote}`).join(', ');
 }
 
-describe('the ring of an election', () => {
+describe("the voter ring", () => {
   const logs = { n1: [1], n2: [1], n3: [1] };
   const run = play({ nodes: 3, initial: { logs } });
 
-  it('shows who is known to vote like the server, then the wait, then who has joined', () => {
+  it("shows matching votes, then the finalize wait, then the followers that have joined", () => {
     run.to(5);
     expect(ring(run, 'n3')).toBe('n1 pending, n2 pending, n3 yes');
     run.to(10);
-    // n1 has taken over the vote of n3 and heard n2's own.
+    // n1 has adopted n3's vote and received n2's vote for itself.
     expect(ring(run, 'n1')).toBe('');
     expect(worn(run, 'n1').map(({ kind }) => kind)).toEqual(['window', 'log']);
     expect(ring(run, 'n3')).toBe('n1 no, n2 no, n3 yes');
@@ -41,9 +44,9 @@ describe('the ring of an election', () => {
   });
 });
 
-describe('what a message shows', () => {
+describe("message styles", () => {
   const vote = { type: 'NOTIFICATION', zxid: zxidOf(1, 1), peerEpoch: 1, round: 1, leader: 'n2' };
-  it('names whom the vote is for, and tells three kinds of word apart', () => {
+  it("shows a vote’s candidate and uses a different shape for each sender state", () => {
     const looks = ['LOOKING', 'FOLLOWING', 'LEADING'].map((state) =>
       face.messages['NOTIFICATION']?.({ ...vote, state }),
     );
@@ -51,7 +54,7 @@ describe('what a message shows', () => {
     expect(new Set(looks.map((look) => look?.shape)).size).toBe(3);
   });
 
-  it('tells an acknowledgement that counts from one that does not', () => {
+  it("distinguishes an ACKEPOCH that counts toward the quorum from one that does not", () => {
     const shapes = [1, null].map(
       (currentEpoch) =>
         face.messages['ACKEPOCH']?.({ type: 'ACKEPOCH', currentEpoch, zxid: 0 }).shape,
@@ -61,7 +64,7 @@ describe('what a message shows', () => {
 });
 
 describe('the Node panel', () => {
-  it('marks what is on disk, and writes transactions as epoch and number', () => {
+  it("marks persistent variables and formats zxids as epoch.counter", () => {
     const run = play({ nodes: 3, initial: { leader: 'n3', logs: { n1: [2], n2: [2], n3: [2] } } });
     run.to(50);
     const variables = face.variables(run.state('n3'));

@@ -1,4 +1,4 @@
-/** Published figures and cases of ZooKeeper's election. */
+/** Published results and test cases for ZooKeeper FLE. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

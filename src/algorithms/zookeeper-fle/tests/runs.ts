@@ -1,6 +1,6 @@
 /**
- * Runs of ZooKeeper's election for tests: a scenario from its document to a given instant, with what was
- * sent, decided and believed. For tests only.
+ * Test helpers that run a ZooKeeper FLE scenario to a given time and expose its messages, roles and
+ * beliefs.
  */
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
@@ -17,17 +17,17 @@ export interface Played {
   readonly facts: readonly Fact[];
   to(ms: number): Played;
   state(node: NodeId): FleState;
-  /** Sends so far by type; what a server says to itself is left out. */
+  /** Counts the messages sent so far by type, excluding those a server sends to itself. */
   counts(): { readonly [type: string]: number };
-  /** Whom each live node takes for the leader. */
+  /** Returns the leader that each live node believes in. */
   beliefs(): readonly (NodeId | null)[];
-  /** The roles a node took, each with its instant in ms. */
+  /** Returns a node's role changes, each with its time in milliseconds. */
   roles(node: NodeId): readonly (readonly [ms: number, role: string])[];
-  /** The rules a node applied, in order. */
+  /** Returns the IDs of the rules that a node applied, in order. */
   rules(node: NodeId): readonly string[];
 }
 
-/** Plays a scenario document, checked as strictly as a link. */
+/** Starts a run from a scenario document, validated as strictly as a share link. */
 export function playDocument(document: unknown, algorithm: Algorithm = whole): Played {
   const checked = validate(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
@@ -74,7 +74,7 @@ export function playDocument(document: unknown, algorithm: Algorithm = whole): P
   return played;
 }
 
-/** A scenario of this algorithm: five servers, constant delays of 10 ms. */
+/** Starts a run that defaults to five servers and a constant 10 ms message delay. */
 export function play(scenario: { readonly [key: string]: unknown }): Played {
   return playDocument({
     v: 2,
@@ -86,7 +86,6 @@ export function play(scenario: { readonly [key: string]: unknown }): Played {
   });
 }
 
-/** The preset of this name. */
 export function playPreset(id: string): Played {
   return playDocument(examplesOf(whole).find((one) => one.id === id)?.scenario);
 }

@@ -1,4 +1,4 @@
-/** What each preset promises in its `watch` text is what happens. */
+/** Tests that each ZooKeeper FLE preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
 import type { Played } from './runs';
@@ -6,7 +6,7 @@ import { playPreset } from './runs';
 import { lastZxid, shownZxid } from '../protocol/zxid';
 import { examplesOf } from '../../../scenario/examples';
 
-/** Leaders seated, as `n1 in 2`, in order. */
+/** Lists the established leaders and their epochs in order, formatted as `n1 in 2`. */
 function reigns({ facts }: Played): readonly string[] {
   return facts.flatMap((fact) =>
     fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : [],
@@ -22,13 +22,13 @@ function whenFirst(run: Played, node: string, role: string): number {
 }
 
 describe('presets', () => {
-  it.each(examplesOf(algorithm).map(({ id }) => id))('%s: every command finds its target', (id) => {
+  it.each(examplesOf(algorithm).map(({ id }) => id))("%s: no command is skipped", (id) => {
     const { facts } = playPreset(id).to(10_000);
     const missed = facts.filter((fact) => fact.fact === 'command' && fact.effect === 'missed');
     expect(missed).toEqual([]);
   });
 
-  it('typical: n4 leads epoch 2 only after a quorum has joined it, and n5 comes back to follow', () => {
+  it("typical: n4 leads epoch 2 only after a quorum joins it, and n5 restarts as a follower", () => {
     const run = playPreset('typical').to(4000);
     expect(reigns(run)).toEqual(['n5 in 1', 'n4 in 2']);
     const elected = whenFirst(run, 'n4', 'elected');
@@ -37,14 +37,14 @@ describe('presets', () => {
     expect(new Set(run.beliefs())).toEqual(new Set(['n4']));
   });
 
-  it('best: elected after 20 + 200 ms, five messages later a leader', () => {
+  it("best: n5 is elected after 20 + 200 ms and becomes the leader five messages later", () => {
     const run = playPreset('best').to(1000);
     expect(whenFirst(run, 'n5', 'elected')).toBe(220);
     expect(whenFirst(run, 'n5', 'leading')).toBe(270);
     expect(reigns(run)).toEqual(['n5 in 1']);
   });
 
-  it('longest-log: n2 wins over higher ids, and everybody has its log in the end', () => {
+  it("longest-log: n2 wins over higher IDs, and all servers adopt its log", () => {
     const run = playPreset('longest-log').to(1000);
     expect(reigns(run)).toEqual(['n2 in 4']);
     expect(['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => end(run, id))).toEqual(
@@ -53,7 +53,7 @@ describe('presets', () => {
     expect(run.state('n5').stable.log.length).toBe(3);
   });
 
-  it('late-joiner: nobody but n5 looks for a leader, and n5 does not wait', () => {
+  it("late-joiner: only n5 enters an election, and it joins without the finalize wait", () => {
     const run = playPreset('late-joiner').to(1500);
     expect(reigns(run)).toEqual(['n4 in 1']);
     for (const id of ['n1', 'n2', 'n3', 'n4']) expect(run.rules(id)).not.toContain('LK1');
@@ -62,7 +62,7 @@ describe('presets', () => {
     expect(whenFirst(run, 'n5', 'joining')).toBeLessThan(650);
   });
 
-  it('elected-dies: all four try five times to join the dead n5, then elect n4', () => {
+  it("elected-dies: the other four servers fail to join the crashed n5, then elect n4", () => {
     const run = playPreset('elected-dies').to(700);
     for (const id of ['n1', 'n2', 'n3', 'n4']) {
       expect(run.state(id)).toMatchObject({ state: 'FOLLOWING', vote: { leader: 'n5' } });
@@ -72,7 +72,7 @@ describe('presets', () => {
     expect(run.rules('n1')).toContain('CL3');
   });
 
-  it('hasty: n3 is elected with a shorter log, and turns n1 away', () => {
+  it("hasty: n3 is elected with a shorter log and rejects n1", () => {
     const run = playPreset('hasty').to(900);
     expect(run.rules('n3')).toContain('AE2');
     expect(end(run, 'n1')).toBe('1.3');
@@ -81,7 +81,7 @@ describe('presets', () => {
     expect(end(run, 'n1')).toBe('1.2');
   });
 
-  it('cut-off: the old leader gives up after a second, and loses what only it had', () => {
+  it("cut-off: the old leader steps down after a second and discards its uncommitted transaction", () => {
     const run = playPreset('cut-off').to(2900);
     expect(whenFirst(run, 'n5', 'looking')).toBeGreaterThan(1250);
     expect(whenFirst(run, 'n5', 'looking')).toBeLessThan(1450);
@@ -92,7 +92,7 @@ describe('presets', () => {
     expect(['n1', 'n5'].map((id) => end(run, id))).toEqual(['none', 'none']);
   });
 
-  it('forgetful: what n2 had committed is in no log of those who lead on', () => {
+  it("forgetful: the transaction that n2 committed is missing from the new quorum’s logs", () => {
     const run = playPreset('forgetful').to(390);
     expect(shownZxid(run.state('n2').committed)).toBe('1.1');
     run.to(2500);
@@ -100,7 +100,7 @@ describe('presets', () => {
     expect([end(run, 'n1'), end(run, 'n3')]).toEqual(['none', 'none']);
   });
 
-  it('majority-lost: the pauses double while two are alone, and a third brings a leader', () => {
+  it("majority-lost: two servers back off exponentially until a third restores the quorum", () => {
     const run = playPreset('majority-lost').to(4900);
     expect(run.state('n1').notTimeoutUs).toBe(1_600_000);
     expect(reigns(run)).toEqual(['n5 in 1']);

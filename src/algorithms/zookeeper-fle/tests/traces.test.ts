@@ -1,6 +1,6 @@
 /**
- * Golden traces: whole elections as text, with rules, so that any change of behaviour shows up as a diff
- * that a person can judge. `npx vitest run -u` writes them anew.
+ * Golden traces of complete elections, including the rules applied, so that any behavior change
+ * shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
 import { goldenTrace } from '../../../engine/testing/golden';

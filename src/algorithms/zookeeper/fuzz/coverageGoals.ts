@@ -1,4 +1,7 @@
-/** Where the swarm hardly ever comes to by chance with the ZooKeeper recipe, and what leads there. */
+/**
+ * Coverage goals of the ZooKeeper recipe that random swarm runs rarely reach, with scenarios that
+ * do reach them.
+ */
 import type { Sights } from '../../../fuzz/coverage/types';
 import { crashesElecting, hardTimes, movedMidway } from './faultExperiments';
 

@@ -1,15 +1,15 @@
 /**
- * What faults do to leader election with ZooKeeper: leaders that sleep or will not listen, slow clocks,
- * servers without a majority, and a server that answers for a leader that does not hear it.
+ * Fault experiments for the ZooKeeper recipe: paused or partitioned leaders, slow clocks, loss of
+ * the server majority, and a partitioned server that keeps answering its clients.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { isLeaderless, ledTogether } from '../../../fuzz/coverage/facts';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true of it, whatever happens but an emptied disk. */
+/** Properties that hold under every fault except a disk wipe. */
 const SAFE = ['Z1', 'Z2', 'Z3', 'Z5', 'Z6'];
 
-/** Three candidates and a service. */
+/** Creates a scenario with three candidates and a ZooKeeper service. */
 function service(
   seed: string,
   untilMs: number,
@@ -23,7 +23,7 @@ function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'>): Cell {
   return { algorithm: 'zookeeper', properties: SAFE, unbroken: SAFE, ...rest };
 }
 
-/** The leader is cut off for good. */
+/** Partitions the leader permanently. */
 const CUT: Command = { atMs: [1000, 1200], do: 'partition', groups: [['leader'], ['rest']] };
 
 const paused = cell({
@@ -73,7 +73,10 @@ const alone = cell({
   isSeen: (run) => isLeaderless(run),
 });
 
-/** All candidates are driven to s1, which then loses its ensemble, and all of them but the leader. */
+/**
+ * Forces all candidates onto s1, then partitions s1 from the ensemble and from every candidate
+ * except the leader.
+ */
 const cutServer = cell({
   id: 'zookeeper/cut-off-server',
   what: 'Split brain occurs because the old leader is connected to a partitioned server that still responds.',
@@ -94,7 +97,7 @@ const cutServer = cell({
   isSeen: (run) => ledTogether(run),
 });
 
-/** What a server passes on for its candidates is late, and they have moved on by then. */
+/** Delays forwarded writes until the candidates have reconnected to another server. */
 export function movedMidway(seed: string): Scenario {
   return service(
     seed,
@@ -109,7 +112,10 @@ export function movedMidway(seed: string): Scenario {
   );
 }
 
-/** Servers lose messages, crash and are cut off, so that one is elected whose log is not the longest. */
+/**
+ * Combines message loss, crashes and partitions so that a server without the longest log is
+ * elected.
+ */
 export function hardTimes(seed: string): Scenario {
   return {
     ...service(
@@ -129,7 +135,7 @@ export function hardTimes(seed: string): Scenario {
   };
 }
 
-/** Servers crash while they elect, and come back. */
+/** Servers crash during the ensemble election and then restart. */
 export function crashesElecting(seed: string): Scenario {
   return service(
     seed,
@@ -144,5 +150,4 @@ export function crashesElecting(seed: string): Scenario {
   );
 }
 
-/** What faults do to leader election with ZooKeeper. */
 export const cells: readonly Cell[] = [paused, stubborn, drift, alone, cutServer];

@@ -1,4 +1,4 @@
-/** The ZooKeeper recipe with one mistake each: short cuts of candidates, and a service that cannot count. */
+/** Mutants of the ZooKeeper recipe. Each injects one bug into the candidates or the servers. */
 import type { Algorithm, MessageContext } from '../../../engine/protocol';
 import type { clientOf, serverOf } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
@@ -14,7 +14,7 @@ type ClientState = After<typeof clientOf>;
 
 const mutant = createMutantFactory('zookeeper');
 
-/** The same for the part of the servers, alone or in an ensemble. */
+/** Creates a mutant that changes the server layer, in both standalone and ensemble servers. */
 function serverMutant(
   id: string,
   breaks: string,
@@ -48,7 +48,10 @@ const leadsWhenWoken = onMessage('NodeDeleted', (handle) => (state, m, ctx) => {
   ctx.believes(ctx.self, s.czxid);
 });
 
-/** After a lost answer it asks for a node once more, and never looks whether it has one. */
+/**
+ * After a lost reply, the candidate creates another znode without checking whether it already has
+ * one.
+ */
 const createsAgain = onMessage('ConnectReply', (handle) => (state, m, ctx) => {
   const s = as<ClientState>(state);
   const isBlind = s.session !== null && s.guid !== null && s.node === null;
@@ -91,7 +94,7 @@ const expiresAtOnce = onTimer('tick', (handle) => (state, ctx, key) => {
   handle(state, ctx, key);
 });
 
-/** What it answers a create with; the node stays when its session goes. */
+/** The server keeps an ephemeral znode after its session expires. */
 const keepsNodes: Change = (part) => {
   const keep = (state: object, before: ServerState['tree']): void => {
     const s = state as ServerState;
@@ -115,7 +118,10 @@ const reusesNumbers = onMessage('Create', (handle) => (state, m, ctx) => {
 
 const neverExpires = onTimer('tick', () => () => undefined);
 
-/** Fewer than usual: a trial of replicas, each a server of its own election, and their clients is long. */
+/**
+ * Fewer seeds than the default, because trials with an ensemble, its own election and its clients
+ * are slow.
+ */
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [

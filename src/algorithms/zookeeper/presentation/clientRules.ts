@@ -1,4 +1,4 @@
-/** A candidate, its session and the recipe: rules by id, with what is said of them. */
+/** Pseudocode and captions for a candidate: its session handling and the election recipe. */
 import type { NodeId, Step, Values } from '../../../engine/protocol';
 import type { Rules, Told } from '../../../sdk/ruleTable';
 import { isServer } from '../protocol/authority';
@@ -11,7 +11,7 @@ type OfClient = Told<ClientState, ZooKeeperParams>;
 
 const ms = (us: number): number => Math.round(us) / 1000;
 
-/** To whom a step sent the first message of this type. */
+/** Returns the recipient of the first message of this type sent in the step, or an empty string. */
 export function sentTo({ effects }: Step, type: string): NodeId {
   for (const effect of effects) {
     if (effect.do === 'send' && effect.message.type === type) return effect.to;
@@ -21,7 +21,6 @@ export function sentTo({ effects }: Step, type: string): NodeId {
 
 const asks = ({ step }: OfClient): Values => ({ server: sentTo(step, 'Connect') });
 
-/** Why a connection is over. */
 function whyOver({ step, params }: OfClient): Values {
   const { timer } = step.event;
   const silentMs = ms(params.silenceUs);

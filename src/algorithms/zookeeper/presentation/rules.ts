@@ -1,6 +1,6 @@
 /**
- * The rules as numbered pseudocode. CC to RS: a candidate, its session and the recipe; ST to LE: a server. Those
- * of the servers' own election come from the embedded part.
+ * The ZooKeeper recipe as numbered pseudocode. Rules CC to RS describe a candidate, and ST to LE a
+ * server. The ensemble's election rules come from the embedded FLE layer.
  */
 import type { RuleText } from '../../../engine/protocol';
 import { pseudocodeOf } from '../../../sdk/ruleTable';
@@ -12,7 +12,10 @@ export const table = { ...clientRules, ...serverRules };
 export type ClientRule = keyof typeof clientRules;
 export type ServerRule = keyof typeof serverRules;
 
-/** What a host never comes to: nobody seats an ensemble, and only its leader is asked to propose. */
+/**
+ * FLE rules that never apply when embedded: scenarios set no initial state for the ensemble, and
+ * only its leader is asked to propose.
+ */
 export const NEVER: readonly string[] = ['ST2', 'RQ2'];
 
 export const rules: readonly RuleText[] = [...pseudocodeOf(table), ...embeddedRules(NEVER)];

@@ -1,4 +1,7 @@
-/** A server, its clients and its ensemble: rules by id, with what is said of them. */
+/**
+ * Pseudocode and captions for a ZooKeeper server: client connections, requests and ensemble
+ * coordination.
+ */
 import type { NodeId, Step, Values } from '../../../engine/protocol';
 import type { Rules, Told } from '../../../sdk/ruleTable';
 import { sentTo } from './clientRules';
@@ -12,7 +15,10 @@ const PREP = 'PrepRequestProcessor.java';
 
 type OfServer = Told<ServerState, ZooKeeperParams>;
 
-/** The first client that a step connected, or told that its session has expired. */
+/**
+ * Returns the first client that the step accepted or, if `isAccepted` is false, notified of an
+ * expired session.
+ */
 function greeted({ effects }: Step, isIn: boolean): NodeId {
   for (const effect of effects) {
     if (effect.do !== 'send' || effect.message.type !== 'ConnectReply') continue;
@@ -174,7 +180,7 @@ const requests = {
     do: 'on a follower: forward a Request to the ensemble leader',
     say: {
       by: 'asked',
-      // Of a session that is opened its own rule tells.
+      // Opening a session has no caption here because rule CN1 describes it.
       Create: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
       Delete: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
     },
@@ -190,12 +196,11 @@ const requests = {
   WR2: { ...onWrite, source: PREP, do: 'else: propose the write as a transaction' },
 } satisfies Rules<ServerState, ZooKeeperParams>;
 
-/** Whose session this is. */
 function clientOf(state: ServerState, session: number): NodeId {
   return treeOf(state).sessions.find((one) => one.session === session)?.client ?? 'a client';
 }
 
-/** Sessions that were closed, or are being closed, by a step. */
+/** Returns the sessions that the step closed or started closing. */
 function closedIn({ before, after }: OfServer): readonly number[] {
   const kept = after.tracked.filter(({ session }) => !after.closing.includes(session));
   return before.tracked

@@ -1,4 +1,4 @@
-/** The words of the recipe in English; its sentences stand with the rules. */
+/** English UI text for the ZooKeeper recipe. Captions are defined with the rules. */
 export const en: { readonly [key: string]: string } = {
   'kind.client': 'candidate',
   'kind.server': 'server',

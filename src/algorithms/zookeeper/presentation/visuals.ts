@@ -1,7 +1,8 @@
 /**
- * How the recipe looks: the service above, the candidates below, each tied to its server and looking at the
- * node it watches, sessions as two arcs (what the service waits outside, what the candidate trusts inside).
- * Data and pure functions of a state. The servers' own election brings its own looks.
+ * Presentation of the ZooKeeper recipe, as data and pure functions. Servers appear above the
+ * candidates, and each candidate is linked to its server and its watched znode. A session is two
+ * arcs: the server's timeout outside and the client's inside. The embedded FLE layer supplies its
+ * own styles.
  */
 import type {
   AnyMessage,
@@ -25,7 +26,7 @@ import { en } from './texts';
 import { treeOf } from '../protocol/tree';
 import type { ClientState, ServerState, ZooKeeperParams } from '../protocol/types';
 
-/** The servers' own election, as it looks in here. */
+/** Describes how the ensemble's election is embedded in `replica` nodes. */
 export const EMBEDDING = embeddingIn('replica');
 const fle = embeddedFace(EMBEDDING, NEVER);
 
@@ -38,7 +39,7 @@ function looks(
   return () => ({ word: `word.${word}`, initial, shape, colour });
 }
 
-/** A yes or a no, by one field of the message. */
+/** Chooses between two styles based on the message's content. */
 function either(
   isYes: (message: AnyMessage) => boolean,
   yes: () => MessageFace,
@@ -90,14 +91,16 @@ const ROUTINE: readonly string[] = [
   'Touch',
 ];
 
-// -------------------------------------------------------------------------------- ornaments
+// ------------------------------------------------------------------------------ decorations
 
-/** The servers by the place that a candidate counts them in. */
+/** Returns the server IDs in the order in which candidates index them. */
 function serversIn(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => isServer(world.node(id)));
 }
 
-/** Until when the server that leads keeps this session. */
+/**
+ * Returns when the ensemble leader will expire the session, or null if no live server tracks it.
+ */
 function keptUntil(session: number | null, world: WorldView): Until | null {
   for (const id of serversIn(world)) {
     const { up, state, clock } = world.node(id);
@@ -110,7 +113,10 @@ function keptUntil(session: number | null, world: WorldView): Until | null {
   return null;
 }
 
-/** While nobody leads: the first in the queue is gone or cut off, and its node stays until its session ends. */
+/**
+ * Finds the session that blocks a new leader: the first candidate in the queue is down or
+ * disconnected, and its znode remains until its session expires.
+ */
 function heldBy(world: WorldView): Held | null {
   const first = newestTree(world)?.nodes[0];
   const until = first === undefined ? null : keptUntil(first.session, world);
@@ -119,7 +125,7 @@ function heldBy(world: WorldView): Held | null {
   const { up, state } = world.node(of);
   const { session: own, link } = state as ClientState;
   const isIt = up && own === session;
-  // It is first and will hear so.
+  // The owner is still connected, so it will learn that it is first.
   if (isIt && link === 'connected') return null;
   const { sessionTimeoutUs: wholeUs } = world.params as ZooKeeperParams;
   return { what: 'held.session', of, isOld: up && !isIt, until, wholeUs, label: 'mark.held' };
@@ -131,7 +137,8 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
   if (s.link === 'connected') worn.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
   const nodes = newestTree(world)?.nodes ?? [];
   const place = nodes.findIndex((one) => one.owner === node && one.node === s.node);
-  // One number each: who waits wears its place, who leads its token.
+  // Each candidate shows one number: its queue position while waiting, or its fencing token while
+  // leading.
   if (place >= 0 && !s.leads) {
     worn.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
   }
@@ -142,7 +149,8 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
   if (s.leads && s.czxid !== null) {
     worn.push({ kind: 'token', value: s.czxid, spent: place < 0, label: 'mark.token' });
   }
-  // Connected it trusts its session until silence ends the connection; who is not careful, until the session ends.
+  // A connected client trusts its session until the read timeout. With `careful` off, a
+  // disconnected client trusts it until the session timer expires.
   const timer = s.link === 'connected' ? 'silence' : 'expiry';
   const isArmed = world.node(node).timers.some(({ name }) => name === timer);
   const holder = isArmed && !(careful && timer === 'expiry') ? { timer, of: node } : null;

@@ -1,6 +1,7 @@
 /**
- * Claims about candidates: who leads has read that it is first (Z2), stops when it cannot know (Z3), and is
- * the only one that believes it leads, while time keeps its promises (Z8).
+ * Candidate properties: a leader has read that it is first in the queue (Z2), steps down when it
+ * cannot be sure (Z3), and is the only candidate that believes it leads, as long as the timing
+ * assumptions hold (Z8).
  */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
@@ -11,7 +12,7 @@ import { clientOf, handled, paramsOf } from './view';
 const becomesLeader = ({ effects }: Step): boolean =>
   effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');
 
-/** The smallest node that the step read was its own. */
+/** True if the lowest znode in the step's GetChildrenReply belongs to `node`. */
 function readItsOwn(step: Step, node: NodeId): boolean {
   const children = handled(step, 'GetChildrenReply')?.children ?? [];
   let first = children[0];
@@ -63,7 +64,7 @@ export const stopsBlind: Property = {
     }),
 };
 
-/** Live candidates that believe in themselves. */
+/** Returns the live candidates that believe they are the leader. */
 function believers(world: WorldView): readonly NodeId[] {
   return world.candidates.filter((id) => {
     const { up, belief } = world.node(id);
@@ -73,7 +74,10 @@ function believers(world: WorldView): readonly NodeId[] {
 
 const MILLION = 1_000_000;
 
-/** Why a candidate may stop later than the service gives its place away; empty if it cannot. */
+/**
+ * Returns the reason why a leader might step down only after its session has expired, or an empty
+ * string if it cannot.
+ */
 function tooLate(params: ZooKeeperParams, ledger: Ledger): string {
   const { sessionTimeoutUs, silenceUs, replicas, careful } = params;
   const { delayUsMax, writeUsMax, slowestPpm, fastestPpm } = ledger;
@@ -85,7 +89,7 @@ function tooLate(params: ZooKeeperParams, ledger: Ledger): string {
   if (replicas > 1 && ledger.lost + ledger.cut + ledger.blocked + ledger.crashes > 0) {
     return 'a server that cannot reach the ensemble leader may still answer its clients';
   }
-  // slowestPpm and fastestPpm are rates in parts of a million of nominal.
+  // `slowestPpm` and `fastestPpm` are clock rates in parts per million of the nominal rate.
   const stopsUs = (silenceUs * MILLION) / slowestPpm;
   const keepsUs = (sessionTimeoutUs * MILLION) / fastestPpm - 2 * (delayUsMax + writeUsMax);
   return stopsUs < keepsUs

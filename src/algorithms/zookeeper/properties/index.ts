@@ -1,6 +1,6 @@
 /**
- * What must hold of leader election with ZooKeeper, found by the id of the algorithm: the recipe's own
- * claims, and those of the servers' own election, as they are where it stands alone.
+ * The safety and liveness properties of the ZooKeeper recipe, loaded by algorithm ID. They include
+ * the FLE properties, applied to the ensemble's own election.
  */
 import type { FleState } from '../../zookeeper-fle/protocol/types';
 import type { Embedding } from '../../../engine/inside';
@@ -11,7 +11,7 @@ import { oneBeliever, readBefore, stopsBlind } from './clients';
 import { leaderInTime } from './progress';
 import { oneNode, oneQueue, oneWoken, risingTokens } from './service';
 
-/** The election of the servers, where there are several. */
+/** Describes how the FLE layer is embedded in the servers of an ensemble. */
 const EMBEDDING: Embedding = {
   kind: 'replica',
   part: 'fle',

@@ -1,11 +1,16 @@
-/** Progress: with a service that works there is a leader soon (Z7). */
+/**
+ * Property Z7 (liveness): while ZooKeeper is available, a leader is elected within a bounded time.
+ */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import { cell, remembering } from '../../../properties/history';
 import type { Ledger, Property } from '../../../properties/types';
 import { serversIn } from './view';
 
-/** So many sessions may have to run out one after the other, and servers to be tried in vain. */
+/**
+ * The number of session timeouts to allow, since several sessions may expire in turn and connection
+ * attempts may fail.
+ */
 const SESSIONS = 12;
 
 const isLive = (world: WorldView, id: NodeId): boolean => {
@@ -16,7 +21,7 @@ const isLive = (world: WorldView, id: NodeId): boolean => {
 const linked = (world: WorldView, a: NodeId, b: NodeId): boolean =>
   world.linked(a, b) && world.linked(b, a);
 
-/** Why no leader can be expected; empty if one can. */
+/** Returns the reason why no leader can be expected, or an empty string if one can. */
 function unfit(world: WorldView, candidates: readonly NodeId[]): string {
   const servers = serversIn(world);
   const live = servers.filter((id) => isLive(world, id));
@@ -34,7 +39,10 @@ function unfit(world: WorldView, candidates: readonly NodeId[]): string {
   return isReached ? '' : 'no candidate can reach the servers';
 }
 
-/** Why messages, disks or clocks were not quick enough; empty if they were. */
+/**
+ * Returns the violated assumption about message, disk or clock speed, or an empty string if all
+ * hold.
+ */
 function tooSlow({ silenceUs, tickUs, idleUs }: ZooKeeperParams, ledger: Ledger): string {
   const tripUs = ledger.delayUsMax + ledger.writeUsMax;
   if (12 * tripUs > Math.min(silenceUs, idleUs, tickUs))
@@ -43,7 +51,7 @@ function tooSlow({ silenceUs, tickUs, idleUs }: ZooKeeperParams, ledger: Ledger)
   return '';
 }
 
-/** True if the step lost a message that could have arrived. */
+/** True if the step dropped a message although the receiver and the link were up. */
 function losesMessage({ event, node, from, world }: Step): boolean {
   if (event.kind !== 'drop' || node === null || from === null) return false;
   return world.node(node).up && world.linked(from, node);

@@ -1,6 +1,6 @@
 /**
- * Claims about the service: one queue for all (Z1), one node for each session (Z5), tokens that rise (Z6),
- * and whom the end of a node wakes (Z4).
+ * Server properties: all servers agree on the queue (Z1), a session has at most one znode (Z5),
+ * fencing tokens increase (Z6), and deleting a znode notifies only its successor (Z4).
  */
 import type { Tree } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
@@ -17,7 +17,7 @@ import {
   stateOf,
 } from './view';
 
-/** What is wrong with a queue by itself; empty if nothing is. */
+/** Returns the first inconsistency within a queue, or an empty string if it is valid. */
 function flaw({ nodes, sessions, counter }: Tree): string {
   let last = -1;
   for (const { node, session } of nodes) {
@@ -32,7 +32,7 @@ function flaw({ nodes, sessions, counter }: Tree): string {
   return '';
 }
 
-/** A queue as text: equal texts, equal queues. */
+/** Serializes a queue so that two queues can be compared as strings. */
 function written({ nodes }: Tree): string {
   return nodes.map(({ node, owner, czxid }) => `${node}:${owner}:${czxid}`).join(' ');
 }
@@ -115,7 +115,7 @@ export const risingTokens: Property = {
   },
 };
 
-/** Clients that this step tells of the end of a node which they watch. */
+/** Returns the clients that this step notifies about the deletion of a znode they are watching. */
 function woken(step: Step, node: number): readonly string[] {
   const found: string[] = [];
   for (const effect of step.effects) {
@@ -127,7 +127,7 @@ function woken(step: Step, node: number): readonly string[] {
   return found;
 }
 
-/** Why watches may stand where they should not; empty if nothing happened to connections. */
+/** Returns a fault that could have left stale watches, or an empty string if there was none. */
 function disturbed(ledger: Ledger): string {
   const { lost, cut, blocked, pauseUsMax, byHand, timersForced, restarts } = ledger;
   if (lost + cut + blocked > 0) return 'messages were lost';

@@ -1,4 +1,7 @@
-/** Reading a step of the ZooKeeper recipe as a checker needs it: plain states and messages, no handlers. */
+/**
+ * Helpers that the ZooKeeper recipe's property checkers use to read states and messages without
+ * importing handlers.
+ */
 import type {
   Child,
   ClientState,
@@ -14,13 +17,13 @@ import type { Stepped } from '../../../properties/steps';
 
 const SERVERS: readonly string[] = ['server', 'replica'];
 
-/** The server that stepped, or null if none did. */
+/** Returns null unless a server took this step. */
 export function serverOf(step: Step): Stepped<ServerState> | null {
   const isServer = step.node !== null && SERVERS.includes(step.world.node(step.node).kind);
   return isServer ? readStep<ServerState>(step) : null;
 }
 
-/** The candidate that stepped, or null if none did. */
+/** Returns null unless a candidate took this step. */
 export function clientOf(step: Step): Stepped<ClientState> | null {
   return readStepOfKind<ClientState>(step, 'client');
 }
@@ -29,7 +32,7 @@ export function paramsOf(step: Step): ZooKeeperParams {
   return step.params as ZooKeeperParams;
 }
 
-/** All servers, in list order. */
+/** Returns all server IDs in node order. */
 export function serversIn(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => SERVERS.includes(world.node(id).kind));
 }
@@ -38,7 +41,7 @@ export function stateOf(world: WorldView, client: NodeId): ClientState {
   return world.node(client).state as ClientState;
 }
 
-/** The message of this type that the step handled, or null. */
+/** Returns the message that the step delivered if it has this type, otherwise null. */
 export function handled<T extends keyof ZooKeeperMessages & string>(
   step: Step,
   type: T,
@@ -47,14 +50,13 @@ export function handled<T extends keyof ZooKeeperMessages & string>(
   return step.message as unknown as ZooKeeperMessages[T];
 }
 
-/** The smallest node of a tree; null: the queue is empty. */
+/** Returns the znode with the lowest sequence number, or null if the queue is empty. */
 export function firstOf({ nodes }: Tree): Child | null {
   let first: Child | null = null;
   for (const child of nodes) if (first === null || child.node < first.node) first = child;
   return first;
 }
 
-/** What was there and is no longer. */
 export function lostIn(before: Tree, after: Tree): readonly Child[] {
   if (before.nodes === after.nodes) return [];
   return before.nodes.filter(({ node }) => !after.nodes.some((one) => one.node === node));
@@ -62,7 +64,10 @@ export function lostIn(before: Tree, after: Tree): readonly Child[] {
 
 export const DURABLE = 'No disk is wiped, so everything ZooKeeper has written survives a crash.';
 
-/** Why what the service promised is worth nothing in this run; empty if it is. */
+/**
+ * Reports a disk wipe, which voids ZooKeeper's guarantees. Returns an empty string if no disk was
+ * wiped.
+ */
 export function forgotten({ wiped }: Ledger): string {
   return wiped > 0 ? 'a disk was wiped, so ZooKeeper lost data it had written' : '';
 }

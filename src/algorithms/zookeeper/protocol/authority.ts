@@ -1,6 +1,6 @@
 /**
- * Who leads from ground truth: whose node is the smallest in the tree as the server has it that applied
- * most transactions, with the transaction that created the node as its token.
+ * Determines the actual leader from global state: the owner of the lowest znode on the most
+ * up-to-date server. Its fencing token is the zxid that created the znode.
  */
 import type { NodeId, NodeView, WorldView } from '../../../engine/protocol';
 import { treeOf } from './tree';
@@ -8,7 +8,10 @@ import type { ServerState, Tree } from './types';
 
 export const isServer = ({ kind }: NodeView): boolean => kind === 'server' || kind === 'replica';
 
-/** The newest tree of the service; null: there is none yet. */
+/**
+ * Returns the tree of the server that has applied the most transactions, or null if there is no
+ * server.
+ */
 export function newestTree(world: WorldView): Tree | null {
   let newest: Tree | null = null;
   for (const id of world.ids) {
@@ -20,7 +23,7 @@ export function newestTree(world: WorldView): Tree | null {
   return newest;
 }
 
-/** The owner of the smallest node and the transaction that created it; null if there is no node. */
+/** Returns the owner and czxid of the lowest znode, or null if the queue is empty. */
 export function authority(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
@@ -28,7 +31,10 @@ export function authority(
   return first === undefined ? null : { leader: first.owner, token: first.czxid };
 }
 
-/** The server that leads the ensemble, or the only one; null: none does. */
+/**
+ * Returns the live ensemble leader with the highest epoch, or the standalone server. Null if there
+ * is none.
+ */
 export function storeLeader(world: WorldView): NodeId | null {
   let best: { readonly id: NodeId; readonly epoch: number } | null = null;
   for (const id of world.ids) {

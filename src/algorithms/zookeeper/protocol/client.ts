@@ -1,6 +1,6 @@
 /**
- * A candidate's session with the service: opening it, silence, pings, the next server, expiry.
- * ClientCnxn.java. What it does with its session is in `recipe.ts`.
+ * A candidate's session handling: opening a session, pings, timeouts, server failover and expiry.
+ * Source: ClientCnxn.java.
  */
 import {
   connect,
@@ -23,10 +23,10 @@ import type {
   Packet,
 } from './types';
 
-/** Numbers of connections begin somewhere new with each start, as those of TCP do. */
+/** Connection IDs start at a random value after each start, like TCP sequence numbers. */
 const NUMBERS = 1_000_000;
 
-/** It begins, or begins anew after a crash: whatever session it had, it knows nothing of it. */
+/** Starts or restarts a candidate. It remembers nothing of any session it had before a crash. */
 export function onStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CC0');
   s.conn = ctx.random.between(1, NUMBERS) * 1000;
@@ -35,16 +35,19 @@ export function onStart(s: ClientState, ctx: ClientContext): void {
   connect(s, ctx);
 }
 
-/** The pause is over: the next server. */
+/** Tries the next server after the reconnect delay. */
 export function onReconnect(s: ClientState, ctx: ClientContext): void {
-  if (s.link !== 'apart') return; // Made to ring by hand.
+  if (s.link !== 'apart') return; // The check above ignores a timer that was fired manually in the wrong state.
   s.at = (s.at + 1) % serversOf(ctx).length;
   connect(s, ctx);
 }
 
-/** The server did not answer; one that does not serve says so. */
+/**
+ * Handles a server that did not answer Connect. A running server that cannot serve replies with
+ * Closed instead.
+ */
 export function onConnectWait(s: ClientState, ctx: ClientContext): void {
-  if (s.link !== 'connecting') return; // Made to ring by hand.
+  if (s.link !== 'connecting') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('CC6');
   rest(s, ctx);
 }
@@ -72,7 +75,7 @@ export function onConnectReply(s: ClientState, m: ConnectReply, ctx: ClientMessa
   }
 }
 
-/** Its session is gone, and its node goes with it: to the back of the queue. */
+/** Discards the expired session and its znode, and reconnects to join at the back of the queue. */
 function expire(s: ClientState, ctx: ClientContext): void {
   ctx.cancelTimer('expiry');
   s.session = null;
@@ -87,21 +90,27 @@ function expire(s: ClientState, ctx: ClientContext): void {
   connect(s, ctx);
 }
 
-/** Nothing was heard for two thirds of the session timeout. */
+/** Disconnects after two thirds of the session timeout without a message from the server. */
 export function onSilence(s: ClientState, ctx: ClientContext): void {
   if (s.link === 'connected') disconnect(s, 'silence', ctx);
 }
 
-/** No server was heard for four thirds of the session timeout: it need not be told that its session is gone. */
+/**
+ * After four thirds of the session timeout without a server, the client treats its session as
+ * expired without waiting for confirmation.
+ */
 export function onExpiry(s: ClientState, ctx: ClientContext): void {
-  if (s.session === null) return; // Made to ring by hand.
+  if (s.session === null) return; // The check above ignores a timer that was fired manually when there is no session.
   ctx.rule('CC9');
   leave(s, ctx);
   ctx.cancelTimer('reconnect');
   expire(s, ctx);
 }
 
-/** One question was not answered for as long, whatever else was heard. */
+/**
+ * Disconnects when a request is unanswered for two thirds of the session timeout, even if other
+ * messages arrived.
+ */
 export function onReplyLate(s: ClientState, ctx: ClientContext): void {
   if (s.link === 'connected') disconnect(s, 'noAnswer', ctx);
 }
@@ -110,12 +119,12 @@ export function onClosed(s: ClientState, m: Closed, ctx: ClientMessageContext): 
   if (s.conn === m.conn) lose(s, ctx);
 }
 
-/** The process of its server has ended. */
+/** Handles the crash of the client's server process. */
 export function onGone(s: ClientState, _m: object, ctx: ClientMessageContext): void {
   if (s.server === ctx.from) lose(s, ctx);
 }
 
-/** The other end has closed the connection, or refused it. */
+/** Handles a connection that the server closed or refused. */
 function lose(s: ClientState, ctx: ClientMessageContext): void {
   if (s.link === 'connecting') {
     ctx.cancelTimer('connectWait');
@@ -126,9 +135,11 @@ function lose(s: ClientState, ctx: ClientMessageContext): void {
   }
 }
 
-/** It has sent nothing for a third of the session timeout. */
+/**
+ * Keeps the session alive after the client has sent nothing for one third of the session timeout.
+ */
 export function onIdle(s: ClientState, ctx: ClientContext): void {
-  if (s.link !== 'connected') return; // Made to ring by hand.
+  if (s.link !== 'connected') return; // The check above ignores a timer that was fired manually while disconnected.
   if (ctx.when('LI2', looksUp(s), { own: s.node, asked: s.asked })) {
     look(s, ctx);
     return;

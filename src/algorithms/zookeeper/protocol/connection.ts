@@ -1,16 +1,16 @@
 /**
- * A candidate's connection to one server: numbered packets both ways, and its end. What the candidate asks
- * over it is in `recipe.ts`, when it is made and given up in `client.ts`. ClientCnxn.java.
+ * A candidate's connection to one server: connecting, sequence-numbered packets in both directions,
+ * and disconnecting. Source: ClientCnxn.java.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Asked, ClientContext, ClientMessageContext, ClientState, Packet } from './types';
 
-/** The servers of the service, in list order. */
+/** Returns the ZooKeeper servers in node order. */
 export function serversOf({ of }: ClientContext): readonly NodeId[] {
   return [...of('server'), ...of('replica')];
 }
 
-/** Asks a server for a session: a new one, or the one it has. */
+/** Sends Connect to open a new session or resume the current one. */
 export function connect(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CC1');
   const servers = serversOf(ctx);
@@ -24,7 +24,7 @@ export function connect(s: ClientState, ctx: ClientContext): void {
   ctx.send(s.server, { type: 'Connect', conn, session });
 }
 
-/** A pause before the next server. */
+/** Waits for a random delay before trying the next server. */
 export function rest(s: ClientState, ctx: ClientContext): void {
   s.link = 'apart';
   ctx.setTimer('reconnect', ctx.random.between(0, ctx.params.reconnectUs));
@@ -32,7 +32,7 @@ export function rest(s: ClientState, ctx: ClientContext): void {
 
 // ----------------------------------------------------------------------------- disconnected
 
-/** Forgets what it had asked and watched over its connection. */
+/** Clears the pending requests, watch and timers of the current connection. */
 export function leave(s: ClientState, ctx: ClientContext): void {
   s.asked = [];
   s.target = null;
@@ -40,7 +40,10 @@ export function leave(s: ClientState, ctx: ClientContext): void {
   for (const timer of ['silence', 'reply', 'idle'] as const) ctx.cancelTimer(timer);
 }
 
-/** It hears nothing more, whatever becomes of its session. The careful stop acting as leader. */
+/**
+ * Drops the connection, although the session may still be alive. With `careful` on, a leader steps
+ * down.
+ */
 export function disconnect(s: ClientState, why: string, ctx: ClientContext): void {
   ctx.rule('CC5');
   leave(s, ctx);
@@ -58,18 +61,23 @@ export function disconnect(s: ClientState, why: string, ctx: ClientContext): voi
 
 // ---------------------------------------------------------------------------------- packets
 
-/** A sign of life of its server: both limits of silence count anew. */
+/**
+ * Records a message from the server, from which both the read timeout and the session timeout are
+ * measured.
+ */
 export function hear(s: ClientState, ctx: ClientContext): void {
   s.heardUs = ctx.now;
   ctx.setTimer('silence', ctx.params.silenceUs);
 }
 
-/** True for a packet of the connection that it has. */
 function isOfConn(s: ClientState, m: Packet): boolean {
   return s.link === 'connected' && s.conn === m.conn;
 }
 
-/** Takes in a packet. False: it is not of this connection, or one is missing before it. */
+/**
+ * Accepts the next packet in sequence. Returns false for a packet from another connection, or after
+ * a gap, which also disconnects the client.
+ */
 export function hears(s: ClientState, m: Packet, ctx: ClientMessageContext): boolean {
   if (!isOfConn(s, m)) return false;
   if (m.at !== s.inAt + 1) {
@@ -81,7 +89,7 @@ export function hears(s: ClientState, m: Packet, ctx: ClientMessageContext): boo
   return true;
 }
 
-/** One question less is open. */
+/** Removes an answered request from the pending list. */
 export function answered(s: ClientState, what: Asked, ctx: ClientContext): void {
   const index = s.asked.indexOf(what);
   if (index < 0) return;
@@ -91,7 +99,7 @@ export function answered(s: ClientState, what: Asked, ctx: ClientContext): void 
 
 type Question = { readonly type: string; readonly [field: string]: unknown };
 
-/** One more packet to its server. */
+/** Sends a message to the server with the next sequence number, and restarts the ping timer. */
 export function sendPacket(s: ClientState, message: Question, ctx: ClientContext): void {
   s.outAt += 1;
   ctx.setTimer('idle', ctx.params.idleUs);
@@ -99,14 +107,17 @@ export function sendPacket(s: ClientState, message: Question, ctx: ClientContext
   ctx.send(s.server, packet as Parameters<typeof ctx.send>[1]);
 }
 
-/** A packet that wants an answer. */
+/** Sends a packet that expects a reply, and starts the request timer. */
 export function ask(s: ClientState, what: Asked, message: Question, ctx: ClientContext): void {
   s.asked = [...s.asked, what];
   ctx.setTimer('reply', ctx.params.silenceUs);
   sendPacket(s, message, ctx);
 }
 
-/** True for one that waits in the queue with nothing else to ask: it asks who is first. */
+/**
+ * True if the candidate is waiting in the queue with no pending request, so it polls for the leader
+ * instead of pinging.
+ */
 export function looksUp({ node, leads, asked }: ClientState): boolean {
   return node !== null && !leads && asked.length === 0;
 }

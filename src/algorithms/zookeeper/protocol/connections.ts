@@ -1,6 +1,4 @@
-/**
- * A server's connections as data, and what goes out on them. Nothing here decides what a client may do.
- */
+/** A server's table of client connections, and helpers that send on them. */
 import type { NodeId } from '../../../engine/protocol';
 import { hasSession } from './tree';
 import type { Conn, ServerContext, ServerState } from './types';
@@ -11,7 +9,7 @@ export function connOf({ conns }: ServerState, client: NodeId): Conn | undefined
   return conns.find((one) => one.client === client);
 }
 
-/** True for the request of the connection that this client has already. */
+/** True if the client's current connection has this ID. */
 export function hasConn(s: ServerState, client: NodeId, conn: number): boolean {
   return connOf(s, client)?.conn === conn;
 }
@@ -20,13 +18,13 @@ export function put(s: ServerState, conn: Conn): void {
   s.conns = s.conns.map((other) => (other.client === conn.client ? conn : other));
 }
 
-/** Forgets a connection and what was watched over it. */
+/** Removes a client's connection and its watches. */
 export function drop(s: ServerState, client: NodeId): void {
   s.conns = s.conns.filter((one) => one.client !== client);
   s.watches = s.watches.filter((one) => one.client !== client);
 }
 
-/** One more packet to a client. */
+/** Sends a message to a client with the next sequence number. */
 export function answer(s: ServerState, to: Conn, message: Answer, ctx: ServerContext): void {
   const known = connOf(s, to.client) ?? to;
   const outAt = known.outAt + 1;
@@ -34,12 +32,15 @@ export function answer(s: ServerState, to: Conn, message: Answer, ctx: ServerCon
   ctx.send(to.client, { ...message, conn: to.conn, at: outAt } as Parameters<typeof ctx.send>[1]);
 }
 
-/** True for a connection that is only kept waiting for transactions that are applied by now. */
+/** True for a waiting connection whose required transactions have now been applied. */
 function isDue({ ready, session, upTo }: Conn, zxid: number): boolean {
   return !ready && session !== null && upTo !== null && upTo <= zxid;
 }
 
-/** Sessions that came back are let in, or told that they have expired. */
+/**
+ * Admits reconnecting clients once the server has caught up, or notifies them that their session
+ * has expired.
+ */
 export function letIn(s: ServerState, ctx: ServerContext): void {
   for (const conn of s.conns.filter((one) => isDue(one, s.tree.zxid))) {
     const { client, session } = conn;
@@ -51,13 +52,13 @@ export function letIn(s: ServerState, ctx: ServerContext): void {
   }
 }
 
-/** Tells a client its session; null: it has expired. */
+/** A null `session` means that the client's session has expired. */
 function welcome(client: NodeId, conn: number, session: number | null, ctx: ServerContext): void {
   const timeout = Math.round(ctx.params.sessionTimeoutUs / 1000);
   ctx.send(client, { type: 'ConnectReply', conn, session, timeout });
 }
 
-/** It opened a session for this client, if that one is still there. */
+/** Sends a newly opened session to its client, if the client is still on the same connection. */
 export function opened(
   s: ServerState,
   session: number,
@@ -72,7 +73,7 @@ export function opened(
   welcome(client, conn, session, ctx);
 }
 
-/** Ends a connection. */
+/** Removes a connection and notifies the client. */
 export function close(s: ServerState, { client, conn }: Conn, ctx: ServerContext): void {
   drop(s, client);
   ctx.send(client, { type: 'Closed', conn });

@@ -1,7 +1,7 @@
 /**
- * What servers have to do with each other beside the election and the broadcast, which are the embedded
- * part's: who leads, writes and sessions passed on to it, signs of life. Expiry is here too, since only
- * the server that leads decides it. Learner.java, LeaderZooKeeperServer, SessionTrackerImpl.
+ * Ensemble coordination on top of the embedded FLE layer: role changes, forwarded writes, session
+ * revalidation and session keepalives. Session expiry is here too, because only the ensemble leader
+ * decides it. Source: Learner.java, LeaderZooKeeperServer, SessionTrackerImpl.
  */
 import type { PartCall } from '../../../engine/protocol';
 import { close } from './connections';
@@ -23,7 +23,9 @@ export function onStart(s: ServerState, ctx: ServerContext): void {
   begin(s, 'start', ctx);
 }
 
-/** `s.stable` is what the disk held. In an ensemble the tree comes back with the log. */
+/**
+ * `s.stable` has been restored from disk. In an ensemble, the tree is rebuilt from the log instead.
+ */
 export function onRestart(s: ServerState, ctx: ServerContext): void {
   ctx.rule('ST2');
   if (s.stable.tree !== null) s.tree = s.stable.tree;
@@ -42,7 +44,7 @@ function begin(s: ServerState, why: 'start' | 'restart', ctx: ServerContext): vo
   ctx.becomes('serving', why);
 }
 
-/** The embedded part says what this server is in its ensemble. */
+/** Handles the FLE layer's report that this server's role in the ensemble has changed. */
 export function onStanding(s: ServerState, event: PartCall, ctx: ServerContext): void {
   const role = event['role'] as ServerRole;
   const served = serves(s);
@@ -60,7 +62,10 @@ export function onStanding(s: ServerState, event: PartCall, ctx: ServerContext):
   }
 }
 
-/** It is no longer of an ensemble that works: its clients must look elsewhere. */
+/**
+ * Closes all client connections after losing the ensemble leader, so that the clients try another
+ * server.
+ */
 function leave(s: ServerState, ctx: ServerContext): void {
   ctx.cancelTimer('tick');
   ctx.cancelTimer('touch');
@@ -71,16 +76,15 @@ function leave(s: ServerState, ctx: ServerContext): void {
   for (const conn of s.conns) close(s, conn, ctx);
 }
 
-/** More transactions are stored by a quorum. */
+/** Applies the transactions that the FLE layer has newly committed. */
 export function onCommitted(s: ServerState, _event: PartCall, ctx: ServerContext): void {
   const commands = ctx.down({ call: 'read', from: s.tree.zxid }) as readonly (string | null)[];
   const txns = commands.flatMap((text) => (text === null ? [] : [JSON.parse(text) as Txn]));
   if (txns.length > 0) applyAll(s, txns, ctx);
 }
 
-// ------------------------------------------------------------------------- what is passed on
+// ------------------------------------------------------------------------ forwarded requests
 
-/** True for what a server of this leader's own epoch passes on. */
 function isOurs(s: ServerState, epoch: number): boolean {
   return s.role === 'leading' && s.epoch === epoch;
 }
@@ -93,7 +97,10 @@ export function onRequest(s: ServerState, m: Request, ctx: ServerMessageContext)
   accept(s, txn, ctx);
 }
 
-/** True for a write that it has taken already, copied by hand on its way: TCP hands it up once. */
+/**
+ * True for an already accepted write that the user duplicated in flight. TCP would deliver it only
+ * once.
+ */
 function isCopy({ taken }: ServerState, { client, conn, at }: Request): boolean {
   return taken.some((one) => one.client === client && one.conn === conn && one.at >= at);
 }
@@ -106,9 +113,9 @@ export function onRevalidate(s: ServerState, m: Revalidate, ctx: ServerMessageCo
   ctx.reply({ type: 'RevalidateReply', client, conn, upTo: sizeOf(s, ctx) });
 }
 
-/** A follower tells its leader whom it has heard. */
+/** A follower reports its recently active sessions to the ensemble leader. */
 export function onTouchDue(s: ServerState, ctx: ServerContext): void {
-  if (s.role !== 'following' || s.leader === null) return; // Made to ring by hand.
+  if (s.role !== 'following' || s.leader === null) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.setTimer('touch', Math.max(1, Math.floor(ctx.params.tickUs / 2)));
   if (!ctx.when('TO1', s.touched.length > 0, { heard: s.touched.length, none: 0 })) return;
   ctx.send(s.leader, { type: 'Touch', epoch: s.epoch, sessions: s.touched });
@@ -123,9 +130,11 @@ export function onTouch(s: ServerState, m: Touch, ctx: ServerMessageContext): vo
 
 // ----------------------------------------------------------------------------------- expiry
 
-/** One more tick: whose time is over is closed, and what it owns goes with it in one transaction. */
+/**
+ * Closes expired sessions on each tick. One transaction closes a session and deletes its znodes.
+ */
 export function onTick(s: ServerState, ctx: ServerContext): void {
-  if (!leads(s)) return; // Made to ring by hand.
+  if (!leads(s)) return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.setTimer('tick', untilTick(s, ctx.now, ctx.params));
   const sessions = overdue(s, ctx.now);
   if (!ctx.when('EX1', sessions.length > 0, { over: sessions })) return;

@@ -1,6 +1,6 @@
 /**
- * The tables of handlers: which message and which timer leads where, for servers and for candidates. Start
- * reading here, then `recipe.ts`.
+ * The protocol layers of servers and candidates, which map messages and timers to handlers. Start
+ * reading here, then at `volunteer`.
  */
 import type { Part } from '../../../engine/protocol';
 import * as client from './client';
@@ -25,7 +25,8 @@ export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ZooKeepe
   sends: TO_CLIENTS,
   timers: ['tick', 'touch'],
   suspect: 'tick',
-  // TCP: what is sent on a link arrives in order and once. What is lost all the same shows as a gap.
+  // Models TCP: messages arrive in order and without duplicates. A lost message shows up as a gap
+  // in the sequence numbers.
   ordered: true,
   connection: { closed: 'Gone', isOpen: (s, client) => connOf(s, client) !== undefined },
   refuse: ({ type, conn }) => (type === 'Connect' ? { type: 'Closed', conn } : null),

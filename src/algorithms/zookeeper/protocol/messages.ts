@@ -1,15 +1,17 @@
-/** What candidates and servers say: the fields of each message, in hash order. */
+/**
+ * Message schemas for candidates and servers. Fields are listed in the order in which they are
+ * hashed.
+ */
 import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull } from '../../../lib/orNull';
 
-/** A packet of a connection, numbered in each direction, as TCP does. */
+/** The connection ID and a sequence number, counted separately in each direction as in TCP. */
 const PACKET = { conn: 'int', at: 'int' } as const;
-/** One node by its sequence number. */
+/** A packet that identifies a znode by its sequence number. */
 const OF_NODE = { ...PACKET, node: 'int' } as const;
 
-/** What candidates ask and servers handle. */
 export const TO_SERVERS = {
-  /** The sender's process has ended, and with it every connection: its machine says so. */
+  /** Sent by the host of a crashed process to close that process's connections. */
   Gone: {},
   Connect: { conn: 'int', session: intOrNull },
   Create: { ...PACKET, guid: 'int' },
@@ -19,10 +21,12 @@ export const TO_SERVERS = {
   Ping: PACKET,
 } as const;
 
-/** What servers answer and candidates handle. */
 export const TO_CLIENTS = {
   Gone: {},
-  /** `session` null: the one it asked for has expired. `timeout`: that of the session, ms. */
+  /**
+   * `session` is null if the requested session has expired. `timeout` is the session timeout in
+   * milliseconds.
+   */
   ConnectReply: { conn: 'int', session: intOrNull, timeout: 'int' },
   Closed: { conn: 'int' },
   CreateReply: { ...OF_NODE, czxid: 'int' },
@@ -36,11 +40,10 @@ export const TO_CLIENTS = {
   NodeDeleted: OF_NODE,
 } as const;
 
-/** What servers say among themselves. */
 export const AMONG_SERVERS = {
   /**
-   * What a server passes on to its leader for a client: its packet `at` (0: it asks for a session). `number`: the
-   * guid of a create, the node of a delete.
+   * A client write forwarded to the ensemble leader. `at` is the client's packet number, or 0 when
+   * opening a session. `number` is the GUID for a create or the znode for a delete.
    */
   Request: {
     epoch: 'int',

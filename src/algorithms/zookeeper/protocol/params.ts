@@ -1,10 +1,10 @@
-/** The parameters of the ZooKeeper recipe: what a scenario may say, and how it reaches the handlers. */
+/** Parameter definitions for the ZooKeeper recipe and their conversion for the handlers. */
 import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
 import type { ZooKeeperParams } from './types';
 
-/** Four hours, the longest time a scenario may ask for. */
+/** Four hours, the longest duration a scenario may specify. */
 const LONGEST_MS = 14_400_000;
-/** Nobody has larger ensembles: each server more makes writes slower. */
+/** Larger ensembles are not used in practice, because each additional server slows down writes. */
 const REPLICAS_MAX = 7;
 
 export const params: readonly ParamSpec[] = [
@@ -60,13 +60,15 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** How many servers there are. The value may be unchecked. */
+/** Returns the number of servers, or 1 if the unvalidated parameter is out of range. */
 function replicasOf(given: { readonly [name: string]: Json }): number {
   const count = Number(given['replicas']);
   return Number.isSafeInteger(count) && count >= 1 && count <= REPLICAS_MAX ? count : 1;
 }
 
-/** The servers s1, s2 ... Only where there are several do they have an election of their own. */
+/**
+ * Creates the servers s1, s2 and so on. They run their own election only if there is more than one.
+ */
 export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
   const count = replicasOf(given);
   const kind = count === 1 ? 'server' : 'replica';
@@ -77,18 +79,24 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
   }));
 }
 
-/** The session timeout that the service grants: at least 2 and at most 20 ticks. */
+/** Clamps the requested session timeout to between 2 and 20 ticks, as ZooKeeper does. */
 export function negotiated(askedUs: Micros, tickUs: Micros): Micros {
   return Math.max(2 * tickUs, Math.min(askedUs, 20 * tickUs));
 }
 
-/** What is a fixed time in ZooKeeper is a tenth of it here, where tickMs is a tenth of its tick. */
+/** Timeouts of the embedded election that do not scale with `tickMs`. */
 const FIXED_US = { finalizeWaitUs: 200_000, resendUs: 200_000, connectUs: 100_000 } as const;
 const RECONNECT_US = 100_000;
-/** However long a session, its client says something at least so often. Source: MAX_SEND_PING_INTERVAL. */
+/**
+ * A client pings at least this often, however long its session timeout is. Source:
+ * MAX_SEND_PING_INTERVAL.
+ */
 const PING_US = 10_000_000;
 
-/** Milliseconds to microseconds, once, when a run begins. */
+/**
+ * Converts the parameters to microseconds and derives the other timeouts, once at the start of a
+ * run.
+ */
 export function resolveParams(given: { readonly [name: string]: Json }): ZooKeeperParams {
   const tickUs = Math.round(Number(given['tickMs']) * 1000);
   const askedUs = Math.round(Number(given['sessionTimeoutMs']) * 1000);

@@ -1,6 +1,7 @@
 /**
- * The recipe: volunteer with an ephemeral, sequential node; whose node is the smallest leads, everybody
- * else watches the one before (or, as a herd, the smallest). ZooKeeper recipes, Leader Election.
+ * The election recipe: each candidate creates an ephemeral sequential znode, and the owner of the
+ * lowest one leads. The others watch their predecessor, or the lowest znode in the herd variant.
+ * Source: ZooKeeper recipes, Leader Election.
  */
 import { answered, ask, hears } from './connection';
 import type {
@@ -17,7 +18,10 @@ import type {
 
 const GUIDS = 1_000_000_000;
 
-/** Asks for a node of its own, with a name that it can recognise. */
+/**
+ * Joins the election by creating a znode, with a GUID by which the candidate can recognize it
+ * later.
+ */
 export function volunteer(s: ClientState, ctx: ClientContext): void {
   ctx.rule('VO1');
   s.guid ??= ctx.random.between(1, GUIDS);
@@ -33,18 +37,17 @@ export function onCreateReply(s: ClientState, m: CreateReply, ctx: ClientMessage
   list(s, ctx);
 }
 
-/** Reads the queue, to find its place in it. */
+/** Reads the queue to find this candidate's position. */
 export function list(s: ClientState, ctx: ClientContext): void {
   ctx.rule('LI1');
   ask(s, 'list', { type: 'GetChildren' }, ctx);
 }
 
-/** Reads the queue only to know who is first: in place of a ping. */
+/** Reads the queue only to learn who is first. Sent instead of a ping. */
 export function look(s: ClientState, ctx: ClientContext): void {
   ask(s, 'look', { type: 'GetChildren' }, ctx);
 }
 
-/** Its own node among those that were read. */
 function ownOf(
   { guid }: ClientState,
   children: readonly Listed[],
@@ -53,7 +56,10 @@ function ownOf(
   return children.find((child) => child.owner === self && child.guid === guid);
 }
 
-/** The node to be watched: the one before mine, or in a herd the smallest. Null: mine is the smallest. */
+/**
+ * Returns the preceding znode, or the lowest one in the herd variant. Null if the candidate's own
+ * znode is the lowest.
+ */
 function targetOf(
   own: Listed,
   children: readonly Listed[],
@@ -78,13 +84,18 @@ export function onChildren(s: ClientState, m: GetChildrenReply, ctx: ClientMessa
   place(s, m.children, ctx);
 }
 
-/** Who is first leads, as far as one can know. A node that it left behind before a crash makes it no leader. */
+/**
+ * Treats the owner of the first znode as the leader. A znode that this candidate left behind before
+ * a crash does not make it the leader.
+ */
 function follow(first: Listed, ctx: ClientContext): void {
   if (first.owner === ctx.self) ctx.believes(null, null);
   else ctx.believes(first.owner, first.czxid);
 }
 
-/** What it has read says what it is. */
+/**
+ * Acts on the queue just read: the candidate volunteers again, becomes the leader or sets a watch.
+ */
 function place(s: ClientState, children: readonly Listed[], ctx: ClientContext): void {
   const own = ownOf(s, children, ctx.self);
   if (ctx.when('VO4', own === undefined, { guid: s.guid }) || own === undefined) {
@@ -128,7 +139,10 @@ export function onExistsReply(s: ClientState, m: ExistsReply, ctx: ClientMessage
   list(s, ctx);
 }
 
-/** The node that it watched is gone. That alone makes nobody leader: it reads the queue again. */
+/**
+ * Reads the queue again when the watched znode is deleted. The deletion alone does not make this
+ * candidate the leader.
+ */
 export function onNodeDeleted(s: ClientState, m: OfNode, ctx: ClientMessageContext): void {
   if (!hears(s, m, ctx) || s.watching !== m.node) return;
   s.watching = null;
@@ -137,14 +151,17 @@ export function onNodeDeleted(s: ClientState, m: OfNode, ctx: ClientMessageConte
   list(s, ctx);
 }
 
-// ------------------------------------------------------------------------------------ leaving
+// ---------------------------------------------------------------------------------- resigning
 
-/** True while it can give its place up: it is connected, has a node and is not already leaving. */
+/** True if the candidate is connected, has a znode and is not already resigning. */
 function mayResign({ link, node, asked }: ClientState): boolean {
   return link === 'connected' && node !== null && !asked.includes('delete');
 }
 
-/** A person asks it to give its place up: it goes to the back of the queue. */
+/**
+ * Handles the user's Resign action: the candidate deletes its znode and rejoins at the back of the
+ * queue.
+ */
 export function resign(s: ClientState, _args: unknown, ctx: ClientContext): void {
   if (s.node === null) return ctx.refuse('nothingHeld');
   if (!mayResign(s)) return ctx.refuse(s.link === 'connected' ? 'awaitingReply' : 'noSession');

@@ -1,6 +1,6 @@
 /**
- * A server and its clients: who may connect, reads that it answers by itself, writes that it passes on,
- * watches that it keeps. Start reading at `onConnect`; what becomes of a write is in `writing.ts`.
+ * A server's handlers for client requests. The server accepts connections, answers reads locally,
+ * keeps watches, and passes writes to `routeWrite`.
  */
 import { answer, connOf, drop, hasConn, letIn, put } from './connections';
 import { leads, own, serves, touch } from './sessions';
@@ -21,8 +21,8 @@ import { pass, sizeOf } from './writing';
 
 export function onConnect(s: ServerState, m: Connect, ctx: ServerMessageContext): void {
   const { from: client } = ctx;
-  // The same request again, copied by hand on its way: TCP hands it up once. A second session for it would
-  // take the connection over, and own what is created on it, with nobody to keep it alive.
+  // Ignore a Connect that the user duplicated in flight, as TCP would. A second session would take
+  // over the connection and own its znodes, with no client to keep that session alive.
   if (hasConn(s, client, m.conn)) return;
   drop(s, client);
   if (ctx.when('CN3', !serves(s), { role: s.role })) {
@@ -57,7 +57,10 @@ export function onRevalidateReply(
   letIn(s, ctx);
 }
 
-/** The process of a client has ended. Its session has not: somebody may come back with it. */
+/**
+ * Drops a crashed client's connection. The session stays open because a client may reconnect with
+ * it.
+ */
 export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): void {
   ctx.rule('CX2');
   drop(s, ctx.from);
@@ -65,10 +68,13 @@ export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): v
 
 // ---------------------------------------------------------------------------------- packets
 
-/** Takes in a packet: its connection, or null after it was refused. Any packet is a sign of life. */
+/**
+ * Validates a packet and returns its connection, or null if the packet is rejected. Every accepted
+ * packet keeps the session alive.
+ */
 function admit(s: ServerState, m: Packet, ctx: ServerMessageContext): Conn | null {
   const conn = connOf(s, ctx.from);
-  // A packet of an older connection is no reason to end the present one.
+  // A packet from an older connection must not close the current one.
   if (conn !== undefined && (conn.conn !== m.conn || !conn.ready)) return null;
   const isOpen = conn !== undefined && conn.session !== null;
   const isWrong = !isOpen || m.at !== conn.inAt + 1;

@@ -1,21 +1,25 @@
 /**
- * Sessions as the server that leads tracks them: who may speak for one, and when it expires. Expiry comes
- * in ticks: strictly after the session timeout, and at most one tick later. SessionTrackerImpl, ExpiryQueue.
+ * Session tracking on the ensemble leader: which connection owns each session, and when it expires.
+ * A session expires on a tick boundary, strictly after its timeout and at most one tick later.
+ * Source: SessionTrackerImpl, ExpiryQueue.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type { ServerContext, ServerState, Tracked, Txn, ZooKeeperParams } from './types';
 
-/** True for the server whose word counts: the only one, or the leader of an ensemble. */
+/** True for the ensemble leader or a standalone server. */
 export function leads({ role }: ServerState): boolean {
   return role === 'serving' || role === 'leading';
 }
 
-/** True for a server that clients may be connected to. */
+/** True if the server accepts client connections. */
 export function serves(s: ServerState): boolean {
   return leads(s) || s.role === 'following';
 }
 
-/** When a session that was heard now expires: the next whole tick strictly after its timeout. */
+/**
+ * Returns the expiry time of a session that is active at `nowUs`: the first tick strictly after its
+ * timeout.
+ */
 export function expiryOf(nowUs: Micros, bornUs: Micros, params: ZooKeeperParams): Micros {
   const { sessionTimeoutUs, tickUs } = params;
   const ticks = Math.floor((nowUs - bornUs + sessionTimeoutUs) / tickUs) + 1;
@@ -26,7 +30,7 @@ function trackedOf({ tracked }: ServerState, session: number): Tracked | undefin
   return tracked.find((one) => one.session === session);
 }
 
-/** A sign of life of a session. One that is being closed stays lost. */
+/** Extends a session's expiry time, unless the session is already being closed. */
 export function touch(s: ServerState, session: number, ctx: ServerContext): void {
   const known = trackedOf(s, session);
   if (known === undefined || s.closing.includes(session)) return;
@@ -39,7 +43,7 @@ function replace(s: ServerState, one: Tracked): void {
   s.tracked = s.tracked.map((other) => (other.session === one.session ? one : other));
 }
 
-/** A session that was opened just now. */
+/** Starts tracking a newly opened session. */
 export function track(
   s: ServerState,
   session: number,
@@ -51,7 +55,7 @@ export function track(
   s.tracked = [...s.tracked, { session, via, conn, expireUs }];
 }
 
-/** From now on this connection speaks for the session, and no other. */
+/** Makes this connection the only one that may act for the session. */
 export function own(
   s: ServerState,
   session: number,
@@ -65,7 +69,10 @@ export function own(
   touch(s, session, ctx);
 }
 
-/** True if this way is the one that speaks for the session now. A new session has no other. */
+/**
+ * True if the transaction came from the connection that currently owns its session. Always true for
+ * opening or closing a session.
+ */
 export function mayAct(s: ServerState, txn: Txn): boolean {
   if (txn.op === 'open' || txn.op === 'close') return true;
   const known = trackedOf(s, txn.session);
@@ -73,7 +80,10 @@ export function mayAct(s: ServerState, txn: Txn): boolean {
   return known.via === txn.via && known.conn === txn.conn;
 }
 
-/** Every session gets its full timeout from now on: nobody was there to hear it. */
+/**
+ * Gives every session a full timeout from now, because this server was not tracking their activity
+ * before.
+ */
 export function trackAll(s: ServerState, ctx: ServerContext): void {
   s.bornUs = ctx.now;
   s.closing = [];
@@ -83,14 +93,14 @@ export function trackAll(s: ServerState, ctx: ServerContext): void {
   ctx.setTimer('tick', ctx.params.tickUs);
 }
 
-/** Sessions whose time is over by this server's clock. */
+/** Returns the sessions that have expired by this server's clock and are not yet being closed. */
 export function overdue({ tracked, closing }: ServerState, nowUs: Micros): readonly number[] {
   return tracked
     .filter(({ session, expireUs }) => expireUs <= nowUs && !closing.includes(session))
     .map(({ session }) => session);
 }
 
-/** Until the next tick, on its own clock. */
+/** Measured on the server's local clock. */
 export function untilTick(
   { bornUs }: ServerState,
   nowUs: Micros,

@@ -1,8 +1,8 @@
-/** The states of servers and candidates at birth, and how they are copied. Nothing here decides anything. */
+/** Creates and copies the states of servers and candidates. */
 import { EMPTY } from './tree';
 import type { ClientState, ServerState } from './types';
 
-/** A server that has applied nothing. */
+/** Returns the state of a server that has applied no transactions. */
 export function initServer(): ServerState {
   return {
     stable: { tree: null },
@@ -24,7 +24,7 @@ export function copyServer(s: ServerState): ServerState {
   return { ...s, stable: { ...s.stable } };
 }
 
-/** A candidate that has no session. */
+/** Returns the state of a candidate without a session. */
 export function initClient(): ClientState {
   return {
     stable: {},

@@ -1,6 +1,6 @@
 /**
- * What transactions do to the tree: pure, so that every server that applies the same ones has the same.
- * Nothing here sends anything.
+ * Pure functions on ZooKeeper's data tree. Servers that apply the same transactions have the same
+ * tree.
  */
 import type { Child, ServerState, Tree, Txn } from './types';
 
@@ -14,7 +14,10 @@ export function nodeOf({ nodes }: Tree, node: number): Child | undefined {
   return nodes.find((one) => one.node === node);
 }
 
-/** The tree after one more transaction. One that asks for what is not there still counts. */
+/**
+ * Returns the tree after a transaction. The zxid advances even if the transaction's session or
+ * znode does not exist.
+ */
 export function applied(tree: Tree, txn: Txn): Tree {
   const zxid = tree.zxid + 1;
   const { sessions, nodes, counter } = tree;
@@ -40,13 +43,12 @@ export function applied(tree: Tree, txn: Txn): Tree {
   }
 }
 
-/** The nodes that one tree has and the other has not. */
 export function gone(before: Tree, after: Tree): readonly Child[] {
   if (before.nodes === after.nodes) return [];
   return before.nodes.filter(({ node }) => nodeOf(after, node) === undefined);
 }
 
-/** The tree that a server has on disk, or in memory. */
+/** Returns the server's on-disk or in-memory tree, whichever is newer. */
 export function treeOf({ tree, stable }: ServerState): Tree {
   return stable.tree !== null && stable.tree.zxid > tree.zxid ? stable.tree : tree;
 }

@@ -1,6 +1,6 @@
 /**
- * The words of the ZooKeeper recipe as data: what servers and candidates keep, what they say, what they can
- * be told. Types only, so that checkers can read a state without knowing a handler.
+ * State, message and parameter types for the ZooKeeper recipe. This file has only types, so
+ * property checkers can read states without importing handlers.
  */
 import type {
   Context,
@@ -16,44 +16,52 @@ import type { FleParams } from '../../zookeeper-fle/embedded';
 
 // --------------------------------------------------------------------------------- the tree
 
-/** A session: how long the service waits for its client. */
+/** An open client session. */
 export interface Session {
-  /** The transaction that opened it. */
+  /** The session ID, which is the zxid of the transaction that opened the session. */
   readonly session: number;
   readonly client: NodeId;
 }
 
-/** An election node: ephemeral and sequential, a child of /election. */
+/** An ephemeral sequential znode under /election. */
 export interface Child {
-  /** Its sequence number: what it is called by. */
+  /** The sequence number, which also names the znode. */
   readonly node: number;
-  /** The session that owns it: it goes with that. */
+  /** The owning session. The znode is deleted when that session closes. */
   readonly session: number;
   readonly owner: NodeId;
-  /** Drawn by its owner before the create, so that it can be recognised. */
+  /**
+   * A random ID that the owner picks before the create, so that it can recognize its znode later.
+   */
   readonly guid: number;
-  /** The transaction that created it: rises with every node, so it can fence. */
+  /**
+   * The zxid that created the znode. It increases with every znode, so it serves as a fencing
+   * token.
+   */
   readonly czxid: number;
 }
 
-/** What the service keeps: the same on every server that has applied as many transactions. */
+/**
+ * ZooKeeper's replicated state. It is identical on all servers that have applied the same number of
+ * transactions.
+ */
 export interface Tree {
-  /** How many transactions were applied. */
+  /** The number of transactions applied. */
   readonly zxid: number;
-  /** The sequence number of the next node. */
+  /** The sequence number of the next znode. */
   readonly counter: number;
   readonly sessions: readonly Session[];
-  /** In the order of their sequence numbers. */
+  /** The election znodes, sorted by sequence number. */
   readonly nodes: readonly Child[];
 }
 
-/** Where an answer goes: the server that the client is connected to, and which connection it is. */
+/** The server and connection through which a client receives its reply. */
 export interface Way {
   readonly via: NodeId;
   readonly conn: number;
 }
 
-/** One transaction, as it is sent to everybody. */
+/** A write, as it is replicated to all servers. */
 export type Txn =
   | ({ readonly op: 'open'; readonly client: NodeId } & Way)
   | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & Way)
@@ -62,89 +70,105 @@ export type Txn =
 
 // ---------------------------------------------------------------------------------- servers
 
-/** `serving`: the only server. The others are those of an ensemble, by the words of its election. */
+/**
+ * `serving` is the role of a standalone server. The others are the FLE roles of ensemble members.
+ */
 export type ServerRole = 'serving' | 'looking' | 'joining' | 'following' | 'elected' | 'leading';
 
-/** A client's connection, as its server knows it. */
+/** The server's record of a client connection. */
 export interface Conn {
   readonly client: NodeId;
-  /** The client's own number for it. */
+  /** The connection ID, chosen by the client. */
   readonly conn: number;
-  /** Null: its session is being opened. */
+  /** Null while the session is being opened. */
   readonly session: number | null;
-  /** A session that comes back is let in when so many transactions are applied; null: not known yet. */
+  /**
+   * The number of transactions the server must apply before admitting a reconnecting client, or
+   * null if not known yet.
+   */
   readonly upTo: number | null;
-  /** The client has been told that it is connected. */
+  /** True once the server has sent ConnectReply. */
   readonly ready: boolean;
-  /** Packets that came in, and that went out. */
+  /** The sequence numbers of the last packets received (`inAt`) and sent (`outAt`). */
   readonly inAt: number;
   readonly outAt: number;
 }
 
-/** A one-shot watch. It is the server's, and goes with the connection. */
+/** A one-time watch. It is local to one server and is removed with the client's connection. */
 export interface Watch {
   readonly node: number;
   readonly client: NodeId;
 }
 
-/** What the server that leads knows of a session. */
+/** The ensemble leader's record of a session. */
 export interface Tracked {
   readonly session: number;
-  /** The server and the connection that may speak for it; null: none yet. */
+  /** The server whose connection `conn` owns the session, or null if there is none yet. */
   readonly via: NodeId | null;
   readonly conn: number;
-  /** On its own clock, a whole number of ticks after it began to lead. */
+  /**
+   * The expiry time on the ensemble leader's clock, a whole number of ticks after it became leader.
+   */
   readonly expireUs: Micros;
 }
 
-/** A write that a server has passed on: which packet of which connection asked for it. */
+/** Identifies a forwarded write by its client, connection and packet number. */
 export interface Taken {
   readonly client: NodeId;
   readonly conn: number;
   readonly at: number;
 }
 
-/** What a server's disk holds of the tree. In an ensemble the log holds everything, and this is null. */
+/**
+ * A standalone server's on-disk tree. In an ensemble the FLE log holds all data, and `tree` is
+ * null.
+ */
 export interface ServerStable {
   tree: Tree | null;
 }
 
-/** All that a server keeps beside its part `fle`. Everything outside `stable` is lost in a crash. */
+/** A server's state, excluding its `fle` layer. Everything outside `stable` is lost in a crash. */
 export interface ServerState extends PartState {
   stable: ServerStable;
   role: ServerRole;
-  /** Whom it follows, itself if it leads or is alone. */
+  /** The ensemble leader. This is the server's own ID if it leads or is standalone. */
   leader: NodeId | null;
   epoch: number;
   tree: Tree;
   conns: readonly Conn[];
   watches: readonly Watch[];
-  /** When it began to lead, on its own clock: ticks are counted from there. */
+  /**
+   * The local time at which this server became the ensemble leader. Ticks are counted from this
+   * time.
+   */
   bornUs: Micros;
-  /** Leading: all sessions. */
+  /** All open sessions (ensemble leader only). */
   tracked: readonly Tracked[];
-  /** Leading: sessions that it is closing. */
+  /** Sessions that are being closed (ensemble leader only). */
   closing: readonly number[];
-  /** Leading: the last write that was passed on to it for each client. */
+  /** The last forwarded write of each client, used to detect duplicates (ensemble leader only). */
   taken: readonly Taken[];
-  /** Following: sessions heard from that the leader has not been told of. */
+  /** Active sessions not yet reported to the ensemble leader (followers only). */
   touched: readonly number[];
 }
 
 // ------------------------------------------------------------------------------- candidates
 
 /**
- * `outside`: it has no session or no node. `queued`: it watches another node. `suspended`: it led, and is
- * not connected. `apart`: it was in the queue, and is not connected.
+ * A candidate's role. `outside`: no session or no znode. `queued`: watching another znode.
+ * `suspended`: a disconnected former leader. `apart`: disconnected while waiting in the queue.
  */
 export type ClientRole = 'outside' | 'queued' | 'leader' | 'suspended' | 'apart';
 
 export type Link = 'apart' | 'connecting' | 'connected';
 
-/** A question that is not answered yet. */
+/**
+ * The kind of a request that awaits a reply. `list` reads the queue, and `look` only polls it for
+ * the leader.
+ */
 export type Asked = 'create' | 'list' | 'look' | 'exists' | 'delete';
 
-/** The node that was first in the queue when it was last read. */
+/** The znode that was first in the queue when the candidate last read it. */
 export interface First {
   readonly owner: NodeId;
   readonly czxid: number;
@@ -153,25 +177,28 @@ export interface First {
 export interface ClientState extends PartState {
   stable: object;
   link: Link;
-  /** Which server, by its place in the list, and by its name. */
+  /** The index of the current server in the server list. `server` is its ID. */
   at: number;
   server: NodeId;
   conn: number;
   inAt: number;
   outAt: number;
-  /** On its own clock: when it last heard a server. */
+  /** The local time of the last message from a server. */
   heardUs: Micros;
   session: number | null;
   asked: readonly Asked[];
-  /** What the node that it asked for is to be recognised by; null: it asked for none. */
+  /** The GUID that identifies this candidate's znode, or null if it has not requested one. */
   guid: number | null;
-  /** Its node; null: none that it knows of. */
+  /** The sequence number of this candidate's znode, or null if it knows of none. */
   node: number | null;
   czxid: number | null;
-  /** It acts as leader. */
+  /** True while this candidate acts as leader. */
   leads: boolean;
   first: First | null;
-  /** The node it means to watch, and the one it watches. */
+  /**
+   * `target` is the znode on which a watch has been requested, and `watching` the znode on which
+   * one is set.
+   */
   target: number | null;
   watching: number | null;
 }
@@ -182,50 +209,58 @@ export type ToServers = MessagesOf<typeof TO_SERVERS>;
 export type ToClients = MessagesOf<typeof TO_CLIENTS>;
 export type ServerMessages = ToServers & MessagesOf<typeof AMONG_SERVERS>;
 
-/** A packet of a connection that says no more. */
+/** A packet with only a connection ID and a sequence number. */
 export type Packet = ToServers['Ping'];
 export type Connect = ToServers['Connect'];
 export type Create = ToServers['Create'];
-/** One node by its sequence number. */
+/** A packet that identifies a znode by its sequence number. */
 export type OfNode = ToServers['Exists'];
 export type ConnectReply = ToClients['ConnectReply'];
 export type Closed = ToClients['Closed'];
 export type CreateReply = ToClients['CreateReply'];
 export type GetChildrenReply = ToClients['GetChildrenReply'];
 export type ExistsReply = ToClients['ExistsReply'];
-/** A child as a client is told of it. */
+/** A znode as listed in GetChildrenReply. */
 export type Listed = GetChildrenReply['children'][number];
 export type Request = ServerMessages['Request'];
 export type Revalidate = ServerMessages['Revalidate'];
 export type RevalidateReply = ServerMessages['RevalidateReply'];
 export type Touch = ServerMessages['Touch'];
 
-/** All of them, as checkers look for them. */
+/** All message types, for use by the property checkers. */
 export type ZooKeeperMessages = ServerMessages & ToClients;
 
 export type ServerTimer = 'tick' | 'touch';
 export type ClientTimer = 'connectWait' | 'reconnect' | 'silence' | 'expiry' | 'reply' | 'idle';
 
-/** Parameters as handlers read them, with those of the embedded part: microseconds on the local clock. */
+/**
+ * Resolved parameters, including those of the embedded FLE layer. Durations are in microseconds on
+ * the local clock.
+ */
 export interface ZooKeeperParams extends FleParams {
   readonly variant: 'successor' | 'herd';
-  /** As the service grants it: between 2 and 20 ticks. */
+  /** The negotiated session timeout, between 2 and 20 ticks. */
   readonly sessionTimeoutUs: Micros;
   readonly tickUs: Micros;
-  /** A leader that is disconnected stops acting as one. */
+  /** If true, a leader steps down as soon as it is disconnected. */
   readonly careful: boolean;
-  /** Sessions expire by the wall clock. */
+  /** If true, session expiry uses the wall clock instead of a monotonic clock. */
   readonly wallClock: boolean;
   readonly replicas: number;
-  /** Silence after which a client gives its connection up: two thirds of the session timeout. */
+  /** The read timeout after which a client disconnects: two thirds of the session timeout. */
   readonly silenceUs: Micros;
-  /** Silence after which a client ends its session itself: four thirds. */
+  /**
+   * The time without a server after which a client treats its session as expired: four thirds of
+   * the session timeout.
+   */
   readonly expiryUs: Micros;
-  /** Idleness after which it pings: a third, and at most 10 s. */
+  /**
+   * The idle time after which a client pings: one third of the session timeout, and at most 10 s.
+   */
   readonly idleUs: Micros;
-  /** How long it waits for a server that it connects to. */
+  /** The timeout for one connection attempt. */
   readonly connectWaitUs: Micros;
-  /** The longest pause before it tries the next one. */
+  /** The maximum delay before a client tries the next server. */
   readonly reconnectUs: Micros;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What becomes of a write: it is passed on to the server that leads, made a transaction, stored by a
- * quorum, and applied by everybody in the same order. The server that the client is connected to answers.
+ * The write path: a write is forwarded to the ensemble leader, proposed as a transaction, stored by
+ * a quorum and applied by all servers in the same order. The client's own server sends the reply.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { answer, close, connOf, letIn, opened } from './connections';
@@ -8,17 +8,20 @@ import { leads, mayAct, track } from './sessions';
 import { applied, gone } from './tree';
 import type { Child, Request, ServerContext, ServerState, Tree, Txn } from './types';
 
-/** True for the only server: it writes to its own disk and asks nobody. */
+/** True if this is the only server, which commits by writing to its own disk. */
 export function isAlone({ all }: ServerContext): boolean {
   return all.length === 1;
 }
 
-/** How many transactions it has begun, those included that are not stored by a quorum yet. */
+/** Includes transactions that are not committed yet. */
 export function sizeOf(s: ServerState, ctx: ServerContext): number {
   return isAlone(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
 }
 
-/** A write of a client of this server, which asked for it with its packet `at`. */
+/**
+ * Accepts a client's write on the ensemble leader, or forwards it from a follower. `at` is the
+ * client's packet number.
+ */
 export function pass(
   s: ServerState,
   client: NodeId,
@@ -46,7 +49,10 @@ export function pass(
   });
 }
 
-/** The transaction that a request asks for; `via`: who passed it on. Null: none that there is. */
+/**
+ * Converts a request forwarded by the server `via` to a transaction. Returns null if the request is
+ * malformed.
+ */
 export function txnOf(m: Request, via: NodeId): Txn | null {
   const { op, client, conn, session, number } = m;
   if (op === 'open') return { op, client, via, conn };
@@ -55,13 +61,16 @@ export function txnOf(m: Request, via: NodeId): Txn | null {
   return op === 'delete' ? { op, session, node: number, via, conn } : null;
 }
 
-/** The server that leads makes a transaction of it, if this connection speaks for the session. */
+/** On the ensemble leader, submits the write unless its connection no longer owns the session. */
 export function accept(s: ServerState, txn: Txn, ctx: ServerContext): void {
   if (ctx.when('WR3', !mayAct(s, txn))) return;
   submit(s, [txn], ctx);
 }
 
-/** Transactions that everybody is to apply. */
+/**
+ * Proposes the transactions to the ensemble. A standalone server persists and applies them
+ * directly.
+ */
 export function submit(s: ServerState, txns: readonly Txn[], ctx: ServerContext): void {
   ctx.rule('WR2');
   if (!isAlone(ctx)) {
@@ -73,7 +82,10 @@ export function submit(s: ServerState, txns: readonly Txn[], ctx: ServerContext)
   applyAll(s, txns, ctx);
 }
 
-/** Applies what is committed, in order; answers, wakes who watched, lets in who waited for it. */
+/**
+ * Applies committed transactions in order, replies to clients, fires watches and admits waiting
+ * connections.
+ */
 export function applyAll(s: ServerState, txns: readonly Txn[], ctx: ServerContext): void {
   ctx.rule('TX1');
   for (const txn of txns) {
@@ -85,7 +97,10 @@ export function applyAll(s: ServerState, txns: readonly Txn[], ctx: ServerContex
   letIn(s, ctx);
 }
 
-/** What one transaction means for the server that leads, and for the one that answers. */
+/**
+ * Updates session tracking after a transaction, and replies if the client is connected to this
+ * server.
+ */
 function settle(s: ServerState, txn: Txn, before: Tree, ctx: ServerContext): void {
   if (txn.op === 'close') {
     s.tracked = s.tracked.filter(({ session }) => session !== txn.session);
@@ -112,7 +127,7 @@ function settle(s: ServerState, txn: Txn, before: Tree, ctx: ServerContext): voi
   answer(s, conn, { type: 'CreateReply', node: before.counter, czxid: zxid }, ctx);
 }
 
-/** Tells everybody who watched a node, once. */
+/** Notifies every watcher of a deleted znode and removes the watches. */
 function wake(s: ServerState, { node }: Child, ctx: ServerContext): void {
   const woken = s.watches.filter((watch) => watch.node === node);
   if (!ctx.when('NT1', woken.length > 0, { gone: node })) return;

@@ -1,4 +1,4 @@
-/** How long a client tries a server that is down. */
+/** Tests how long a client tries to connect to a server that is down. */
 import { expect, it } from 'vitest';
 import { playDocument } from './runs';
 

@@ -1,10 +1,13 @@
-/** What theory lets one expect of elections on ZooKeeper under each fault, and why some cells come out otherwise. */
+/**
+ * The outcomes that theory predicts for the ZooKeeper recipe under each fault, with reasons for
+ * results that differ.
+ */
 import type { Expected, Reason } from '../../../tests/fault-table/expected';
 
 export const expected: readonly Expected[] = [
-  // Sessions of a service: candidates are its clients, so that those of them that are down are missed by nobody. Where
-  // packets are lost a leader is disconnected now and then, and is not careful unless it is told to be. Clocks that
-  // jump are read by nobody.
+  // Candidates are only clients of the service, so crashed candidates do not affect any quorum.
+  // Packet loss occasionally disconnects the leader, which keeps acting unless `careful` is on.
+  // Clock jumps have no effect because no node reads the wall clock by default.
   ['zookeeper', 'H, H, H, H, V, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 

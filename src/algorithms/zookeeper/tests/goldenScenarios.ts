@@ -1,4 +1,7 @@
-/** The ZooKeeper recipe in its own troubles: sessions that run out, servers that fail, packets that are missing. */
+/**
+ * Golden scenarios for the ZooKeeper recipe, covering session expiry, server failures and packet
+ * loss.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const golden: readonly Trouble[] = [

@@ -1,4 +1,7 @@
-/** Published figures and cases of the recipe and of ZooKeeper's sessions, each under its id. */
+/**
+ * Checks the recipe and ZooKeeper's session handling against published results and test cases,
+ * identified by their IDs.
+ */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { paramsOf } from '../../../engine/testing/driver';
@@ -27,7 +30,7 @@ function run(nodes: number, commands: readonly Command[], params: Given = {}): P
   });
 }
 
-/** The queue as the service has it: owners in the order of their nodes. */
+/** Returns the znode owners on s1 in sequence number order. */
 function queue(played: Played): readonly NodeId[] {
   return played.server('s1').tree.nodes.map(({ owner }) => owner);
 }
@@ -38,7 +41,9 @@ function leaders({ facts }: Played): readonly NodeId[] {
 
 const count = (played: Played, type: string): number => played.counts()[type] ?? 0;
 
-/** A run of candidates that have queued up, and then a deed that depends on who stands where. */
+/**
+ * Runs once to learn the queue order, then starts a run with commands that depend on that order.
+ */
 function queued(
   nodes: number,
   deeds: (order: readonly NodeId[]) => readonly Command[],
@@ -48,13 +53,16 @@ function queued(
   return [run(nodes, deeds(order), params), order];
 }
 
-/** Everybody dies, the first of the queue each time, long enough apart for the next to lead. */
+/**
+ * Crashes the candidates in queue order, leaving enough time for each successor to become the
+ * leader.
+ */
 function oneAfterAnother(order: readonly NodeId[]): readonly Command[] {
   return order.map((node, place) => ({ atMs: 1000 + 2000 * place, do: 'crash', node }));
 }
 
 describe('sessions', () => {
-  it('O-L5: a session timeout is granted between 2 and 20 ticks', () => {
+  it("O-L5: clamps the session timeout to between 2 and 20 ticks", () => {
     expect(negotiated(1, 2_000_000)).toBe(4_000_000);
     expect(negotiated(10_000_000, 2_000_000)).toBe(10_000_000);
     expect(negotiated(60_000_000, 2_000_000)).toBe(40_000_000);
@@ -65,12 +73,12 @@ describe('sessions', () => {
     [2000, 10_000],
     [1999, 8000],
     [0, 8000],
-  ])('O-L6: heard at %i ms, with 6 s and ticks of 2 s, it expires at %i ms', (atMs, expiresMs) => {
+  ])("O-L6: with a 6 s timeout and 2 s ticks, a session last active at %i ms expires at %i ms", (atMs, expiresMs) => {
     const params = sound({ sessionTimeoutMs: 6000, tickMs: 2000 });
     expect(expiryOf(atMs * 1000, 0, params)).toBe(expiresMs * 1000);
   });
 
-  it('O-L6: a dead candidate’s session ends later than its timeout, and at most one tick later', () => {
+  it("O-L6: a crashed candidate’s session expires after its timeout and at most one tick later", () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
       const played = playScenario({
         v: 2,
@@ -92,7 +100,7 @@ describe('sessions', () => {
     }
   });
 
-  it('O-L7: it gives up after two thirds of silence, and shows itself after a third of idleness', () => {
+  it("O-L7: a client pings after one third of the session timeout and disconnects after two thirds", () => {
     const params = sound({ sessionTimeoutMs: 6000, tickMs: 2000 });
     expect([params.silenceUs, params.idleUs]).toEqual([4_000_000, 2_000_000]);
     const played = run(1, [{ atMs: 1000, do: 'crash', node: 's1', how: 'power' }], {
@@ -106,7 +114,7 @@ describe('sessions', () => {
     expect(played.applied('CC5')[0]).toBe((heard.at(-1)?.event.us ?? 0) / 1000 + 4000);
   });
 
-  it('a candidate ends its session itself after four thirds of its timeout without a server', () => {
+  it("a candidate abandons its session after four thirds of the timeout without a server", () => {
     const played = run(1, [{ atMs: 1000, do: 'cut', from: 'n1', to: 's1' }]).to(3000);
     const heard = played.steps.filter(
       ({ node, from, event }) => node === 'n1' && from === 's1' && event.kind === 'deliver',
@@ -115,12 +123,12 @@ describe('sessions', () => {
     expect(played.client('n1')).toMatchObject({ session: null, node: null, leads: false });
   });
 
-  it('however long a session is, its client says something every 10 s', () => {
+  it("a client pings at least every 10 s, however long its session timeout is", () => {
     const { idleUs } = sound({ sessionTimeoutMs: 40_000, tickMs: 2000 });
     expect(idleUs).toBe(10_000_000);
   });
 
-  it('a client whose server dies hears of it one delay later, and goes to the next one', () => {
+  it("a client notices a server crash after one message delay and connects to the next server", () => {
     const server = run(6, [], { replicas: 3 }).to(1500).client('n1').server;
     const commands = [{ atMs: 1500, do: 'crash', node: server }] as const;
     const played = run(6, commands, { replicas: 3 }).to(1500);
@@ -133,7 +141,7 @@ describe('sessions', () => {
   });
 
   it.each([false, true])(
-    'sessions of living clients and a jump of the clock; wallClock %s',
+    "a clock jump expires live sessions only with wallClock on (wallClock %s)",
     (wallClock) => {
       const commands = [{ atMs: 1500, do: 'clock', node: 's1', jumpMs: 60_000 }] as const;
       const played = run(3, commands, { wallClock }).to(1700);
@@ -141,11 +149,11 @@ describe('sessions', () => {
     },
   );
 
-  it('Z7: the next one leads within the timeout, one tick and one notification', () => {
+  it("Z7: the successor takes over within the timeout, one tick and one notification", () => {
     const [played, order] = queued(5, ([first = '']) => [{ atMs: 1000, do: 'crash', node: first }]);
     played.to(3000);
     const at = played.facts.find((fact) => fact.fact === 'seated' && fact.node === order[1]);
-    // The last ping may have been on its way; then the notification, the read and its answer.
+    // Allows for a last ping in flight, then the notification, the read and its reply.
     expect((at?.us ?? Infinity) / 1000).toBeLessThan(1000 + 10 + 600 + 200 + 3 * 10 + 1);
   });
 });
@@ -154,14 +162,14 @@ describe('the queue', () => {
   it.each([
     ['successor', 10, 9],
     ['herd', 10, 45],
-  ])('O-L9: as %s, %i die one after another: %i notifications and lists', (variant, n, wanted) => {
+  ])("O-L9: in the %s variant, %i successive crashes cause %i notifications and queue reads", (variant, n, wanted) => {
     const [played] = queued(n, oneAfterAnother, { variant });
     played.to(1000 + 2000 * n);
     expect(count(played, 'NodeDeleted')).toBe(wanted);
     expect(played.applied('EL4')).toHaveLength(wanted);
   });
 
-  it('O-L9: the leader of ten dies: one is woken, in the herd nine', () => {
+  it("O-L9: a leader crash among ten candidates notifies one, or nine in the herd variant", () => {
     const woken = (variant: string): number => {
       const dies = ([first = '']: readonly NodeId[]): readonly Command[] => [
         { atMs: 1000, do: 'crash', node: first },
@@ -172,7 +180,7 @@ describe('the queue', () => {
     expect([woken('successor'), woken('herd')]).toEqual([1, 9]);
   });
 
-  it('O-L10, C-Z7: one in the middle leaves: only the one behind it is told, the leader stays', () => {
+  it("O-L10, C-Z7: a mid-queue crash notifies only the successor and keeps the leader", () => {
     const [played, order] = queued(10, (all) => [{ atMs: 1000, do: 'crash', node: all[2] ?? '' }]);
     played.to(3000);
     expect(leaders(played)).toEqual([order[0]]);
@@ -182,13 +190,13 @@ describe('the queue', () => {
     expect(played.kernel.view.node(order[3] ?? '').role).toBe('queued');
   });
 
-  it('O-L11: they lead in the order of their numbers', () => {
+  it("O-L11: candidates become the leader in sequence number order", () => {
     const [played, order] = queued(6, oneAfterAnother);
     played.to(1000 + 2000 * 6);
     expect(leaders(played)).toEqual(order);
   });
 
-  it('C-Z10: the service stops: nobody leads; it is back: one does', () => {
+  it("C-Z10: no candidate leads while ZooKeeper is down, and one leads after it restarts", () => {
     const played = run(10, [
       { atMs: 1000, do: 'crash', node: 's1' },
       { atMs: 3000, do: 'restart', node: 's1' },
@@ -202,7 +210,7 @@ describe('the queue', () => {
     expect(played.kernel.view.seats).toHaveLength(1);
   });
 
-  it('C-Z11: five take turns and queue up again: each round has each of them once', () => {
+  it("C-Z11: five candidates that resign in turn each lead once per round", () => {
     const turns = Array.from({ length: 14 }, (_, index) => ({
       atMs: 1000 + 300 * index,
       do: 'act',
@@ -217,7 +225,7 @@ describe('the queue', () => {
     }
   });
 
-  it('C-Z12: a leader’s session is killed: it queues up again, and there is never more than one', () => {
+  it("C-Z12: a leader whose session is killed rejoins the queue without split brain", () => {
     const deeds = ([first = '']: readonly NodeId[]): readonly Command[] => [
       { atMs: 1000, do: 'cut', from: first, to: 's1' },
       { atMs: 2500, do: 'join', from: first, to: 's1' },

@@ -1,4 +1,7 @@
-/** What the picture shows of a run: places in the queue, who watches whom, sessions on both sides. */
+/**
+ * Tests the ZooKeeper recipe's presentation: queue positions, watches, and the client and server
+ * views of a session.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Ornament } from '../../../engine/protocol';
 import { face } from '../presentation/visuals';
@@ -24,8 +27,8 @@ function worn({ kernel: { view } }: Played, node: string): readonly Ornament[] {
   return face.ornaments(view.node(node).state, view, node);
 }
 
-describe('the picture', () => {
-  it('has words for every mark and every variable, with one server and with several', () => {
+describe("presentation", () => {
+  it("has text for every decoration and variable, with one server or several", () => {
     const texts = face.texts.en;
     for (const replicas of [1, 3]) {
       const run = play(replicas);
@@ -49,7 +52,7 @@ describe('the picture', () => {
     }
   });
 
-  it('gives each that waits its place, the first its token, and lets each look at the one before', () => {
+  it("shows the leader’s token, and each waiting candidate’s position and watched predecessor", () => {
     const run = play(1).to(1000);
     const order = run.server('s1').tree.nodes.map(({ owner }) => owner);
     for (const [place, id] of order.entries()) {
@@ -68,7 +71,7 @@ describe('the picture', () => {
     });
   });
 
-  it('lets a herd look at the first', () => {
+  it("shows every candidate watching the first znode in the herd variant", () => {
     const run = play(1, 'herd').to(1000);
     const [first, ...others] = run.server('s1').tree.nodes.map(({ owner }) => owner);
     for (const id of others) {
@@ -76,7 +79,7 @@ describe('the picture', () => {
     }
   });
 
-  it('shows a session on both sides, and ties each to its server', () => {
+  it("shows both session timeouts and each candidate’s server connection", () => {
     const run = play(3).to(1000);
     for (const id of run.kernel.view.candidates) {
       const lease = worn(run, id).find((one) => one.kind === 'lease');
@@ -88,7 +91,7 @@ describe('the picture', () => {
     }
   });
 
-  it('shows that a leader who is not careful trusts its session on without a connection', () => {
+  it("shows a disconnected leader’s session timer only when careful is off", () => {
     for (const careful of [true, false]) {
       const cut = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] } as const;
       const run = playScenario({

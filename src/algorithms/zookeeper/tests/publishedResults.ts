@@ -1,4 +1,4 @@
-/** Published figures and cases of the ZooKeeper recipe. */
+/** Published results and test cases for the ZooKeeper recipe. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

@@ -1,4 +1,4 @@
-/** Runs of the ZooKeeper recipe for tests. For tests only. */
+/** Test helpers that run ZooKeeper recipe scenarios and expose server and client states. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { Playing, scenarioOf } from '../../shared/testing/playing';
@@ -15,7 +15,7 @@ export class Played extends Playing {
   }
 }
 
-/** Plays a scenario document, checked as strictly as a link. */
+/** Starts a run from a scenario document, validated as strictly as a share link. */
 export function playDocument(document: unknown, algorithm: Algorithm = zookeeper): Played {
   return new Played(scenarioOf(document, algorithm), algorithm);
 }

@@ -1,4 +1,4 @@
-/** Each example shows what it says. */
+/** Tests that each ZooKeeper recipe preset behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { algorithm } from '../index';
@@ -11,14 +11,14 @@ function play(id: string, untilMs: number): Played {
   return playDocument(preset?.scenario).to(untilMs);
 }
 
-/** The nodes that were seated, in order, with the instant in ms. */
+/** Lists the established leaders in order, each with its start time in milliseconds. */
 function seated({ facts }: Played): readonly (readonly [NodeId, number])[] {
   return facts.flatMap((fact) =>
     fact.fact === 'seated' ? [[fact.node, fact.us / 1000] as const] : [],
   );
 }
 
-/** The most candidates that believed at one instant that they lead. */
+/** Returns the largest number of candidates that believed they were the leader at the same time. */
 function believersAtOnce({ facts }: Played): number {
   const now = new Set<NodeId>();
   let most = 0;
@@ -35,17 +35,17 @@ function believersAtOnce({ facts }: Played): number {
 const sent = (run: Played, type: string): number => run.counts()[type] ?? 0;
 
 describe('presets', () => {
-  it('typical: the session runs out, one is told, and it leads', () => {
+  it("typical: the session expires, and the one notified candidate becomes the leader", () => {
     const run = play('typical', 2900);
     const [[first], [next, atMs]] = seated(run) as [[string, number], [string, number]];
     expect(next).not.toBe(first);
-    // Not heard for 600 ms, at most one tick of 200 more, and a few messages.
+    // The 600 ms session timeout, at most one 200 ms tick, and a few message delays.
     expect(atMs).toBeGreaterThan(1000 + 400);
     expect(atMs).toBeLessThan(1000 + 600 + 200 + 4 * 15);
     expect(sent(run, 'NodeDeleted')).toBe(1);
   });
 
-  it('best: a few messages later another leads, and the old one is last', () => {
+  it("best: the successor leads within a few messages, and the old leader is last in the queue", () => {
     const run = play('best', 2000);
     const [[first], [, atMs]] = seated(run) as [[string, number], [string, number]];
     expect(atMs).toBeLessThan(1000 + 5 * 15);
@@ -53,7 +53,7 @@ describe('presets', () => {
     expect(nodes.at(-1)?.owner).toBe(first);
   });
 
-  it('worst: all give their sessions up, and their old nodes are in the way when the service is back', () => {
+  it("worst: all candidates abandon their sessions, and their old znodes delay the election after the restart", () => {
     const run = play('worst', 5000);
     expect(run.applied('CC9')).toHaveLength(5);
     for (const ms of run.applied('CC9')) expect(ms).toBeLessThan(1000 + 800);
@@ -63,7 +63,7 @@ describe('presets', () => {
     expect(again?.[1]).toBeGreaterThan(expired);
   });
 
-  it('stubborn: two believe until the old leader gives its session up; a careful one stops at once', () => {
+  it("stubborn: split brain lasts until the old leader abandons its session, unless careful is on", () => {
     const scenario = examplesOf(algorithm).find((one) => one.id === 'stubborn')?.scenario as {
       readonly params: object;
     };
@@ -77,31 +77,31 @@ describe('presets', () => {
     expect(believersAtOnce(careful)).toBe(1);
   });
 
-  it('mid-queue: one is told, and the leader stays', () => {
+  it("mid-queue: one candidate is notified, and the leader is unchanged", () => {
     const run = play('mid-queue', 3000);
     expect(seated(run)).toHaveLength(1);
     expect(sent(run, 'NodeDeleted')).toBe(1);
   });
 
-  it('herd: all seven that are left are told', () => {
+  it("herd: all seven remaining candidates are notified", () => {
     const run = play('herd', 3000);
     expect(sent(run, 'NodeDeleted')).toBe(7);
     expect(run.applied('EL4')).toHaveLength(7);
     expect(seated(run)).toHaveLength(2);
   });
 
-  it.each(['pause', 'stubborn', 'drift', 'cut-off-server'])('%s: two believe', (id) => {
+  it.each(['pause', 'stubborn', 'drift', 'cut-off-server'])("%s: causes split brain", (id) => {
     expect(believersAtOnce(play(id, 5000))).toBe(2);
   });
 
-  it('in no other example do two believe', () => {
+  it("no other preset causes split brain", () => {
     const two = ['pause', 'stubborn', 'drift', 'cut-off-server'];
     for (const { id } of examplesOf(algorithm).filter((one) => !two.includes(one.id))) {
       expect(believersAtOnce(play(id, 5000)), id).toBeLessThanOrEqual(1);
     }
   });
 
-  it('store-leader: no session expires, and the same candidate leads', () => {
+  it("store-leader: no session expires, and the leader is unchanged", () => {
     const run = play('store-leader', 4900);
     const leaders = seated(run);
     expect(run.applied('EX1')).toEqual([]);
@@ -110,7 +110,7 @@ describe('presets', () => {
     expect(run.client(leaders[0]?.[0] ?? '').leads).toBe(true);
   });
 
-  it('expiry-saved: the dead leader keeps its place a whole timeout after the new count began', () => {
+  it("expiry-saved: the crashed leader’s session lasts a full timeout after the ensemble failover", () => {
     const run = play('expiry-saved', 6000);
     const [, again = 0] = run.applied('LE1');
     const [expired = 0] = run.applied('EX1');
@@ -119,13 +119,13 @@ describe('presets', () => {
     expect(seated(run).at(-1)?.[1]).toBeGreaterThan(expired);
   });
 
-  it('moved: the writes over the old connections are dropped', () => {
+  it("moved: writes from old connections are dropped", () => {
     const run = play('moved', 4000);
     expect(run.applied('WR3')).toHaveLength(3);
     expect(run.server('s3').tree.nodes).toHaveLength(3);
   });
 
-  it('lost-create: it finds its node, and has only one', () => {
+  it("lost-create: the candidate finds its znode and does not create a second one", () => {
     const run = play('lost-create', 3000);
     expect(run.applied('VO3')).toHaveLength(1);
     const { nodes } = run.server('s1').tree;
@@ -133,7 +133,7 @@ describe('presets', () => {
     expect(run.client('n1').node).toBe(nodes.find(({ owner }) => owner === 'n1')?.node);
   });
 
-  it('hard-times: servers look for a leader many times, and every seat has the smallest node', () => {
+  it("hard-times: fencing tokens never decrease across several ensemble elections", () => {
     const run = play('hard-times', 12_000);
     expect(run.applied('LE1').length).toBeGreaterThan(2);
     const tokens = run.facts.flatMap((fact) => (fact.fact === 'seated' ? [fact.attempt] : []));

@@ -1,11 +1,11 @@
-/** What a server does with a request that reaches it a second time. */
+/** Tests how a server handles duplicate requests. */
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
 import { playDocument } from './runs';
 import type { Played } from './runs';
 
-describe('a create that a server passes on to its leader, copied on its way by hand', () => {
+describe("a forwarded create that is manually duplicated in flight", () => {
   const play = (commands: readonly Command[]) =>
     playDocument({
       v: 2,
@@ -22,7 +22,7 @@ describe('a create that a server passes on to its leader, copied on its way by h
         event.kind === 'deliver' && message?.type === 'Request' && message['op'] === 'create',
     );
 
-  it('makes one node: no session ever has two', () => {
+  it("creates only one znode for the session", () => {
     const plain = play([]);
     const [{ event, from, node }] = passedOn(plain) as [Step];
     const onLink = plain.steps.flatMap((step) =>
@@ -39,7 +39,7 @@ describe('a create that a server passes on to its leader, copied on its way by h
   });
 });
 
-describe('a request for a connection, copied on its way by hand', () => {
+describe("a Connect that is manually duplicated in flight", () => {
   const run = playDocument({
     v: 2,
     algorithm: 'zookeeper',
@@ -54,7 +54,7 @@ describe('a request for a connection, copied on its way by hand', () => {
     expect(run.delivered('Connect')).toHaveLength(2);
   });
 
-  it('opens one session, and what is created on the connection lives as long as that one', () => {
+  it("opens only one session, which owns the client’s znode", () => {
     const { tree } = run.server('s1');
     expect(run.applied('CN1')).toHaveLength(1);
     expect(tree.sessions).toHaveLength(1);

@@ -1,6 +1,6 @@
 /**
- * Golden traces: a queue that forms and moves on, a service that goes and comes, and three servers that
- * lose their leader, as text with rules. `npx vitest run -u` writes them anew.
+ * Golden traces, including the rules applied, of a leader crash, a resignation, a server outage and
+ * an ensemble failover. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
 import { goldenTrace } from '../../../engine/testing/golden';

@@ -1,6 +1,7 @@
 /**
- * The order in docs/experiments.md is no accident of the instant at which its crash is written: fewer seeds give it
- * again, wherever the crash stands. UPDATE_COMPARED=1 makes the table and the picture anew, over 1,000 seeds.
+ * The ranking in docs/experiments.md must not depend on the time of the crash, so it is checked
+ * with fewer seeds at several times. UPDATE_COMPARED=1 regenerates the table and the chart from
+ * 1,000 seeds.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
@@ -27,7 +28,7 @@ const algorithms = await Promise.all(
   }),
 );
 
-/** What `sim compare --vary` makes of the same files. */
+/** Equivalent to running `sim compare --vary` on these scenarios. */
 function compared(fault: ComparedFault, atMs: number, runs: number): Promise<Comparison> {
   const scenarios = underOneScript(scenariosOf(fault, atMs), algorithms, true);
   return runComparison({ scenarios, firstSeed: 1, runs }, <T>(_: string, jobs: readonly object[]) =>
@@ -47,7 +48,7 @@ beforeAll(async () => {
   writeFileSync(PICTURE, pictureOf(all));
 }, 600_000);
 
-/** The clusters of a page's row, the quickest first. */
+/** Returns the cluster IDs for a table row, lowest value first. */
 function orderOn(page: string, fault: string, figure: string): readonly string[] {
   const lines = page.slice(page.indexOf(TABLE_HEAD)).split('\n');
   const from = lines.findIndex((line) => line.startsWith(`| ${fault} `));
@@ -63,7 +64,7 @@ function orderOn(page: string, fault: string, figure: string): readonly string[]
   return order.map((index) => CLUSTERS[index]?.id ?? '');
 }
 
-it.each(part([1300, 1000, 1700]))('keeps its order with a crash written at %i ms', async (atMs) => {
+it.each(part([1300, 1000, 1700]))("keeps the documented ranking with a crash at %i ms", async (atMs) => {
   const [crash] = FAULTS as readonly [ComparedFault];
   const few = tableOf([await compared(crash, atMs, FEWER_RUNS)]);
   const page = readFileSync(PAGE, 'utf8');

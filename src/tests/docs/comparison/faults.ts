@@ -1,14 +1,17 @@
-/** What docs/experiments.md compares: three clusters of five nodes, each as it comes, and what befalls them. */
+/**
+ * The comparison in docs/experiments.md: three five-node clusters with default settings, and the
+ * faults applied to them.
+ */
 import type { Command, Scenario } from '../../../scenario/types';
 
-/** The ids of the algorithms, in the order of the columns, with their names. */
+/** In the order of the table's columns. */
 export const CLUSTERS = [
   { id: 'bully', name: 'Bully' },
   { id: 'raft', name: 'Raft' },
   { id: 'zookeeper', name: 'ZooKeeper' },
 ] as const;
 
-/** One fault; its first command comes `atMs` after all have a leader. */
+/** The fault's first command runs `atMs` after every cluster has a leader. */
 export interface ComparedFault {
   readonly name: string;
   readonly commands: (atMs: number) => readonly Command[];
@@ -32,7 +35,7 @@ export const FAULTS: readonly ComparedFault[] = [
   },
 ];
 
-/** The scenarios of one fault, the first of which has its commands. */
+/** Returns one scenario per cluster, with the fault's commands. */
 export function scenariosOf({ commands }: ComparedFault, atMs: number): readonly Scenario[] {
   return CLUSTERS.map(({ id }) => ({
     v: 2,

@@ -1,10 +1,10 @@
-/** Comparisons as the table and the picture of docs/experiments.md. */
+/** Renders comparison results as the table and the chart in docs/experiments.md. */
 import type { ClusterReport, Comparison } from '../../../lab/compare';
 import type { Measure } from '../../../lab/measures';
 import { measure } from '../../../lab/measures';
 import { CLUSTERS, FAULTS } from './faults';
 
-/** What one table holds: how its figures are found, and what stands above it. */
+/** A metric of the table: its title, its unit and how to read it from a report. */
 export interface Figure {
   readonly title: string;
   readonly unit: string;
@@ -36,7 +36,7 @@ const NEVER = 'never recovered';
 const whole = (value: number | null): string =>
   value === null ? NEVER : String(Math.round(value));
 
-/** `192 (165–240) ms`, or one number where nearly all runs have the same. */
+/** Formats `192 (165–240) ms`, or a single number if the 5th and 95th percentiles are equal. */
 function cell({ of, unit }: Figure, cluster: ClusterReport): string {
   const { p5, p50, p95, neverRecovered } = of(cluster);
   if (p50 === null) return neverRecovered > 0 ? NEVER : '–';
@@ -44,7 +44,7 @@ function cell({ of, unit }: Figure, cluster: ClusterReport): string {
   return `${whole(p50)}${span}${unit}`;
 }
 
-/** One line for each fault and figure, one column for each cluster. */
+/** One row per fault and metric, and one column per cluster. */
 export function tableOf(comparisons: readonly Comparison[]): string {
   const head = ['Fault', 'Median (5th–95th percentile)', ...CLUSTERS.map(({ name }) => name)];
   const rows = comparisons.flatMap(({ clusters }, index) =>
@@ -57,7 +57,7 @@ export function tableOf(comparisons: readonly Comparison[]): string {
   return [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('');
 }
 
-// Measures of the picture, in its own units: names on the left, then a panel for each time.
+// The chart's layout in SVG units: fault names on the left, then one panel per time metric.
 const NAMES = 190;
 const PANEL = 250;
 const BETWEEN = 30;
@@ -68,7 +68,7 @@ const BLOCK = CLUSTERS.length * LINE + GAP;
 const BOTTOM = TOP + BLOCK * FAULTS.length;
 const COLOURS = ['#0072b2', '#d55e00', '#009e73'] as const;
 
-/** The next round number that is no smaller; a quarter of it is round too. */
+/** Rounds up to an axis maximum that divides into four round ticks. */
 function roundUp(ms: number): number {
   for (let power = 1; ; power *= 10) {
     for (const step of [1, 1.2, 1.6, 2, 3, 4, 6, 8]) if (step * power >= ms) return step * power;
@@ -78,7 +78,10 @@ function roundUp(ms: number): number {
 const text = (x: number, y: number, anchor: string, words: string): string =>
   `<text x="${x}" y="${y}" text-anchor="${anchor}">${words}</text>`;
 
-/** One time of all clusters after all faults: a bar from the 5th to the 95th of a hundred runs, a mark at the median. */
+/**
+ * Draws one metric for all clusters and faults: a bar from the 5th to the 95th percentile, with a
+ * mark at the median.
+ */
 function panel(figure: Figure, left: number, comparisons: readonly Comparison[]): string[] {
   const isEndless = (cluster: ClusterReport): boolean => figure.of(cluster).p50 === null;
   const shown = comparisons.flatMap(({ clusters }) => clusters.filter((one) => !isEndless(one)));
@@ -104,7 +107,7 @@ function panel(figure: Figure, left: number, comparisons: readonly Comparison[])
   return [text(left, TOP - 16, 'start', `${figure.title} (ms)`), ...ticks, ...bars];
 }
 
-/** The times of the table side by side. */
+/** Draws the table's time metrics side by side. */
 export function pictureOf(comparisons: readonly Comparison[]): string {
   const names = CLUSTERS.flatMap(({ name }, index) => [
     `<rect x="${NAMES + 110 * index}" y="10" width="12" height="12" fill="${COLOURS[index]}"/>`,

@@ -1,7 +1,10 @@
-/** What docs/cost.md measures: users of one value, and who may answer their reads. */
+/**
+ * The scenario in docs/cost.md: clients of one register, with reads served by the leader or by any
+ * server.
+ */
 import type { Scenario } from '../../../scenario/types';
 
-/** Who answers reads, with the name of the line. */
+/** `name` labels the mode's line in the chart. */
 export const WAYS = [
   { reads: 'leader', name: 'Leader serves all reads' },
   { reads: 'local', name: 'Any server serves reads' },
@@ -9,7 +12,7 @@ export const WAYS = [
 
 export type Way = (typeof WAYS)[number];
 
-/** Five servers, each busy for 8 ms with a request; nine of ten are reads. */
+/** Five servers that take 8 ms per request. 90% of the requests are reads. */
 export function scenarioOf({ reads }: Way): Scenario {
   return {
     v: 2,

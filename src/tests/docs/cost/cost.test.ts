@@ -1,6 +1,6 @@
 /**
- * What docs/cost.md says of waiting: with many users the leader is a bottleneck, and reads from others relieve it.
- * UPDATE_COST=1 makes the picture and the table anew, over 100 seeds.
+ * Checks the response times in docs/cost.md: with many clients the leader is a bottleneck, and
+ * local reads relieve it. UPDATE_COST=1 regenerates the chart and the table from 100 seeds.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
@@ -20,7 +20,7 @@ const USERS = [1, 4, 8, 10, 12, 14, 16, 20];
 const SEEDS = 100;
 const TABLE_HEAD = '| Clients |';
 
-/** What `sim sweep` prints of the same scenario as the mean of `waitMs`. */
+/** Returns the mean of `waitMs` that `sim sweep` prints for the same scenario. */
 async function waited(way: Way, users: number, runs: number): Promise<Waited> {
   const loaded = await loadDocument(changed(scenarioOf(way), 'workload.clients', users), 'link');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
@@ -49,7 +49,7 @@ beforeAll(async () => {
   writeFileSync(PICTURE, pictureOf(lines));
 }, 1_200_000);
 
-it('says of few and of many users what a few seeds give again', async () => {
+it("reproduces the documented response times for few and for many clients", async () => {
   const lines = readFileSync(PAGE, 'utf8').split('\n');
   for (const users of [4, 20]) {
     const cells = lines.find((line) => line.startsWith(`| ${users} |`))?.split('|') ?? [];

@@ -1,7 +1,7 @@
-/** The picture of docs/cost.md: how long a user waits, by the number of users, a line for each way to read. */
+/** The chart in docs/cost.md: response time by number of clients, with one line per read mode. */
 import { WAYS } from './bottleneck';
 
-/** One point of a line: so many users, and the mean wait of all runs. */
+/** The mean response time over all runs with this number of clients. */
 export interface Waited {
   readonly users: number;
   readonly ms: number;

@@ -1,6 +1,7 @@
 /**
- * The table of docs/figures.md that says what users of each service feel of a fault is what runs give. The
- * quickest column is measured here, with CONCLAVE_DEEP=1 all are; UPDATE_OUTAGES=1 writes them anew.
+ * Checks the table of service outages in docs/figures.md against real runs. By default, only the
+ * fastest column is measured. CONCLAVE_DEEP=1 measures all, and UPDATE_OUTAGES=1 rewrites the
+ * table.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -14,7 +15,7 @@ const isUpdate = process.env['UPDATE_OUTAGES'] === '1';
 const isWhole = isUpdate || isDeep;
 const HEAD = '| fault |';
 
-/** The rows as they are written, each as its cells. */
+/** Returns the table's rows as arrays of cells. */
 function written(text: string): readonly (readonly string[])[] {
   const lines = text.slice(text.indexOf(HEAD)).split('\n');
   const rows = lines.slice(0, lines.indexOf(''));
@@ -28,7 +29,7 @@ async function column(service: Service): Promise<readonly string[]> {
   return [service.algorithm, '---', service.promise, ...cells];
 }
 
-it('what users of a service feel of a fault is as docs/figures.md says', async () => {
+it("reproduces the service outage table in docs/figures.md", async () => {
   const text = readFileSync(PAGE, 'utf8');
   const shown = written(text);
   const services = isWhole ? SERVICES : SERVICES.slice(-1);

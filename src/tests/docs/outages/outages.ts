@@ -1,18 +1,18 @@
 /**
- * How long users of each service are without a leader after a fault, with the defaults of the real one: the
- * scenarios, and what their runs come to.
+ * Measures how long the clients of each coordination service are without a leader after a fault,
+ * using the real service's default settings.
  */
 import type { Algorithm } from '../../../engine/protocol';
 import type { Command, Deed, Scenario } from '../../../scenario/types';
 import { runBatch } from '../../../lab/batch';
 
-/** One service as it is installed. */
+/** A service with its default settings. */
 export interface Service {
   readonly algorithm: string;
   readonly params: NonNullable<Scenario['params']>;
-  /** How long its leader may be silent. */
+  /** The session or lease duration: how long the leader may be silent. */
   readonly leaseMs: number;
-  /** What documented behavior lets one expect. */
+  /** The behavior that the service's documentation describes. */
   readonly promise: string;
 }
 
@@ -43,10 +43,13 @@ export const SERVICES: readonly Service[] = [
   },
 ];
 
-/** The fault falls into a span as long as the slowest routine, so that no instant of it is special. */
+/**
+ * The fault time is random over a range as long as the slowest periodic activity, so that no phase
+ * is favored.
+ */
 const FROM_MS = 60_000;
 const TO_MS = 80_000;
-/** Consul's library notices a cut after five minutes. */
+/** Consul's client library takes five minutes to detect a partition. */
 const UNTIL_MS = 480_000;
 
 export interface Outage {
@@ -86,7 +89,7 @@ export const OUTAGES: readonly Outage[] = [
   },
 ];
 
-/** `careful`: the program does what the documentation asks of it. */
+/** With `careful`, the client follows the recommendations of the service's documentation. */
 export function scenarioOf(service: Service, outage: Outage, careful: boolean): Scenario {
   const { algorithm } = service;
   const params = { ...service.params, careful };
@@ -94,13 +97,13 @@ export function scenarioOf(service: Service, outage: Outage, careful: boolean): 
   return { v: 2, algorithm, nodes: 3, params, commands: [fault], untilMs: UNTIL_MS };
 }
 
-/** Longest times over all seeds, ms. */
+/** The maximum times over all seeds, in milliseconds. */
 export interface Felt {
   readonly leaderlessMs: number;
   readonly twoMs: number;
 }
 
-/** What users feel of the fault: the election with which a run begins is none of it. */
+/** The run's initial election is excluded from the leaderless time. */
 export function measure(scenario: Scenario, algorithm: Algorithm, runs: number): Felt {
   const order = { scenario, firstSeed: 1, runs, election: 'first' } as const;
   const { rows } = runBatch(order, algorithm);
@@ -112,14 +115,14 @@ export function measure(scenario: Scenario, algorithm: Algorithm, runs: number):
   };
 }
 
-/** The runs of a cell. */
+/** The number of runs per table cell. */
 const RUNS = 10;
-/** Shorter than this is a message on its way. */
+/** Shorter outages are just message latency, and are not reported. */
 const FELT_MS = 200;
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
 
-/** A time that only the end of the run ended is no time. */
+/** An outage that lasts until the end of the run has no meaningful duration. */
 function forHowLong(ms: number): string {
   return ms > UNTIL_MS - TO_MS - 2 * FROM_MS ? 'until the fault is repaired' : `for ${seconds(ms)}`;
 }
@@ -130,7 +133,7 @@ function said({ leaderlessMs, twoMs }: Felt): string {
   return [...none, ...two].join(', ') || 'no effect';
 }
 
-/** The cell of the table; where care changes what is felt, with and without it. */
+/** Shows the results with and without `careful` if they differ. */
 export function cellOf(service: Service, outage: Outage, algorithm: Algorithm): string {
   const [usual = '', careful = ''] = [false, true].map((care) =>
     said(measure(scenarioOf(service, outage, care), algorithm, RUNS)),

@@ -1,4 +1,4 @@
-/** What stands in a frame: the picture, its sentence, the strip, Play, and the way to the whole page. */
+/** The embedded view: cluster, caption, leader bar, Play button and a link to the full app. */
 import { ExternalLink, Pause, Play, SkipBack, SkipForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
@@ -23,9 +23,9 @@ import type { Framed } from './framed';
 
 interface Props {
   readonly framed: Framed;
-  /** With the strip and the steps. */
+  /** Whether to show the leader bar and the step buttons. */
   readonly controls: boolean;
-  /** The link was made by another version. */
+  /** Whether the link was created by a different version of Conclave. */
   readonly mayDiffer: boolean;
 }
 
@@ -64,7 +64,7 @@ export function Frame({ framed, controls, mayDiffer }: Props): ReactNode {
   );
 }
 
-/** What a screen reader calls the frame. */
+/** Gives the embedded page a title for screen readers. */
 function Name(): ReactNode {
   const { session, algorithms } = useApp();
   const { name, algorithm } = session.scenario;
@@ -77,7 +77,7 @@ function Name(): ReactNode {
   );
 }
 
-/** The cluster, to look at only: for a screen reader it stands beside it in words. */
+/** A non-interactive cluster view. Screen readers get the text alternative instead. */
 function Picture(): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const stage = useStage(svg);
@@ -138,10 +138,13 @@ function Buttons({ steps }: { readonly steps: boolean }): ReactNode {
   );
 }
 
-/** The page stands beside this one, under the name that every host knows it by. */
+/** The full app is in the same folder. Naming `index.html` explicitly works on every host. */
 const addressOf = (link: string): string => new URL(`./index.html${link}`, location.href).href;
 
-/** Its address is right at any moment: where a frame may open nothing, one copies it. */
+/**
+ * Keeps `href` up to date at all times, so that the link can be copied when a sandboxed iframe
+ * cannot open it.
+ */
 function ToPage({ link }: Pick<Framed, 'link'>): ReactNode {
   const { t } = useTranslation();
   const { controls } = useApp();
@@ -164,7 +167,7 @@ function ToPage({ link }: Pick<Framed, 'link'>): ReactNode {
   );
 }
 
-/** What is wrong with the address, and what to do. */
+/** Lists the problems with the embed URL and how to fix them. */
 export function FrameTrouble({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
   const { t } = useTranslation();
   const title = t('frame.trouble');

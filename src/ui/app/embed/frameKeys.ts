@@ -1,4 +1,7 @@
-/** The keys of a frame: those of the page that move time. They rest where a key has a meaning of its own. */
+/**
+ * Keyboard shortcuts for the embedded view, limited to playback. Keys that the focused element
+ * handles are ignored.
+ */
 import type { Controls } from '../../state/player/controls';
 
 type Act = keyof Pick<

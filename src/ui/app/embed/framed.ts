@@ -1,6 +1,6 @@
 /**
- * One run in a frame: to look at and to play, between the instants that its address names. Nobody can change it here,
- * and nothing is remembered.
+ * Creates a read-only app for an embedded run. It plays within the time range in the URL and stores
+ * nothing.
  */
 import { registry } from '../../../algorithms/registry';
 import type { Micros } from '../../../engine/protocol';
@@ -26,18 +26,18 @@ import { takeHints } from '../../state/stores/viewHints';
 
 export interface Framed {
   readonly app: App;
-  /** The link to the event at which the run stands, with all that it is compared with. */
+  /** Returns a share link to the current event, including any compared runs. */
   readonly link: () => string;
 }
 
-/** The part of the run that is shown. */
+/** The time range of the run that is shown. */
 interface Stretch {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly loops: boolean;
 }
 
-/** Where a looped run turns; null: it goes on for ever. */
+/** Returns the time at which playback ends or loops, or null if the run has no end. */
 export function endOf({ scenario }: Pick<Loaded, 'scenario'>, { toMs }: FrameLook): Micros | null {
   return toMs === null ? untilUsOf(scenario) : Math.round(toMs * 1000);
 }
@@ -71,7 +71,7 @@ const MODES: Modes = {
 
 const nothing = (): void => undefined;
 
-/** The address of a frame is its author's. */
+/** The embedded view never changes its URL. */
 const ADDRESS: AddressSync = {
   edited: nothing,
   settled: nothing,
@@ -103,7 +103,7 @@ export function createFramed(loaded: Loaded, fragment: string, look: FrameLook):
   });
   const stretch: Stretch = {
     fromUs: Math.round((look.fromMs ?? 0) * 1000),
-    // A run that ends by itself needs no mark for it, unless it turns there.
+    // A run's natural end needs no marker unless playback loops there.
     toUs: (look.toMs === null && !look.loop ? null : endOf(loaded, look)) ?? Infinity,
     loops: look.loop,
   };
@@ -137,7 +137,7 @@ function linkedRun(loaded: Loaded): LinkedRun {
   return { scenario, made, ...(at && { at }) };
 }
 
-/** The end is that of the stretch, and Play starts again from there: there is nothing else to do. */
+/** Makes the end of the range act as the end of the run. Pressing Play there restarts the range. */
 function replaying(
   controls: Controls,
   { session, stores }: Pick<App, 'session' | 'stores'>,
@@ -151,12 +151,15 @@ function replaying(
     if (stores.player.getState().playing) controls.pause();
     else play();
   };
-  // What is shown ends there, whether it has been computed yet or not.
+  // Seek to the end of the range even if it has not been simulated yet.
   const toEnd = toUs === Infinity ? controls.toEnd : () => controls.seekUs(toUs);
   return { ...controls, play, toggle, toEnd };
 }
 
-/** Shows on the strip what is played. Its marks are the author's: whoever drags them moves nothing. */
+/**
+ * Shows the range on the leader bar as a loop. The markers are read-only, so any change is
+ * reverted.
+ */
 function markStretch({ time }: Stores, { fromUs, toUs }: Stretch): void {
   const loop = { fromUs, toUs: toUs === Infinity ? null : toUs };
   time.setState({ loop });
@@ -169,13 +172,16 @@ interface Within extends Pick<App, 'session' | 'stores' | 'frames' | 'controls'>
   readonly player: Player;
 }
 
-/** However the playhead was moved, it is inside again before anything is drawn; at the end a run that does not loop rests. */
+/**
+ * Moves the playhead back into the range before each frame is drawn. Without looping, playback
+ * pauses at the end of the range.
+ */
 function stayWithin({ fromUs, toUs, loops }: Stretch, within: Within): void {
   const { session, stores, frames, controls, player } = within;
   const keep = (): void => {
     const { us } = session.playhead;
     const nearest = Math.min(toUs, Math.max(fromUs, us));
-    // On its way there, or over before the stretch begins.
+    // A seek is in progress, or the run ended before the range starts.
     if (player.seeking() || (nearest > us && atEnd(session))) return;
     const rests = nearest === toUs && !loops && stores.player.getState().playing;
     if (nearest > session.frontier.us) controls.seekUs(nearest);

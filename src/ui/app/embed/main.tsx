@@ -1,6 +1,7 @@
 /**
- * `embed.html`: one run in a page of another site. It is one script with everything inside, because a frame without an
- * origin may load no module, and it touches no storage.
+ * The entry point of `embed.html`, which shows one run inside another site. It is bundled as a
+ * single script, because a sandboxed iframe without an origin cannot load modules. It never uses
+ * browser storage.
  */
 import '@fontsource-variable/atkinson-hyperlegible-next/wght.css';
 import '@fontsource-variable/atkinson-hyperlegible-mono/wght.css';
@@ -40,7 +41,7 @@ const THEMES: Readonly<Record<FrameTheme, Theme>> = {
   dark: 'night',
 };
 
-/** What the address asks for: the run, or what is wrong. */
+/** Returns the embedded run that the fragment describes, or an error page. */
 async function shown(fragment: string): Promise<ReactNode> {
   const refused = (problems: readonly Problem[]): ReactNode => <FrameTrouble problems={problems} />;
   const address = readFrameLink(fragment);
@@ -67,7 +68,7 @@ async function boot(): Promise<void> {
   showTheme();
   const root = document.getElementById('root');
   if (root === null) throw new Error('the frame has no #root');
-  // Another address is another frame.
+  // A new URL means a different run, so start from scratch.
   window.addEventListener('hashchange', () => window.location.reload());
   const content = await shown(window.location.hash).catch((error: unknown) => {
     const problem = error instanceof Error ? error.message : String(error);

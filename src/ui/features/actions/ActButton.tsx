@@ -1,4 +1,7 @@
-/** The button of something that the page can do: words, icon, keys, reason and deed are those of the act. */
+/**
+ * A button for a page action. Its label, icon, shortcut, disabled reason and handler come from the
+ * action's definition.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PageActId } from '../../state/actions/pageActs';
@@ -9,13 +12,13 @@ import { Press } from '../../components/Press';
 
 interface Props extends Partial<PressProps> {
   readonly act: PageActId;
-  /** Shows its words beside its icon. */
+  /** Shows the label beside the icon. */
   readonly named?: boolean;
-  /** Says nothing of its keys: they rest where it stands. */
+  /** Omits the shortcut hint, for places where shortcuts are inactive. */
   readonly keyless?: boolean;
 }
 
-/** What is given here stands in place of what the act says. */
+/** Explicit props override the action's defaults. */
 export function ActButton({ act: id, named, keyless, ...given }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const app = useApp();

@@ -1,7 +1,7 @@
 /**
- * The menu of what can be done to a node or a link, beside it: a list of acts, and behind each its
- * choices in the same place. Arrow keys move, Right and Enter go in, Left and Escape go back. On a
- * narrow screen it stands at the foot, so that the stage stays in sight.
+ * The context menu of actions for a node or link. An action's choices replace the list in place.
+ * Right and Enter open them, and Left and Escape go back. On narrow screens the menu docks at the
+ * bottom to keep the stage visible.
  */
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useRef, useState } from 'react';
@@ -25,13 +25,12 @@ import './acts.css';
 
 export interface ActMenuProps {
   readonly scene: () => Scene | null;
-  /** Room it may use: the stage less an open panel. */
+  /** Available width: the stage minus any open panel. */
   readonly width: number;
-  /** Gives the focus back to where it came from. */
+  /** Closes the menu and restores the previous focus. */
   readonly onClose: () => void;
 }
 
-/** What the menu belongs to, and so stands beside. */
 function belongsTo(scene: Scene, subject: Subject, at: Point | null): Belongs {
   switch (subject.of) {
     case 'node':

@@ -1,4 +1,7 @@
-/** How a link stands now, each way: open or cut, its rules, the types it stops. */
+/**
+ * Describes a network link in each direction: whether it is cut, its delay and loss settings, and
+ * its blocked message types.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';

@@ -1,4 +1,4 @@
-/** The buttons of the message card: drop it, copy it, deliver it now, delay it by so much. */
+/** The message card's buttons: drop, duplicate, deliver now and delay. */
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,6 +1,6 @@
 /**
- * The rules of one link or of all: loss, duplicates, delay, order. One command sets what was changed;
- * messages already on their way keep what was drawn for them.
+ * Edits the loss, duplication, delay and ordering of one network link or all links. The changes are
+ * applied as one command, and do not affect messages already in flight.
  */
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
@@ -17,7 +17,7 @@ import type { Fields } from './rulesForm';
 import { changes, fieldsOf } from './rulesForm';
 import './acts.css';
 
-/** What the rules are of: `all`, `n1>n2` for one way, `n1-n2` for both. */
+/** A scope is `all`, `n1>n2` for one direction, or `n1-n2` for both. */
 function scopes(subject: OfRules): readonly string[] {
   if (subject.of === 'network') return ['all'];
   const { from, to } = subject;
@@ -127,7 +127,7 @@ interface FiguresProps {
   readonly onChange: (part: Partial<Fields>) => void;
 }
 
-/** Delay, loss and duplicates. */
+/** Inputs for delay, loss and duplication. */
 function Figures({ fields, onChange }: FiguresProps): ReactNode {
   const { t } = useTranslation();
   const figure = (name: 'loss' | 'duplicate' | 'from' | 'to', label: string): ReactNode => (
@@ -173,7 +173,7 @@ interface OrderProps {
   readonly onChange: (fifo: boolean) => void;
 }
 
-/** Whether messages of one link may overtake each other. */
+/** Chooses whether a link is FIFO or may reorder messages. */
 function Order({ fifo, onChange }: OrderProps): ReactNode {
   const { t } = useTranslation();
   const id = useId();

@@ -1,4 +1,6 @@
-/** The entries of the menu of acts: what is done at one press, what leads to choices, and the choices. */
+/**
+ * The items of the action menu: one-click icons, actions with a submenu, and the submenu's choices.
+ */
 import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { createElement } from 'react';
@@ -13,7 +15,7 @@ import { useActWords } from './words';
 
 interface TitleProps {
   readonly text: string;
-  /** Null at the list of acts: there is nothing to go back to. */
+  /** Null at the top level, which has no Back button. */
   readonly onBack: (() => void) | null;
 }
 
@@ -41,7 +43,7 @@ interface IconItemProps {
   readonly onTake: (choice: Choice) => void;
 }
 
-/** An act done at one press: its icon, named, with its key. */
+/** A one-click action, shown as an icon with its label and shortcut in the tooltip. */
 function IconItem({ offer: { act, choices }, onTake }: IconItemProps): ReactNode {
   const words = useActWords();
   const icon = iconOf(act);
@@ -71,7 +73,7 @@ interface ActItemProps {
   readonly onTake: (choice: Choice) => void;
 }
 
-/** One act: done at once if there is only one way, else a way in to its choices. */
+/** Runs the action immediately if it has a single choice, and otherwise opens its submenu. */
 function ActItem({ offer, onOpen, onTake }: ActItemProps): ReactNode {
   const words = useActWords();
   const { act, choices } = offer;
@@ -84,10 +86,10 @@ function ActItem({ offer, onOpen, onTake }: ActItemProps): ReactNode {
 
 export interface EntriesProps {
   readonly title: string;
-  /** Everything that can be done now; those with icons stand in a row above the others. */
+  /** All available actions. The ones also listed in `icons` appear in a row above the rest. */
   readonly offers: readonly Offer[];
   readonly icons: readonly Offer[];
-  /** The act whose choices are shown instead; null: the acts. */
+  /** The action whose submenu is open, or null at the top level. */
   readonly open: Offer | null;
   readonly onOpen: (offer: Offer) => void;
   readonly onTake: (choice: Choice) => void;

@@ -1,11 +1,11 @@
-/** Shows that the sheet of link rules sets what was changed and nothing else, and refuses what makes no sense. */
+/** Tests that the link rules form sets only the changed rules and rejects invalid input. */
 import { describe, expect, it } from 'vitest';
 import { changes, delayMsIn, fieldsOf } from './rulesForm';
 
 const before = fieldsOf({ delayMs: [5, 15], loss: 0.2, duplicate: 0, fifo: false });
 
-describe('the sheet of link rules', () => {
-  it('shows rules as a person writes them', () => {
+describe("the link rules form", () => {
+  it("shows rules as percentages and delay ranges", () => {
     expect(before).toEqual({ loss: '20', duplicate: '0', from: '5', to: '15', fifo: false });
     expect(fieldsOf({ delayMs: 7 })).toMatchObject({ from: '7', to: '7' });
     expect(fieldsOf({ delayMs: { dist: 'longTail', p50: 10, p99: 200, min: 5 } })).toMatchObject({
@@ -23,7 +23,7 @@ describe('the sheet of link rules', () => {
     });
   });
 
-  it('reads a figure as the page writes it, and takes none that can mean two things', () => {
+  it("accepts digit grouping and rejects ambiguous numbers", () => {
     expect(changes(before, { ...before, to: '1,500' })).toEqual({ delayMs: [5, 1500] });
     expect(['1,500', '0,5', '1,5', '0', 'soon'].map(delayMsIn)).toEqual([
       1500,
@@ -35,7 +35,7 @@ describe('the sheet of link rules', () => {
     expect(changes(before, { ...before, to: '1,5' })).toEqual({ refused: 'rules.refused.delay' });
   });
 
-  it('refuses what is no figure, out of range or upside down', () => {
+  it("rejects non-numbers, out-of-range values and inverted ranges", () => {
     expect(changes(before, { ...before, loss: '101' })).toHaveProperty('refused');
     expect(changes(before, { ...before, duplicate: 'some' })).toHaveProperty('refused');
     expect(changes(before, { ...before, from: '' })).toHaveProperty('refused');

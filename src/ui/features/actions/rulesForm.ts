@@ -1,4 +1,4 @@
-/** The sheet of link rules as figures: from rules to fields, and from fields to what is to be set. Pure. */
+/** Converts network link rules to form fields, and edited fields to the rules to set. */
 import { figureIn } from '../../../scenario/figure';
 import type { Delay, LinkRules } from '../../../scenario/types';
 
@@ -10,14 +10,14 @@ export interface Fields {
   readonly fifo: boolean;
 }
 
-/** What cannot be set: the key of the sentence that says so. */
+/** Holds the i18n key of a validation error. */
 export type Refused = { readonly refused: string };
 
 const MOST_MS = 14_400_000;
 
 const percent = (share = 0): string => String(Math.round(share * 100_000) / 1000);
 
-/** The ends of a delay: of a distribution its smallest value and its 99th percentile. */
+/** For a distribution, the range is from its minimum to its 99th percentile. */
 function endsOf(delay: Delay | undefined): readonly [number, number] {
   if (delay === undefined) return [5, 15];
   if (typeof delay === 'number') return [delay, delay];
@@ -35,16 +35,16 @@ export function fieldsOf(rules: LinkRules): Fields {
   };
 }
 
-/** A figure in its range, to three decimals; null if it is none. */
+/** Rounds to three decimals. Returns null if the text is not a number within the range. */
 function figure(text: string, least: number, most: number): number | null {
   const value = figureIn(text) ?? NaN;
   return value >= least && value <= most ? Math.round(value * 1000) / 1000 : null;
 }
 
-/** A delay in ms as a person types it; null if it can be none. */
+/** Returns null if the text is not a valid delay. */
 export const delayMsIn = (text: string): number | null => figure(text, 0.001, MOST_MS);
 
-/** Only what differs from what the fields began with; a sentence's key if a field makes no sense. */
+/** Returns only the rules that the user changed, or a validation error. */
 export function changes(before: Fields, after: Fields): LinkRules | Refused {
   const loss = figure(after.loss, 0, 100);
   const duplicate = figure(after.duplicate, 0, 100);

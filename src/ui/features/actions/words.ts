@@ -1,4 +1,4 @@
-/** Acts, choices and subjects in words. */
+/** Labels for actions, their choices and their targets. */
 import type { TFunction } from 'i18next';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -17,7 +17,7 @@ export interface ActWords {
   readonly subject: (subject: Subject) => string;
 }
 
-/** Values that begin with `@` are words of the algorithm, as in narration. */
+/** Values that start with `@` are keys into the algorithm's texts, as in narration. */
 function wordsOf(t: TFunction, session: RunView): ActWords {
   const filled = ({ values = {} }: Words): { readonly [name: string]: string | number } =>
     Object.fromEntries(

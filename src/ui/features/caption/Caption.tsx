@@ -1,6 +1,6 @@
 /**
- * The caption: one sentence about what is seen, with its instant, and the one way on at a dead end.
- * What a screen reader hears is kept apart: the same words, one announcement for a beat.
+ * The caption: one timestamped sentence about what the stage shows. Screen readers get the same
+ * text through a separate live region, once per key event.
  */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -12,12 +12,12 @@ import type { CaptionWords } from './captionWords';
 import { useNamed } from './captionWords';
 import './caption.css';
 
-/** Longer sentences are set a little smaller where a line is short. */
+/** Longer sentences use a slightly smaller font on narrow screens. */
 const LONG = 80;
 
 export interface CaptionProps {
   readonly words: CaptionWords;
-  /** Whose words they are, where several speak: read aloud only. */
+  /** The cluster's name in a comparison. Only screen readers announce it. */
   readonly who?: string;
 }
 
@@ -34,7 +34,7 @@ export function Caption({ words, who }: CaptionProps): ReactNode {
             <bdi>{when}</bdi>
           </span>
         )}
-        {/* Another sentence is another text, not the old one moved. */}
+        {/* The key remounts the text, so that a new sentence does not count as the old one shifting. */}
         <WithTerms key={text} text={text} />
       </p>
       <Announcer text={aloud ? [who, text].filter(Boolean).join(': ') : null} playing={playing} />

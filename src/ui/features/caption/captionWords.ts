@@ -1,4 +1,4 @@
-/** What the caption says now, in words; `Caption` puts it on the page. */
+/** Computes the caption's current text, which `Caption` renders. */
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -16,24 +16,26 @@ import { isSideways, isSmallPage } from '../../lib/pageWidth';
 import { useWords } from '../../lib/story';
 import { useStopped } from './useStopped';
 
-/** Characters that fit: two lines beside the way on, or three on a phone. Measured with the widest text. */
+/**
+ * The number of characters that fit on two lines beside the next-step button, or three lines on a
+ * phone. Measured with the widest text.
+ */
 const FITS = 176;
 const FITS_NARROW = 116;
-/** On a phone on its side the timeline takes most of the width. */
+/** On a phone in landscape, the timeline takes most of the width. */
 const FITS_SQUEEZED = 68;
 
-/** What the caption says now. */
 export interface CaptionWords {
   readonly text: string;
   readonly when: string;
   readonly end: DeadEnd | null;
-  /** The node the sentence is about, if it is about one. */
+  /** The node that the sentence is about, if any. */
   readonly node: NodeId | null;
-  /** Worth an announcement: a beat, a step, a dead end. How things stand while playing is not. */
+  /** True for key events, manual steps and dead ends. False for status updates during playback. */
   readonly aloud: boolean;
 }
 
-/** The words of the caption, renewed with every tick. `room`: characters that fit, where that is less than usual. */
+/** Updates on every tick. `maxChars` lowers the length limit where space is tight. */
 export function useCaption(room = Infinity): CaptionWords {
   const { session, stores } = useApp();
   const { t, i18n } = useTranslation();
@@ -48,10 +50,11 @@ export function useCaption(room = Infinity): CaptionWords {
   const told = useStore(stores.lesson, isTold);
   const asked = useStore(stores.lesson, ({ standing }) => standing !== null && isAsked(standing));
   const stuck = told ? null : deadEnd(session);
-  // Whoever chooses what happens next is told what each choice did, not that time is held.
+  // While the user picks the next event, describe the result of each choice instead of repeating
+  // that time is held.
   const end = seated && stuck?.wayOn === 'unhold' && session.playhead.event > 0 ? null : stuck;
   const silent = { when: '', end, node: null, aloud: true };
-  // How things stand would give the answer away.
+  // Describing the current state would give away the answer to the lesson's question.
   if (asked) return { ...silent, text: '', end: null };
   if (end !== null) {
     const when = instant(session.playhead.us, i18n.language);
@@ -72,13 +75,15 @@ export function useCaption(room = Infinity): CaptionWords {
   };
 }
 
-/** The node that a phrase names as its subject. */
 function nodeOf({ world }: RunView, { values }: Phrase): NodeId | null {
   const node = values?.['node'] ?? values?.['to'];
   return typeof node === 'string' && world.ids.includes(node) ? node : null;
 }
 
-/** Has the picture mark the node that the caption speaks of, and write out every name that stands in it. */
+/**
+ * Highlights the caption's subject node on the stage, and shows the label of every node that the
+ * caption mentions.
+ */
 export function useNamed(words: CaptionWords): void {
   const { session, stores } = useApp();
   useEffect(() => stores.view.setState({ spot: words.node }), [stores, words.node]);

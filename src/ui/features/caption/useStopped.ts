@@ -1,9 +1,9 @@
-/** What the caption says of a breakpoint while the run stands where it stopped. */
+/** The caption's message about the breakpoint at which the run paused. */
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 
-/** "Stopped: a leader is seated."; empty while the run stands elsewhere, or goes. */
+/** Returns an empty string during playback, or once the playhead has left the breakpoint. */
 export function useStopped(): string {
   const { t } = useTranslation();
   const { session, stores } = useApp();

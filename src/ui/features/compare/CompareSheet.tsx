@@ -1,4 +1,7 @@
-/** Asks what to compare the open run with: one press for the usual answer, and at most two clusters beside it. */
+/**
+ * Asks what to compare the open run with. It preselects a common choice and allows up to two
+ * additional clusters.
+ */
 import { Plus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -34,7 +37,7 @@ export function CompareSheet(): ReactNode {
 
 interface FormProps {
   readonly own: ReturnType<typeof useApp>;
-  /** The algorithm that runs, with all its variants. */
+  /** The current algorithm, with all its variants. */
   readonly whole: Algorithm;
 }
 
@@ -71,7 +74,8 @@ function Form({ own, whole }: FormProps): ReactNode {
         const result = results[index];
         return (
           <Choice
-            // The second stays what it is when the first goes.
+            // Including the count in the key remounts the rows, so that the second keeps its own
+            // values when the first is removed.
             key={`${index} of ${picks.length}`}
             {...{ own, whole, pick }}
             problem={result?.ok === false ? (result.problems[0] ?? null) : null}
@@ -116,7 +120,7 @@ interface ChoiceProps extends FormProps {
   readonly pick: Pick;
   readonly problem: Problem | null;
   readonly onPick: (pick: Pick) => void;
-  /** Null: it is the only one. */
+  /** Null if this is the only choice, which cannot be removed. */
   readonly onDrop: (() => void) | null;
 }
 

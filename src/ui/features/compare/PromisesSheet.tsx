@@ -1,6 +1,6 @@
 /**
- * What each of the compared algorithms promises: how it bore every class of fault when that was measured, and what it
- * claims of itself.
+ * Compares the algorithms' guarantees: the measured outcome of each class of fault, and the
+ * properties that each algorithm states.
  */
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
@@ -17,10 +17,10 @@ import { groupByCategory } from '../inspector/checkGroups';
 
 const CELLS = cellsOf(measured);
 
-/** What nobody can do to a cluster that runs. */
+/** Marks a fault that cannot be applied to a running cluster. */
 const REFUSED = 'X';
 
-/** The column of the measured table that has this run. */
+/** Returns this run's column in the table of measured fault outcomes. */
 function columnOf({ scenario, algorithm }: RunView): string {
   const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
   return typeof variant === 'string' ? `${algorithm.id} ${variant}` : algorithm.id;
@@ -71,7 +71,7 @@ export function PromisesSheet(): ReactNode {
   );
 }
 
-/** In the algorithm's own words, with what each claim assumes. */
+/** Lists an algorithm's properties with their assumptions. */
 function Claims({ side }: { readonly side: Side }): ReactNode {
   const { t } = useTranslation();
   const { session } = side.app;

@@ -1,6 +1,6 @@
 /**
- * The page while clusters are compared: their stages beside each other, under them all runs on one scale with what each
- * has cost, and one transport for all.
+ * The side-by-side comparison page: one stage per cluster, a table of all runs on a shared time
+ * scale with their costs, and a single playback bar.
  */
 import { Bandage, CirclePause, Ellipsis, PowerOff, Scissors, X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
@@ -40,7 +40,10 @@ export { PromisesSheet } from './PromisesSheet';
 
 addPageTexts(compareTexts);
 
-/** Details and timeline are those of one run: there is no room for them here, and that is said. */
+/**
+ * The details panel and timeline apply to a single run and do not fit here. Opening one shows a
+ * notice instead.
+ */
 function useNoDetails(): void {
   const { stores, controls } = useApp();
   const isAsked = useStore(stores.view, ({ panel, timeline }) => panel !== null || timeline);
@@ -51,10 +54,10 @@ function useNoDetails(): void {
   }, [isAsked, stores, controls]);
 }
 
-/** Characters of a sentence that fit where a lesson takes a part of the width. */
+/** Caption length limits when a lesson takes part of the width. */
 const ROOM = { taught: 112, presented: 84 } as const;
 
-/** Letters of a name that has its verdict beside it. */
+/** The longest cluster name that fits on one line with its verdict. */
 const SHORT = 14;
 
 interface SideBySideProps {
@@ -151,7 +154,7 @@ function Title({ now }: { readonly now: Beside }): ReactNode {
           onPress={() => openDialog('more')}
         />
       </div>
-      {/* A scene that compares is left with its lesson. */}
+      {/* A comparison opened by a lesson is closed by leaving the lesson. */}
       {!isLesson && (
         <Press
           className="button--outlined"
@@ -176,11 +179,11 @@ function bringIntoSight({ name }: Side): void {
 interface ClusterProps {
   readonly index: number;
   readonly side: Side;
-  /** Where a phone, which shows one of them, goes from here. */
+  /** The cluster that the "next" button scrolls to on phones, which show one at a time. */
   readonly next: Side;
 }
 
-/** One of them: its name, its picture, its sentence. */
+/** One compared cluster: its name, stage and caption. */
 function Cluster({ index, side, next }: ClusterProps): ReactNode {
   const { t } = useTranslation();
   const label = t('compare.next', { name: next.short });
@@ -207,7 +210,10 @@ function Cluster({ index, side, next }: ClusterProps): ReactNode {
   );
 }
 
-/** Read aloud while all stand still: several that speak at once say nothing. */
+/**
+ * Announces captions only while paused, because several simultaneous announcements are
+ * unintelligible.
+ */
 function Sentence({ who }: { readonly who: string }): ReactNode {
   const { stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
@@ -242,7 +248,6 @@ const DEEDS: readonly (readonly [Intervention['id'], LucideIcon])[] = [
   ['cutOff', Scissors],
 ];
 
-/** The nodes that are down, and those that are paused. */
 function brokenOf({ world }: RunView): Readonly<Record<'down' | 'paused', readonly NodeId[]>> {
   const { candidates } = world;
   return {
@@ -263,7 +268,7 @@ function repair(run: RunView, controls: Controls): void {
   if (canHeal(run)) controls.act({ do: 'heal' });
 }
 
-/** What is done to the leader of each cluster at once. */
+/** Buttons that apply a fault to every cluster's leader at once. */
 function Faults(): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
@@ -298,7 +303,10 @@ function Faults(): ReactNode {
   );
 }
 
-/** The sheets of time that mean all clusters alike; breakpoints are those of one run. */
+/**
+ * Shows the playback dialogs that apply to all clusters. Breakpoints belong to a single run, so
+ * they are unavailable.
+ */
 function Sheets(): ReactNode {
   const { stores, controls } = useApp();
   const sheet = useStore(stores.time, (state) => state.sheet);

@@ -1,4 +1,7 @@
-/** The runs one below the other on one scale of time, each with what it has cost up to the playhead. */
+/**
+ * One row per compared run, with its leader bar on a shared time scale and its costs up to the
+ * playhead.
+ */
 import { Award } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,7 @@
-/** Of each cluster whether it has a leader again, and since when it has none: seen beside its name, and read aloud. */
+/**
+ * Shows beside each cluster's name whether it has a leader again and how long it had none, and
+ * announces this to screen readers.
+ */
 import type { TFunction } from 'i18next';
 import { Award, Check, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
@@ -24,7 +27,7 @@ const ICONS = {
 interface Said {
   readonly how: keyof typeof ICONS;
   readonly text: string;
-  /** What the time went by with. */
+  /** Explains what the time was spent on. */
   readonly why: string;
 }
 
@@ -43,14 +46,14 @@ function whyText(
   if (outages > 1) return t('compare.why.outages', { outages, last: ms(us) });
   if (isServed) return t('compare.why.served');
   if (soughtUs === null) return state === 'without' ? t('compare.why.unnoticed') : '';
-  // Both as they are shown, so that they add up to the whole.
+  // Round the parts so that they add up to the displayed total.
   const noticedMs = Math.round(soughtUs / 1000);
   const chosenMs = Math.round(us / 1000) - noticedMs;
   const values = { noticed: ms(1000 * noticedMs), chosen: ms(1000 * chosenMs) };
   return t(state === 'again' ? 'compare.why.chosen' : 'compare.why.choosing', values);
 }
 
-/** Null: it has had its leader all the time. */
+/** Returns null if the cluster never lost its leader and stayed safe. */
 function said(recovery: Recovery, isFirst: boolean, t: TFunction, language: string): Said | null {
   const { state, outages, totalUs, isUnsafe } = recovery;
   if (state === 'steady' && !isUnsafe) return null;
@@ -78,7 +81,7 @@ function useSaid(): readonly { readonly side: Side; readonly said: Said | null }
   }));
 }
 
-/** Of one of them, by its place. */
+/** The verdict for the cluster at `index`. */
 export function Verdict({ index }: { readonly index: number }): ReactNode {
   const all = useSaid();
   const { how, text, why } = all[index]?.said ?? {};
@@ -103,7 +106,10 @@ export function Verdict({ index }: { readonly index: number }): ReactNode {
   );
 }
 
-/** Who has a leader again, or never will: said once each, and not how long the others have waited. */
+/**
+ * Announces when a cluster recovers or cannot recover. Ongoing outages are skipped, because their
+ * text keeps changing.
+ */
 export function Told(): ReactNode {
   const { t } = useTranslation();
   const news = useSaid().flatMap((one) =>

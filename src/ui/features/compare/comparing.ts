@@ -1,11 +1,11 @@
-/** Puts other clusters beside the run; what compares them loads on first use. */
+/** Entry point for side-by-side comparison, which loads on first use. */
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import type { BesideRun } from '../../state/stores/comparedRun';
 
 export const loadCompare = () => import('./SideBySide');
 
-/** Other runs beside the one that is open. `stays`: at the very place where that one stands. */
+/** Opens `runs` beside the current run. `keepPosition` leaves the playhead where it is. */
 export async function standBeside(
   app: App,
   runs: readonly BesideRun[],

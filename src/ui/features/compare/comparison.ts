@@ -1,6 +1,7 @@
 /**
- * Clusters side by side on the page: each has a stage of its own, and all share one playhead, one transport and one
- * list of faults. A comparison begins beside the run that is open, and leaves it there when it ends.
+ * Sets up a side-by-side comparison. Each cluster has its own stage, and all share one playhead,
+ * playback bar and list of faults. The open run becomes the first cluster, and stays open when the
+ * comparison ends.
  */
 import type { Micros } from '../../../engine/protocol';
 import type { AutoPace } from '../../../narration/pace';
@@ -33,12 +34,15 @@ import type { Compared } from './sameFaults';
 import { underSameFaults } from './sameFaults';
 import { Together } from './together';
 
-/** So long each has had its leader when the comparison begins to play, so that one sees whom a fault hits. */
+/**
+ * Every cluster has had a leader for this long when playback starts, so that the user sees which
+ * node a fault hits.
+ */
 const SETTLED_US = 200_000;
 
 /**
- * The slowest pace that any of them asks for, so that none misses what happens; where something happens in one, those in
- * which all is quiet are not asked.
+ * Returns the slowest pace that any run needs, so that no event is missed. Idle runs are ignored
+ * while another is active.
  */
 export function paceOfAll(runs: readonly Session[], us: Micros): AutoPace {
   const paces = runs.map((run) => autoPace(run, us));
@@ -50,11 +54,11 @@ export function paceOfAll(runs: readonly Session[], us: Micros): AutoPace {
 
 interface Shown {
   readonly playing: boolean;
-  /** The runs beside the first, as they were given. */
+  /** The additional runs, as originally passed in. */
   readonly others?: readonly BesideRun[];
 }
 
-/** Shows what is compared, and ends when the page's own run is another one or stands alone again. */
+/** Shows the comparison until it is closed or another run is opened. */
 function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Shown): void {
   const { playing, others } = how;
   const { frames, algorithms, ways, modes } = own;
@@ -151,12 +155,15 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
   frames.invalidate();
 }
 
-/** Play rests once each has recovered from what was done to all, or will not; whoever wants to see more plays on. */
+/**
+ * Pauses once every cluster has recovered from the last fault or cannot recover. The user can
+ * resume playback.
+ */
 function restWhenOver({ frames, stores, controls }: App, { runs }: Together): () => void {
   let wasOver = isOver(runs);
   return frames.on('after', () => {
     const isNow = isOver(runs);
-    // A scene of a lesson has an end of its own.
+    // A lesson scene defines its own end.
     const isFree = stores.lesson.getState().standing === null;
     const isReached = isNow && !wasOver && isFree && stores.player.getState().playing;
     wasOver = isNow;
@@ -164,7 +171,7 @@ function restWhenOver({ frames, stores, controls }: App, { runs }: Together): ()
   });
 }
 
-/** Only one stage has something selected, and all show the same kinds of messages. */
+/** Allows a selection on only one stage at a time, and keeps the message filter the same on all. */
 function keepInStep(sides: readonly Side[]): readonly (() => void)[] {
   return sides.flatMap(({ app }) => {
     const others = sides.filter((side) => side.app !== app).map((side) => side.app.stores);
@@ -185,7 +192,7 @@ function keepInStep(sides: readonly Side[]): readonly (() => void)[] {
   });
 }
 
-/** Another seed or another number of nodes: for all of them, from the start. */
+/** Applies a new seed or node count to all clusters and restarts them. */
 async function changeAll(own: App, { runs }: Together, change: Edit): Promise<void> {
   const [first, ...others] = runs.map(({ scenario }) => edited(scenario, change));
   if (first === undefined) return;
@@ -194,7 +201,7 @@ async function changeAll(own: App, { runs }: Together, change: Edit): Promise<vo
   await compareWith(own, others);
 }
 
-/** Puts clusters beside the run that is open, under the same faults. */
+/** Runs `scenarios` beside the open run, under the same faults. */
 export async function compareWith(own: App, scenarios: readonly Scenario[]): Promise<void> {
   const { session, ways } = own;
   const loaded = await Promise.all([session.scenario, ...scenarios].map(ways.load));
@@ -225,14 +232,15 @@ export async function compareWith(own: App, scenarios: readonly Scenario[]): Pro
 }
 
 /**
- * Puts other runs, of a link or of a scene, beside the one that is open. `stays`: at the very place where that one stands.
+ * Opens the runs from a share link or lesson scene beside the current run. `keepPosition` leaves
+ * the playhead where it is.
  */
 export async function standBeside(
   own: App,
   others: readonly BesideRun[],
   stays: boolean,
 ): Promise<void> {
-  // With what checks them.
+  // Loading a scenario also loads its property checkers.
   await Promise.all(others.map(({ scenario }) => own.ways.load(scenario)));
   const sessions = others.map(({ scenario, algorithm, at }) =>
     createSession(scenario, algorithm, at?.event ?? 0),

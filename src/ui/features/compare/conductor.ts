@@ -1,6 +1,6 @@
 /**
- * What a person can do while clusters are compared: whatever is done to one is done to all, whatever moves one moves
- * all. Every stage has controls of its own, because a node that is named there is one of its own.
+ * The controls during a comparison. Every command and seek applies to all clusters. Each stage
+ * still has its own controls, because node IDs refer to that stage's cluster.
  */
 import i18next from 'i18next';
 import type { Micros } from '../../../engine/protocol';
@@ -20,15 +20,15 @@ import { stepsOf } from './steps';
 import type { Together } from './together';
 
 export interface ConductorPorts {
-  /** The page's own run, which the address follows. */
+  /** The page's own app, whose run the URL tracks. */
   readonly own: App;
   readonly together: Together;
-  /** What the clusters are called, in their order. */
+  /** Cluster names, in display order. */
   readonly names: readonly string[];
-  /** Nothing is done to any of them before this instant: not all have had a leader. */
+  /** The time by which every cluster has had a leader. Commands are rejected before it. */
   readonly ledUs: Micros;
   readonly player: Player;
-  /** Of the first stage, with the player that all share. */
+  /** The first stage's stores, including the shared player store. */
   readonly stores: Stores;
   readonly leave: () => void;
   readonly edit: Controls['edit'];
@@ -37,7 +37,7 @@ export interface ConductorPorts {
 
 type Shared = Omit<Controls, 'act' | 'intervene' | 'seekEvent'>;
 
-/** The address holds all runs; it is written as for the first alone. */
+/** The URL contains all runs, and is updated through the first run's controls. */
 function addressOf({ controls }: App): AddressSync {
   return {
     edited: () => controls.changed('edited'),
@@ -48,7 +48,7 @@ function addressOf({ controls }: App): AddressSync {
   };
 }
 
-/** Makes the controls of the stage of one run. */
+/** Returns a factory that creates the controls for one run's stage. */
 export function conduct(ports: ConductorPorts): (run: Session) => Controls {
   const { own, together, ledUs, player, stores, leave, edit, drawSeed } = ports;
   const address = addressOf(own);
@@ -114,7 +114,7 @@ export function conduct(ports: ConductorPorts): (run: Session) => Controls {
   });
 }
 
-/** Says in which clusters nothing came of it, and why. */
+/** Reports the clusters in which a command had no effect, and why. */
 function tellMissed({ together, names }: ConductorPorts, acted: readonly Acted[]): void {
   for (const [index, run] of together.runs.entries()) {
     const outcome = run.commands[acted[index]?.index ?? -1]?.outcome;

@@ -1,6 +1,6 @@
 /**
- * One deed, done to several clusters: who is meant in one of them, and who in another. The leader's counterpart is
- * the leader, that of a crashed node is one that is down there too; all others are known by their names. Pure.
+ * Translates a command from one compared cluster to another. The leader maps to the leader, a
+ * crashed node to a crashed node, and other nodes by ID.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import type { Deed, Target, Targets } from '../../../scenario/types';
@@ -19,17 +19,17 @@ function standingsOf(world: WorldView): ReadonlyMap<NodeId, Standing> {
   );
 }
 
-/** Who in `to` stands for that node of `from`; null: nobody does. */
+/** Returns the node in `to` that corresponds to `node` in `from`, or null if there is none. */
 export function counterpartOf(node: NodeId, from: WorldView, to: WorldView): NodeId | null {
   const [here, there] = [standingsOf(from), standingsOf(to)];
   const standing = here.get(node);
-  // What is no candidate has a counterpart only where the same stands there.
+  // A non-candidate only maps to a node with the same ID and kind.
   if (standing === undefined) {
     const isSame = to.ids.includes(node) && from.node(node).kind === to.node(node).kind;
     return isSame ? node : null;
   }
   if (there.get(node) === standing) return node;
-  /** Those that stand so in one cluster and not, by the same name, in the other. */
+  /** Returns the nodes that have this status in one cluster but not in the other. */
   const unmatched = (
     all: ReadonlyMap<NodeId, Standing>,
     others: ReadonlyMap<NodeId, Standing>,
@@ -42,9 +42,9 @@ export function counterpartOf(node: NodeId, from: WorldView, to: WorldView): Nod
 const ROLES: readonly Target[] = ['leader', 'follower', 'any', 'crashed', 'rest'];
 
 interface Naming {
-  /** Null: one of them has no counterpart. */
+  /** Maps every target. Returns null if any has no counterpart. */
   readonly all: (targets: Targets) => Targets | null;
-  /** Those who have one. */
+  /** Maps the targets that have a counterpart and drops the rest. */
   readonly some: (targets: readonly Target[]) => readonly Target[];
 }
 
@@ -64,8 +64,8 @@ function namingOf(from: WorldView, to: WorldView): Naming {
 }
 
 /**
- * The same deed in another cluster; null: nothing there is like what it is done to (a message on its way, a timer or a
- * parameter of one algorithm).
+ * Returns null if the command's target has no equivalent, such as a message in flight or an
+ * algorithm-specific timer or parameter.
  */
 export function sameDeed(deed: Deed, from: RunView, to: RunView): Deed | null {
   const { all, some } = namingOf(from.world, to.world);

@@ -1,6 +1,6 @@
 /**
- * What a comparison counts of each cluster, from the instant at which all had a leader up to the playhead, and which has
- * done best. Less is better in all of them. Pure.
+ * Computes each compared cluster's metrics, from the time when all had a leader up to the playhead,
+ * and finds the best. Lower is better for every metric.
  */
 import type { Micros } from '../../../engine/protocol';
 import type { RunFigureName } from '../../../session/figures';
@@ -8,7 +8,7 @@ import { figureNames, figureOver } from '../../../session/figures';
 import type { RunView } from '../../../session/types';
 import { hasSplitAuthority, hasViolatedSafety } from './safety';
 
-/** Those that every run has, in the order of the table. */
+/** Metrics that every run has, in column order. */
 const OF_RUN: readonly RunFigureName[] = [
   'leaderlessMs',
   'splitBrainMs',
@@ -16,12 +16,12 @@ const OF_RUN: readonly RunFigureName[] = [
   'messages',
 ];
 
-/** Those of workloads that count wrong answers. */
+/** Workload metrics that count incorrect results. */
 const WRONG: readonly string[] = ['doubleCharges', 'staleReads'];
 
 export interface Column {
   readonly figure: string;
-  /** Of each cluster, in their order; null: it has none of that name. */
+  /** One value per cluster. Null if the cluster does not have this metric. */
   readonly values: readonly (number | null)[];
   /** True where the time is still growing at the playhead, so the value is a lower bound. */
   readonly ongoing: readonly boolean[];
@@ -29,7 +29,10 @@ export interface Column {
   readonly best: readonly boolean[];
 }
 
-/** How long a dead leader can go unnoticed at most, ms: why one recovers sooner than another. */
+/**
+ * The longest time that a crashed leader can go undetected, which explains differences in recovery
+ * time.
+ */
 export function noticedMs({ algorithm, params }: RunView): number {
   return algorithm.face.periods(params).detectionUs / 1000;
 }
@@ -64,13 +67,13 @@ export function columnsOf(runs: readonly RunView[], ledUs: Micros): readonly Col
       if (!hasStarted(run, ledUs)) return null;
       return figureOver(run, figure, { event: trace.countAt(ledUs), us: ledUs }, playhead);
     });
-    // As they are written: of two that read the same none is better, unless one is still growing.
+    // Compare the values as displayed. Equal values tie, unless one is still growing.
     const read = values.map((value, at) =>
       value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
     );
     const known = read.filter((value) => value !== null);
     const [least, most] = [Math.min(...known), Math.max(...known)];
-    // Silence is no merit in a cluster that has no leader.
+    // A low message count does not win in a cluster that has no leader.
     const counts = (at: number): boolean =>
       unsafe[at] === false &&
       ongoing[at] === false &&

@@ -1,13 +1,12 @@
 /**
- * What compared clusters are called: by their algorithm, and where several have the same, by the parameters in which
- * they differ.
+ * Names compared clusters by their algorithm and, if several share it, by the parameters that
+ * differ.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
 import { filledParams } from '../../../scenario/assemble';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/app';
 
-/** A value as a name has room for it. */
 function written(spec: ParamSpec | undefined, value: Json | undefined): string {
   const text = Array.isArray(value) ? value.join('–') : String(value ?? 'off');
   if (typeof value === 'boolean') return value ? 'on' : 'off';
@@ -17,9 +16,9 @@ function written(spec: ParamSpec | undefined, value: Json | undefined): string {
 type Named = Pick<RunView, 'scenario' | 'algorithm'>;
 
 export interface ClusterName {
-  /** Says by name in what it differs. */
+  /** Includes the names and values of the differing parameters. */
   readonly name: string;
-  /** The same for where there is little room. */
+  /** A shorter form with only the values. */
   readonly short: string;
 }
 

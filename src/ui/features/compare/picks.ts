@@ -1,6 +1,6 @@
 /**
- * What a run can be compared with: another algorithm, another variant of its own, or one parameter with another value.
- * Turns such a choice into a scenario. Draws nothing.
+ * Turns the choice of another algorithm, variant or parameter value into a scenario to compare
+ * with.
  */
 import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
 import { filledParams } from '../../../scenario/assemble';
@@ -11,19 +11,22 @@ import { variantFace } from '../../../scenario/variants';
 import type { Draft } from '../settings/paramForm';
 import { draftOf, sameValue, valueOf } from '../settings/paramForm';
 
-/** `of` an algorithm or a variant: its id; of a parameter: its name, with what stands in its fields. */
+/**
+ * `id` is the algorithm ID, variant ID or parameter name. A parameter also carries its form
+ * contents.
+ */
 export type Pick =
   | { readonly of: 'algorithm' | 'variant'; readonly id: string }
   | { readonly of: 'param'; readonly id: string; readonly draft: Draft };
 
-/** Most people ask how the two best known ones differ. */
+/** Prefers Bully and Raft, the pair that most users want to compare. */
 export function usualPick(algorithm: string, taken: readonly string[] = []): Pick {
   const others = ['bully', 'raft', 'zookeeper'].filter((id) => id !== algorithm);
   const id = others.find((one) => !taken.includes(one)) ?? 'bully';
   return { of: 'algorithm', id };
 }
 
-/** What can be chosen of the algorithm that runs. */
+/** Returns the parameters and texts of the scenario's algorithm variant. */
 export function ownFace(whole: Algorithm, { params }: Scenario): VariantFace {
   const variant = params?.['variant'];
   return variantFace(
@@ -32,7 +35,7 @@ export function ownFace(whole: Algorithm, { params }: Scenario): VariantFace {
   );
 }
 
-/** A value unlike the one there is, to begin with. */
+/** Returns a starting value that differs from the current one. */
 function unlike(spec: ParamSpec, value: Json): Json {
   if (typeof value === 'boolean') return !value;
   if (typeof value === 'number') return value === 0 ? (spec.typical ?? 1) : 2 * value;
@@ -52,7 +55,10 @@ export function paramPick(whole: Algorithm, scenario: Scenario, spec: ParamSpec)
   return { of: 'param', id: spec.name, draft: draftOf(spec, other) };
 }
 
-/** What of a run holds for any cluster: neither its faults, which are added later, nor its story. */
+/**
+ * Keeps the settings that apply to any cluster. Drops descriptions, and faults, which are added
+ * later.
+ */
 function conditionsOf(scenario: Scenario): Scenario {
   const { v, algorithm, nodes, seed, params, workload, network, disk, clocks, initial } = scenario;
   return {
@@ -69,7 +75,7 @@ function conditionsOf(scenario: Scenario): Scenario {
   };
 }
 
-/** The scenario of a cluster to stand beside the run; a problem if a parameter cannot have that value. */
+/** Fails if the chosen parameter value is invalid or equals the current one. */
 export function scenarioOf(pick: Pick, run: Scenario, whole: Algorithm): Result<Scenario> {
   const { params, ...rest } = conditionsOf(run);
   switch (pick.of) {

@@ -1,6 +1,6 @@
 /**
- * How each cluster has borne what was done last: whether it has a leader again, after how long, and whether it will
- * ever have one. From what has happened up to the playhead. Pure.
+ * Determines, up to the playhead, how each compared cluster has recovered from the last fault:
+ * whether it has a leader again, how long that took, and whether it can recover at all.
  */
 import type { Micros } from '../../../engine/protocol';
 import { PATIENCE } from '../../../lab/compare';
@@ -12,8 +12,8 @@ import { hasStarted } from './figures';
 import { findViolatedProperty, hasSplitAuthority, hasViolatedSafety } from './safety';
 
 /**
- * `steady`: it has not been without a leader since. `without` one now, for `us`; `again`: it has one, after `us`
- * without; `never`: it will not get one by itself; `split`: it has several leaders that can all act.
+ * `steady`: it has kept its leader. `without`: it has been leaderless for `us`. `again`: it has a
+ * leader again after `us`. `never`: it will not recover unaided. `split`: several leaders can act.
  */
 export interface Recovery {
   readonly state: 'steady' | 'without' | 'again' | 'never' | 'split';
@@ -24,15 +24,24 @@ export interface Recovery {
   readonly isUnsafe: boolean;
   /** The ID of a violated safety property, if there is one. */
   readonly violated: string | undefined;
-  /** Of that, until the first of them looked for another leader; null: nobody has, or a service chooses. */
+  /**
+   * The part of `us` before any node started an election. Null if none has yet, or if a service
+   * chooses the leader.
+   */
   readonly soughtUs: Micros | null;
-  /** Nobody looks for one: a service waits until the old leader cannot lead any more. */
+  /**
+   * True if a coordination service chooses the leader, by waiting until the old leader can no
+   * longer act.
+   */
   readonly isServed: boolean;
 }
 
 const SEEKING: readonly (string | undefined)[] = ['hand', 'electing', 'waiting'];
 
-/** How long after `fromUs` somebody first looked for a leader, by the playhead. */
+/**
+ * Returns the time from `fromUs` until a node first started an election, or null if none has by the
+ * playhead.
+ */
 function soughtAfter({ facts, algorithm, playhead }: RunView, fromUs: Micros): Micros | null {
   const { roles } = algorithm.face;
   const first = facts.find(
@@ -45,10 +54,13 @@ function soughtAfter({ facts, algorithm, playhead }: RunView, fromUs: Micros): M
   return first === undefined ? null : first.us - fromUs;
 }
 
-/** What does no harm: a leader that was found before it stays found. */
+/** Repairs are not faults, so they do not reset an earlier recovery. */
 const MENDING: readonly string[] = ['restart', 'resume', 'heal', 'join', 'unblock'];
 
-/** When the last thing was done to them that `counts`, the end of a pause included; null: nothing yet. */
+/**
+ * Returns the time of the last applied command that passes `counts`, or null. A timed pause counts
+ * at its end.
+ */
 function lastDeedUs(
   runs: readonly RunView[],
   counts: (deed: string) => boolean = () => true,
@@ -67,11 +79,11 @@ function lastDeedUs(
 const noticedUs = (runs: readonly RunView[]): Micros =>
   Math.max(...runs.map(({ algorithm, params }) => algorithm.face.periods(params).detectionUs));
 
-/** Nobody waits longer for a leader: after this it is plain that none comes. */
+/** The time after which a leaderless cluster is considered unable to recover. */
 const hopelessUs = (runs: readonly RunView[], deedUs: Micros): Micros =>
   deedUs + PATIENCE * noticedUs(runs);
 
-/** Nobody leads, and nobody will unless somebody helps. */
+/** True if there is no leader, and there will be none unless the user intervenes. */
 function isStuck(run: RunView): boolean {
   const way = run.world.seats.length > 0 ? undefined : deadEnd(run)?.wayOn;
   return way !== undefined && way !== 'replay' && way !== 'unhold';
@@ -109,7 +121,10 @@ export function recoveries(runs: readonly RunView[], ledUs: Micros): readonly Re
   });
 }
 
-/** One leads, nobody else believes that it does, and nobody looks for another. */
+/**
+ * True if there is exactly one leader, no other node claims to lead, and no election is in
+ * progress.
+ */
 function isCalm({ world, playhead, elections }: RunView): boolean {
   if (world.seats.length !== 1) return false;
   const last = elections.findLast(({ startEvent }) => startEvent < playhead.event);
@@ -122,8 +137,8 @@ function isCalm({ world, playhead, elections }: RunView): boolean {
 }
 
 /**
- * True once each has recovered from what was done last, or will not. What nobody has noticed yet looks calm, so all get
- * the time that the slowest takes to notice.
+ * True once every cluster has recovered from the last command or cannot. An undetected fault looks
+ * stable, so this waits at least the longest detection time.
  */
 export function isOver(runs: readonly RunView[]): boolean {
   const deedUs = lastDeedUs(runs);

@@ -1,4 +1,7 @@
-/** Whether a compared cluster has violated safety by the playhead. Such a cluster gets no medal. */
+/**
+ * Checks whether a compared cluster has violated safety by the playhead. An unsafe cluster is never
+ * marked as the best.
+ */
 import { propertiesOf } from '../../../properties/registry';
 import { figureAt } from '../../../session/figures';
 import type { RunView } from '../../../session/types';
@@ -14,7 +17,7 @@ export function findViolatedProperty(run: RunView): string | undefined {
   const safety = propertiesOf(algorithm.id, algorithm.workload?.id)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
     .map(({ id }) => id);
-  // An `isOfNow` finding describes the end of the computed run, which can be ahead of the playhead.
+  // An `isOfNow` result describes the end of the computed run, which can be ahead of the playhead.
   return run
     .findings()
     .find(

@@ -1,6 +1,6 @@
 /**
- * Puts other clusters under the faults of a run: its script, counted from the instant at which each cluster has a
- * leader, and what a person has done in it. No cluster is hit before it has a leader.
+ * Applies a run's scripted and manual faults to other clusters. Faults are delayed until every
+ * cluster has had a leader.
  */
 import type { Algorithm, Micros } from '../../../engine/protocol';
 import { allLedUs, underOneScript } from '../../../lab/compare';
@@ -14,7 +14,6 @@ import type { CommandRecord, Session } from '../../../session/types';
 import { sameDeed } from './counterpart';
 import { Together } from './together';
 
-/** A cluster that is to stand beside the run. */
 export interface Other {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
@@ -22,9 +21,11 @@ export interface Other {
 
 export interface Compared {
   readonly together: Together;
-  /** From here on each cluster has had a leader. */
+  /** The time by which every cluster has had a leader. */
   readonly ledUs: Micros;
-  /** Faults that one of the others has nothing like, and conditions that it does not know. */
+  /**
+   * The number of faults and settings that were dropped because another cluster has no equivalent.
+   */
   readonly leftOut: number;
 }
 
@@ -34,14 +35,17 @@ function deedOf({ atMs: _at, after: _after, id: _id, origin: _origin, ...deed }:
 
 interface Place {
   readonly run: Session;
-  /** What a person did in it, and by how much later it is to happen. */
+  /** The user's commands. `delayUs` shifts them to a later time. */
   readonly byHand: readonly CommandRecord[];
   readonly laterUs: Micros;
-  /** The run is new: what was done in it is to be done again there too. */
+  /** True if the run was restarted, so the commands must be replayed in it too. */
   readonly isNew: boolean;
 }
 
-/** Does to the others what a person did in the run; returns how often one of them has nothing like it. */
+/**
+ * Replays the user's commands in the other runs. Returns how many times a command had no
+ * equivalent.
+ */
 function doAgain({ run, byHand, laterUs, isNew }: Place, others: readonly Session[]): number {
   let leftOut = 0;
   for (const { command, outcome } of byHand) {
@@ -62,8 +66,8 @@ function doAgain({ run, byHand, laterUs, isNew }: Place, others: readonly Sessio
 }
 
 /**
- * The run and the others under the same faults, all at one instant. Where its faults have to wait for the leaders of
- * the others, the run is opened anew with all that was done in it.
+ * Returns all runs under the same faults, at the same time. If the faults must wait for the other
+ * clusters' leaders, the original run is restarted and its commands are replayed.
  */
 export function underSameFaults(
   run: Session,
@@ -95,7 +99,7 @@ export function underSameFaults(
     fits.map((fit) => fit.scenario),
     algorithms,
   );
-  // A scenario that has waited for its leaders once does not wait again.
+  // A scenario that was already shifted to wait for leaders is not shifted again.
   const ownUs = shiftUsOf(scenario);
   const firstUs = script.length > 0 ? ownUs : (byHand[0]?.us ?? ledUs);
   const laterUs = firstUs < ledUs ? ledUs : 0;
@@ -112,7 +116,7 @@ export function underSameFaults(
     return createSession(retargeted, other.algorithm);
   });
   const unlike = doAgain({ run, byHand, laterUs, isNew }, sessions);
-  // Undo goes back to where the comparison began.
+  // Use fresh sessions, so that Undo stops where the comparison began.
   const fresh = sessions.map((session, index) =>
     createSession(session.toScenario(), algorithms[index + 1] as Algorithm),
   );

@@ -1,6 +1,6 @@
 /**
- * Steps from event to event of the story over several runs at once: the next one in any of them, or the last before
- * now. Computes on where nothing is known yet, and leaves all as it was if nothing comes.
+ * Steps to the next or previous notable event in any of the compared runs. It computes ahead as
+ * needed, and discards that work if no event is found.
  */
 import { beatsOf } from '../../../narration/beats';
 import { nextStory, previousStory } from '../../../narration/story';
@@ -11,11 +11,11 @@ import { notify } from '../../state/stores/noticeStore';
 import type { Controls } from '../../state/player/controls';
 import type { Together } from './together';
 
-/** How far it looks ahead, and how much it computes at a time. */
+/** How far ahead to search, and how much virtual time to compute per step. */
 const SEARCH_US = 60_000_000;
 const CHUNK_US = 10_000;
 
-/** The number of events to stand at, seen from so many; null: none is known. */
+/** Given the current event count, returns the event count to seek to, or null if none is known. */
 type Find = (run: Session, events: number) => number | null;
 
 interface Place {
@@ -34,7 +34,10 @@ function placesOf(runs: readonly Session[], find: (run: Session) => number | nul
   });
 }
 
-/** The first place that `find` names after now; null if none comes within a minute. */
+/**
+ * Returns the earliest match after the playhead in any run, or null if there is none within a
+ * minute.
+ */
 function nextPlace({ runs }: Together, find: Find): Place | null {
   const from = new Map(runs.map((run) => [run, run.playhead.event]));
   const limitUs = Math.max(...runs.map(({ frontier }) => frontier.us)) + SEARCH_US;
@@ -44,7 +47,7 @@ function nextPlace({ runs }: Together, find: Find): Place | null {
       (best, place) => (best === null || place.us < best.us ? place : best),
       null,
     );
-    // Another may have something earlier that has not been computed yet.
+    // Another run may have an earlier match that has not been computed yet.
     const wantedUs = first?.us ?? limitUs;
     const behind = runs.filter(
       ({ ended, frontier }) => ended === null && frontier.us < Math.min(wantedUs, limitUs),
@@ -55,11 +58,12 @@ function nextPlace({ runs }: Together, find: Find): Place | null {
   }
 }
 
-/** The last place that `find` names before now; the start if there is none. */
+/** Returns the latest match before the playhead in any run. */
 function placeBefore({ runs, playhead: now }: Together, find: Find): Place | null {
   const places = placesOf(runs, (run) => {
     const { event } = run.playhead;
-    // Who did nothing at this instant is past its last event, not at it.
+    // A run with no event at the current time is already past its last event, so that event counts
+    // as a match.
     return find(run, usAfter(run, event) < now.us ? event + 1 : event);
   });
   return places.reduce<Place | null>(
@@ -73,7 +77,10 @@ export type Steps = Pick<
   'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'nextReign'
 >;
 
-/** `moving` pauses, moves and tells the page; `everyEvent`: each event counts as one of the story. */
+/**
+ * `pauseAndMove` pauses, runs the move and updates the page. If `everyEvent` returns true, routine
+ * events count as steps too.
+ */
 export function stepsOf(
   together: Together,
   moving: (move: () => void) => void,

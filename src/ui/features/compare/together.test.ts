@@ -1,4 +1,7 @@
-/** Runs under the same faults: one playhead, one list of what was done, and each a run that can be made again. */
+/**
+ * Tests that compared runs share one playhead and the same faults, and that each stays
+ * reproducible.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
@@ -39,15 +42,15 @@ function compared(run: Session, ...ids: readonly string[]): Compared {
 const raft = (more: Partial<Scenario> = {}): Session =>
   createSession({ ...RAFT, ...more }, algorithmOf('raft'));
 
-/** When each was hit for the first time, and whom. */
+/** Returns each run's first crash. */
 const hits = ({ together }: Compared) =>
   together.runs.map(({ facts }) => facts.find(({ fact }) => fact === 'crashed'));
 
 const reigning = (run: Session, us: number): boolean =>
   run.reigns.some(({ fromUs, toUs }) => fromUs < us && (toUs === null || toUs >= us));
 
-describe('the faults of a scenario', () => {
-  it('hit every cluster at one instant, and none before it has a leader', () => {
+describe("scripted faults", () => {
+  it("hit every cluster at the same time, after all have a leader", () => {
     const all = compared(raft({ commands: [CRASH] }), 'bully', 'zookeeper');
     all.together.seekUs(all.ledUs + 1_000_000);
     const [first, ...others] = hits(all);
@@ -56,7 +59,7 @@ describe('the faults of a scenario', () => {
     for (const run of all.together.runs) expect(reigning(run, first?.us ?? 0)).toBe(true);
   });
 
-  it('wait once, however often they are compared', () => {
+  it("are shifted only once across repeated comparisons", () => {
     const run = raft({ commands: [CRASH] });
     compared(run, 'zookeeper');
     const { shiftMs } = run.scenario;
@@ -65,7 +68,7 @@ describe('the faults of a scenario', () => {
     expect(run.scenario.shiftMs).toBe(shiftMs);
   });
 
-  it('are left out where an algorithm does not know them', () => {
+  it("are dropped for an algorithm that does not support them", () => {
     const block: Command = { atMs: 500, do: 'block', types: ['RequestVote'] };
     const all = compared(raft({ commands: [block, CRASH] }), 'bully');
     expect(all.leftOut).toBe(1);
@@ -73,8 +76,8 @@ describe('the faults of a scenario', () => {
   });
 });
 
-describe('what a person does', () => {
-  it('before the comparison has happened to the others too, and the run stays as it was', () => {
+describe("a manual command", () => {
+  it("issued before the comparison is replayed in the other clusters without changing the run", () => {
     const run = raft();
     run.seekUs(2_000_000);
     const [{ node: leader } = { node: '' }] = run.world.seats;
@@ -87,13 +90,13 @@ describe('what a person does', () => {
     expect(all.together.runs.map(({ playhead }) => playhead.us)).toEqual([4_000_000, 4_000_000]);
   });
 
-  it('to one happens to all, is undone in all, and is one link each', () => {
+  it("applies to all clusters, is undone in all, and is reproducible from each share link", () => {
     const all = compared(raft(), 'bully', 'zookeeper');
     const { together, ledUs } = all;
     const [first, second] = together.runs as [Session, Session];
     together.seekUs(ledUs + 200_000);
     const leaders = together.runs.map(({ world }) => world.seats[0]?.node);
-    // Named in the second: each loses its own leader.
+    // The node is named in the second cluster, and each cluster loses its own leader.
     together.doTo(second, { do: 'crash', node: leaders[1] ?? '' });
     together.seekUs(ledUs + 3_000_000);
     const downs = hits(all).map((fact) => fact?.fact === 'crashed' && fact.node);
@@ -113,7 +116,7 @@ describe('what a person does', () => {
 });
 
 describe('the playhead', () => {
-  it('takes the next event of whichever run has it, and takes it back', () => {
+  it("steps to the earliest next event of any run, and back", () => {
     const { together } = compared(raft(), 'bully');
     together.seekUs(0);
     const times = [together.playhead.us];
@@ -131,8 +134,8 @@ describe('the playhead', () => {
   });
 });
 
-describe('the figures', () => {
-  it('count from where all had a leader, and mark who has less', () => {
+describe("comparison metrics", () => {
+  it("count from when all clusters had a leader, and mark the lowest", () => {
     const all = compared(raft({ commands: [CRASH] }), 'bully');
     const { together, ledUs } = all;
     together.seekUs(ledUs);
@@ -147,7 +150,7 @@ describe('the figures', () => {
     expect(at('messages')?.best).toEqual([false, true]);
   });
 
-  it('do not mark a cluster for its few messages while it has no leader', () => {
+  it("do not reward a low message count in a leaderless cluster", () => {
     const { together, ledUs } = compared(raft({ commands: [CRASH] }), 'bully');
     together.seekUs(ledUs + 4_000_000);
     const [, bully] = together.runs;
@@ -160,7 +163,7 @@ describe('the figures', () => {
   });
 });
 
-describe('what becomes of a fault', () => {
+describe("recovery from a fault", () => {
   const statesAt = ({ together, ledUs }: Compared, us: number) => {
     together.seekUs(us);
     const all = recoveries(together.runs, ledUs);
@@ -171,7 +174,7 @@ describe('what becomes of a fault', () => {
     };
   };
 
-  it('is that each has a leader again, the soonest first, and then it is over', () => {
+  it("marks the fastest cluster and ends once all have a leader", () => {
     const all = compared(raft(), 'bully', 'zookeeper');
     const { together, ledUs } = all;
     const crashUs = ledUs + 200_000;
@@ -186,7 +189,7 @@ describe('what becomes of a fault', () => {
     const allLead = ['again', 'again', 'again'];
     expect(statesAt(all, crashUs + 2_000_000)).toEqual({ states: allLead, first, over: true });
     const [ofRaft, ofBully, served] = recoveries(together.runs, ledUs);
-    // Bully asks only now and then whether its leader lives: that is what takes its time.
+    // Bully checks its leader only periodically, so detection takes most of its recovery time.
     expect(ofBully?.soughtUs).toBeGreaterThan(ofRaft?.soughtUs ?? Infinity);
     for (const { us, soughtUs } of [ofRaft!, ofBully!]) {
       expect(soughtUs).toBeGreaterThan(0);
@@ -195,7 +198,7 @@ describe('what becomes of a fault', () => {
     expect(served).toMatchObject({ soughtUs: null, isServed: true });
   });
 
-  it('is not over while nobody may have noticed, though all look calm', () => {
+  it("does not end while the fault may still be undetected", () => {
     const all = compared(raft(), 'bully');
     const { together, ledUs } = all;
     together.seekUs(ledUs + 200_000);
@@ -203,7 +206,7 @@ describe('what becomes of a fault', () => {
     expect(statesAt(all, ledUs + 210_000).over).toBe(false);
   });
 
-  it('is that one never has a leader again where too few are left', () => {
+  it("is reported as impossible when too few nodes remain", () => {
     const all = compared(raft(), 'bully');
     const { together, ledUs } = all;
     together.seekUs(ledUs + 200_000);

@@ -1,6 +1,6 @@
 /**
- * Several runs with one playhead. Whoever moves or changes it moves or changes them all; whoever looks at it sees the
- * first. So a comparison is played, scrubbed and acted upon by the same controls as a single run.
+ * A session that wraps several runs with one playhead. Seeks and commands apply to all runs, and
+ * reads return the first. This lets a comparison use the same controls as a single run.
  */
 import type { Micros } from '../../../engine/protocol';
 import { untilUsOf } from '../../../scenario/shift';
@@ -11,7 +11,7 @@ import { sameDeed } from './counterpart';
 export class Together implements Session {
   readonly first: Session;
 
-  /** Their playheads are brought to one instant. */
+  /** Aligns all playheads to the latest one. */
   constructor(readonly runs: readonly Session[]) {
     const [first] = runs;
     if (first === undefined) throw new Error('There are no runs to combine');
@@ -19,7 +19,10 @@ export class Together implements Session {
     this.level(Math.max(...runs.map(({ playhead }) => playhead.us)));
   }
 
-  /** All stand at this instant; who stands there already stays between the events where it is. */
+  /**
+   * Moves all runs to `us`. A run that is already there keeps its position among simultaneous
+   * events.
+   */
   private level(us: Micros, settled?: Session): void {
     for (const run of this.runs) {
       if (run.playhead.us > us) run.seekUs(us);
@@ -28,12 +31,12 @@ export class Together implements Session {
     }
   }
 
-  /** Where the first ends by its own scenario all rest: nothing of the others is shown after it. */
+  /** All runs stop where the first run's scenario ends. */
   private within(us: Micros): Micros {
     return Math.min(us, untilUsOf(this.first.scenario) ?? Infinity);
   }
 
-  // ---------------------------------------------------------------------------- moving in time
+  // Seeking and stepping
 
   advanceTo(goalUs: Micros, eventsMax: number): boolean {
     const us = this.within(goalUs);
@@ -44,7 +47,7 @@ export class Together implements Session {
 
   computeTo(goalUs: Micros, eventsMax: number): boolean {
     const us = this.within(goalUs);
-    // Not `every`: each gets its part of the time.
+    // `every` would short-circuit, but each run must make progress.
     return this.runs.filter((run) => !run.computeTo(us, eventsMax)).length === 0;
   }
 
@@ -56,13 +59,13 @@ export class Together implements Session {
     this.seekIn(this.first, event);
   }
 
-  /** One of them stands at an event of its own, the others at that instant. */
+  /** Seeks one run to one of its events, and the others to the same time. */
   seekIn(run: Session, event: number): void {
     run.seekEvent(event);
     for (const other of this.runs) if (other !== run) other.seekUs(run.playhead.us);
   }
 
-  /** Whichever has its next event first takes it. */
+  /** Steps the run whose next event is earliest. */
   stepForward(): boolean {
     const before = this.runs.map(({ playhead }) => playhead);
     const stepped = this.runs.filter(
@@ -76,7 +79,7 @@ export class Together implements Session {
     return next !== undefined;
   }
 
-  /** Whichever had its last event latest takes it back. */
+  /** Steps back the run whose last event is latest. */
   stepBack(): boolean {
     const last = (run: Session): Micros =>
       run.playhead.event === 0 ? -1 : run.trace.timeUs(run.playhead.event - 1);
@@ -90,9 +93,12 @@ export class Together implements Session {
     this.first.forgetFrom(place);
   }
 
-  // ---------------------------------------------------------------------------------- doing
+  // Commands and undo
 
-  /** Does the same to all, each to its own; null if one of them has nothing like it: then to none. */
+  /**
+   * Applies the equivalent command to every run. If any run has no equivalent, applies nothing and
+   * returns null.
+   */
   doTo(run: Session, deed: Deed): readonly Acted[] | null {
     const deeds = this.runs.map((other) => (other === run ? deed : sameDeed(deed, run, other)));
     if (!deeds.every((one) => one !== null)) return null;
@@ -113,7 +119,7 @@ export class Together implements Session {
     return this.canRedo ? changeOf(this.runs.map((run) => run.redo())) : null;
   }
 
-  /** Only what was done to all: the first may have a longer history. */
+  /** Only commands applied to all runs can be undone. The first run may have a longer history. */
   get canUndo(): boolean {
     return this.runs.every((run) => run.canUndo);
   }
@@ -129,9 +135,12 @@ export class Together implements Session {
     throw new Error('Exit the comparison before opening another run');
   }
 
-  // -------------------------------------------------------------------------------- looking
+  // Read-only state
 
-  /** One goes on as long as any of them does. */
+  /**
+   * The combined run has ended only when all runs have, or when the first reaches its scenario's
+   * end.
+   */
   get ended(): RunEnd | null {
     if (this.first.ended?.reason === 'until') return this.first.ended;
     const ends = this.runs.map((run) => run.ended);
@@ -197,7 +206,6 @@ export class Together implements Session {
   toLink: Session['toLink'] = () => this.first.toLink();
 }
 
-/** The one that stands earliest. */
 function earliest(runs: readonly Session[]): Session | undefined {
   return runs.reduce<Session | undefined>(
     (best, run) => (best === undefined || run.playhead.us < best.playhead.us ? run : best),
@@ -205,7 +213,7 @@ function earliest(runs: readonly Session[]): Session | undefined {
   );
 }
 
-/** Exactly there, between the same two events. */
+/** Restores the exact position, including the order among simultaneous events. */
 function stand(run: Session, { event, us }: Playhead): void {
   run.seekEvent(event);
   if (run.playhead.us < us) run.advanceTo(us, 0);

@@ -1,4 +1,7 @@
-/** How a figure changes with one thing: the middle run as a line, the others as bands, a published curve beside it. */
+/**
+ * Plots a metric over a parameter sweep: the median as a line, percentiles as bands, and a
+ * published curve for reference.
+ */
 import { scaleLinear } from 'd3';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';

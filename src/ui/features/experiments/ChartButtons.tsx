@@ -1,4 +1,4 @@
-/** The chart that stands on the sheet, saved as a picture. What draws it loads when it is wanted. */
+/** Buttons that export the dialog's chart as SVG or PNG. The export code loads on first use. */
 import { ImageDown } from 'lucide-react';
 import type { ReactNode, RefObject } from 'react';
 import { useState } from 'react';
@@ -13,7 +13,7 @@ import { Check } from '../../components/Check';
 interface Props {
   readonly within: RefObject<HTMLElement | null>;
   readonly title: string;
-  /** How the chart is to be read; null: as the sheet says. */
+  /** Explains how to read the chart. Null uses the text shown in the dialog. */
   readonly how: string | null;
   readonly notes: readonly string[];
 }

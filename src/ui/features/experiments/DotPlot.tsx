@@ -1,4 +1,7 @@
-/** A dot for every run, the middle one and the worst five of a hundred marked. A dot opens its run. */
+/**
+ * A dot plot with one dot per run, and markers for the median and 95th percentile. Clicking a dot
+ * opens its run.
+ */
 import { scaleLinear } from 'd3';
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
@@ -12,12 +15,12 @@ import { readStatistic } from './figures';
 import { useAmount, useFigureName } from './useAmount';
 
 const DOTS_PX = 170;
-/** The words of the two marks stand in a line each: the marks may be close to each other. */
+/** Each marker's label has its own line, because the markers can be close together. */
 const MARK_LINE_PX = 18;
 const TOP_PX = 2 * MARK_LINE_PX + 4;
 const AXIS_PX = 26;
 const TICKS_MAX = 6;
-/** So much room a number on the axis needs, px. */
+/** The width that one axis label needs. */
 const TICK_PX = 90;
 /** The width of the area right of the axis for runs that never recovered, and the gap before it. */
 const NEVER_PX = 104;
@@ -74,7 +77,7 @@ export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): R
     const found = nearest(event);
     setChosen(found);
     const one = rows[dots.dots[found]?.index ?? -1];
-    // A finger covers many: it chooses, and the button opens.
+    // A finger covers many dots, so a tap only selects one, and the button opens it.
     if (event.pointerType === 'mouse' && one !== undefined) onOpen(one);
   };
   const key = (event: KeyboardEvent): void => {
@@ -176,7 +179,7 @@ export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): R
   );
 }
 
-/** All dots as one path: a thousand circles would be a thousand elements. */
+/** Draws all dots as one path, to avoid thousands of DOM elements. */
 function pathOf(dots: readonly { readonly x: number; readonly y: number }[], radius: number) {
   const r = Math.max(0.75, radius - 0.5);
   return dots
@@ -187,12 +190,12 @@ function pathOf(dots: readonly { readonly x: number; readonly y: number }[], rad
 interface MarkProps {
   readonly x: number;
   readonly words: string;
-  /** From the dots up. */
+  /** The label's line, counted upward from the dots. */
   readonly line: number;
   readonly widthPx: number;
 }
 
-/** So much room its words need to the right of a mark, px. */
+/** The space that a label needs to the right of its marker. */
 const WORDS_PX = 170;
 
 function Mark({ x, words, line, widthPx }: MarkProps): ReactNode {

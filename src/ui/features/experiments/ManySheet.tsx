@@ -1,4 +1,7 @@
-/** The run that is open, made many times: asked for in a short form, shown as a picture and a table. */
+/**
+ * The "Run many times" dialog: repeats the open run with many seeds, and shows the results as a
+ * chart and a table.
+ */
 import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useId, useRef, useState } from 'react';
@@ -39,10 +42,10 @@ import '../../../styles/many.css';
 addPageTexts(manyTexts);
 
 const COUNTS = [100, 1000, 10_000];
-/** More could not be told apart. */
+/** More values would be indistinguishable in the chart. */
 const VALUES_MAX = 12;
 
-/** Opens the run of a dot where its election began; all the others are one press away. */
+/** Opens a dot's run at the start of its election, with a notice that leads back to the results. */
 async function openRun({ ways, controls }: App, { report }: Point, row: CompareRow) {
   pageStore.setState({ dialog: null });
   const run = scenarioOfRow(report.scenario, row);
@@ -63,7 +66,7 @@ export function ManySheet(): ReactNode {
   );
 }
 
-/** What runs: the run that is open, and those that stand beside it, which get its faults. */
+/** Returns the open run and, in a comparison, the other clusters, which get the same faults. */
 function useClusters(): readonly Cluster[] {
   const { session, algorithms } = useApp();
   const sides = useStore(besideStore, ({ now }) => now?.sides);
@@ -75,7 +78,7 @@ function useClusters(): readonly Cluster[] {
     ];
   }
   return sides.map(({ name, app }) => {
-    // It waited for the leaders of this one seed; many runs wait for those of each.
+    // `shiftMs` was computed for this seed's leaders. The experiment recomputes it for each seed.
     const { shiftMs: _, ...scenario } = app.session.toScenario();
     const { algorithm } = app.session;
     return { name, algorithm, scenario: { ...scenario, commands: scriptOf(app.session) } };
@@ -108,7 +111,7 @@ function Form(): ReactNode {
         : t('many.values.many', { count: found.length, most: VALUES_MAX });
   const isDone = (first?.scenario.commands ?? []).length > 0;
   const begin = (): void => {
-    // Whoever reads of a thousand runs does not watch this one.
+    // The user is no longer watching the open run.
     controls.pause();
     const swept = over === '' ? null : { name: over, values: found };
     void makeRuns({ clusters, runs, varies, judged, over: swept });
@@ -199,7 +202,7 @@ function Form(): ReactNode {
 
 type Words = ReturnType<typeof useTranslation>['t'];
 
-/** Parameters have their own names, as in the set-up. */
+/** Algorithm parameters keep their own names, as in Settings. */
 const overWords = (t: Words, name: string): string =>
   name === 'nodes' || name === 'loss' ? t(`many.over.${name}`) : name;
 
@@ -263,7 +266,7 @@ function Outcome(): ReactNode {
   );
 }
 
-/** What stands over and under the chart once it is a picture of its own. */
+/** Returns the title and explanation for an exported chart. */
 function wordsOf(t: Words, { over, points }: ManyState, title: string, about: string) {
   const [first] = points;
   const count = first?.report.perRun.length ?? 0;
@@ -290,7 +293,7 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
   if (over !== null) {
     return <Bands points={points} over={over} overWords={overWords(t, over)} figure={figure} />;
   }
-  // One scale for all, so that they can be compared at a glance.
+  // Use one scale for all clusters, so that they can be compared at a glance.
   const values = points.flatMap(({ report }) => report.perRun.map((row) => figure.of(row) ?? 0));
   const most = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   const [first] = points;
@@ -330,7 +333,7 @@ interface LineProps {
   readonly report: Point['report'];
 }
 
-/** Of one cluster all figures, of several the one that is shown. */
+/** Shows all metrics for a single cluster, or the selected metric for several clusters. */
 function Summary({ lines }: { readonly lines: readonly LineProps[] }): ReactNode {
   const { t } = useTranslation();
   const hasCensored = lines.some(({ figure, report }) => figure.measure(report).neverRecovered > 0);
@@ -378,7 +381,10 @@ function Notes({ state, notes }: { readonly state: ManyState; readonly notes: re
   );
 }
 
-/** The rows of all runs; where there are several clusters or values, the name or the value stands before each. */
+/**
+ * One CSV row per run. With several clusters or sweep values, the first column holds the name or
+ * value.
+ */
 function tableOf({ over, points }: ManyState): string {
   const rows = csvLines(points.flatMap(({ report }) => report.perRun));
   if (points.length === 1 && over === null) return rows.join('\r\n');

@@ -1,4 +1,7 @@
-/** What is promised and was broken in some of the runs, with the first run in which it was. */
+/**
+ * Lists the properties that were violated in some runs, with a button that opens the first such
+ * run.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompareRow } from '../../../lab/compare';

@@ -1,6 +1,6 @@
 /**
- * Workers that do the jobs of the lab, so that the page stays quick. The answers come in the order of the jobs,
- * whichever worker was first. Whoever stops it gets what is known by then.
+ * Runs simulation jobs on a pool of web workers, so that the page stays responsive. Results are
+ * returned in job order. Stopping the pool returns the results so far.
  */
 import type { RunJobs } from '../../../lab/lab';
 import { trusted } from '../../lib/workers/trusted';
@@ -9,21 +9,24 @@ import type { Answered, Asked } from '../../lib/workers/worker';
 const WORKERS_MAX = 8;
 
 export interface Crew {
-  /** Resolves to the answers, or, once it was stopped, to those that there are. Rejects where a job fails. */
+  /**
+   * Resolves to all results, or to the partial results if the pool is stopped. Rejects if a job
+   * fails.
+   */
   readonly runJobs: RunJobs;
   stop(): void;
 }
 
-/** What a worker is here: told apart from the real one by tests. */
+/** The subset of `Worker` that the pool uses, so that tests can supply a fake. */
 export type Hand = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
 
 const startHand = (): Hand => new Worker(trusted('many'), { type: 'module' });
 
-/** One core is left to the page. */
+/** Leaves one core free for the page. */
 const handsFree = (): number =>
   Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1));
 
-/** `onDone`: a job is done. `start`, `most`: who does them. */
+/** `onDone` is called after each job. `start` creates a worker. */
 export function createCrew(
   onDone: () => void,
   start: () => Hand = startHand,

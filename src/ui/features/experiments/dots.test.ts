@@ -1,10 +1,10 @@
-/** Every run has its dot, within the picture, and can be hit. */
+/** Tests that every run gets a dot that is inside the plot and can be clicked. */
 import { expect, it } from 'vitest';
 import { nearestDot, stackDots } from './dots';
 
 const half = (value: number): number => value / 2;
 
-it('gives every value one dot, smallest first, none outside of the picture', () => {
+it("gives every value one dot, in ascending order and within the plot", () => {
   const values = Array.from({ length: 1000 }, (_, index) => (index * 37) % 600);
   const { dots, radius } = stackDots(values, half, 120);
   expect(new Set(dots.map(({ index }) => index)).size).toBe(1000);
@@ -16,7 +16,7 @@ it('gives every value one dot, smallest first, none outside of the picture', () 
   }
 });
 
-it('draws few values large, and many equal ones over each other', () => {
+it("uses large dots for few values and overlaps many equal ones", () => {
   expect(stackDots([1, 2, 3], half, 100).radius).toBe(5);
   const crowd = stackDots(
     Array.from({ length: 5000 }, () => 7),
@@ -27,7 +27,7 @@ it('draws few values large, and many equal ones over each other', () => {
   expect(Math.min(...crowd.dots.map(({ y }) => y))).toBeGreaterThan(0);
 });
 
-it('finds the dot that is meant', () => {
+it("finds the nearest dot", () => {
   const dots = stackDots([10, 200, 200], half, 100);
   expect(dots.dots[nearestDot(dots, 0, 100)]?.index).toBe(0);
   expect(dots.dots[nearestDot(dots, 100, 0)]?.index).toBe(2);

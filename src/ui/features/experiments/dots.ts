@@ -1,8 +1,8 @@
-/** A dot for every run: dots of about the same value stand on each other. Pure. */
+/** Lays out a dot plot, in which dots with similar values are stacked. */
 import { ascending } from 'd3';
 
 export interface Dot {
-  /** Which of the values. */
+  /** Index into the input values. */
   readonly index: number;
   readonly x: number;
   readonly y: number;
@@ -10,14 +10,13 @@ export interface Dot {
 
 export interface Dots {
   readonly radius: number;
-  /** By value, the smallest first; of one stack from the bottom up. */
+  /** Sorted by ascending value, and from bottom to top within a stack. */
   readonly dots: readonly Dot[];
 }
 
 const LARGEST_PX = 10;
 const SMALLEST_PX = 2;
 
-/** How many stand in each stack. */
 function heights(places: readonly number[], size: number): readonly number[] {
   const counts: number[] = [];
   for (const x of places) {
@@ -28,8 +27,8 @@ function heights(places: readonly number[], size: number): readonly number[] {
 }
 
 /**
- * As large as the tallest stack allows; where even the smallest dots are too many, they overlap. `x`: the place of a
- * value, px from the left.
+ * Makes the dots as large as the tallest stack allows. If even the smallest dots do not fit, they
+ * overlap. `x` maps a value to px from the left.
  */
 export function stackDots(
   values: readonly number[],
@@ -56,7 +55,7 @@ export function stackDots(
   };
 }
 
-/** The dot that is nearest to a place, by its number in the list; -1: there is none. */
+/** Returns an index into `dots`, or -1 if there are none. */
 export function nearestDot({ dots }: Dots, x: number, y: number): number {
   let best = -1;
   let least = Infinity;

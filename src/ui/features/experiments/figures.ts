@@ -1,4 +1,4 @@
-/** What is measured of many runs, as the page shows it: which figures there are, and what a run has of each. */
+/** The metrics that an experiment can show, and how to read each from a run's results. */
 import type { LabRow } from '../../../lab/batch';
 import type { LabReport, Measure, Metric } from '../../../lab/measures';
 import { measure, readMetric, readWorkloadMetric } from '../../../lab/measures';
@@ -6,9 +6,9 @@ import { measure, readMetric, readWorkloadMetric } from '../../../lab/measures';
 export interface Figure {
   readonly id: string;
   readonly isTime: boolean;
-  /** Of a whole run, and not of one election. */
+  /** True if the metric is measured over the whole run instead of one election. */
   readonly isWhole: boolean;
-  /** Its name among the figures of the workload; null: it is one of ours. */
+  /** The metric's name in the workload, or null for a built-in metric. */
   readonly own: string | null;
   /** `Infinity` if the run never recovered; null if it had no election. */
   readonly of: (row: LabRow) => number | null;
@@ -34,7 +34,7 @@ const FIGURES: readonly Figure[] = [
   defineFigure('splitBrainMs', true),
 ];
 
-/** Ours, and those of what the leader is for. */
+/** Returns the built-in metrics followed by the workload's. */
 export function figuresOf({ measures }: LabReport): readonly Figure[] {
   const own = Object.keys(measures.workload ?? {}).map((name): Figure => ({
     id: `workload.${name}`,

@@ -1,4 +1,4 @@
-/** Many runs from the page: with stand-ins for its workers, which do the same jobs in this thread. */
+/** Tests experiments with fake workers that run the same jobs on the main thread. */
 import { beforeEach, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
@@ -26,7 +26,7 @@ const ORDER: Order = {
   over: null,
 };
 
-/** Answers after a turn, as a worker does. */
+/** Responds asynchronously, like a real worker. */
 function hand(answer: (job: never) => Promise<unknown> = LAB_JOBS.compare): Hand {
   const self: Hand = {
     onmessage: null,
@@ -51,7 +51,7 @@ const crewOf =
 
 beforeEach(() => manyStore.setState({ points: [], progress: null, isStopped: false }));
 
-it('gives the same whatever the number of workers, every run with a leader that crashed', async () => {
+it("gives the same results for any number of workers, with a leader crash in every run", async () => {
   await makeRuns(
     ORDER,
     crewOf(() => hand(), 1),
@@ -71,7 +71,7 @@ it('gives the same whatever the number of workers, every run with a leader that 
   expect(manyStore.getState().progress).toBeNull();
 });
 
-it('changes one thing step by step, and puts clusters under the same faults', async () => {
+it("sweeps a parameter, and applies the same faults to compared clusters", async () => {
   await makeRuns(
     { ...ORDER, runs: 10, over: { name: 'nodes', values: [3, 7] } },
     crewOf(() => hand()),
@@ -93,7 +93,7 @@ it('changes one thing step by step, and puts clusters under the same faults', as
   );
 });
 
-it('measures what the leader is for, and counts the runs in which a promise broke', async () => {
+it("measures workload metrics and counts the runs that violate a property", async () => {
   const scenario: Scenario = {
     ...CRASH,
     nodes: 3,
@@ -121,7 +121,7 @@ it('measures what the leader is for, and counts the runs in which a promise brok
   ]);
 });
 
-it('keeps what is known when somebody stops it', async () => {
+it("keeps the partial results when stopped", async () => {
   let done = 0;
   const slow = async (job: never): Promise<unknown> => {
     if (done++ === 5) stopRuns();
@@ -137,7 +137,7 @@ it('keeps what is known when somebody stops it', async () => {
   expect(points[0]?.report.perRun).toHaveLength(5);
 });
 
-it('says what is wrong with a value, and why a job failed', async () => {
+it("reports invalid sweep values and failed jobs", async () => {
   await makeRuns(
     { ...ORDER, over: { name: 'nodes', values: [3, -1] } },
     crewOf(() => hand()),

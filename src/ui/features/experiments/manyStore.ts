@@ -1,6 +1,6 @@
 /**
- * A run made again and again with other seeds, and, if asked for, with one thing changed step by step. What came of
- * it stays while the page stands, so that one can look at a run and come back.
+ * Runs a scenario with many seeds, optionally as a parameter sweep. Results are kept for the
+ * lifetime of the page, so that the user can inspect a run and return.
  */
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, Json } from '../../../engine/protocol';
@@ -17,45 +17,46 @@ import { makeStartReachable } from '../../../session/comparedStart';
 import type { Crew } from './crew';
 import { createCrew } from './crew';
 
-/** What runs: one cluster, or several that are compared. */
 export interface Cluster {
   readonly name: string;
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
 }
 
-/** What is asked for. */
 export interface Order {
-  /** At least one. What is done to the first is done to all. */
+  /** At least one cluster. The first cluster's faults are applied to all. */
   readonly clusters: readonly Cluster[];
   readonly runs: number;
-  /** The faults come at another instant in every run, within a period of the cluster's routine. */
+  /**
+   * Shifts the faults in each run by a random offset within one period of the cluster's routine
+   * traffic.
+   */
   readonly varies: boolean;
-  /** What is promised is checked in every run. */
+  /** Checks the algorithm's properties in every run. */
   readonly judged: boolean;
-  /** What of the first cluster is changed step by step; null: nothing is. */
+  /** The parameter of the first cluster to sweep and its values, or null for no sweep. */
   readonly over: { readonly name: string; readonly values: readonly Json[] } | null;
 }
 
-/** All runs of one cluster, or with one value. */
+/** The results of all runs for one cluster or one sweep value. */
 export interface Point {
-  /** Null where nothing is changed. */
+  /** The sweep value, or null without a sweep. */
   readonly value: Json;
   readonly name: string;
   readonly report: ClusterReport;
 }
 
 export interface ManyState {
-  /** The share that is done, 0..1; null: nothing is going on. */
+  /** Fraction of the work that is done, or null if no experiment is running. */
   readonly progress: number | null;
   readonly points: readonly Point[];
   readonly over: string | null;
-  /** Somebody did not want to wait. */
+  /** True if the user stopped the experiment early. */
   readonly isStopped: boolean;
   /** Runs that the simulator stopped at one of its limits. */
   readonly limited: readonly Stopped[];
   readonly problems: readonly Problem[];
-  /** Why the runs could not be made. */
+  /** The error message if the experiment failed. */
   readonly failed: string | null;
 }
 
@@ -71,7 +72,10 @@ const NOTHING: ManyState = {
 
 export const manyStore = createStore<ManyState>(() => NOTHING);
 
-/** What a scenario does not say and an algorithm can draw is drawn: the order of a ring. */
+/**
+ * Sets unspecified parameters to `random` where the algorithm supports it, such as the order of a
+ * ring.
+ */
 function leftToChance({ scenario, algorithm }: Cluster): Scenario {
   // Shuffling the IDs would leave the initial leader with an ID that cannot win.
   if (scenario.initial?.leader !== undefined) return scenario;
@@ -87,7 +91,7 @@ interface Planned extends Cluster {
   readonly value: Json;
 }
 
-/** What is to run, under the same faults; or what is wrong with a value. */
+/** Returns the scenarios to run, all under the same faults, or the validation errors. */
 export function plan({ clusters, varies, over }: Order): {
   readonly planned: readonly Planned[];
   readonly problems: readonly Problem[];
@@ -119,17 +123,17 @@ export function plan({ clusters, varies, over }: Order): {
   return { planned: fits, problems: [] };
 }
 
-/** The one that is at work. */
 let crew: Crew | null = null;
 
-/** Makes all runs; what was there before is gone at once. */
+/** Starts an experiment, discarding any previous results immediately. */
 export async function makeRuns(order: Order, start = createCrew): Promise<void> {
   crew?.stop();
   crew = null;
   const { planned, problems } = plan(order);
   if (problems.length > 0) return manyStore.setState({ ...NOTHING, problems });
   const seeds = { runs: order.runs, firstSeed: 1 };
-  // Clusters that are compared wait for each other; values have nothing to do with each other.
+  // Compared clusters run together, because their faults wait for all leaders. Sweep values are
+  // independent.
   const groups = order.over === null ? [planned] : planned.map((one) => [one]);
   const jobs = seedRanges(seeds).length * groups.length;
   let done = 0;
@@ -171,7 +175,7 @@ export async function makeRuns(order: Order, start = createCrew): Promise<void> 
   manyStore.setState({ progress: null });
 }
 
-/** Whoever waits no longer gets what is known by now. */
+/** Stops the experiment and keeps the results so far. */
 export function stopRuns(): void {
   if (crew === null) return;
   manyStore.setState({ isStopped: true });

@@ -1,4 +1,4 @@
-/** What was done by hand in one run means the same in a run with another seed. */
+/** Tests that manual commands from one run mean the same under another seed. */
 import { beforeEach, expect, it } from 'vitest';
 import { algorithm } from '../../../algorithms/raft/index';
 import { loadProperties } from '../../../properties/registry';
@@ -18,7 +18,7 @@ beforeEach(async () => {
   others = session.world.ids.filter((id) => id !== leader);
 });
 
-it('calls whoever led the leader, and whoever fell as such the crashed one', () => {
+it("replaces the leader's ID with \"leader\", and with \"crashed\" when it is restarted", () => {
   session.act({ do: 'crash', node: leader });
   session.seekUs(2_000_000);
   session.act({ do: 'restart', node: leader });
@@ -28,7 +28,7 @@ it('calls whoever led the leader, and whoever fell as such the crashed one', () 
   ]);
 });
 
-it('leaves others their names, and cuts off as many as there were', () => {
+it("keeps other node IDs and the size of a partition", () => {
   const [one = '', two = '', ...rest] = others;
   session.act({ do: 'crash', node: two });
   session.act({ do: 'partition', groups: [[leader, one], rest] });
@@ -38,7 +38,7 @@ it('leaves others their names, and cuts off as many as there were', () => {
   ]);
 });
 
-it('lets the leader sleep as long as it did', () => {
+it("preserves the duration of the leader's pause", () => {
   session.act({ do: 'pause', node: leader });
   session.seekUs(1_600_000);
   session.act({ do: 'resume', node: leader });

@@ -1,6 +1,6 @@
 /**
- * What was done in one run, so that it means the same in any other: whoever led at that moment is called the leader,
- * because with another seed somebody else does. The instants of the run become those of its script.
+ * Rewrites a run's manual commands as a script that means the same under any seed. A node that led
+ * at the time becomes `leader`, because another seed elects a different node.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Command, Target } from '../../../scenario/types';
@@ -13,7 +13,7 @@ function leaderAt({ reigns }: Session, event: number): NodeId | null {
   return reign?.leader ?? null;
 }
 
-/** Groups with the leader in one of them: it, so many others, and the rest. */
+/** Describes a partition as the leader with the same number of other nodes, and the rest. */
 function groupsOf(groups: readonly (readonly Target[])[], leader: NodeId): readonly Target[][] {
   const [own = []] = groups.filter((group) => group.includes(leader));
   return [own.map((node) => (node === leader ? 'leader' : 'any')), ['rest']];
@@ -33,7 +33,10 @@ function retold(command: Command, leader: NodeId | null, fallen: Set<Target>): C
   return { ...command, node: 'leader' } as Command;
 }
 
-/** A pause of the leader lasts as long as it did, because nobody can say later whom it was. */
+/**
+ * A leader's pause and its resume become one timed pause, because the paused node cannot be
+ * identified later.
+ */
 function pauseMs({ command, us }: CommandRecord, later: readonly CommandRecord[]): number | null {
   if (command.do !== 'pause' || command.forMs !== undefined) return null;
   const end = later.find((one) => one.command.do === 'resume' && one.command.node === command.node);

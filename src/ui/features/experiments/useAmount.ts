@@ -1,4 +1,7 @@
-/** How a figure of many runs is written: a time with its unit, anything else as a number; and what it is called. */
+/**
+ * Hooks that format an experiment metric's name and values. Times get a unit, and other values are
+ * plain numbers.
+ */
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
 import { number } from '../../../i18n/format';
@@ -15,7 +18,10 @@ export function useAmount({ isTime }: Figure): (value: number) => string {
   };
 }
 
-/** The workload has words for its own figures; they go on where a number stands. */
+/**
+ * A workload's metric labels are written to follow a number, so they are adapted here for use as
+ * names.
+ */
 export function useFigureName(): (figure: Figure) => string {
   const { t } = useTranslation();
   const { algorithm } = useApp().session;

@@ -1,4 +1,4 @@
-/** The events of a part of the run as text, in a file for each format. */
+/** Exports the events in a time range as text, with a button for each format. */
 import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';

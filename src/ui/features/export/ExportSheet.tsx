@@ -1,4 +1,6 @@
-/** What can be taken along from a run for slides and papers: a picture, an animation, its events as text. */
+/**
+ * The Export dialog: saves a run as an image, an animation or a text log, for slides and papers.
+ */
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -18,7 +20,6 @@ import './export.css';
 
 addPageTexts(exportTexts);
 
-/** The colours in which the page is shown. */
 function useShownLook(): Look {
   const theme = useStore(pageStore, (state) => state.theme);
   return shownTheme(theme, useDarkSystem());
@@ -27,7 +28,7 @@ function useShownLook(): Look {
 export function ExportSheet(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  // Whatever is taken along is of one instant.
+  // Pause, so that all exports show the same moment.
   useEffect(() => app.controls.pause(), [app]);
   const [look, setLook] = useState(useShownLook());
   return (

@@ -1,4 +1,4 @@
-/** A part of the run as an animation: in which format, how long, and how far it is. */
+/** Exports a time range as an animation, and shows the format choice, duration and progress. */
 import type { ReactNode } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -15,7 +15,7 @@ import { SECONDS_MAX } from './frames';
 import type { Part } from './part';
 import { stageLook } from './stageLook';
 
-/** What this browser can make; asked for once. */
+/** Returns the animation formats that this browser can encode. */
 function useKinds(): readonly FilmKind[] {
   const [kinds, setKinds] = useState<readonly FilmKind[]>(['gif']);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** A still picture: what it shows, how it will look, and as which file it is saved. */
+/** Exports a still image, with options for its content, theme and file format. */
 import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
@@ -23,7 +23,6 @@ interface PictureProps {
   readonly onLook: (look: Look) => void;
 }
 
-/** The picture as text, as it is asked for. */
 function drawn(
   app: App,
   subject: Subject | 'comparison',
@@ -129,7 +128,7 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
   );
 }
 
-/** The very file that would be saved. */
+/** Displays the exact SVG that would be saved. */
 function Preview({ svg }: { readonly svg: string }): ReactNode {
   const { t } = useTranslation();
   const image = useRef<HTMLImageElement>(null);

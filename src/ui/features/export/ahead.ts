@@ -1,11 +1,14 @@
-/** What is asked of a run may lie after what is known of it. */
+/** Lets an export read a range of the run that has not been computed yet. */
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
 
-/** More than this is nobody kept waiting for. */
+/** Limits how long the page can be blocked. */
 const EVENTS_MAX = 100_000;
 
-/** Computes a run on for as long as `read` looks at it; afterwards no more is known, and shown, than before. */
+/**
+ * Computes the run up to `toUs` for the duration of `read`, then discards the extra events so that
+ * the UI does not show them.
+ */
 export function lookAhead<T>(session: Session, toUs: Micros, read: () => T): T {
   const { frontier } = session;
   session.computeTo(toUs, EVENTS_MAX);

@@ -1,4 +1,4 @@
-/** Charts that stand on the page become one picture: what the browser has drawn is read back. */
+/** Exports the charts on the page as one image, by reading their SVG back from the DOM. */
 import type { Chart } from '../../../export/chart';
 import { chartsPicture } from '../../../export/chart';
 import type { Style } from '../../../export/sheet';
@@ -27,7 +27,7 @@ export interface ChartOrder {
   readonly within: Element;
   readonly name: string;
   readonly title: string;
-  /** How it is to be read; null: as the sheet says. */
+  /** Explains how to read the chart. Null uses the text shown in the dialog. */
   readonly how: string | null;
   /** Sentences to print after `how`. */
   readonly notes: readonly string[];
@@ -35,7 +35,7 @@ export interface ChartOrder {
   readonly as: 'svg' | 'png';
 }
 
-/** A chart is as wide as a sheet of the page; on a slide it is to be read, too. */
+/** Charts are sized for a dialog, so enlarge them to be readable on a slide. */
 const SCALE = 1.5;
 
 export async function saveCharts({

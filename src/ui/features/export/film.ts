@@ -1,6 +1,6 @@
 /**
- * Makes an animation while the page goes on: one picture after the other, with a pause between them. There is one at a
- * time; it goes on when its sheet is closed, and says so when it is there.
+ * Encodes an animation in the background, yielding to the page between frames. Only one export runs
+ * at a time. It continues after the dialog closes, and shows a notice when done.
  */
 import { createStore } from 'zustand/vanilla';
 import { SLIDE } from '../../../export/picture';
@@ -13,7 +13,7 @@ import type { VideoKind } from './video';
 
 export type FilmKind = VideoKind | 'gif';
 
-/** Takes what stands on the canvas as the next picture. */
+/** `add` appends the canvas's current content as a frame of the given duration. */
 export interface Encoder {
   readonly add: (seconds: number) => Promise<void>;
   readonly finish: () => Promise<Blob>;
@@ -22,21 +22,24 @@ export interface Encoder {
 
 interface Making {
   readonly name: string;
-  /** 0 to 1. */
+  /** Progress from 0 to 1. */
   readonly share: number;
 }
 
 export const filmStore = createStore<{ readonly making: Making | null }>(() => ({ making: null }));
 
-/** Pictures a second; a GIF counts in hundredths of a second, and grows with each. */
+/**
+ * Frames per second. GIF delays are in hundredths of a second, and every frame adds to the file
+ * size.
+ */
 const PER_SECOND = { mp4: 25, webm: 25, gif: 12.5 } as const;
-/** A GIF is half as large as a video, each way. */
+/** GIFs are rendered smaller than videos. */
 const GIF_SCALE = 0.75;
 
 export interface Order extends Shown {
   readonly kind: FilmKind;
   readonly name: string;
-  /** How long it will be, about. */
+  /** Approximate duration of the animation. */
   readonly seconds: number;
 }
 
@@ -45,13 +48,12 @@ async function encoderFor(kind: FilmKind, canvas: HTMLCanvasElement): Promise<En
   return (await import('./video')).videoEncoder(kind, canvas);
 }
 
-/** Which kinds this browser can make. */
 export async function filmKinds(): Promise<readonly FilmKind[]> {
   const { videoKinds } = await import('./video');
   return [...(await videoKinds(SLIDE)), 'gif'];
 }
 
-/** The one that is wanted; another order or a cancel takes its place. */
+/** A new request or a cancellation replaces this, which stops the running export. */
 let wanted: Order | null = null;
 
 export function cancelFilm(): void {
@@ -59,7 +61,7 @@ export function cancelFilm(): void {
   filmStore.setState({ making: null });
 }
 
-/** The animation as a file; null if it was cancelled. */
+/** Returns null if the export was canceled. */
 async function film(order: Order): Promise<Blob | null> {
   const { kind, name, seconds } = order;
   const perSecond = PER_SECOND[kind];
@@ -74,7 +76,7 @@ async function film(order: Order): Promise<Blob | null> {
   try {
     let drawn = 0;
     for await (const svg of framesOf(order, perSecond, isWanted)) {
-      // The one before stands until there is another; the last one longer.
+      // Each frame is encoded once the next is ready, because the last one gets a longer duration.
       if (drawn > 0) await encoder.add(1 / perSecond);
       await drawSvg(svg, canvas);
       if (!isWanted()) break;
@@ -102,7 +104,7 @@ export async function makeFilm(order: Order): Promise<void> {
     saveBlob(order.name, blob);
     notify({ key: 'export.made', values: { name: order.name }, tone: 'done', way: null });
   } catch (error) {
-    // Nobody is waiting for a canceled animation.
+    // Ignore errors from a canceled export.
     if (wanted === order) throw error;
   } finally {
     if (wanted === order) cancelFilm();

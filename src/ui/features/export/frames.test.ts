@@ -1,4 +1,4 @@
-/** Shows that an animation is the run itself, at the pace of the page, from its first instant to its last. */
+/** Tests that an animation covers its whole time range at the pace of normal playback. */
 import { describe, expect, it } from 'vitest';
 import { loadProperties } from '../../../properties/registry';
 import { EVENTFUL, sessionOf } from '../../../scene/testing/runs';
@@ -28,8 +28,8 @@ async function pictures(order: Shown, perSecond: number, isWanted = () => true) 
 
 const sentences = (svg: string): string => /<desc>([^<]*)</.exec(svg)?.[1] ?? '';
 
-describe('the pictures of an animation', () => {
-  it('go from one end to the other, slow where votes fly, and are the same every time', async () => {
+describe("animation frames", () => {
+  it("cover the range at the automatic pace and are deterministic", async () => {
     const order = await shown();
     const all = await pictures(order, 10);
     const run = await sessionOf(EVENTFUL);
@@ -43,16 +43,16 @@ describe('the pictures of an animation', () => {
     expect(await pictures(order, 10)).toEqual(all);
   });
 
-  it('go evenly at a pace that somebody chose', async () => {
+  it("advance evenly at a fixed pace", async () => {
     expect(await pictures(await shown({ pace: 100 }), 10)).toHaveLength(20);
   });
 
-  it('end where nobody wants them any more', async () => {
+  it("stop when the export is canceled", async () => {
     expect(await pictures(await shown(), 10, () => false)).toEqual([]);
   });
 });
 
-it('does not walk through hours to say that they are too long', async () => {
+it("detects an overlong range without stepping through it", async () => {
   const run = await sessionOf();
   const hour = { fromUs: 0, toUs: 3_600_000_000, pace: 'auto' as const };
   expect(secondsOf(run, hour)).toBeGreaterThan(SECONDS_MAX);

@@ -1,6 +1,6 @@
 /**
- * The pictures of an animation, one after the other, drawn from virtual time and not from the screen: a run of its own goes
- * at the pace at which the page would play it, and stands for a moment at the end.
+ * Renders an animation's frames from a separate session instead of capturing the screen. The
+ * session advances at the pace of normal playback, and the last frame is held briefly.
  */
 import type { Algorithm, Micros } from '../../../engine/protocol';
 import { captionOf } from '../../../export/caption';
@@ -36,24 +36,28 @@ export interface Shown extends Stretch {
   readonly stage: StageLook;
 }
 
-/** How long the last picture stands, so that one sees how it ends. */
+/** How long the last frame is held, so that viewers can see the outcome. */
 export const REST_SECONDS = 1.5;
 
-/** A longer animation is no animation for a slide any more. */
+/** Longer animations are impractical for slides. */
 export const SECONDS_MAX = 60;
 
-/** How long a stretch of a run that is known takes to be played; more than `SECONDS_MAX` is only found to be more. */
+/**
+ * Returns the playback duration of a computed range. Above `MAX_ANIMATION_SECONDS` the result may
+ * be only a lower bound.
+ */
 export function secondsOf(run: RunView, { fromUs, toUs, pace }: Stretch): number {
   if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + REST_SECONDS;
   const { routineUs } = run.algorithm.face.periods(run.params);
-  // No slower than it is while nothing happens; to walk through hours would take its time.
+  // Check a cheap lower bound first, based on the idle pace, because stepping through hours of a
+  // run is slow.
   const least = (toUs - fromUs) / routineUs;
   return (least > SECONDS_MAX ? least : wallSeconds(run, fromUs, toUs)) + REST_SECONDS;
 }
 
 const EVENTS_AT_A_TIME = 500;
 
-/** Computes the run up to the end of the stretch, a little at a time; null if nobody wants it any more. */
+/** Computes the run to the end of the range in slices. Returns null if the export is canceled. */
 async function runTo(shown: Shown, isWanted: () => boolean): Promise<Session | null> {
   const session = createSession(shown.scenario, shown.algorithm);
   const isThere = await inSlices(() => session.computeTo(shown.toUs, EVENTS_AT_A_TIME), isWanted);
@@ -62,7 +66,7 @@ async function runTo(shown: Shown, isWanted: () => boolean): Promise<Session | n
   return session;
 }
 
-/** Each picture as an SVG; so many a second. The last one stands for `REST_SECONDS`. */
+/** Yields `perSecond` SVG frames per second of animation. */
 export async function* framesOf(
   shown: Shown,
   perSecond: number,

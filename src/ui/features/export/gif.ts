@@ -1,17 +1,19 @@
-/** Pictures become a GIF. Only what has changed is written: the rest of a picture stays see-through. */
+/**
+ * Encodes frames as a GIF. Each frame stores only the pixels that changed, and the rest are
+ * transparent.
+ */
 import { GIFEncoder, applyPalette, quantize, snapColorsToPalette } from 'gifenc';
 import type { Encoder } from './film';
 
-/** One place of the palette is for what stays. */
+/** One palette entry is reserved for unchanged pixels. */
 const COLOURS = 255;
 const STAYS = 255;
 
-/** So many colours fill the areas of a picture; they must not change by a shade from one to the next. */
+/** This many dominant colors are kept exact, so that large areas do not flicker between frames. */
 const AREAS = 16;
-/** A colour of the palette that is so near to one of an area is meant to be that. */
+/** A palette color within this distance of a dominant color is snapped to it. */
 const NEAR = 8;
 
-/** The colours that most of a picture is painted in. */
 function areasOf(pixels: Uint32Array): readonly (readonly number[])[] {
   const counts = new Map<number, number>();
   for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);

@@ -1,4 +1,4 @@
-/** What is used of gifenc, which comes without types. */
+/** Types for the parts of gifenc that Conclave uses. The package ships none. */
 declare module 'gifenc' {
   type Palette = number[][];
   type Colours = 'rgb565' | 'rgb444' | 'rgba4444';
@@ -15,7 +15,7 @@ declare module 'gifenc' {
     format?: Colours,
   ): Uint8Array;
 
-  /** Puts known colours in place of those in the palette that are no further away than `threshold`. */
+  /** Replaces palette colors with `known` colors that are within `threshold`. */
   export function snapColorsToPalette(
     palette: Palette,
     known: readonly (readonly number[])[],
@@ -24,11 +24,11 @@ declare module 'gifenc' {
 
   interface Frame {
     readonly palette: Palette;
-    /** Wall ms. */
+    /** Frame duration in ms. */
     readonly delay: number;
     readonly transparent: boolean;
     readonly transparentIndex: number;
-    /** 1: the next frame is laid over it. */
+    /** Disposal method 1 draws the next frame on top of this one. */
     readonly dispose: 1;
   }
 

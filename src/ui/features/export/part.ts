@@ -1,4 +1,4 @@
-/** The part of a run that is animated or written down: the loop, else what is worth seeing. */
+/** The time range of a run to export as an animation or event log. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Range } from '../../../export/events';
@@ -10,11 +10,11 @@ import { secondsOf } from './frames';
 
 export interface Part extends Range {
   readonly isLoop: boolean;
-  /** How long it takes to be played, wall seconds. */
+  /** Playback duration in wall-clock seconds. */
   readonly seconds: number;
 }
 
-/** The loop, or what is worth seeing around the playhead. */
+/** Returns the marked loop, or else a default range around the playhead. */
 export function usePart(): Part {
   const { session, stores } = useApp();
   const loop = useStore(stores.time, (state) => state.loop);
@@ -24,7 +24,7 @@ export function usePart(): Part {
     const marked = wholeLoop(stores.time);
     const { fromUs, toUs } = marked ?? usualRange(session);
     return lookAhead(session, toUs, () => {
-      // A run may end before.
+      // The run may end before the range does.
       const range = { fromUs, toUs: Math.min(toUs, session.frontier.us) };
       return { ...range, isLoop: marked !== null, seconds: secondsOf(session, { ...range, pace }) };
     });

@@ -1,6 +1,6 @@
-/** From an SVG that stands alone to pixels. The browser draws it; nothing is fetched. */
+/** Rasterizes a self-contained SVG in the browser, with no network requests. */
 
-/** Draws an SVG as large as the canvas. Rejects where the browser cannot draw it. */
+/** Scales the SVG to fill the canvas. Rejects if the browser cannot render it. */
 export async function drawSvg(svg: string, canvas: HTMLCanvasElement): Promise<void> {
   const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   try {
@@ -16,7 +16,7 @@ export async function drawSvg(svg: string, canvas: HTMLCanvasElement): Promise<v
   }
 }
 
-/** Twice as many pixels as it is wide: sharp on a large screen, and in print. */
+/** Render at double resolution, so that the image is sharp on large screens and in print. */
 const SHARP = 2;
 
 const SIZE = /^<svg [^>]*?width="([\d.]+)" height="([\d.]+)"/;

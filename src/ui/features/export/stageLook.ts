@@ -1,9 +1,12 @@
-/** What a person has chosen of how a stage is looked at, for its pictures. */
+/** Reads the user's view settings for a stage, for use in exported images. */
 import type { StageLook } from '../../../export/stage';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 
-/** A closer look is one at a stage of that very size, so `asSeen` alone has it. */
+/**
+ * The zoom only makes sense at the stage's on-screen size, so it is omitted unless `includeZoom` is
+ * set.
+ */
 export function stageLook({ stores }: App, asSeen = false): StageLook {
   const { messages, positions, zoom, named } = stores.view.getState();
   const { plainLabels } = pageStore.getState();

@@ -1,4 +1,4 @@
-/** Pictures become a video: WebM or MP4, as far as this browser can encode them. */
+/** Encodes frames as WebM or MP4, depending on the browser's codec support. */
 import {
   BufferTarget,
   CanvasSource,
@@ -11,7 +11,7 @@ import {
 import type { VideoCodec } from 'mediabunny';
 import type { Encoder } from './film';
 
-/** What players outside of a browser read, too: a slide takes an MP4 only with the first. */
+/** Codecs that also play outside browsers. Slide software only accepts MP4 with AVC. */
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8'] } as const satisfies {
   readonly [kind: string]: readonly VideoCodec[];
 };
@@ -23,7 +23,6 @@ const codecFor = (
   size: { readonly width: number; readonly height: number },
 ): Promise<VideoCodec | null> => getFirstEncodableVideoCodec([...CODECS[kind]], size);
 
-/** Which of them this browser can make. */
 export async function videoKinds(size: {
   readonly width: number;
   readonly height: number;

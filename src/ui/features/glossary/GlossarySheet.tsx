@@ -1,4 +1,4 @@
-/** The list of all entries, in the order of the alphabet, with a field to find one. */
+/** The Glossary dialog: all entries in alphabetical order, with a search field. */
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -23,7 +23,7 @@ export function GlossarySheet(): ReactNode {
   }))
     .filter(({ name, text }) => `${name} ${text}`.toLowerCase().includes(wanted))
     .sort((a, b) => {
-      // What is looked for by its name stands before what only mentions it.
+      // Entries whose name matches come before entries that only mention the query.
       const named =
         Number(b.name.toLowerCase().includes(wanted)) -
         Number(a.name.toLowerCase().includes(wanted));

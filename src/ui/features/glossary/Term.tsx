@@ -1,13 +1,13 @@
 /**
- * One word that leads to its entry: underlined, reached by Tab, opened by rest, focus, key, click or tap.
- * A word that leaves the page while it has the focus hands it to the text it stood in.
+ * An underlined, focusable term that opens its glossary entry on hover, focus, key press, click or
+ * tap. If it unmounts while focused, focus moves to the surrounding text.
  */
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useLayoutEffect, useRef } from 'react';
 import { closeTerm, openTerm, termStore } from './openTerm';
 
 export interface TermProps {
-  /** Id of the entry. */
+  /** ID of the glossary entry. */
   readonly id: string;
   readonly children: ReactNode;
 }

@@ -18,7 +18,9 @@ addPageTexts(glossaryTexts);
 const GAP_PX = 8;
 const EDGE_PX = 8;
 
-/** Beside the word: above it if there is room, never over the edge of the window. */
+/**
+ * Places the card above the term if it fits, otherwise below, and always within the window's width.
+ */
 function place(box: HTMLElement, at: DOMRect): void {
   const { width, height } = box.getBoundingClientRect();
   const left = Math.min(window.innerWidth - width - EDGE_PX, Math.max(EDGE_PX, at.left));

@@ -1,6 +1,6 @@
 /**
- * Opens an entry of the glossary at a word that is pointed at, reached or pressed. It stays while it is read,
- * whatever becomes of the word: captions change, an entry that was pressed does not.
+ * Shows a glossary card for the term that is hovered, focused or clicked. A card opened by a click
+ * stays open even if the caption changes.
  */
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -8,7 +8,7 @@ import { useStore } from 'zustand';
 import { closeTerm, openTerm, termStore } from './openTerm';
 import { TermCard } from './TermCard';
 
-/** Wall ms of rest before an entry opens, and before it goes once the pointer has left. */
+/** Hover delay before a card opens. `CLOSE_DELAY_MS` applies after the pointer leaves. */
 const REST_MS = 300;
 const LEAVE_MS = 250;
 
@@ -18,7 +18,7 @@ export function TermHost(): ReactNode {
   return open === null ? null : <TermCard open={open} />;
 }
 
-/** The word under an event, and whether the event is inside the open entry. */
+/** Returns the term that an event targets, and whether the event is inside the open card. */
 function aimOf({ target }: Event): { readonly word: Element | null; readonly inside: boolean } {
   if (!(target instanceof Element)) return { word: null, inside: false };
   return { word: target.closest('.term'), inside: target.closest('.term-card') !== null };
@@ -27,7 +27,9 @@ function aimOf({ target }: Event): { readonly word: Element | null; readonly ins
 function useListening(): void {
   useEffect(() => {
     let timer = 0;
-    /** The word whose entry Escape has just closed: the focus comes back to it, the entry does not. */
+    /**
+     * The term whose card Escape just closed. Focus returns to it, which must not reopen the card.
+     */
     let dismissed: Element | null = null;
     const later = (ms: number, act: () => void): void => {
       window.clearTimeout(timer);
@@ -38,7 +40,10 @@ function useListening(): void {
       const { open } = termStore.getState();
       if (id !== null && word.isConnected && open?.by !== 'press') openTerm(word, id, by);
     };
-    /** Where the pointer was last: a text that comes to lie under it has not been pointed at. */
+    /**
+     * The last pointer position. Text that appears under a stationary pointer does not count as
+     * hovered.
+     */
     let [restX, restY] = [-1, -1];
     const move = ({ clientX, clientY }: PointerEvent): void => {
       [restX, restY] = [clientX, clientY];
@@ -71,7 +76,7 @@ function useListening(): void {
       event.preventDefault();
       event.stopPropagation();
       dismissed = open.by === 'press' && open.byKey ? open.trigger : null;
-      // The pointer still rests on the word: that must not open it again.
+      // The pointer is still over the term, so cancel any pending hover.
       window.clearTimeout(timer);
       closeTerm();
     };

@@ -1,4 +1,4 @@
-/** Text in which the field's terms are underlined and open their entry of the glossary. */
+/** Renders text with its technical terms underlined and linked to the glossary. */
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { termForms } from '../../../i18n/en/termForms';
@@ -8,9 +8,10 @@ import './glossary.css';
 
 const find = termFinder(formsOf(termForms));
 
-/** The text, with the first use of each of the field's terms leading to its entry. */
+/** Only the first occurrence of each term is linked. */
 export function WithTerms({ text }: { readonly text: string }): ReactNode {
-  // A term keeps its element while it stands in one text after another: the focus stays on it.
+  // Keying by term ID keeps the element, and its focus, when consecutive texts contain the same
+  // term.
   return find(text).map(({ text: piece, id }, index) =>
     id === null ? (
       <Fragment key={`text ${index}`}>{piece}</Fragment>

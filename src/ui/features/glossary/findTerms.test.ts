@@ -1,4 +1,7 @@
-/** Shows that terms are found by the catalogue's forms, once each, and that every entry is whole. */
+/**
+ * Tests that each term is matched once by its word forms, and that every glossary entry is
+ * complete.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
@@ -26,7 +29,7 @@ describe('terms in running text', () => {
     expect(pieces[1]).toEqual({ text: 'term', id: 'term' });
   });
 
-  it('leave the text as it was', () => {
+  it("leave the text unchanged", () => {
     for (const text of Object.values(texts)) {
       expect(
         find(text)
@@ -36,7 +39,7 @@ describe('terms in running text', () => {
     }
   });
 
-  it('take the forms for words, not for patterns', () => {
+  it("treat word forms as literal text, not as patterns", () => {
     const odd = termFinder(new Map([['a', ['a.b (c)?']]]));
     expect(odd('x a.b (c)? y')).toHaveLength(3);
     expect(odd('x aXb c y')).toHaveLength(1);
@@ -56,12 +59,12 @@ describe('the glossary', () => {
     }
   });
 
-  it('gives no form to two entries', () => {
+  it("has no word form shared by two entries", () => {
     const all = [...forms.values()].flat();
     expect(all.length).toBe(new Set(all.map((form) => form.toLowerCase())).size);
   });
 
-  it('explains the words of the field that the sentences use', () => {
+  it("covers the technical terms used in captions", () => {
     const said = [texts, raft.face.texts.en, bully.face.texts.en].flatMap((each) =>
       Object.values(each),
     );

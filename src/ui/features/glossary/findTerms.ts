@@ -1,25 +1,22 @@
-/**
- * Finds the field's terms in running text, by the forms that the catalogue gives for each. Knows nothing
- * of the page: text in, pieces out.
- */
+/** Finds glossary terms in text, using the word forms listed for each term. */
 
-/** A piece of a text: plain, or a term by its id. */
+/** A segment of text. `id` is the glossary ID, or null for plain text. */
 export interface Piece {
   readonly text: string;
   readonly id: string | null;
 }
 
-/** The words of each term in running text. */
+/** Maps each term ID to the word forms that match it. */
 export type Forms = ReadonlyMap<string, readonly string[]>;
 
-/** Splits a text into pieces; only the first use of a term is one of its own. */
+/** Splits a text into segments. Only the first occurrence of a term gets its own segment. */
 export type FindTerms = (text: string) => readonly Piece[];
 
 function escaped(form: string): string {
   return form.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 }
 
-/** Makes the finder for these forms: whole words, longer forms before shorter ones, any case. */
+/** Matches whole words case-insensitively, and prefers longer forms. */
 export function termFinder(forms: Forms): FindTerms {
   const ids = new Map<string, string>();
   for (const [id, words] of forms) for (const word of words) ids.set(word.toLowerCase(), id);
@@ -46,7 +43,7 @@ export function termFinder(forms: Forms): FindTerms {
   };
 }
 
-/** The forms of a catalogue: of each id its words, parted by bars. */
+/** Parses a catalog that lists each term's forms separated by `|`. */
 export function formsOf(catalogue: { readonly [id: string]: string }): Forms {
   return new Map(
     Object.entries(catalogue).map(([id, text]) => [id, text === '' ? [] : text.split('|')]),

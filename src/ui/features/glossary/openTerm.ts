@@ -1,15 +1,18 @@
-/** Which entry of the glossary is open, where, and how it was opened. Slow state, written by hand only. */
+/** Tracks which glossary card is open, where, and how it was opened. */
 import { createStore } from 'zustand/vanilla';
 import { getViewportRect } from '../../lib/cssZoom';
 
 export interface OpenTerm {
   readonly id: string;
-  /** The word it was opened from; it may have left the page since. */
+  /** The term element that opened the card. It may have been unmounted since. */
   readonly trigger: Element;
   readonly at: DOMRect;
-  /** `hover` and `focus` go with the pointer or the focus; `press` stays until it is closed. */
+  /**
+   * `hover` and `focus` cards close when the pointer or focus leaves. A `press` card stays until it
+   * is closed.
+   */
   readonly by: 'hover' | 'focus' | 'press';
-  /** Pressed by key: the entry takes the focus, and gives it back. */
+  /** True if opened by keyboard. The card then takes focus and returns it on close. */
   readonly byKey: boolean;
 }
 
@@ -32,7 +35,7 @@ export function openTerm(
   termStore.setState({ open });
 }
 
-/** Closes the entry; the focus goes back to the word if the entry had it. */
+/** Focus returns to the term if the card had it. */
 export function closeTerm(): void {
   const { open } = termStore.getState();
   if (open === null) return;

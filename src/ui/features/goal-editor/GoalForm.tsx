@@ -1,7 +1,7 @@
 /**
- * A goal that is put together like a sentence: what has to happen in a run, last or come to so much, joined by "and",
- * "or" and "then". It says at once whether the open run meets it. What it is given comes back unchanged until somebody
- * changes it, and every change gives a whole goal.
+ * Edits a goal as a sentence: events, lasting states and metric bounds, joined by "and", "or" and
+ * "then". It shows immediately whether the open run meets the goal. An unedited goal is preserved
+ * exactly, and every edit yields a valid goal.
  */
 import type { ReactNode } from 'react';
 import { useId, useRef, useState } from 'react';
@@ -23,12 +23,11 @@ import './conditions.css';
 addPageTexts(conditionTexts);
 
 export interface GoalFormProps {
-  /** What the goal is for. */
   readonly label: string;
-  /** Null: none is chosen. */
+  /** Null if no goal has been chosen. */
   readonly goal: Goal | null;
   readonly onChange: (goal: Goal | null) => void;
-  /** The place from which on the run is judged. */
+  /** The position from which the run is evaluated. */
   readonly from: Playhead;
 }
 
@@ -43,7 +42,7 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
     return line;
   };
   const change = (next: Goal | null): void => {
-    // What had the focus may be gone.
+    // The focused control may be removed along with its line.
     if (next === null || linesOf(next).length < (goal === null ? 0 : linesOf(goal).length)) {
       form.current?.focus();
     }

@@ -1,4 +1,4 @@
-/** A condition of any form: one line, lines that are joined, or the opposite of either. */
+/** Renders any goal recursively: a single condition, a combination of conditions, or a negation. */
 import { Ellipsis, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -13,22 +13,22 @@ import { PlainLine } from './PlainLine';
 
 export interface PartProps {
   readonly goal: Goal;
-  /** How many conditions it stands in. */
+  /** Nesting depth, which is 0 at the top level. */
   readonly level: number;
-  /** The line that has just been added. */
+  /** The condition that was just added, which receives focus. */
   readonly fresh: Goal | null;
-  /** A new line. */
+  /** Creates a default condition. */
   readonly begin: () => Goal;
-  /** Null: it is taken away. */
+  /** Called with null when the goal is removed. */
   readonly onChange: (goal: Goal | null) => void;
-  /** Adds a line after this one alone; null where the whole form has only this. */
+  /** Adds a condition combined with only this one. Null if that is not possible here. */
   readonly onAdd: ((joint: Joint) => void) | null;
-  /** Said of it from outside: it must not happen. */
+  /** True if the parent negates this goal. */
   readonly turned?: boolean;
   readonly onTurn?: () => void;
 }
 
-/** Why a line joined with this one would stand too deep; null: it would not. */
+/** Returns the message to show if one more level would exceed the nesting limit, or null. */
 export function useTooDeep(level: number, goal: Goal): string | null {
   const { t } = useTranslation();
   return level + depthOf(goal) < GOAL_DEPTH_MAX ? null : t('goal.tooDeep');
@@ -81,7 +81,6 @@ interface TurnProps {
   readonly onTurn: () => void;
 }
 
-/** Makes it the opposite, or what it was. */
 function Turn({ turned, reason, onTurn }: TurnProps): ReactNode {
   const { t } = useTranslation();
   const label = t(turned ? 'goal.turn.back' : 'goal.turn');
@@ -98,7 +97,7 @@ type LineProps = PartProps & {
   readonly onTurn: () => void;
 };
 
-/** One line, and behind a button what else can be made of it. */
+/** One condition, with a button that reveals more actions. */
 function Line(props: LineProps): ReactNode {
   const { goal, level, fresh, onAdd, turned, onTurn, onChange } = props;
   const { t } = useTranslation();
@@ -147,12 +146,12 @@ function Line(props: LineProps): ReactNode {
 
 interface AddProps {
   readonly label: string;
-  /** Why a line cannot be joined so; null: it can. */
+  /** For each operator, why it is disabled, or null if it is available. */
   readonly reasons: Readonly<Record<Joint, string | null>>;
   readonly onAdd: (joint: Joint) => void;
 }
 
-/** "Add a line: and, or, then". */
+/** Buttons that add a condition with "and", "or" or "then". */
 export function AddLine({ label, reasons, onAdd }: AddProps): ReactNode {
   const { t } = useTranslation();
   return (
@@ -173,7 +172,9 @@ export function AddLine({ label, reasons, onAdd }: AddProps): ReactNode {
   );
 }
 
-/** Lines with a word between them; the first of these words can be changed, and the others follow. */
+/**
+ * Conditions separated by an operator. The first operator is editable, and the others mirror it.
+ */
 function GoalLines(props: PartProps): ReactNode {
   const { goal, level, begin, onChange } = props;
   const { t } = useTranslation();

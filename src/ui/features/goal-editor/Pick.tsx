@@ -1,4 +1,4 @@
-/** One of several in a native list, named for those who do not see where it stands. */
+/** A native `<select>` used inside a goal sentence, with a label for screen readers. */
 import type { ReactNode } from 'react';
 
 export interface Picked {

@@ -1,4 +1,6 @@
-/** One condition as a sentence whose words can be chosen: `n3` `becomes the leader` `the second time`. */
+/**
+ * One condition as a sentence with editable parts: `n3` `becomes the leader` `for the 2nd time`.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { FIGURE_MAX } from '../../../lessons/limits';
@@ -78,7 +80,7 @@ function Who({ goal, choice, onChange }: Props & { readonly choice: Choice }): R
 }
 
 interface TimeProps {
-  /** What stands before it. */
+  /** The text shown before the field. */
   readonly words: string;
   readonly ms: number;
   readonly isMeant?: (ms: number) => boolean;
@@ -110,10 +112,13 @@ function Time({ words, ms, isMeant = () => true, onChange }: TimeProps): ReactNo
   );
 }
 
-/** More of the same are better counted by a figure. */
+/** Higher counts are better expressed as a metric. */
 const NTH_MAX = 20;
 
-/** Which message, which rule, which time; and from when on, where a document says so. */
+/**
+ * Selects the message type, rule and occurrence. The `afterMs` field appears only if the goal
+ * already has one.
+ */
 function Which({ goal, onChange }: Props<Condition>): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
@@ -179,7 +184,7 @@ function Which({ goal, onChange }: Props<Condition>): ReactNode {
   );
 }
 
-/** With what is chosen now, though this run does not know it. */
+/** Keeps the current value selectable even if this run does not have it. */
 function listed(known: readonly string[], chosen: string | undefined): readonly string[] {
   return chosen === undefined || known.includes(chosen) ? known : [...known, chosen];
 }
@@ -191,7 +196,7 @@ function boundOf({ atLeast, atMost }: FigureGoal): Bound {
   return atLeast !== undefined ? 'least' : atMost !== undefined ? 'most' : 'none';
 }
 
-/** `at least 20`, `between 1 s and 2 s`. */
+/** A metric's bounds, such as `at least 20` or `between 1 s and 2 s`. */
 function Amount({ goal, onChange }: Props<FigureGoal>): ReactNode {
   const { t } = useTranslation();
   const { figure, atLeast, atMost } = goal;

@@ -1,4 +1,7 @@
-/** A field for a figure or a time. What makes no sense stays as it was typed, with a word on what would. */
+/**
+ * An input for a number or time inside a goal sentence. Invalid text stays as typed, with an error
+ * message.
+ */
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -7,11 +10,11 @@ import { askedOf } from '../../lib/unclear';
 interface Props {
   readonly label: string;
   readonly value: number;
-  /** As it stands in the field until somebody types. */
+  /** Formats the value while the user is not typing. */
   readonly write: (value: number) => string;
-  /** Null: it makes no sense. */
+  /** Returns null for invalid input. */
   readonly read: (text: string) => number | null;
-  /** What would make sense. */
+  /** Describes what valid input looks like. */
   readonly problem: string;
   readonly onChange: (value: number) => void;
 }
@@ -21,7 +24,7 @@ export function Typed({ label, value, write, read, problem, onChange }: Props): 
   const id = useId();
   const [typed, setTyped] = useState<string | null>(null);
   const meant = typed === null ? value : read(typed);
-  // The value was changed elsewhere: what was typed is no longer it.
+  // If the value was changed elsewhere, show it instead of the stale typed text.
   const text = typed === null || (meant !== null && meant !== value) ? write(value) : typed;
   const isWrong = meant === null;
   return (

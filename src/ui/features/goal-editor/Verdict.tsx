@@ -1,4 +1,7 @@
-/** Whether the open run meets a goal, and where: looked for again whenever the run grows or changes. */
+/**
+ * Shows whether and when the open run meets a goal. It is reevaluated whenever the run grows or
+ * changes.
+ */
 import { Check, CircleDashed } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
@@ -12,7 +15,7 @@ import { instant, number } from '../../../i18n/format';
 import type { Search } from './search';
 import { searchFor } from './search';
 
-/** Wall ms for which the page may be kept from answering. */
+/** The longest wall-clock time that one search slice may block the page. */
 const BUSY_MS = 8;
 const EVENTS_FIRST = 64;
 
@@ -21,13 +24,13 @@ interface Found {
   readonly judgement: Judgement;
 }
 
-/** Null: still looking. */
+/** Returns null while the search is in progress. */
 function useJudgement(goal: Goal, from: Playhead): Judgement | null {
   const { session } = useApp();
   useTick();
   const { revision, frontier } = session;
   const { event, us } = from;
-  // The same goal may come as another object whenever the form is drawn.
+  // Compare goals by value, because each render may pass a new object.
   const said = JSON.stringify(goal);
   const [search, setSearch] = useState<Search | null>(null);
   const [found, setFound] = useState<Found | null>(null);

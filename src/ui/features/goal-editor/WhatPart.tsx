@@ -1,4 +1,7 @@
-/** What a line says: everything that this run knows, by kind; and what stands there now, if it does not. */
+/**
+ * Selects a condition's event, state or metric. It lists everything that this run supports, plus
+ * the current choice if the run does not.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
@@ -7,10 +10,10 @@ import { KINDS, choiceKey, choicesOf } from './choices';
 import { useGoalWords } from './useGoalWords';
 
 interface Props {
-  /** Null: nothing is chosen yet. */
+  /** Null if nothing has been chosen. */
   readonly choice: Choice | null;
   readonly hasNode: boolean;
-  /** It has just been added: the focus goes there. */
+  /** True if the condition was just added, so the select takes focus. */
   readonly isNew: boolean;
   readonly onPick: (choice: Choice) => void;
 }

@@ -1,4 +1,4 @@
-/** Whom a line is about: anybody, one node, or one of several. */
+/** Selects the nodes that a condition applies to: any node, one node, or one of several. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
@@ -9,12 +9,12 @@ type Who = NodeId | readonly NodeId[] | undefined;
 
 interface Props {
   readonly who: Who;
-  /** How "whoever" is said here. */
+  /** The label for the "any node" option. */
   readonly anyone: string;
   readonly onChange: (who: Who) => void;
 }
 
-/** How the choices that are no node stand in the list; no node is called so. */
+/** Option values for "any" and "one of", chosen so that they cannot collide with a node ID. */
 const ANY = '';
 const SOME = ' ';
 

@@ -1,6 +1,6 @@
 /**
- * What one line of conditions can say: an event, a state that lasts, a figure. The list comes from the tables by which
- * a run is judged, so what is new there is offered here. Pure.
+ * The kinds of condition that the goal editor offers: events, lasting states and metrics. The list
+ * is derived from the evaluator's tables, so new kinds appear automatically.
  */
 import { asksOf } from '../../../scenario/conditionShape';
 import type { Condition, FigureGoal, InstantName, Lasting } from '../../../scenario/types';
@@ -17,10 +17,9 @@ export type Choice =
   | { readonly of: 'state'; readonly name: Lasting['when'] }
   | { readonly of: 'figure'; readonly name: string };
 
-/** In the order in which a person is offered them. */
+/** In display order. */
 export const KINDS = ['event', 'state', 'figure'] as const satisfies readonly Choice['of'][];
 
-/** What can be said of this run. */
 export function choicesOf(run: RunView): readonly Choice[] {
   return [
     ...INSTANT_NAMES.filter((when) => fits(run, { when })).map((name): Choice => ({
@@ -39,7 +38,9 @@ export function choiceOf(goal: Plain): Choice {
 
 export const choiceKey = ({ of, name }: Choice): string => `${of} ${name}`;
 
-/** Whether a node can be named with it: before what it does, at the end, or not at all. */
+/**
+ * Returns where the node goes in the condition's sentence, or null if the condition takes no node.
+ */
 export function placeOfNode(choice: Choice): 'first' | 'last' | null {
   if (choice.of === 'figure') return null;
   const { does } = choice.of === 'event' ? INSTANTS[choice.name] : LASTING[choice.name];
@@ -47,7 +48,6 @@ export function placeOfNode(choice: Choice): 'first' | 'last' | null {
   return choice.of === 'event' && asksOf(choice.name).rule ? 'last' : null;
 }
 
-/** What stands there until somebody says more. */
 const USUAL_MS = 1000;
 const USUAL_COUNT = 1;
 
@@ -60,7 +60,7 @@ function figureGoal(figure: string, before: Plain | null): FigureGoal {
   return isAlike ? { ...before, figure } : { figure, ...usual };
 }
 
-/** A line that says this; what was said before stays where it still means something. */
+/** Creates a condition of the given type, keeping the fields of `before` that still apply. */
 export function begun(choice: Choice, before: Plain | null, run: RunView): Plain {
   if (choice.of === 'figure') return figureGoal(choice.name, before);
   const known = before === null || 'figure' in before ? null : before;
@@ -87,7 +87,7 @@ export function begun(choice: Choice, before: Plain | null, run: RunView): Plain
 
 type Key = Exclude<keyof Condition | keyof Lasting | keyof FigureGoal, 'when' | 'figure'>;
 
-/** The same with something said otherwise; undefined: no longer said. */
+/** Returns a copy with `key` set, or removed if `value` is undefined. */
 export function saying(goal: Plain, key: Key, value: unknown): Plain {
   const changed: { [name: string]: unknown } = { ...goal, [key]: value };
   if (value === undefined) delete changed[key];

@@ -1,6 +1,6 @@
 /**
- * The form of conditions: everything that a run can be judged by has words and is offered; any goal that a document can
- * hold is shown with all that it says, and changing one thing leaves the rest.
+ * Tests that the goal editor offers and labels every condition type, displays any valid goal in
+ * full, and preserves the other fields on an edit.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -39,7 +39,7 @@ beforeAll(async () => {
   for (const run of [plain, ...workloads]) run.seekUs(3_000_000);
 });
 
-/** What the form shows, without a browser: its markup. */
+/** Renders the form to static markup. */
 function shown(session: Session, goal: Goal | null): string {
   const app = { session, stores: createStores() } as unknown as App;
   return renderToStaticMarkup(
@@ -49,7 +49,7 @@ function shown(session: Session, goal: Goal | null): string {
   );
 }
 
-/** What is chosen in its lists and typed in its fields, in order. */
+/** Returns the selected options and input values, in order. */
 function saidBy(markup: string): readonly string[] {
   const parts = markup.matchAll(
     /<option[^>]* selected=""[^>]*>([^<]*)|<input[^>]* value="([^"]*)"/g,
@@ -57,8 +57,8 @@ function saidBy(markup: string): readonly string[] {
   return [...parts].map(([, chosen, typed]) => chosen ?? typed ?? '');
 }
 
-describe('what can be chosen', () => {
-  it('is every event, state and figure, each with words and held by a document', () => {
+describe("condition types", () => {
+  it("include every event, state and metric, each labeled and valid in a lesson", () => {
     for (const run of [plain, ...workloads]) {
       const choices = choicesOf(run);
       expect(choices.map(({ name }) => name)).toEqual([
@@ -78,7 +78,7 @@ describe('what can be chosen', () => {
     }
   });
 
-  it('says what a run does not know, too', () => {
+  it("flag a metric or node that the run does not have", () => {
     expect(shown(plain, { figure: 'doubleCharges', atLeast: 1 })).toContain(
       'doubleCharges (not in this run)',
     );
@@ -120,11 +120,11 @@ describe('a goal', () => {
         'for the first time',
       ],
     ],
-  ])('%j is shown whole', (goal, said) => {
+  ])("%j is displayed in full", (goal, said) => {
     expect(saidBy(shown(plain, goal))).toEqual(said);
   });
 
-  it('keeps all else when one thing is changed, and is the same when it is changed back', () => {
+  it("keeps its other fields when one changes, and is restored when it changes back", () => {
     const goal: Plain = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
     expect(saying(saying(goal, 'nth', 5), 'nth', 2)).toEqual(goal);
     expect(saying(goal, 'node', undefined)).toEqual({ when: 'seated', nth: 2, afterMs: 30 });
@@ -137,13 +137,13 @@ describe('a goal', () => {
   });
 });
 
-describe('lines', () => {
+describe("subgoals", () => {
   const [a, b, c]: readonly Goal[] = [
     { when: 'crashes' },
     { when: 'seated' },
     { when: 'election' },
   ];
-  it('are added to all or to one alone, and taken away', () => {
+  it("can be appended, nested, replaced and removed", () => {
     const both = withLine(a!, 'then', b!);
     expect(both).toEqual({ then: [a, b] });
     expect(withLine(both, 'then', c!)).toEqual({ then: [a, b, c] });
@@ -156,7 +156,7 @@ describe('lines', () => {
   });
 });
 
-it('looking through a run in pieces finds the same as looking at it at once', () => {
+it("an incremental search gives the same result as evaluating the whole run", () => {
   const goals: readonly Goal[] = [
     { when: 'seated' },
     { when: 'led', forMs: 500 },

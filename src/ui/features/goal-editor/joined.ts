@@ -1,19 +1,19 @@
-/** Conditions that are joined: lines with "and", "or" or "then" between them, put together and taken apart. Pure. */
+/** Immutable operations on goals that are combined with "and", "or" or "then". */
 import type { Condition, FigureGoal, Goal, Lasting } from '../../../scenario/types';
 
-/** A condition that stands for itself. */
+/** A single condition with no operator. */
 export type Plain = Condition | Lasting | FigureGoal;
 
-/** In the order in which a person is offered them. */
+/** In display order. */
 export const JOINTS = ['all', 'any', 'then'] as const;
 export type Joint = (typeof JOINTS)[number];
 
-/** How its lines are joined; null: it is no list of lines. */
+/** Returns null if the goal is not a combination. */
 export function jointOf(goal: Goal): Joint | null {
   return JOINTS.find((joint) => joint in goal) ?? null;
 }
 
-/** The lines that are joined; a condition that is no list is its only one. */
+/** A goal that is not a combination is its own only subgoal. */
 export function linesOf(goal: Goal): readonly Goal[] {
   if ('all' in goal) return goal.all;
   if ('any' in goal) return goal.any;
@@ -25,13 +25,15 @@ export function joined(joint: Joint, lines: readonly Goal[]): Goal {
   return joint === 'any' ? { any: lines } : { then: lines };
 }
 
-/** With one more line at its end. Joined otherwise than before, what stood there becomes one line of two. */
+/**
+ * If the operator differs from the goal's own, the existing goal becomes the first of two subgoals.
+ */
 export function withLine(goal: Goal, joint: Joint, line: Goal): Goal {
   const lines = jointOf(goal) === joint ? linesOf(goal) : [goal];
   return joined(joint, [...lines, line]);
 }
 
-/** A line replaced; null takes it away, and one that is left alone stands for itself. */
+/** Pass null to remove the subgoal. If only one remains, it replaces the combination. */
 export function withChanged(goal: Goal, at: number, line: Goal | null): Goal | null {
   const joint = jointOf(goal);
   if (joint === null) return line;
@@ -41,7 +43,9 @@ export function withChanged(goal: Goal, at: number, line: Goal | null): Goal | n
   return left.length > 1 ? joined(joint, left) : (left[0] ?? null);
 }
 
-/** A new line right after another, joined with that one alone unless all lines are joined so. */
+/**
+ * If the operator differs from the parent's, the new subgoal is grouped with only the one at `at`.
+ */
 export function withLineAfter(goal: Goal, at: number, joint: Joint, line: Goal): Goal {
   const lines = linesOf(goal);
   const whole = jointOf(goal);
@@ -50,7 +54,7 @@ export function withLineAfter(goal: Goal, at: number, joint: Joint, line: Goal):
   return whole === null ? pair : joined(whole, lines.with(at, pair));
 }
 
-/** How deep conditions stand in one another; 1: none does. */
+/** A single condition has depth 1. */
 export function depthOf(goal: Goal): number {
   if ('not' in goal) return 1 + depthOf(goal.not);
   return jointOf(goal) === null ? 1 : 1 + Math.max(...linesOf(goal).map(depthOf));

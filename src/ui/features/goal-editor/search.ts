@@ -1,6 +1,6 @@
 /**
- * Looks whether a run meets a goal, a stretch at a time, so that the page answers while a long run is looked through.
- * No clock, no React.
+ * Checks incrementally whether a run meets a goal, so that the page stays responsive during long
+ * runs.
  */
 import type { Goal } from '../../../scenario/types';
 import { judgedBy, watchGoal } from '../../../session/goals';
@@ -8,11 +8,14 @@ import type { Judgement } from '../../../session/goals';
 import type { Playhead, RunView } from '../../../session/types';
 
 export interface Search {
-  /** Looks through so many events more; null: there is more to look at. Asked again, it goes on where the run has grown. */
+  /**
+   * Scans `events` more events. Returns null if there are more to scan. Later calls continue as the
+   * run grows.
+   */
   goOn(run: RunView, events: number): Judgement | null;
 }
 
-/** A fork of the run makes it void. */
+/** The search becomes invalid when the run is forked. */
 export function searchFor(goal: Goal, from: Playhead): Search {
   const watch = watchGoal(goal, from);
   let seen = from.event;
@@ -21,7 +24,8 @@ export function searchFor(goal: Goal, from: Playhead): Search {
       const { frontier, trace } = run;
       const end = Math.min(frontier.event, seen + events);
       if (end < frontier.event) {
-        // All events of one instant are looked at together, because a state is known only after them.
+        // Scan all events with the same timestamp together, because the state is only defined after
+        // the last one.
         const us = trace.timeUs(end - 1);
         const to = { event: Math.min(trace.countAt(us), frontier.event), us };
         seen = to.event;

@@ -1,4 +1,4 @@
-/** The words of everything that a line of conditions can choose, for the open run. */
+/** Labels for the condition types of the open run. */
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { conditionTexts } from '../../../i18n/en/conditions';
@@ -7,9 +7,9 @@ import { useApp } from '../../state/context/app';
 import type { Choice } from './choices';
 
 export interface GoalWords {
-  /** `hasNode`: it stands after the name of a node. */
+  /** `hasNode` selects the wording that follows a node's name. */
   choice(choice: Choice, hasNode: boolean): string;
-  /** Whom it means where no node is named. */
+  /** The label shown when no specific node is chosen. */
   anyone(choice: Choice): string;
 }
 
@@ -21,7 +21,7 @@ export function useGoalWords(): GoalWords {
     () => ({
       choice: ({ of, name }, hasNode) => {
         if (of !== 'figure') {
-          // The type of a message stands in a list of its own.
+          // The message type has its own select, so use a generic word here.
           const type = t('goal.message');
           return t(`goal.${of}.${name}${hasNode ? '' : '.all'}`, { type });
         }

@@ -1,4 +1,7 @@
-/** The answers of a class: whatever text they came in is pasted, and a table says what each one's run came to. */
+/**
+ * The grading dialog: the teacher pastes any text that contains learners' answer links, and a table
+ * shows the result of each run.
+ */
 import type { TFunction } from 'i18next';
 import { FolderOpen } from 'lucide-react';
 import type { DragEvent, ReactNode } from 'react';
@@ -28,7 +31,10 @@ const formatProblems = (problems: readonly Problem[] = []): string =>
 
 const hasTask = ({ scenes }: ShelfLesson): boolean => scenes.some(({ task }) => task !== undefined);
 
-/** The lesson that is open, those of the shelf that have a task, and one that was open when its answers came. */
+/**
+ * Returns the open lesson, the built-in lessons that have a task, and the lesson of the current
+ * results.
+ */
 function useLessons(): readonly Choice[] {
   const { stores } = useApp();
   const standing = useStore(stores.lesson, (state) => state.standing);
@@ -165,12 +171,11 @@ export function AnswersSheet(): ReactNode {
   );
 }
 
-/** How far it is. Nobody has it read aloud many times a second. */
+/** Progress is shown outside the live region, because it changes many times per second. */
 function progressText(t: TFunction, { done, all }: NonNullable<AnswersState['progress']>): string {
   return all === null ? t('answers.reading') : t('answers.progress', { done, all });
 }
 
-/** What came of all. */
 function sumText(t: TFunction, { answers, skippedLines, isCut, isStopped }: Checked): string {
   if (answers.length === 0 && !isStopped) return t('answers.none');
   const solved = answers.filter((one) => one.solved).length;

@@ -1,4 +1,4 @@
-/** What came of each answer, a row each that opens its run; and the same for a spreadsheet. */
+/** The grading results, with one row per answer that opens its run, and CSV export. */
 import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
@@ -17,7 +17,7 @@ import { saveText } from '../../lib/saveText';
 import { tryExport } from '../../state/actions/tryExport';
 import type { Checked } from './answersStore';
 
-/** Opens the run of an answer; the table is one press away. */
+/** Opens an answer's run, with a notice that leads back to the table. */
 async function openAnswer({ ways }: App, { link }: GradedAnswer, by: string): Promise<void> {
   pageStore.setState({ dialog: null });
   await ways.openLink(link, 'push');
@@ -105,7 +105,7 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
   );
 }
 
-/** A sign with its word: never the colour alone. */
+/** Shows an icon and a label, so that the result never depends on color alone. */
 function Result({ answer: { solved, task, link } }: { readonly answer: GradedAnswer }): ReactNode {
   const { t } = useTranslation();
   const [Sign, word] = solved

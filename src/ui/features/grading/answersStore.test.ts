@@ -1,4 +1,4 @@
-/** Checking answers leaves the page awake: it can be stopped, and another text takes its place. */
+/** Tests that grading is asynchronous, can be stopped, and is canceled by a new text. */
 import { beforeEach, expect, it } from 'vitest';
 import type { LoadedLesson } from '../../../lessons';
 import { readLesson } from '../../../lessons';
@@ -17,7 +17,7 @@ beforeEach(async () => {
   takeText(pile.text);
 });
 
-it('keeps what is known when somebody stops it', async () => {
+it("keeps the partial results when stopped", async () => {
   const checking = check(lesson);
   expect(answersStore.getState().progress).not.toBeNull();
   stop();
@@ -28,14 +28,14 @@ it('keeps what is known when somebody stops it', async () => {
   expect(checked?.answers.length).toBeLessThan(pile.expected.length);
 });
 
-it('says nothing of a text that is no longer there', async () => {
+it("discards the results for a text that was replaced", async () => {
   const checking = check(lesson);
   takeText('Nothing');
   await checking;
   expect(answersStore.getState()).toMatchObject({ text: 'Nothing', checked: null, progress: null });
 });
 
-it('forgets the lesson with the text, unless somebody has said which it is', () => {
+it("clears the lesson when the text changes, unless the user chose it", () => {
   const choice = { id: 'a', title: 'A', load: () => Promise.resolve(lesson) };
   takeLesson(choice, false);
   takeText('x');

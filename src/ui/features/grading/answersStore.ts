@@ -1,5 +1,6 @@
 /**
- * The answers that were checked last. They stay while the page stands, so that one can look at a run and come back.
+ * The latest grading results. They are kept for the lifetime of the page, so that the user can
+ * inspect a run and return.
  */
 import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson } from '../../../lessons';
@@ -10,13 +11,12 @@ import { inSlices } from '../../lib/inSlices';
 export interface Checked {
   readonly answers: readonly GradedAnswer[];
   readonly skippedLines: readonly string[];
-  /** There are more than are checked at a time. */
+  /** True if the text has more answers than can be graded at once. */
   readonly isCut: boolean;
-  /** Somebody did not want to wait. */
+  /** True if the user stopped the grading early. */
   readonly isStopped: boolean;
 }
 
-/** A lesson whose answers can be checked. */
 export interface Choice {
   readonly id: string;
   readonly title: string;
@@ -25,11 +25,11 @@ export interface Choice {
 
 export interface AnswersState {
   readonly text: string;
-  /** Whose answers these are; null: not known yet. */
+  /** The lesson that the answers belong to, or null if it is not known yet. */
   readonly lesson: Choice | null;
-  /** Somebody has said so; else it follows from the answers. */
+  /** True if the user chose the lesson. Otherwise it is inferred from the answers. */
   readonly isPicked: boolean;
-  /** How far checking is; `all`: null while links are looked for. Null: nothing is being checked. */
+  /** Null when idle. `all` is null while the text is still being scanned for links. */
   readonly progress: { readonly done: number; readonly all: number | null } | null;
   readonly checked: Checked | null;
 }
@@ -42,27 +42,27 @@ export const answersStore = createStore<AnswersState>(() => ({
   checked: null,
 }));
 
-/** Raised with every check: only the newest goes on. */
+/** Incremented for each grading, so that only the newest one continues. */
 let turn = 0;
 
-/** What was being checked, and what came of it, belongs to another text or lesson now. */
+/** Cancels any grading and clears its results, because the text or lesson has changed. */
 function begin(change: Partial<AnswersState>): void {
   turn++;
   answersStore.setState({ ...change, progress: null, checked: null });
 }
 
-/** Takes another text. It may be of another lesson, unless somebody has said which. */
+/** Also clears the lesson, unless the user chose it explicitly. */
 export function takeText(text: string): void {
   const { isPicked, lesson } = answersStore.getState();
   begin({ text, lesson: isPicked ? lesson : null });
 }
 
-/** `isPicked`: somebody has said so. */
+/** `isPicked` is true if the user chose the lesson. */
 export function takeLesson(lesson: Choice | null, isPicked: boolean): void {
   begin({ lesson, isPicked });
 }
 
-/** Checks the text, a little in each turn. */
+/** Grades the text in time slices, so that the page stays responsive. */
 export async function check(lesson: LoadedLesson): Promise<void> {
   const mine = ++turn;
   const grading = grade(lesson, answersStore.getState().text);
@@ -81,7 +81,7 @@ export async function check(lesson: LoadedLesson): Promise<void> {
   answersStore.setState({ progress: null, checked });
 }
 
-/** Whoever waits no longer gets what is known by now. */
+/** Stops grading and keeps the results so far. */
 export function stop(): void {
   answersStore.setState({ progress: null });
 }

@@ -1,4 +1,4 @@
-/** Does something at any time of the run: `Crash` `the leader` at `1,500 ms`. */
+/** A form that schedules a command at any time in the run: `Crash` `the leader` at `1,500 ms`. */
 import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';

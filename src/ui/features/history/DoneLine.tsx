@@ -1,4 +1,4 @@
-/** One thing that was done: when, what, and what came of it. */
+/** One command in the History panel: its time, description and outcome. */
 import { Ban, X } from 'lucide-react';
 import type { FormEvent, ReactNode } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -17,11 +17,11 @@ import type { Typed } from './timeOf';
 
 interface Props {
   readonly record: CommandRecord;
-  /** A person did it; if not, the scenario does. */
+  /** True if the user issued the command, and false if the scenario did. */
   readonly isMine: boolean;
-  /** The playhead stands right after it. */
+  /** True if the playhead is directly after this command. */
   readonly isHere: boolean;
-  /** It has just been given another time. */
+  /** True if the command was just rescheduled. */
   readonly isMoved: boolean;
   readonly onMove: (us: Micros) => void;
   readonly onRemove: () => void;
@@ -57,7 +57,7 @@ export function DoneLine(props: Props): ReactNode {
   );
 }
 
-/** Its time, and a button that gives it another once one is typed. */
+/** The command's time field. A button to reschedule appears once the time is edited. */
 function When({ record, isMoved, onMove, what }: Props & { readonly what: string }): ReactNode {
   const { t, i18n } = useTranslation();
   const { us } = record;
@@ -65,7 +65,7 @@ function When({ record, isMoved, onMove, what }: Props & { readonly what: string
   const [typed, setTyped] = useState<string | null>(null);
   const [refused, setRefused] = useState<Extract<Typed, { ok: false }> | null>(null);
   const field = useRef<HTMLInputElement>(null);
-  // It may stand elsewhere in the list now, and the browser forgets the focus on the way.
+  // Reordering the list makes the browser drop focus, so restore it.
   useEffect(() => {
     if (isMoved) field.current?.focus();
   }, [isMoved, us]);
@@ -103,7 +103,7 @@ function When({ record, isMoved, onMove, what }: Props & { readonly what: string
   );
 }
 
-/** What it did, as the caption tells it; or why it did nothing. */
+/** Shows the command's effect as the caption describes it, or why it had none. */
 function CameOf({ record }: Pick<Props, 'record'>): ReactNode {
   const { outcome } = record;
   const { t, i18n } = useTranslation();
@@ -112,7 +112,7 @@ function CameOf({ record }: Pick<Props, 'record'>): ReactNode {
   const { revision } = session;
   const event = outcome?.effect === 'done' ? outcome.event : null;
   const phrase = useMemo(() => {
-    // A fork may have put another event there.
+    // After a fork, the same index may refer to a different event.
     void revision;
     return event === null ? null : stepSentence(session, event);
   }, [session, revision, event]);

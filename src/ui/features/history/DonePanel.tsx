@@ -1,6 +1,6 @@
 /**
- * What was done in this run, in the order of time. What a person did can be given another time or taken away, and
- * something can be done at a time that is not the playhead's; the run is made anew from there.
+ * The History panel lists a run's commands in time order. The user can reschedule or remove their
+ * own commands and add new ones at any time, and the run is recomputed from there.
  */
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -33,7 +33,7 @@ export function DoneHead(): ReactNode {
   );
 }
 
-/** Names of acts that stay the same when one is given another time. */
+/** React keys for commands, which stay the same when a command is rescheduled. */
 const names = new WeakMap<Command, number>();
 let named = 0;
 
@@ -47,7 +47,7 @@ export function DonePanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
   const [said, setSaid] = useState('');
-  /** The act that was moved last: the focus stays with it. */
+  /** ID of the last rescheduled command, which keeps focus. */
   const [moved, setMoved] = useState<number | null>(null);
   useTick();
   const mine = doneByHand(session);
@@ -71,7 +71,8 @@ export function DonePanel(): ReactNode {
       t('done.removed'),
     );
   };
-  // Acting goes on to what follows at once, and so does a click on a mark of the strip.
+  // Match by time, because issuing a command or clicking a leader bar mark also steps past its
+  // immediate consequences.
   const { playhead } = session;
   const here = all.findLast(
     ({ outcome }) => outcome?.us === playhead.us && outcome.event < playhead.event,

@@ -1,4 +1,4 @@
-/** The time at which something is done, typed; what makes no sense stays as it was typed, and is told why. */
+/** The input for a command's time. Invalid text stays as typed, with an error message. */
 import type { ReactNode, Ref } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,7 +9,9 @@ import { askedOf } from '../../lib/unclear';
 import type { Typed } from './timeOf';
 import { timeOf } from './timeOf';
 
-/** Reads a typed time by the run that is open: it can be no later than its end, nor before a scene that stands. */
+/**
+ * The time must not be after the open run's end, or before the start of the current lesson scene.
+ */
 export function useTimeOf(): (text: string) => Typed {
   const { session, stores } = useApp();
   return (text) => {
@@ -18,7 +20,7 @@ export function useTimeOf(): (text: string) => Typed {
   };
 }
 
-/** A time exactly, as one would type it. */
+/** Formats a time at full precision, so that it parses back to the same value. */
 export function timeWritten(us: Micros, language: string): string {
   return `${number(us / 1000, 3, language)} ms`;
 }
@@ -26,7 +28,7 @@ export function timeWritten(us: Micros, language: string): string {
 interface Props {
   readonly label: string;
   readonly text: string;
-  /** Why it cannot be; null: it can, or nobody has asked. */
+  /** The validation error, or null if the time is valid or has not been submitted. */
   readonly refused: Extract<Typed, { ok: false }> | null;
   readonly onType: (text: string) => void;
   readonly ref?: Ref<HTMLInputElement>;

@@ -1,4 +1,4 @@
-/** A command as one would ask for it, whatever came of it: `Crash the leader`. */
+/** Formats a command in the imperative, regardless of its outcome: "Crash the leader". */
 import type { TFunction } from 'i18next';
 import type { Command, Targets } from '../../../scenario/types';
 
@@ -19,7 +19,7 @@ export function deedWords(t: TFunction, command: Command): string {
     Object.assign(values, { from: whom(command.from), to: whom(command.to) });
   }
   if ('message' in command) {
-    // A message is named after its link: `n1>n2#14`.
+    // A message ID starts with its link: `n1>n2#14`.
     const [from = '', to = ''] = command.message.split(/[>#]/);
     Object.assign(values, { from, to });
   }

@@ -1,4 +1,4 @@
-/** Times of acts as people type them, and every command in words, whatever came of it. */
+/** Tests the parsing of command times and the formatting of commands. */
 import type { TFunction } from 'i18next';
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ import { timeOf } from './timeOf';
 
 const SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 5000 };
 
-it('takes a time as a person means it, within the run', () => {
+it("parses times in common formats and rejects times outside the run", () => {
   const read = (text: string) => timeOf(text, SCENARIO, 300_000);
   for (const text of ['1,500', '1.5 s', '1500 ms', '1500', ' 1,500.0 MS ']) {
     expect([text, read(text)]).toEqual([text, { ok: true, us: 1_500_000 }]);
@@ -54,6 +54,6 @@ it.each<readonly [Deed, string]>([
   [{ do: 'drop', message: 'n1>n2#14' }, 'Drop a message n1 → n2'],
   [{ do: 'act', node: 'n1', action: 'transfer' }, 'Ask n1 to transfer'],
   [{ do: 'heal' }, 'Heal the network'],
-])('%j is told as "%s"', (deed, said) => {
+])("formats %j as \"%s\"", (deed, said) => {
   expect(deedWords(t, { atMs: 1, ...deed })).toBe(said);
 });

@@ -1,16 +1,19 @@
-/** When something may be done in a run, as a person types it. */
+/** Parses and validates the time that a user types for a command. */
 import type { Micros } from '../../../engine/protocol';
 import { untilUsOf } from '../../../scenario/shift';
 import type { Scenario } from '../../../scenario/types';
 import { figureIn } from '../../../scenario/figure';
 import { usIn } from '../../lib/typed';
 
-/** What a typed time means, or the key of the sentence that says why it cannot be; `us`: the time in that sentence. */
+/**
+ * The parsed time, or the i18n key of an error. In an error, `us` is the limit that the message
+ * mentions.
+ */
 export type Typed =
   | { readonly ok: true; readonly us: Micros }
   | { readonly ok: false; readonly key: string; readonly us: Micros };
 
-/** `fromUs`: nothing can be done before it. */
+/** `fromUs` is the earliest allowed time. */
 export function timeOf(text: string, scenario: Scenario, fromUs: Micros): Typed {
   const us = usIn(text);
   const refused = (key: string, at: Micros = 0): Typed => ({ ok: false, key, us: at });

@@ -1,4 +1,4 @@
-/** What led to the event: a sentence whose end leads to the event in which it began. */
+/** A sentence that explains what caused an event, with a link to the originating event. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -9,7 +9,6 @@ import type { Cause } from './causes';
 import { causeOf } from './causes';
 import { useNames } from './names';
 
-/** Keys by what led to it. */
 const KEYS: { readonly [by in Cause['by']]: string } = {
   message: 'why.by.message',
   timer: 'why.by.timer',
@@ -24,7 +23,7 @@ export function CauseLine({ step }: { readonly step: Step }): ReactNode {
   const { session, controls, stores } = useApp();
   const names = useNames();
   const playing = useStore(stores.player, (state) => state.playing);
-  // Where a timer was set takes replays to find: not four times a second.
+  // Finding where a timer was set requires replays, so skip it during playback.
   const cause = causeOf(session, step, !playing);
   if (cause === null) return null;
   const { origin } = cause;

@@ -49,7 +49,7 @@ export function ChecksPanel(): ReactNode {
   );
 }
 
-/** Two crowns beside a tick call for a word. */
+/** Explains why two nodes can appear as leader while the safety properties still hold. */
 function Rivals(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
@@ -150,7 +150,7 @@ function CheckLine({ finding }: { readonly finding: Finding }): ReactNode {
   );
 }
 
-/** Behind what went wrong: the promise, why it was none here, and the way to that event. */
+/** Shows the violated property, any unmet assumption, and a button that jumps to the event. */
 function Broken(props: {
   readonly finding: Finding;
   readonly breach: Breach;

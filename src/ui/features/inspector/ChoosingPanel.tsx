@@ -1,6 +1,6 @@
 /**
- * What can happen next: everything that is pending, soonest first, to be chosen by click, by arrow keys
- * and Enter, or by its digit. What nobody holds is marked: it goes by itself, and first.
+ * Lists all pending events, soonest first, so that the user can choose the next one by click, arrow
+ * keys or digit. Events that are not held are marked, because they happen on their own first.
  */
 import { Hourglass } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
@@ -20,7 +20,7 @@ import type { Stores } from '../../state/stores/stores';
 import './choosing.css';
 
 const KINDS: readonly HeldKind[] = ['messages', 'timers', 'writes'];
-/** Lines listed at most; a storm is counted, not written out. */
+/** Further pending events, as in a message storm, are only counted. */
 const MOST = 120;
 
 export function ChoosingHead(): ReactNode {
@@ -85,7 +85,7 @@ export function ChoosingPanel(): ReactNode {
   );
 }
 
-/** What is held: each kind can be let go by itself. */
+/** Toggles the hold separately for messages, timers and disk writes. */
 function Kinds({ held }: { readonly held: readonly HeldKind[] }): ReactNode {
   const { t } = useTranslation();
   const { controls } = useApp();
@@ -111,7 +111,7 @@ function Kinds({ held }: { readonly held: readonly HeldKind[] }): ReactNode {
   );
 }
 
-/** What tells one pending thing from another while the list changes. */
+/** A stable React key for a pending event. */
 function idOf(pending: Pending): string {
   switch (pending.what) {
     case 'message':
@@ -140,7 +140,8 @@ function Lines({ all }: { readonly all: readonly Pending[] }): ReactNode {
   const focus = (index: number): void => {
     list.current?.querySelectorAll('button')[index]?.focus();
   };
-  // Opening it gives it the focus, and so does each choice: the next thing is to choose.
+  // Focus the first item when the list opens and after each choice, because the user will choose
+  // again.
   const wanted = useRef(true);
   useEffect(() => {
     if (wanted.current) focus(0);
@@ -197,7 +198,7 @@ function Lines({ all }: { readonly all: readonly Pending[] }): ReactNode {
   );
 }
 
-/** What it is, and whose. */
+/** Names the pending event and its nodes. */
 function What({ pending }: { readonly pending: Pending }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
@@ -229,7 +230,7 @@ function What({ pending }: { readonly pending: Pending }): ReactNode {
   );
 }
 
-/** When it falls due, seen from the playhead. */
+/** Shows when the event is due, relative to the playhead. */
 function When({ pending }: { readonly pending: Pending }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();

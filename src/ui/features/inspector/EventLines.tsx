@@ -1,6 +1,6 @@
 /**
- * The lines of the list: a list box with a cursor of its own. Arrows, Home, End and the page keys move the
- * cursor, Enter or a click goes to the event; a button leads back to the event the picture shows.
+ * The event list box, with its own cursor. Arrow, Home, End and Page keys move the cursor, Enter or
+ * a click seeks to the event, and a button scrolls back to the playhead.
  */
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -14,7 +14,7 @@ import { useEventList } from './useEventList';
 import { useListCursor } from './useListCursor';
 import type { Placed } from './useLines';
 
-/** Height of a line in the size of the page's text, as the style sheet has it. */
+/** Must match the row height in the style sheet. */
 const LINE_REM = 2;
 
 function lineHeightPx(): number {
@@ -90,7 +90,7 @@ interface EventLineProps {
   readonly looked: Looked;
   readonly placed: Placed;
   readonly isHere: boolean;
-  /** The last line at or before the playhead. */
+  /** True for the last row at or before the playhead. */
   readonly isCurrent: boolean;
   readonly onGo: (line: number) => void;
 }

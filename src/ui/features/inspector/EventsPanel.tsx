@@ -1,4 +1,4 @@
-/** Events: every event of the run, filtered by node, kind, type of message and words. */
+/** The Events panel: every event of the run, filtered by node, kind, message type and text. */
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,7 +12,10 @@ import './events.css';
 const KINDS: readonly KindFilter[] = ['all', 'messages', 'timers', 'commands'];
 const TYPE = 'type ';
 
-/** Every type of message an algorithm's nodes may send, as the trace names it: parts below the first prefixed. */
+/**
+ * Returns all message types as the trace names them. Types of inner protocol layers are prefixed
+ * with the layer's name.
+ */
 function typesOf({ kinds }: Algorithm): readonly string[] {
   const types = new Set<string>();
   for (const { parts, order } of Object.values(kinds)) {

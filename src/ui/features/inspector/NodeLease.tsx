@@ -1,6 +1,6 @@
 /**
- * What a node holds for a time: what is left of it as the node trusts it and as the service keeps it, each
- * on its own clock, and its token. The picture's arcs in figures; which there are is the face's to say.
+ * Shows the time left on a node's leases, as seen by the holder and by the service, each on its own
+ * clock. These are the numbers behind the arcs that the algorithm draws on the stage.
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -11,15 +11,18 @@ import { useApp } from '../../state/context/app';
 import { instant } from '../../../i18n/format';
 
 export interface Line {
-  /** Key of the line's words. */
+  /** The suffix of the row's i18n key. */
   readonly key: 'holder' | 'service' | 'over' | 'tooLong' | 'arc';
-  /** On whose clock. */
+  /** ID of the node whose clock measures the time. Empty for true time. */
   readonly clock: string;
-  /** What is left by that clock. */
+  /** Time remaining on that clock. */
   readonly left: Micros;
 }
 
-/** What is left by the clock it is read on; null: nothing, or that side has none. */
+/**
+ * Returns the time remaining on the deadline's own clock, or null if it has expired or does not
+ * exist.
+ */
 function leftOn(
   until: Until | null,
   world: WorldView,
@@ -50,7 +53,7 @@ function ofLease(
   return lines;
 }
 
-/** What is left of all that a node holds for a time. */
+/** Returns a row for each lease or timed arc of the node. */
 export function linesOf({ algorithm, world, playhead }: RunView, node: NodeView): readonly Line[] {
   if (!node.up) return [];
   return algorithm.face.ornaments(node.state, world, node.id).flatMap((one): readonly Line[] => {

@@ -1,4 +1,7 @@
-/** What a node will do next as things stand, and by which rule if it is a timer that comes first. */
+/**
+ * Shows the next event that a node is expected to handle and, for a timer, the rule that will
+ * apply.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView } from '../../../engine/protocol';

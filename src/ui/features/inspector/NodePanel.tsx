@@ -1,6 +1,6 @@
 /**
- * Node: what one node knows and believes, what its last event changed, and what it will do next as things
- * stand. The variables are in NodeVariables, timers and inbox in NodeWaits.
+ * The Node panel: one node's state and belief, what its last event changed, and what it is expected
+ * to do next.
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -30,7 +30,7 @@ export function NodePanel(): ReactNode {
   const selected = useStore(stores.selection, (state) => state.node);
   const playing = useStore(stores.player, (state) => state.playing);
   const { event } = session.playhead;
-  // Stepping from event to event, the node that acted is the one to look at; playing, one that stays.
+  // When stepping, show the node that just acted. During playback, stay on one node.
   const actor = playing || event === 0 ? null : session.trace.event(event - 1).actor;
   const wanted = selected ?? actor ?? leaderNow(world) ?? world.candidates[0];
   const id = wanted !== undefined && world.ids.includes(wanted) ? wanted : world.ids[0];
@@ -68,12 +68,12 @@ export function NodePanel(): ReactNode {
   );
 }
 
-/** The variables, with what the last event of this node changed in them. */
+/** The node's variables, with the changes from its last event highlighted. */
 function Changed({ node }: { readonly node: NodeView }): ReactNode {
   const { session } = useApp();
   const { playhead, algorithm } = session;
   const last = lastEventOf(session, node.index, playhead.event);
-  // A node that is down has lost what it had in memory: that is no change of its own.
+  // A crashed node has lost its volatile state, which should not be shown as a change.
   const step = last >= 0 && node.up ? session.step(last) : null;
   const { variables = algorithm.face.variables, parts } = algorithm.face.kinds?.[node.kind] ?? {};
   const all = [
@@ -91,14 +91,14 @@ function Changed({ node }: { readonly node: NodeView }): ReactNode {
   );
 }
 
-/** The place of a part among those of its kind, outermost first. */
+/** Returns a protocol layer's index in its node kind, outermost first. */
 function placeOf({ kinds }: Algorithm, kind: string, part: string): number {
   return kinds[kind]?.order.indexOf(part) ?? -1;
 }
 
 function ChangedLine(props: {
   readonly node: NodeView;
-  /** The event the changes are of; -1: there is none. */
+  /** The event that made the changes, or -1 if there is none. */
   readonly event: number;
   readonly changes: readonly Variable[];
 }): ReactNode {

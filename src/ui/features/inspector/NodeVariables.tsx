@@ -1,6 +1,6 @@
 /**
- * The paper's variables of one node: what is on disk first, then what a crash takes. What its last event
- * changed is marked, old value and new.
+ * A node's variables as the paper names them: persistent state first, then volatile state. Changed
+ * variables show their old and new value.
  */
 import type { ReactNode } from 'react';
 import { useState } from 'react';

@@ -1,4 +1,4 @@
-/** What a node waits for: its timers on its own clock, the messages in its inbox, what its clock shows. */
+/** Sections of the Node panel for a node's timers, inbox and clock. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../engine/protocol';
@@ -6,14 +6,14 @@ import { useApp } from '../../state/context/app';
 import { instant, number } from '../../../i18n/format';
 import { useNames } from './names';
 
-/** Messages of an inbox that are named; the rest is counted. */
+/** Further inbox messages are only counted. */
 const NAMED = 6;
 
 interface OfNode {
   readonly node: NodeView;
 }
 
-/** What a span of true time is on a clock that runs so many parts per million fast. */
+/** Converts a true duration to a clock that runs `ppm` parts per million fast. */
 function onClock(us: Micros, ppm: number): Micros {
   return us + (us * ppm) / 1_000_000;
 }
@@ -49,7 +49,8 @@ export function NodeInbox({ node }: OfNode): ReactNode {
   const { session } = useApp();
   const names = useNames();
   const waiting = session.flights().filter((one) => one.waiting && one.to === node.id);
-  // Timers that rang and writes that ended while it could not look wait there too.
+  // The inbox also holds timers that fired and disk writes that completed while the node was paused
+  // or busy.
   const others = Math.max(0, node.inbox - waiting.length);
   const more = Math.max(0, waiting.length - NAMED) + others;
   return (
@@ -71,7 +72,7 @@ export function NodeInbox({ node }: OfNode): ReactNode {
   );
 }
 
-/** What the node's own clock shows, where that differs from true time. */
+/** Shows the node's local clock if it differs from true time. */
 export function NodeClock({ node }: OfNode): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();

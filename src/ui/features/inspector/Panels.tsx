@@ -1,6 +1,6 @@
 /**
- * The details beside the stage: four tabs, each failing alone. On a narrow screen the frame is a sheet
- * that can be a peek, half or full height.
+ * The inspector beside the stage: four tabs, each with its own error boundary. On narrow screens it
+ * is a bottom sheet with three heights.
  */
 import { ChevronDown, ChevronUp, X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -25,7 +25,6 @@ import './panels.css';
 addPageTexts(panelTexts);
 addPageTexts(choosingTexts);
 
-/** The tabs. */
 const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }[] = [
   { id: 'why', Content: WhyPanel },
   { id: 'node', Content: NodePanel },
@@ -33,7 +32,7 @@ const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }
   { id: 'checks', Content: ChecksPanel },
 ];
 
-/** What stands in the place of the tabs, with a head of its own. */
+/** Panels that replace the tabs and have their own header. */
 const MODES: {
   readonly [id: string]: { readonly Head: () => ReactNode; readonly Content: () => ReactNode };
 } = {
@@ -41,7 +40,7 @@ const MODES: {
   done: { Head: DoneHead, Content: DonePanel },
 };
 
-/** Heights of the sheet on a narrow screen. */
+/** Heights of the bottom sheet on narrow screens. */
 const HEIGHTS = ['peek', 'half', 'full'] as const;
 
 export function Panels(props: { readonly open: PanelId; readonly onClose: () => void }): ReactNode {

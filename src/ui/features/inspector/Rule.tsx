@@ -1,4 +1,7 @@
-/** One numbered rule of the pseudocode: lit where it was applied, with its conditions and their values. */
+/**
+ * One numbered pseudocode rule, highlighted if it was applied, with its conditions and their
+ * values.
+ */
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
@@ -8,11 +11,14 @@ import { RuleLines } from './RuleLines';
 
 export interface RuleProps {
   readonly rule: RuleText;
-  /** `shown`: the one looked at now; `applied`: another one of the same event; `passed`: not applied. */
+  /**
+   * `shown`: the selected rule. `applied`: another rule applied in the same event. `passed`: not
+   * applied.
+   */
   readonly state: 'shown' | 'applied' | 'passed';
-  /** Null: the event never came to this rule, or nobody knows yet. */
+  /** Null if the event never reached this rule, or the conditions have not loaded. */
   readonly guards: readonly Guard[] | null;
-  /** Changes with every event and step: then the rule looked at is brought into view. */
+  /** Changes with every event and rule step, which scrolls the selected rule into view. */
   readonly at: string;
 }
 
@@ -20,7 +26,7 @@ export function Rule({ rule, state, guards, at }: RuleProps): ReactNode {
   const { t } = useTranslation();
   const element = useRef<HTMLDivElement>(null);
   const isShown = state === 'shown';
-  // Of a rule that was passed by only what stood in its way is of interest.
+  // For a rule that was not applied, show only the conditions that failed.
   const told = guards?.filter(({ holds }) => state !== 'passed' || !holds) ?? [];
   const isTold = guards !== null;
   useEffect(() => {

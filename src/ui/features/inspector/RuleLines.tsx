@@ -1,4 +1,7 @@
-/** Lines of pseudocode, set as in a book: indents kept, long lines hang, the leading word a little bolder. */
+/**
+ * Renders pseudocode with its indentation, hanging indents for long lines, and the leading keyword
+ * in bold.
+ */
 import type { CSSProperties, ReactNode } from 'react';
 
 const LEADING = /^(if|else|or|on|when|every|instead|while|for)\b/;

@@ -1,6 +1,6 @@
 /**
- * Why: the pseudocode of the algorithm. The rules that the event applied are lit, each condition with the
- * values that made it true or false; the rules it came to and passed by say what stood in their way.
+ * The Why panel shows the algorithm's pseudocode. Rules that the event applied are highlighted with
+ * the values of their conditions, and rules that it skipped show which condition failed.
  */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -21,7 +21,7 @@ import { placeShown, rulesOf, tellingPlace } from './ruleSteps';
 import { useToldStep } from './useStep';
 import './why.css';
 
-/** The next rule may lie so many events further on. */
+/** The maximum number of events to step through when looking for the next applied rule. */
 const FORWARD_EVENTS = 64;
 
 export function WhyPanel(): ReactNode {
@@ -70,7 +70,7 @@ function stateOf(
   return applied.includes(id) ? 'applied' : 'passed';
 }
 
-/** What the event was, and what led to it. */
+/** Describes the event and its cause. */
 function Happened({ step }: { readonly step: Step }): ReactNode {
   const { session } = useApp();
   const say = useWords(session.algorithm);
@@ -91,7 +91,7 @@ interface RuleStepsProps {
   readonly onChoose: (place: RulePlace) => void;
 }
 
-/** Rule by rule through the event, then on to the next one that applied any. */
+/** Steps through the event's rules, and then to the next event that applied any. */
 function RuleSteps({ applied, place, step, onChoose }: RuleStepsProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();
@@ -138,7 +138,7 @@ function RuleSteps({ applied, place, step, onChoose }: RuleStepsProps): ReactNod
   );
 }
 
-/** What the algorithm assumes, and where this form of it differs from its source. */
+/** Lists the algorithm's assumptions and how this implementation differs from its source. */
 function About(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();

@@ -1,22 +1,21 @@
 /**
- * What led to an event: the message that came, the timer that ended, the write, the command; and the
- * event in which that was begun. Read from the trace and from single steps; pure.
+ * Finds what caused an event (a message, timer, disk write or command) and the earlier event that
+ * initiated it.
  */
 import type { Effect, EventRecord, NodeId, Step, Micros } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 
-/** An event further back than this is not searched for. */
 const BACK_EVENTS = 4000;
-/** Steps looked into on the way: each may cost a replay. */
+/** Limits the steps that are inspected, because each may need a replay. */
 const BACK_STEPS = 64;
 
-/** Where something began. */
+/** The event that initiated a cause. */
 export interface Origin {
   readonly event: number;
   readonly us: Micros;
 }
 
-/** `origin` is null where it lies too far back, or outside of the run. */
+/** `origin` is null if it is too far back or outside the run. */
 export type Cause =
   | { readonly by: 'message'; readonly from: NodeId; readonly origin: Origin | null }
   | { readonly by: 'timer'; readonly timer: string; readonly origin: Origin | null }
@@ -24,7 +23,10 @@ export type Cause =
   | { readonly by: 'hand' | 'script'; readonly origin: Origin | null }
   | { readonly by: 'run'; readonly origin: null };
 
-/** Why this step happened; null where nothing can be said. `deep`: also search for where it began. */
+/**
+ * Returns null if the cause is unknown. `findOrigin` enables the costly search for where a timer or
+ * write began.
+ */
 export function causeOf(run: RunView, step: Step, deep: boolean): Cause | null {
   const { event } = step;
   if (event.message !== null) {
@@ -62,7 +64,7 @@ function timerOf(run: RunView, event: EventRecord, deep: boolean): Cause {
   return { by: 'timer', timer: name, origin: deep ? begunBy(run, event, set) : null };
 }
 
-/** The last event of the same node before this one that had such an effect. */
+/** Finds the same node's most recent earlier event with a matching effect. */
 function begunBy(
   run: RunView,
   { number, actor }: EventRecord,
@@ -81,7 +83,7 @@ function begunBy(
   return null;
 }
 
-/** A restart or a request follows a command of the same instant. */
+/** A restart or request is triggered by a command with the same timestamp. */
 function orderOf(run: RunView, { number, us }: EventRecord): Cause | null {
   const { trace } = run;
   for (let event = number - 1; event >= 0 && trace.timeUs(event) === us; event--) {

@@ -1,6 +1,6 @@
 /**
- * Sorts a run's findings for display: violations first, then the remaining properties by category.
- * Properties with the same assumptions are listed together.
+ * Sorts a run's property results for display: violations first, then the remaining properties by
+ * category. Properties with the same assumptions are listed together.
  */
 import type { Category } from '../../../properties/category';
 import { CATEGORIES, getCategory } from '../../../properties/category';

@@ -1,4 +1,4 @@
-/** Shows that the list finds what was asked for, line by line, without holding it, a slice at a time. */
+/** Tests that the event list filters correctly, incrementally and with bounded memory. */
 import { describe, expect, it } from 'vitest';
 import type { EventKind, Sent } from '../../../engine/protocol';
 import type { TraceView } from '../../../session/types';
@@ -11,7 +11,7 @@ interface Line {
   readonly type?: string;
 }
 
-/** A trace over a growing list. */
+/** A trace backed by an array that can grow, or by a number of generated events. */
 function fakeTrace(lines: readonly Line[] | number): TraceView {
   const many: Line = { kind: 'deliver', actor: 0, type: 'Ping' };
   const lineOf = (event: number): Line =>
@@ -48,8 +48,8 @@ function found(filter: Partial<EventFilter>, lines: readonly Line[] = LINES): re
   return Array.from({ length: list.count }, (_, line) => list.at(line));
 }
 
-describe('what the list shows', () => {
-  it('takes all, one kind, one type of message, or one node with what was done to it', () => {
+describe("event filtering", () => {
+  it("filters by kind, message type or node, including commands that target the node", () => {
     expect(found({})).toEqual([0, 1, 2, 3, 4]);
     expect(found({ kind: 'messages' })).toEqual([1, 2, 4]);
     expect(found({ kind: 'timers' })).toEqual([0]);
@@ -58,14 +58,14 @@ describe('what the list shows', () => {
     expect(found({ actor: 2 })).toEqual([3, 4]);
   });
 
-  it('wants every word, and all filters together', () => {
+  it("requires every word and every filter to match", () => {
     expect(found({ words: ['deliver'] })).toEqual([1, 2]);
     expect(found({ words: ['line 4', 'drop'] })).toEqual([4]);
     expect(found({ words: ['deliver'], actor: 1 })).toEqual([1]);
     expect(found({ words: ['nowhere'] })).toEqual([]);
   });
 
-  it('takes in what a run adds', () => {
+  it("picks up events as the run grows", () => {
     const lines = [...LINES];
     const list = new EventList(fakeTrace(lines), { ...ALL, kind: 'timers' }, TOLD);
     list.look(() => true);
@@ -75,7 +75,7 @@ describe('what the list shows', () => {
     expect([list.count, list.at(1), list.lineOf(6)]).toEqual([2, 5, 1]);
   });
 
-  it('finds the last line at or before an instant', () => {
+  it("finds the last row at or before a position", () => {
     const list = new EventList(fakeTrace(LINES), { ...ALL, kind: 'messages' }, TOLD);
     list.look(() => true);
     expect([0, 1, 2, 3, 4, 5].map((handled) => list.lineOf(handled))).toEqual([-1, -1, 0, 1, 1, 2]);
@@ -85,7 +85,7 @@ describe('what the list shows', () => {
 describe('a million events', () => {
   const MANY = 1_000_000;
 
-  it('are all there at once where nothing is filtered', () => {
+  it("are available immediately without a filter", () => {
     const list = new EventList(fakeTrace(MANY), ALL, TOLD);
     expect([list.look(() => false), list.count, list.at(999_999), list.lineOf(MANY)]).toEqual([
       true,
@@ -95,7 +95,7 @@ describe('a million events', () => {
     ]);
   });
 
-  it('are looked through in slices, and every line is found again', () => {
+  it("are scanned in slices, and every row can be looked up", () => {
     const list = new EventList(fakeTrace(MANY), { ...ALL, actor: 3 }, TOLD);
     let slices = 0;
     const slice = (): boolean => {
@@ -105,7 +105,7 @@ describe('a million events', () => {
     let lookedBefore = 0;
     while (!slice()) {
       slices += 1;
-      // 200 looks at 64 events each: no slice does more, however few lines it finds.
+      // 200 budget checks of 64 events each. No slice scans more, however few rows it finds.
       expect(list.lookedAt - lookedBefore).toBeLessThanOrEqual(12_800);
       lookedBefore = list.lookedAt;
     }
@@ -115,7 +115,7 @@ describe('a million events', () => {
       expect(list.at(line)).toBe(3 + 7 * line);
       expect(list.lineOf(3 + 7 * line + 1)).toBe(line);
     }
-    // What it keeps is a count for each block of 1024 events and the lines of a few blocks.
+    // The list only stores a count per block of 1024 events and the rows of a few blocks.
     expect(
       JSON.stringify(list, (_, value: unknown) => (value instanceof Map ? [...value] : value))
         .length,

@@ -1,7 +1,7 @@
 /**
- * Which events the list shows: by node, by kind, by type of message, by words. Nothing of a long run is
- * held: a filtered list keeps one count for each block of events and looks into a block again when its
- * lines are asked for. Looking through the run is done in slices. Pure.
+ * Filters a run's events by node, kind, message type and text. To keep memory small on long runs,
+ * it stores one count per block of events and rescans a block when its rows are needed. Scanning is
+ * incremental.
  */
 import type { EventKind } from '../../../engine/protocol';
 import type { TraceView } from '../../../session/types';
@@ -10,11 +10,11 @@ export type KindFilter = 'all' | 'messages' | 'timers' | 'commands';
 
 export interface EventFilter {
   readonly kind: KindFilter;
-  /** Wire name of the only type of message to show; empty: any. */
+  /** The message type to show, as named on the wire. Empty for any type. */
   readonly type: string;
-  /** Index of an actor; -1: all. */
+  /** Index of the node to show, or -1 for all. */
   readonly actor: number;
-  /** Lower-case words, all of which must occur in a line's text. */
+  /** Lowercase words that must all occur in a row's text. */
   readonly words: readonly string[];
 }
 
@@ -25,25 +25,23 @@ const KINDS: Readonly<Record<KindFilter, readonly EventKind[] | null>> = {
   commands: ['command', 'restart', 'request', 'act', 'start'],
 };
 
-/** Events of a block: as many are looked at again to find one line. */
+/** Events per block. Finding one row rescans at most this many. */
 const BLOCK = 1024;
-/** Events looked at between two looks at the clock. */
 const AT_A_TIME = 64;
-/** Blocks whose lines are remembered. */
 const REMEMBERED = 8;
 
-/** What only those who know the run can tell of an event. */
+/** Matching that needs more of the run than its trace. */
 export interface Told {
-  /** True if all these lower-case words occur in the line of the event. */
+  /** True if all the lowercase words occur in the event's text. */
   has(event: number, words: readonly string[]): boolean;
-  /** True if the command of this event was given to the actor of that index. */
+  /** True if this event's command targets the node at index `actor`. */
   concerns(event: number, actor: number): boolean;
 }
 
 export class EventList {
-  /** Events looked at so far. */
+  /** Number of events scanned so far. */
   private looked = 0;
-  /** Lines before each block, and one more: lines in all. */
+  /** The number of rows before each block. The last entry is the total. */
   private readonly before: number[] = [0];
   private readonly remembered = new Map<number, readonly number[]>();
   private readonly isWhole: boolean;
@@ -57,17 +55,16 @@ export class EventList {
     this.isWhole = kind === 'all' && type === '' && actor < 0 && words.length === 0;
   }
 
-  /** Lines found so far. */
+  /** Number of rows found so far. */
   get count(): number {
     return this.isWhole ? this.trace.length : (this.before[this.before.length - 1] as number);
   }
 
-  /** Events that have been looked at. */
   get lookedAt(): number {
     return this.isWhole ? this.trace.length : this.looked;
   }
 
-  /** Looks on through the run while `mayGoOn` says so; true once all of it has been looked at. */
+  /** Scans while `hasTimeLeft` returns true. Returns true once the whole run is scanned. */
   look(mayGoOn: () => boolean): boolean {
     if (this.isWhole) return true;
     const { trace } = this;
@@ -86,14 +83,14 @@ export class EventList {
     return true;
   }
 
-  /** Number of the event on that line, 0 <= line < count. */
+  /** Returns the event number of a row, for 0 <= line < count. */
   at(line: number): number {
     if (this.isWhole) return line;
     const block = this.blockOf(line);
     return this.linesOf(block)[line - (this.before[block] as number)] as number;
   }
 
-  /** The line of the last event before `handled`; -1 if none was found. */
+  /** Returns the row of the last matching event before `handled`, or -1 if there is none. */
   lineOf(handled: number): number {
     if (this.isWhole) return Math.min(handled, this.trace.length) - 1;
     const until = Math.min(handled, this.looked);
@@ -104,7 +101,7 @@ export class EventList {
     return (this.before[Math.min(block, this.before.length - 1)] as number) + within - 1;
   }
 
-  /** The block in which a line stands. */
+  /** Binary search for the block that contains a row. */
   private blockOf(line: number): number {
     let low = 0;
     let high = this.before.length - 1;

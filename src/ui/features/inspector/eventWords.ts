@@ -1,6 +1,6 @@
 /**
- * Events in a few words each, for the list and for finding: what one searches is what one reads. Words are
- * put together once for each kind of event and pair of nodes, so that a million lines cost little.
+ * Short event labels, used for both display and text search. Labels are cached per event kind and
+ * node pair, so that a million rows stay cheap.
  */
 import type { TFunction } from 'i18next';
 import type { RunView } from '../../../session/types';
@@ -16,7 +16,6 @@ export class EventWords implements Told {
     private readonly t: TFunction,
   ) {}
 
-  /** The words of one event. */
   of(event: number): string {
     const { run } = this;
     const sent = run.trace.messageOf(event);
@@ -39,7 +38,7 @@ export class EventWords implements Told {
     return this.once(`${kind} ${node}`, () => this.t(`event.${kind}`, { node }));
   }
 
-  /** True if all of these lower-case words occur in the words of the event. */
+  /** True if all the lowercase words occur in the event's label. */
   has(event: number, words: readonly string[]): boolean {
     const text = this.of(event);
     let lower = this.lower.get(text);

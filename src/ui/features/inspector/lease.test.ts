@@ -1,4 +1,6 @@
-/** What the Node panel tells of leases: each side on its own clock, and what is trusted too long. */
+/**
+ * Tests the Node panel's lease rows: each side on its own clock, and how long the holder overstays.
+ */
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { sessionOf } from '../../../scene/testing/runs';
@@ -6,7 +8,7 @@ import type { Scenario } from '../../../scenario/types';
 import { linesOf } from './NodeLease';
 import { examplesOf } from '../../../scenario/examples';
 
-it('tells both sides of a lease, and by how much a slow clock trusts it too long', async () => {
+it("shows both sides of a lease, and how far a slow clock overruns it", async () => {
   const algorithm = await loadAlgorithm('consul');
   const drift = examplesOf(algorithm!).find(({ id }) => id === 'drift');
   const session = await sessionOf(drift?.scenario as Partial<Scenario>);
@@ -16,7 +18,7 @@ it('tells both sides of a lease, and by how much a slow clock trusts it too long
   };
   expect(told(1900)).toEqual(['holder n1', 'service s1']);
   expect(told(3700)).toEqual(['holder n1', 'service s1', 'tooLong ']);
-  // n1 runs at half the true rate: by its own clock less is left than by a true one.
+  // n1 runs at half the true rate, so its own clock shows less time remaining than a true one.
   const [holder, service, tooLong] = linesOf(session, session.world.node('n1'));
   expect((holder?.left ?? 0) * 2 - (service?.left ?? 0) / 1.5).toBeCloseTo(tooLong?.left ?? 0, -1);
   expect(told(4300)).toEqual(['holder n1', 'tooLong ']);

@@ -1,4 +1,4 @@
-/** The names that panels use for messages and timers. */
+/** Display names of messages and timers in the inspector panels. */
 import { useTranslation } from 'react-i18next';
 import type { AnyMessage } from '../../../engine/protocol';
 import { looksOf } from '../../../scene/messageLooks';

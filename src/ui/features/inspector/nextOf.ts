@@ -1,11 +1,11 @@
 /**
- * What a node will do next as things stand: the soonest of what is known to come to it. It may turn out
- * otherwise: a message may be lost on the way, or another one sent. Pure.
+ * Predicts a node's next event from its timers and the messages in flight. The prediction can be
+ * wrong, because a message may be lost or a new one sent.
  */
 import type { AnyMessage, NodeId, NodeView, TimerView, Micros } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 
-/** `inUs`: true time from now, below 0 for what is held and overdue. */
+/** `inUs` is true time from the playhead. It is negative for an event that is held and overdue. */
 export type Next =
   | {
       readonly what: 'message';
@@ -17,12 +17,11 @@ export type Next =
   | { readonly what: 'write'; readonly inUs: Micros }
   | { readonly what: 'down' | 'paused' | 'waits' };
 
-/** The soonest of what is known to come to this node. */
 export function nextOf(run: Pick<RunView, 'flights' | 'playhead'>, node: NodeView): Next {
   if (!node.up) return { what: 'down' };
   if (node.paused) return { what: 'paused' };
   const now = run.playhead.us;
-  // While it writes it handles nothing.
+  // A node handles no events during a disk write.
   if (node.writingUntilUs !== null) return { what: 'write', inUs: node.writingUntilUs - now };
   const known: Next[] = [];
   for (const flight of run.flights()) {

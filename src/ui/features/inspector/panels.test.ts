@@ -1,4 +1,6 @@
-/** What the panels say of a run of Raft that is known by heart: causes, changes, what comes next, checks. */
+/**
+ * Tests the inspector's causes, variable changes, predictions and checks against a fixed Raft run.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Step } from '../../../engine/protocol';
@@ -36,7 +38,6 @@ beforeAll(async () => {
   run.seekUs(3_000_000);
 });
 
-/** The first step that is so. */
 function stepWhere(is: (step: Step) => boolean): Step {
   for (let event = 0; event < run.trace.length; event++) {
     const step = run.step(event);
@@ -45,8 +46,8 @@ function stepWhere(is: (step: Step) => boolean): Step {
   throw new Error('no such step');
 }
 
-describe('what led to an event', () => {
-  it('leads from a message to the event that sent it', () => {
+describe("event causes", () => {
+  it("traces a message to the event that sent it", () => {
     const step = stepWhere(
       ({ event, message }) => event.kind === 'deliver' && message?.type === 'RequestVote',
     );
@@ -59,7 +60,7 @@ describe('what led to an event', () => {
     );
   });
 
-  it('leads from a timer to the event that set it last', () => {
+  it("traces a timer to the event that last set it", () => {
     const step = stepWhere(({ event }) => event.timer?.name === 'election' && event.us > 1_500_000);
     const cause = causeOf(run, step, true);
     expect(cause).toMatchObject({ by: 'timer', timer: 'election' });
@@ -73,7 +74,7 @@ describe('what led to an event', () => {
     expect(causeOf(run, step, false)).toMatchObject({ by: 'timer', origin: null });
   });
 
-  it('leads from a disk write to where it began, and from a restart to its command', () => {
+  it("traces a disk write to its start, and a restart to its command", () => {
     const ended = stepWhere(({ event }) => event.kind === 'written');
     const begun = run.step(causeOf(run, ended, true)?.origin?.event ?? -1);
     expect(begun.effects.some((one) => one.do === 'persist')).toBe(true);
@@ -84,8 +85,8 @@ describe('what led to an event', () => {
   });
 });
 
-describe('rule by rule', () => {
-  it('lists the rules of an event in order, and begins with the one that told the sentence', () => {
+describe("applied rules", () => {
+  it("lists an event's rules in order and selects the one behind the caption", () => {
     const step = stepWhere(
       ({ message, event }) => message?.type === 'RequestVote' && event.kind === 'deliver',
     );
@@ -95,15 +96,15 @@ describe('rule by rule', () => {
     expect(rulesOf(null)).toEqual([]);
   });
 
-  it('keeps to the rule chosen as long as the event is the same', () => {
+  it("keeps the selected rule until the event changes", () => {
     expect(placeShown({ event: 5, place: 0 }, 5, 1)).toBe(0);
     expect(placeShown({ event: 5, place: 0 }, 6, 1)).toBe(1);
     expect(placeShown(null, 6, 2)).toBe(2);
   });
 });
 
-describe('what an event changed', () => {
-  it('gives old and new of what changed, and nothing else', () => {
+describe("variable changes", () => {
+  it("reports old and new values for only the changed variables", () => {
     const step = stepWhere(({ effects }) =>
       effects.some((one) => one.do === 'becomes' && one.role === 'candidate'),
     );
@@ -117,7 +118,7 @@ describe('what an event changed', () => {
     expect(all.find(({ name }) => name === 'currentTerm')?.durable).toBe(true);
   });
 
-  it('tells of what is gone, and says nothing where nothing came before', () => {
+  it("reports removed variables, and no changes without a previous state", () => {
     const step = stepWhere(({ effects }) =>
       effects.some((one) => one.do === 'becomes' && one.role === 'leader'),
     );
@@ -127,7 +128,7 @@ describe('what an event changed', () => {
     expect(beforeOf(step, 'nobody')).toBeNull();
   });
 
-  it('finds the last event in which a node did anything, not what was lost on its way to it', () => {
+  it("finds a node's last handled event, ignoring dropped and queued messages", () => {
     for (let index = 0; index < 3; index++) {
       const event = lastEventOf(run, index, run.trace.length);
       expect(run.trace.actorOf(event)).toBe(index);
@@ -141,8 +142,8 @@ describe('what an event changed', () => {
   });
 });
 
-describe('what a node will do next', () => {
-  it('says what comes true unless something comes between', () => {
+describe("next event prediction", () => {
+  it("matches the event that actually happens next", () => {
     let timers = 0;
     let messages = 0;
     for (let event = 20; event < 120; event++) {
@@ -162,14 +163,14 @@ describe('what a node will do next', () => {
     expect(Math.min(timers, messages)).toBeGreaterThan(3);
   });
 
-  it('says of a node that is down that nothing comes', () => {
+  it("predicts no event for a crashed node", () => {
     run.seekUs(2_000_000);
     const down = run.world.ids.find((id) => !run.world.node(id).up) ?? '';
     expect(nextOf(run, run.world.node(down))).toEqual({ what: 'down' });
   });
 });
 
-describe('how checks are sorted', () => {
+describe("check ordering", () => {
   const finding = (id: string, more: Partial<Finding>): Finding => ({
     id,
     kind: 'IF',
@@ -232,7 +233,7 @@ describe('how checks are sorted', () => {
   });
 });
 
-it('writes values as the paper does', () => {
+it("formats state values compactly", () => {
   expect([null, true, 3, 'n1'].map(written)).toEqual(['–', 'true', '3', 'n1']);
   expect([written([]), written({}), written(['a', 'b'])]).toEqual(['empty', 'empty', 'a, b']);
   expect(written({ n1: 4, n2: [1] })).toBe('n1 4, n2 [1]');

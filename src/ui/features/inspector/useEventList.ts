@@ -1,4 +1,7 @@
-/** The filtered list of the run that is open, looked through a slice at a time so that the page answers. */
+/**
+ * Provides the open run's filtered event list, scanned in time slices so that the page stays
+ * responsive.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -7,15 +10,17 @@ import { EventWords } from './eventWords';
 import type { EventFilter } from './eventList';
 import { EventList } from './eventList';
 
-/** Wall ms of one slice, and of the first one, which has to do for a short run. */
+/**
+ * Wall-clock budget per slice. The first slice runs during render and usually covers a short run.
+ */
 const SLICE_MS = 8;
-/** Wall ms between two looks of the page at a list that is still growing. */
+/** Minimum time between renders while the scan is in progress. */
 const RENEW_MS = 120;
 
 export interface Looked {
   readonly list: EventList;
   readonly words: EventWords;
-  /** All of the run has been looked at. */
+  /** True once the whole run has been scanned. */
   readonly done: boolean;
 }
 
@@ -32,7 +37,7 @@ export function useEventList(filter: EventFilter): Looked {
   const [, renew] = useState(0);
   const { revision, trace } = session;
   const made = useMemo(() => {
-    // Another run, or another future, is another list.
+    // Opening another run or forking this one requires a new list.
     void opened;
     void revision;
     const words = new EventWords(session, t);

@@ -1,16 +1,16 @@
-/** Shows which lines stand where, in a list of any length. */
+/** Tests row positions in virtualized lists of any length. */
 import { describe, expect, it } from 'vitest';
 import { linesAt } from './useLines';
 
 describe('a list that fits', () => {
-  it('places lines one under the other and spares a few beyond the edges', () => {
+  it("stacks rows and renders a few beyond each edge", () => {
     const { heightPx, placed, first, last } = linesAt(1000, 32, 3200, 320);
     expect([heightPx, first, last]).toEqual([32_000, 100, 109]);
     expect(placed[0]).toEqual({ line: 94, topPx: 94 * 32 });
     expect(placed.at(-1)?.line).toBe(115);
   });
 
-  it('scrolls by one line to the next one, and far ones into the middle', () => {
+  it("scrolls by one row to an adjacent row, and brings a distant row into view", () => {
     const lines = linesAt(1000, 32, 3200, 320);
     expect(lines.scrollFor(105)).toBeNull();
     expect(lines.scrollFor(99)).toBe(99 * 32);
@@ -31,11 +31,11 @@ describe('a list taller than a browser can draw', () => {
     expect(top.placed[0]).toEqual({ line: 0, topPx: 0 });
     const end = linesAt(COUNT, 32, 8_000_000 - 320, 320);
     expect(end.placed.at(-1)?.line).toBe(COUNT - 1);
-    // The last line ends where the element ends.
+    // The last row ends at the bottom of the element.
     expect((end.placed.at(-1)?.topPx ?? 0) + 32).toBeCloseTo(8_000_000, 3);
   });
 
-  it('comes to every line it is asked for', () => {
+  it("can scroll to any row", () => {
     for (const line of [1, 4321, 500_000, 999_998]) {
       const to = linesAt(COUNT, 32, 0, 320).scrollFor(line);
       const there = linesAt(COUNT, 32, to ?? 0, 320);

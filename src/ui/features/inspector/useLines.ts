@@ -1,31 +1,30 @@
 /**
- * The lines of a long list that are in sight. Lines have one height; a list too tall for a browser is
- * squeezed: its scroll bar then stands for more lines than it has pixels, and single lines keep their size.
+ * Virtualizes a list of fixed-height rows. If the list is too tall for a browser, its scroll range
+ * is compressed while the rows keep their size.
  */
 import type { RefObject } from 'react';
 import { useCallback, useEffect, useState } from 'react';
 
-/** No element is made taller than this; browsers give up somewhere above 17 million. */
+/** Browsers limit element heights to somewhat more than 17 million px. */
 const TALLEST_PX = 8_000_000;
 const SPARE = 6;
 
 export interface Placed {
   readonly line: number;
-  /** From the top of the list's element. */
+  /** Offset from the top of the list element. */
   readonly topPx: number;
 }
 
 export interface Lines {
   readonly heightPx: number;
   readonly placed: readonly Placed[];
-  /** First and last line that are wholly in sight. */
+  /** The first and last fully visible rows. */
   readonly first: number;
   readonly last: number;
-  /** Where to scroll so that this line is in sight; null: it is. */
+  /** Returns the scroll position that reveals this row, or null if it is already visible. */
   scrollFor(line: number): number | null;
 }
 
-/** Which lines are in sight, and where they stand. Pure. */
 export function linesAt(count: number, linePx: number, scrollPx: number, viewPx: number): Lines {
   const wholePx = count * linePx;
   const heightPx = Math.min(wholePx, TALLEST_PX);
@@ -48,7 +47,8 @@ export function linesAt(count: number, linePx: number, scrollPx: number, viewPx:
     last,
     scrollFor: (line) => {
       if (viewPx === 0 || (line >= first && line <= last)) return null;
-      // A third down, so that what led to it stands above.
+      // Scroll to an adjacent row by one row. Place a distant row about a third of the way down, so
+      // that the preceding events are visible.
       const isNear = line === first - 1 || line === last + 1;
       const wanted =
         line < first
@@ -59,7 +59,7 @@ export function linesAt(count: number, linePx: number, scrollPx: number, viewPx:
   };
 }
 
-/** The same for a scrolling element, renewed as it scrolls and changes size. */
+/** Recomputes the visible rows when the element scrolls or is resized. */
 export function useLines(
   scroller: RefObject<HTMLElement | null>,
   count: number,

@@ -1,6 +1,6 @@
 /**
- * The cursor of a long list and what is in sight of it: keys move the cursor; the current line is kept in
- * sight until somebody scrolls away, and again once they come back to it.
+ * A keyboard cursor for a virtualized list. The playhead's row is kept visible until the user
+ * scrolls away, and again once they scroll back to it.
  */
 import type { KeyboardEvent, RefObject } from 'react';
 import { useLayoutEffect, useRef, useState } from 'react';
@@ -10,25 +10,24 @@ import { linesAt, useLines } from './useLines';
 export interface ListCursor {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly lines: Lines;
-  /** The line that Enter means; -1: none. */
+  /** The row that Enter activates, or -1 if there is none. */
   readonly here: number;
-  /** False: somebody has scrolled away from the current line. */
+  /** False if the user has scrolled away from the playhead's row. */
   readonly follows: boolean;
   readonly onScroll: () => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
-  /** Puts the cursor back on the current line, and keeps that in sight. */
+  /** Moves the cursor back to the playhead's row and resumes following it. */
   readonly follow: () => void;
-  /** Chooses a line. */
   readonly choose: (line: number) => void;
 }
 
 interface Cursor {
   readonly line: number;
-  /** Of which list. */
+  /** The list that this cursor belongs to. */
   readonly of: object;
 }
 
-/** `list`: what the cursor belongs to; another list has none yet. `current`: line of the playhead. */
+/** The cursor resets when `list` changes identity. `current` is the playhead's row. */
 export function useListCursor(
   list: { readonly count: number },
   linePx: number,
@@ -40,7 +39,7 @@ export function useListCursor(
   const lines = useLines(scroller, count, linePx);
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [follows, setFollows] = useState(true);
-  /** Where we scrolled to ourselves: any other place is somebody's wish. */
+  /** The last programmatic scroll position. Any other position means that the user scrolled. */
   const scrolledTo = useRef(-1);
   const here = Math.min(cursor !== null && cursor.of === list ? cursor.line : current, count - 1);
 
@@ -95,7 +94,7 @@ export function useListCursor(
   };
 }
 
-/** Where a key moves the cursor; null: it is none of its keys. */
+/** Returns null for keys that do not move the cursor. */
 function targetOf(key: string, here: number, count: number, page: number): number | null {
   const targets: { readonly [key: string]: number } = {
     ArrowDown: here + 1,

@@ -1,6 +1,6 @@
 /**
- * One event in full, for panels, renewed with the tick: the last one that the picture has shown, or the one that the
- * caption speaks of. While the run plays these are not the same.
+ * Hooks that return an event's full details: the last event before the playhead, or the one that
+ * the caption describes. The two differ during playback.
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
@@ -8,7 +8,6 @@ import type { Step } from '../../../engine/protocol';
 import { useApp, useTick } from '../../state/context/app';
 import { captionNow } from '../../../narration/spoken';
 
-/** What the caption speaks of. */
 export function useToldStep(): Step | null {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
@@ -22,13 +21,13 @@ export function useStep(): Step | null {
   return useEvent(session.playhead.event);
 }
 
-/** The last of so many events; null before the first. */
+/** Returns the last of the first `event` events, or null if `event` is 0. */
 function useEvent(event: number): Step | null {
   const { session } = useApp();
   const tick = useTick();
   const { revision } = session;
   return useMemo(() => {
-    // The run itself is read; these say when it may have changed.
+    // The session is mutable, so these dependencies signal when it may have changed.
     void tick;
     void revision;
     return event === 0 ? null : session.step(event - 1);

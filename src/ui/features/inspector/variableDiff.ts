@@ -1,25 +1,23 @@
 /**
- * What an event changed in the variables of a node: each variable as it is, and as it was. Also the last
- * event in which a node did anything. Pure.
+ * Computes how an event changed a node's variables, and finds the last event that a node handled.
  */
 import type { Face, PartState, Step } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { NOTHING, written } from './written';
 
-/** An event further back than this is not searched for. */
 const BACK_EVENTS = 20_000;
 
 export interface Variable {
   readonly name: string;
   readonly value: string;
-  /** What it was before; null: the same. A variable that was not there was a dash. */
+  /** The previous value, or null if it is unchanged. A dash if the variable did not exist. */
   readonly was: string | null;
   readonly durable: boolean;
-  /** Key of its explanation in the algorithm's texts; empty: none. */
+  /** The key of the variable's help text in the algorithm's texts, or empty if there is none. */
   readonly help: string;
 }
 
-/** The variables of `now` in their order, compared with `before`; those that are gone come last. */
+/** Lists the variables of `now` in order, compared with `before`. Removed variables come last. */
 export function variablesOf(
   face: Pick<Face, 'variables'>,
   now: PartState,
@@ -48,12 +46,14 @@ export function variablesOf(
   return listed;
 }
 
-/** Those that changed. */
 export function changesOf(variables: readonly Variable[]): readonly Variable[] {
   return variables.filter(({ was }) => was !== null);
 }
 
-/** The last event before `handled` in which this node ran a handler; -1: none, or too far back. */
+/**
+ * Returns the last event before `handled` in which this node ran a handler, or -1 if there is none
+ * within the lookback limit.
+ */
 export function lastEventOf(run: Pick<RunView, 'trace'>, index: number, handled: number): number {
   const { trace } = run;
   for (let event = handled - 1; event >= Math.max(0, handled - BACK_EVENTS); event--) {
@@ -64,7 +64,10 @@ export function lastEventOf(run: Pick<RunView, 'trace'>, index: number, handled:
   return -1;
 }
 
-/** The state of a part (by its place, outermost first) before a step, if this node took it. */
+/**
+ * Returns a protocol layer's state before a step, or null if the step belongs to another node.
+ * Layer 0 is the outermost.
+ */
 export function beforeOf(step: Step | null, node: string, place = 0): PartState | null {
   if (step === null || step.node !== node) return null;
   return place === 0 ? step.before : (step.within?.before?.[place] ?? null);

@@ -1,17 +1,17 @@
-/** Values of states and messages as short text. Pure. */
+/** Formats state and message values as short text. */
 import type { Json } from '../../../engine/protocol';
 
-/** Longest value shown; the rest is cut with an ellipsis. */
+/** Longer values are truncated with an ellipsis. */
 const MOST = 400;
-/** Items of a list as long as this stand on lines of their own. */
+/** If any item is at least this long, each item of the list gets its own line. */
 const OWN_LINE = 12;
 
-/** What stands for nothing, and for a variable that a state does not have. */
+/** Shown for null, and for a variable that a state does not have. */
 export const NOTHING = '–';
 
 /**
- * A value in the paper's manner: nothing is a dash, a list or a record is its items, `n1 1, n2 4`; inside
- * others they keep their brackets.
+ * Null becomes a dash, and a top-level array or object becomes its items, as in `n1 1, n2 4`.
+ * Nested values keep their brackets.
  */
 export function written(value: unknown): string {
   const text = outer(value as Json);

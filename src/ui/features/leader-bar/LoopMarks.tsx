@@ -1,4 +1,4 @@
-/** The two marks of the loop on the strip, A and B, and the bar that joins them. Decides nothing. */
+/** Draws the A and B markers of the playback loop on the leader bar, and the line between them. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
@@ -6,7 +6,9 @@ import { useApp } from '../../state/context/app';
 interface Props {
   readonly spanUs: number;
   readonly widthPx: number;
-  /** Top and bottom of the lines, and the middle of the letters, px. */
+  /**
+   * Y coordinates in px: the top and bottom of the marker lines, and the center of their labels.
+   */
   readonly top: number;
   readonly bottom: number;
   readonly letters: number;

@@ -1,6 +1,7 @@
 /**
- * The reign strip: the whole run in one line, and its scrubber. React draws what stands still; the
- * frame loop moves the playhead, the pale part and the end of what is known.
+ * The leader bar shows who leads over the whole run and doubles as the scrubber. React draws the
+ * static content, and the frame loop moves the playhead, the dimmed future and the end of the
+ * computed range.
  */
 import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -22,10 +23,10 @@ import type { Scrubbing } from './useScrubbing';
 import { useScrubbing } from './useScrubbing';
 import { useHead, useSpan, useStripPicture, useWidth } from './useStrip';
 
-/** Below this width it is a phone: every px of height counts. */
+/** Below this width the bar uses its compact layout, because phones are short of vertical space. */
 const LOW_BELOW_PX = 600;
 
-/** The strip, and at its end the button that says what its marks mean. */
+/** The scrubber, followed by the button that opens its legend. */
 export function Strip(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
@@ -45,7 +46,6 @@ export function Strip(): ReactNode {
   );
 }
 
-/** What the strip is written in. */
 function useStripWords(): StripWords {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
@@ -59,14 +59,15 @@ function useStripWords(): StripWords {
   };
 }
 
-/** The strip alone. */
+/** The leader bar without its legend button. */
 export function Scrubber(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, frames, controls } = useApp();
   const root = useRef<HTMLDivElement>(null);
   const widthPx = useWidth(root);
   const spanUs = useSpan();
-  // Its height must not change once it is measured.
+  // Fall back to the window width, so that the height does not change when the bar is first
+  // measured.
   const rows = (widthPx || window.innerWidth) < LOW_BELOW_PX ? LOW : TALL;
   const picture = useStripPicture(spanUs, widthPx);
   const { known, pale, head } = useHead(spanUs, widthPx);
@@ -99,7 +100,7 @@ export function Scrubber(): ReactNode {
         if (goal === null) controls.toEnd();
         else controls.seekUs(goal);
       }}
-      // The mouse scrubs without taking the focus: the page's keys go on working.
+      // Scrubbing with the mouse must not take focus, so that global shortcuts keep working.
       onMouseDown={(event) => event.preventDefault()}
       {...scrub.handlers}
     >
@@ -138,7 +139,7 @@ export function Scrubber(): ReactNode {
   );
 }
 
-/** While a finger is on the strip: that sliding up makes steps finer, and how fine they are. */
+/** Tells touch users that sliding up scrubs more precisely, and shows the current precision. */
 function Finer({ now }: { readonly now: Scrubbing }): ReactNode {
   const { t, i18n } = useTranslation();
   if (!now.finger && now.share === 1) return null;
@@ -150,7 +151,7 @@ function Finer({ now }: { readonly now: Scrubbing }): ReactNode {
   );
 }
 
-/** Who leads at the playhead, in words. */
+/** Describes the leaders at the playhead, for screen readers. */
 function useReigning(): string {
   const { t } = useTranslation();
   const { session } = useApp();
@@ -162,7 +163,10 @@ function useReigning(): string {
   return t(old.length === 0 ? 'strip.leads' : 'strip.leadsOver', { node, old: old.join(', ') });
 }
 
-/** Where a key of the slider leads; null: not its key. Steps are shares of the span. */
+/**
+ * Returns the time that a slider key seeks to, or null for other keys. Steps are fractions of the
+ * visible span.
+ */
 function keyGoal(key: string, atUs: number, spanUs: number): number | null {
   const step = spanUs / 200;
   switch (key) {

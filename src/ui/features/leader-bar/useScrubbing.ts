@@ -1,7 +1,7 @@
 /**
- * Scrubbing by mouse, pen or finger: the playhead goes where one presses, then follows sideways moves,
- * finer the further the pointer is above the strip. A press on a mark goes exactly to its beat; A and B
- * of the loop are dragged by their letters, and made by a drag with Shift.
+ * Scrubbing by mouse, pen or touch. The playhead jumps to the pointer and follows it, more
+ * precisely the further the pointer is above the leader bar. Clicking a mark seeks to its key
+ * event. Shift-dragging creates a loop, whose A and B markers can be dragged.
  */
 import type { PointerEvent, RefObject } from 'react';
 import { useRef, useState } from 'react';
@@ -13,27 +13,26 @@ import type { Mark } from '../../../scene/leader-bar/stripTypes';
 import type { Loop } from '../../state/stores/timeStore';
 import { markLoop } from '../../state/stores/timeStore';
 
-/** A press counts as on a mark within so many px of it, and only in the row of marks. */
+/** A click within this distance hits a mark, but only inside the row of marks. */
 const MARK_REACH_PX = 9;
 const MARK_ROW_FROM = 0.55;
 const MARK_ROW_TO = 0.82;
-/** A press counts as on a letter of the loop within so many px of it, below the marks. */
+/** A click below the marks and within this distance hits a loop marker. */
 const LETTER_REACH_PX = 12;
 
 interface Scrub {
   readonly pointer: number;
   lastX: number;
-  /** Where the playhead is meant to be, in px, with fractions. */
+  /** Target position of the playhead, in fractional pixels. */
   atPx: number;
-  /** Instead of the playhead a mark of the loop is moved. */
+  /** The loop marker being dragged, or null when the playhead is dragged. */
   readonly loop: keyof Loop | null;
 }
 
-/** How the pointer scrubs now. */
 export interface Scrubbing {
-  /** How much of a sideways move counts. */
+  /** Fraction of the horizontal pointer movement that is applied to the playhead. */
   readonly share: number;
-  /** A finger is on the strip: it can slide up. */
+  /** True while the user scrubs by touch. */
   readonly finger: boolean;
 }
 
@@ -104,7 +103,10 @@ export function useScrubbing(
   };
 }
 
-/** The beat of the sign under the pointer; of a sign for several the first. */
+/**
+ * Returns the key event of the symbol under the pointer, or the first one if the symbol represents
+ * several.
+ */
 function momentAt(marks: readonly Mark[], x: number, height: number) {
   if (height <= MARK_ROW_FROM || height >= MARK_ROW_TO) return undefined;
   const mark = marks.find((one) => {
@@ -112,12 +114,11 @@ function momentAt(marks: readonly Mark[], x: number, height: number) {
     return beyond >= -MARK_REACH_PX && beyond <= MARK_REACH_PX + (one.signs.at(-1)?.dx ?? 0);
   });
   if (mark === undefined) return undefined;
-  // The sign that was pressed: they stand side by side.
+  // A mark can have several symbols side by side, so find the one that was clicked.
   const sign = mark.signs.findLast(({ dx }) => x - mark.x >= dx - SIGN_PX / 2) ?? mark.signs[0];
   return mark.moments.find(({ kind }) => kind === sign?.kind) ?? mark.moments[0];
 }
 
-/** The mark of the loop whose letter is under the pointer. */
 function letterAt(stores: Stores, x: number, pxPerUs: number): keyof Loop | null {
   const { loop } = stores.time.getState();
   const isAt = (us: number | null): boolean =>
@@ -125,7 +126,7 @@ function letterAt(stores: Stores, x: number, pxPerUs: number): keyof Loop | null
   return isAt(loop.toUs) ? 'toUs' : isAt(loop.fromUs) ? 'fromUs' : null;
 }
 
-/** A mark that is dragged does not pass the other. */
+/** A dragged loop marker must not cross the other marker. */
 function mayMark(stores: Stores, mark: keyof Loop, us: number): boolean {
   const { fromUs, toUs } = stores.time.getState().loop;
   return mark === 'fromUs' ? toUs === null || us < toUs : fromUs === null || us > fromUs;

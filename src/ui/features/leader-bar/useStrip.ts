@@ -1,4 +1,4 @@
-/** What the strip measures and remembers: its width, its span, its picture, and the parts that move. */
+/** Hooks for the leader bar's width, time span, layout and animated elements. */
 import type { RefObject } from 'react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
@@ -9,13 +9,16 @@ import { moments } from '../../../scene/leader-bar/moments';
 import { spanFor, stripPicture } from '../../../scene/leader-bar/stripGeometry';
 import type { StripPicture } from '../../../scene/leader-bar/stripTypes';
 
-/** Beyond so many px everything that may be written fits; it is looked at again every so many. */
+/**
+ * Any label fits in a segment this wide. Narrower segments are checked again each time they grow by
+ * `LABEL_CHECK_STEP_PX`.
+ */
 const NAME_PX = 112;
 const LOOK_PX = 16;
 
 /**
- * The width of an element, px, kept in step with it; 0 until it has been laid out. Not asked for before:
- * the answer would cost a layout of the whole page and a second commit ahead of the first frame.
+ * Tracks an element's width in px. Returns 0 until the element has been laid out, because measuring
+ * earlier would force a full page layout and a second commit before the first frame.
  */
 export function useWidth(element: RefObject<HTMLElement | null>): number {
   const [widthPx, setWidthPx] = useState(0);
@@ -30,7 +33,7 @@ export function useWidth(element: RefObject<HTMLElement | null>): number {
   return widthPx;
 }
 
-/** The span doubles as the run outgrows it; only another run makes it small again. */
+/** The span doubles when the run outgrows it, and shrinks only when another run is opened. */
 export function useSpan(): number {
   const { session, frames, stores } = useApp();
   const fail = useFail();
@@ -47,11 +50,14 @@ export function useSpan(): number {
   return useStore(stores.span, ({ us }) => us);
 }
 
-/** Beyond so many facts the picture takes its time to make: then it is renewed no oftener than this. */
+/**
+ * With more facts than this the layout is slow to compute, so it is updated at most once per
+ * `THROTTLE_MS`.
+ */
 const MANY_FACTS = 2000;
 const RENEW_EVERY_MS = 250;
 
-/** The picture, renewed when the run has something new to say. */
+/** Recomputes the layout only when the run produces something new to show. */
 export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
   const { session, frames } = useApp();
   const fail = useFail();
@@ -63,7 +69,7 @@ export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
       'after',
       ({ wallMs }) => {
         const { revision, facts, reigns, elections, frontier, ended } = session;
-        // A name appears once its reign, or the time without one, is long enough to be seen with it.
+        // A label appears once its leadership period, or leaderless gap, is wide enough to hold it.
         const last = reigns[reigns.length - 1];
         const sinceUs = last?.toUs ?? last?.fromUs ?? 0;
         const seenPx = Math.min(NAME_PX, ((frontier.us - sinceUs) / spanUs) * widthPx);
@@ -77,7 +83,7 @@ export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
           seen,
         ].join();
         if (now === told) return false;
-        // What is put off is told by a later frame.
+        // Request another frame, which will apply the throttled update.
         if (facts.length > MANY_FACTS && wallMs - toldMs < RENEW_EVERY_MS) return true;
         told = now;
         toldMs = wallMs;
@@ -88,7 +94,7 @@ export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
     );
   }, [session, frames, spanUs, widthPx, fail]);
   return useMemo(() => {
-    // `news` says that the lists have grown; they are read from the session itself.
+    // `changeKey` only signals that the lists have grown. They are read from the session itself.
     void news;
     return stripPicture({
       reigns: session.reigns,
@@ -104,7 +110,7 @@ export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
   }, [session, news, spanUs, widthPx]);
 }
 
-/** The three things that move, as refs written by the frame loop. */
+/** Returns refs for the three SVG elements that the frame loop moves directly. */
 export function useHead(spanUs: number, widthPx: number) {
   const { session, frames } = useApp();
   const fail = useFail();

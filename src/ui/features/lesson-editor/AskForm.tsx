@@ -1,4 +1,7 @@
-/** The question of a scene: what is asked, the answers, and what makes one right. The run says at once which one is. */
+/**
+ * Edits a scene's question, its answers and the condition that makes each answer correct. The
+ * simulation shows immediately which answer is correct.
+ */
 import { Check, ChevronDown, ChevronRight, Minus, Plus, Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -94,15 +97,15 @@ export function AskForm({ scene, ask, seen }: Props): ReactNode {
 }
 
 interface AnswerProps {
-  /** Key of the scene. */
+  /** The scene's `key`. */
   readonly scene: string;
   readonly number: number;
   readonly option: Option;
-  /** Null: not known. */
+  /** Null if correctness is not known yet. */
   readonly isRight: boolean | null;
   readonly seen: Seen | null;
   readonly onChange: (next: Partial<Option>, isTyped?: boolean) => void;
-  /** Null: there must be as many answers. */
+  /** Null if the question is already at its minimum number of answers. */
   readonly onRemove: (() => void) | null;
 }
 

@@ -1,4 +1,7 @@
-/** What can be asked of this scene, or set as a task: ready to be taken, made for its run. */
+/**
+ * Suggests questions and tasks generated from a scene's run, each of which can be added with one
+ * click.
+ */
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -11,7 +14,7 @@ import { describeNewLeader, readyQuestions, readyTasks } from './ready';
 import type { Seen } from './useAhead';
 import { isPlayed } from './useAhead';
 
-/** Shown before more is asked for. */
+/** Number of questions shown before the list is expanded. */
 const FEW = 3;
 
 interface Props {

@@ -1,4 +1,4 @@
-/** A text that is written, with its name above it; what cannot stand in a document never gets in. */
+/** A labeled text field that filters out characters that a lesson document cannot contain. */
 import type { ReactNode } from 'react';
 import { useId } from 'react';
 import { typed } from './draft';
@@ -6,12 +6,10 @@ import { typed } from './draft';
 interface Props {
   readonly label: string;
   readonly value: string;
-  /** Most characters. */
   readonly most: number;
-  /** One line only. */
   readonly short?: boolean;
   readonly placeholder?: string;
-  /** The name is only heard: what it is stands before it anyway. */
+  /** Exposes the label to screen readers only, for fields whose purpose is already visible. */
   readonly plain?: boolean;
   readonly onType: (text: string) => void;
 }

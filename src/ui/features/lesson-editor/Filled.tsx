@@ -1,4 +1,7 @@
-/** How a text reads once the figures of the run stand in it; nothing where it has none. */
+/**
+ * Shows a text with its placeholders replaced by the run's metrics. Renders nothing if the text has
+ * no placeholders.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fillText } from '../../../lessons';

@@ -1,6 +1,6 @@
 /**
- * A condition on the run of a scene, chosen. Nodes and messages to choose from are those of the run on the stage, so the
- * scene has to stand there.
+ * Edits a goal for a scene. The nodes and messages on offer come from the run on the stage, so the
+ * scene must be open there.
  */
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -16,7 +16,7 @@ import type { Seen } from './useAhead';
 import { isPlayed } from './useAhead';
 
 interface Props {
-  /** Key of the scene. */
+  /** The scene's `key`. */
   readonly scene: string;
   readonly label: string;
   readonly goal: Goal;
@@ -34,7 +34,7 @@ export function GoalPlace({ scene, label, goal, seen, onChange }: Props): ReactN
     if (!isThere || endUs === null) return undefined;
     let isWanted = true;
     const { session, stores } = app;
-    // Whether it is met is only known of what has been computed.
+    // The goal can only be evaluated on the computed part of the run.
     void computeOn(session, endUs, () => isWanted).then(() =>
       stores.player.setState(({ tick }) => ({ tick: tick + 1 })),
     );
@@ -49,7 +49,7 @@ export function GoalPlace({ scene, label, goal, seen, onChange }: Props): ReactN
         label={label}
         goal={goal}
         from={seen.from}
-        // One condition there must be: whoever takes the last away begins anew.
+        // A goal needs at least one condition, so removing the last one restores the default.
         onChange={(next) => onChange(next ?? describeNewLeader(seen))}
       />
     );

@@ -1,4 +1,7 @@
-/** What is written leaves the page: as a file, as a link; and the other lessons that are kept on this device. */
+/**
+ * Exports the draft lesson as a file or share link, and lists the other lessons stored on this
+ * device.
+ */
 import { ArrowLeft, Download, FolderOpen, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
@@ -14,7 +17,7 @@ import { LinkPart } from './LinkPart';
 import { openForWriting } from './openFile';
 import { LessonList } from './YourLessons';
 
-/** A name for the file: what a person wrote, as far as every system takes it. */
+/** Converts a lesson title to a file name that is valid on every operating system. */
 function fileName(title: string): string {
   const safe = title.replaceAll(/[^\p{L}\p{N}]+/gu, '-').replaceAll(/^-|-$/g, '');
   return `${safe.toLowerCase() || 'lesson'}.json`;
@@ -25,7 +28,7 @@ function saveLesson(lesson: Lesson): void {
   desk.markSavedAsFile();
 }
 
-/** The lesson as it stands, ready to leave; null: it is being made. */
+/** Returns the current draft as an exportable lesson, or null while it is being built. */
 function useDocument(): Lesson | null {
   const draft = useStore(desk.store, (state) => state.draft);
   const [lesson, setLesson] = useState<Lesson | null>(null);

@@ -1,4 +1,7 @@
-/** The link to a lesson: made, copied and shown. Where the browser refuses to copy, it is selected, to be copied by hand. */
+/**
+ * Creates, shows and copies a lesson's share link. If the browser blocks copying, the link is
+ * selected so that the user can copy it.
+ */
 import { Check, Link } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
@@ -12,7 +15,7 @@ import { Press } from '../../components/Press';
 interface Props {
   readonly label: string;
   readonly lesson: () => Promise<Lesson>;
-  /** Why there is none to be copied; null: there is. */
+  /** Why the button is disabled, or null if it is enabled. */
   readonly reason: string | null;
 }
 

@@ -1,4 +1,4 @@
-/** Everything that can be written in one scene. */
+/** The form with all editable fields of one lesson scene. */
 import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -17,7 +17,9 @@ import { TaskForm } from './TaskForm';
 import { ToStage } from './ToStage';
 import { useAhead } from './useAhead';
 
-/** Takes a scene away; the focus goes to what stands next to it, so that undo still means what is written. */
+/**
+ * Removes a scene and focuses its neighbor, so that the undo shortcut still applies to the editor.
+ */
 function remove(key: string): void {
   const item = document.querySelector(`[data-key="${key}"]`);
   const next =

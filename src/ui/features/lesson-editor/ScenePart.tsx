@@ -1,4 +1,4 @@
-/** A scene in the list: its place and its name, and all that can be written in it once it is open. */
+/** One scene in the editor's list: its number and title, and its form when expanded. */
 import { ChevronDown, ChevronRight, GripVertical } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -16,7 +16,7 @@ interface Props {
   readonly number: number;
   readonly isOpen: boolean;
   readonly reorder: Reorder;
-  /** A scene that is dragged would come to stand there; null: none would. */
+  /** The side of this item where the dragged scene would be dropped, or null. */
   readonly drop: 'before' | 'after' | null;
 }
 
@@ -27,7 +27,8 @@ export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): Reac
   return (
     <li
       className="scene"
-      // Where the focus stands after a scene was added: keys of the page still mean the page.
+      // Receives focus after a scene is added. Unlike a text field, it leaves global shortcuts
+      // active.
       tabIndex={-1}
       aria-label={`${number}: ${name}`}
       data-key={key}
@@ -77,7 +78,6 @@ export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): Reac
   );
 }
 
-/** One line that opens it. */
 function Folded({ scene, name }: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
   const { t } = useTranslation();
   const { key, ask, task } = scene;

@@ -1,4 +1,4 @@
-/** The scenes of the lesson in their order, and what is said after the last one. */
+/** The ordered list of a draft's scenes, followed by the lesson's closing text. */
 import { Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
@@ -70,7 +70,7 @@ export function Scenes(): ReactNode {
   );
 }
 
-/** A scene that was opened is seen, and has the focus if nobody else needs it. */
+/** Scrolls the expanded scene into view, and focuses it unless another control has focus. */
 function showOpen(list: HTMLElement | null, key: string): void {
   const item = list?.querySelector<HTMLElement>(`[data-key="${key}"]`);
   item?.scrollIntoView({ block: 'start' });

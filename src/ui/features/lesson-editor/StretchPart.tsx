@@ -1,4 +1,4 @@
-/** From where to where a scene goes: moved by going there on the stage. */
+/** Shows when a scene starts and ends, with buttons that move either boundary to the playhead. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp, useTick } from '../../state/context/app';

@@ -1,4 +1,4 @@
-/** The task of a scene: what is to be done, when it is solved, and with how many changes. */
+/** Edits a scene's task: its instructions, its goal and the number of changes allowed. */
 import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
@@ -14,7 +14,6 @@ import { GoalPlace } from './GoalPlace';
 import type { Seen } from './useAhead';
 import { isPlayed } from './useAhead';
 
-/** Changes that can be chosen as the most. */
 const MOST = [1, 2, 3, 4, 5, 10] as const;
 
 interface Props {

@@ -1,4 +1,6 @@
-/** The stage may show another run than the scene that is written on: the way to see it. */
+/**
+ * A button that opens the scene being edited on the stage, which may be showing a different run.
+ */
 import { Eye } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useApp, useTick } from '../../state/context/app';
@@ -7,12 +9,12 @@ import { isOnStage, showScene } from './onStage';
 import { desk } from './ourDesk';
 
 interface Props {
-  /** Key of the scene. */
+  /** The scene's `key`. */
   readonly scene: string;
   readonly label: string;
 }
 
-/** Nothing while the scene stands there. */
+/** Renders nothing if the scene is already on the stage. */
 export function ToStage({ scene, label }: Props): ReactNode {
   const app = useApp();
   useTick();

@@ -1,4 +1,4 @@
-/** A lesson that is written, beside the stage, and what can be done with all of it. */
+/** The lesson editor panel beside the stage, with the actions that apply to the whole lesson. */
 import { Play, Plus, Redo2, Undo2, X } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useState } from 'react';
@@ -52,7 +52,10 @@ export function WritingDock(): ReactNode {
   );
 }
 
-/** Undo and redo mean what was written while one writes; Escape leaves a field, so that keys mean the page again. */
+/**
+ * Inside the editor, undo and redo apply to the draft. Escape leaves a text field, so that global
+ * shortcuts work again.
+ */
 function press(event: KeyboardEvent<HTMLElement>): void {
   const { key, ctrlKey, metaKey, shiftKey } = event;
   const target = event.target as HTMLElement;

@@ -1,4 +1,4 @@
-/** The lessons that were written on this device: opened to be written on, or thrown away. */
+/** Lists the draft lessons stored on this device, to open or delete them. */
 import { Plus, Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useId, useMemo } from 'react';
@@ -13,7 +13,7 @@ import { turnDesk } from './turnDesk';
 import { deviceDrawer } from './deviceDrawer';
 import { coversIn, takeOut } from './drawer';
 
-/** What is kept on this device, looked at again whenever that may have changed. */
+/** Rereads the stored drafts whenever storage may have changed. */
 function useKept(): ReturnType<typeof coversIn> {
   const revision = useStore(desk.store, (state) => state.revision);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the storage changes with every revision
@@ -25,7 +25,8 @@ export function LessonList({ onOpened }: { readonly onOpened: () => void }): Rea
   const { covers, damaged } = useKept();
   const open = useStore(desk.store, (state) => state.id);
   const throwAway = (id: string): void => {
-    // The browser may have refused to keep the last of it.
+    // Take the open draft from memory, because the browser may have failed to store its latest
+    // changes.
     const draft = id === open ? desk.store.getState().draft : takeOut(deviceDrawer, id)?.draft;
     desk.throwAway(id);
     if (draft !== undefined) offerBack('writing.thrownAway', draft);
@@ -69,7 +70,7 @@ export function LessonList({ onOpened }: { readonly onOpened: () => void }): Rea
   );
 }
 
-/** The same in the library, with the way to begin one. */
+/** The draft list as shown in the library, with a button to start a new lesson. */
 export function YourLessons(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();

@@ -1,4 +1,4 @@
-/** How scenes come to the lesson that is written: from the stage, from the library, from another lesson. */
+/** Adds scenes to the draft lesson from the stage, the library or another lesson. */
 import type { Scene } from '../../../lessons';
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
@@ -13,7 +13,6 @@ import { desk, nameOf } from './ourDesk';
 import { stretchOf, withEnd } from './stretch';
 import { titleFor } from './titleFor';
 
-/** The scene that stands on the stage now, ready to be asked about. */
 async function sceneNow(app: App): Promise<Scene> {
   const other = sceneOnStage(app);
   if (other !== null) return withoutPart(other);
@@ -39,22 +38,24 @@ async function sceneNow(app: App): Promise<Scene> {
 
 let adding: Promise<unknown> = Promise.resolve();
 
-/** One after the other, in the order in which they were asked for; what failed holds up nobody. */
+/** Runs additions one at a time, in request order. A failure does not block later ones. */
 function inTurn(next: () => Promise<void>): Promise<void> {
   const mine = adding.then(next, next);
   adding = mine;
   return mine;
 }
 
-/** A scenario of the library. */
 export interface Listed {
   readonly id: string;
   readonly title: string;
-  /** What happens in it. */
+  /** Description of what happens in the scenario. */
   readonly watch: string;
 }
 
-/** Adds a scenario of the library without opening it: from just before its first fault to what it comes down to. */
+/**
+ * Adds a library scenario without opening it. The scene runs from just before the first fault to
+ * the scenario's highlight.
+ */
 export function addListed({ id, title, watch }: Listed): Promise<void> {
   return inTurn(async () => {
     const run = await runOf(id);
@@ -64,12 +65,15 @@ export function addListed({ id, title, watch }: Listed): Promise<void> {
   });
 }
 
-/** Adds a scene of another lesson, with all that is said and asked in it. */
+/** Adds a scene from another lesson, including its text and exercise. */
 export function addScene(scene: Scene): Promise<void> {
   return inTurn(async () => put({ ...withoutPart(scene), key: newKey() }));
 }
 
-/** The part of the lesson that it opened there would go on over all that follows it here. */
+/**
+ * Drops `part`, because that section title would otherwise apply to all following scenes of this
+ * lesson.
+ */
 function withoutPart({ part: _, ...scene }: Scene): Scene {
   return scene;
 }
@@ -82,14 +86,14 @@ async function addNow(app: App): Promise<void> {
   const { session, stores, controls } = app;
   const { scenario } = session;
   const taken = sceneNow(app);
-  // Only now: whether it played says what was meant.
+  // Pause only after capturing, because the captured range depends on whether the run was playing.
   controls.pause();
   const scene: DraftScene = { ...(await taken), key: newKey() };
   noteOnStage(scenario, scene.key);
   put(scene);
   desk.openScene(scene.key);
   stores.lesson.setState({ writing: true });
-  // Inside a lesson its place is taken: what was written shows once it is left.
+  // A lesson being played hides the editor, so confirm the addition with a notice.
   if (stores.lesson.getState().standing === null) return;
   const { title, scenes } = desk.store.getState().draft;
   const values = { title: nameOf(title), count: scenes.length };
@@ -97,6 +101,6 @@ async function addNow(app: App): Promise<void> {
   notify({ key: 'writing.added', values, tone: 'info', way });
 }
 
-/** Adds what stands on the stage to the lesson that is written. */
+/** Adds the run on the stage to the draft lesson. */
 export const add = (app: App): Promise<void> =>
   inTurn(() => addNow(besideStore.getState().now?.front ?? app));

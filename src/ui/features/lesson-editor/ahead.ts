@@ -1,6 +1,6 @@
 /**
- * The run of a scene, played ahead on a session of its own: where the scene opens and ends, and what happens until then.
- * Everything that the page proposes to whoever writes comes from it.
+ * Simulates a scene in a separate session to find where it starts and ends and what happens in
+ * between. All of the editor's suggestions are based on this preview.
  */
 import type { Scene } from '../../../lessons';
 import { loadRun, rehearse } from '../../../lessons';
@@ -12,37 +12,44 @@ import type { Playhead, Session } from '../../../session/types';
 import { inSlices } from '../../lib/inSlices';
 
 const SLICE_EVENTS = 1_000;
-/** So much after the scene has opened is looked at, us: as long as a scene goes on that names no end. */
+/**
+ * How far past the scene's start to simulate. Equals the length of a scene with no explicit end.
+ */
 const LOOK_US = 10_000_000;
-/** What follows a new leader within this time comes of it, us. */
+/** Events within this time after a new leader is established count as its consequences. */
 const AFTER_US = 1_000_000;
 
 export interface Ahead {
   readonly scenario: Scenario;
-  /** Computed until a while after the scene has opened. */
+  /** Computed to some time after the scene's start. */
   readonly run: Session;
   readonly from: Playhead;
-  /** Null: it never comes to what it waits for. */
+  /** Null if the scene's end condition is never met. */
   readonly until: Playhead | null;
   readonly missing: Missing | null;
 }
 
-/** True once somebody has become the leader after all that is done, and what comes of it was seen. */
+/**
+ * True once a leader was established after the last command, and the run has continued for
+ * `SETTLE_US` since.
+ */
 function hasLeader({ facts, frontier, commands }: Session, from: Playhead | null): boolean {
   const fromUs = Math.max(from?.us ?? 0, ...commands.map(({ us }) => us));
   const toUs = frontier.us - AFTER_US;
   return facts.some(({ fact, us }) => fact === 'seated' && us >= fromUs && us <= toUs);
 }
 
-/** What of a scene decides its run. */
+/** The fields of a scene that determine its run. */
 export type Stretch = Pick<Scene, 'scenario' | 'from' | 'until'>;
 
-/** Computes a run on to an instant, without moving its playhead. `isWanted`: false once nobody waits for it. */
+/**
+ * Computes a run up to `us` without moving its playhead. Stops early when `isWanted` returns false.
+ */
 export async function computeOn(run: Session, us: number, isWanted: () => boolean): Promise<void> {
   await inSlices(() => run.computeTo(us, SLICE_EVENTS) || run.ended !== null, isWanted);
 }
 
-/** The run of a scene, not begun. */
+/** Creates an unstarted session for a scene's scenario. */
 export async function runOf(given: Scene['scenario']): Promise<Result<Session>> {
   const read = await loadRun(given, 'file');
   if (!read.ok) return read;
@@ -51,7 +58,7 @@ export async function runOf(given: Scene['scenario']): Promise<Result<Session>> 
   return { ok: true, value: createSession(scenario, algorithm) };
 }
 
-/** Plays a scene ahead; the problems of its scenario if it has no run. */
+/** Returns the scene's preview, or the validation errors if its scenario cannot be run. */
 export async function playAhead(stretch: Stretch): Promise<Ahead | readonly Problem[]> {
   const { scenario: given, from, until } = stretch;
   const made = await runOf(given);

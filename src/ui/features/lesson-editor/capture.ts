@@ -1,4 +1,7 @@
-/** What stands on the stage, as a scene: the run with all that was done in it, the instant, how it is looked at. */
+/**
+ * Captures the stage as a lesson scene: the run with the user's commands, the current time and the
+ * view settings.
+ */
 import type { Moment, Scene, SceneView } from '../../../lessons';
 import { asScript } from '../../../lessons';
 import { entryLike } from '../../../scenario/library';
@@ -8,24 +11,26 @@ import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/app';
 import { besideStore } from '../../state/context/beside';
 
-/** The scenario as a scene has it: without what it says of itself, all that was done in it part of its script. */
+/** Strips the scenario's descriptive fields and folds the user's commands into its script. */
 function sceneRun({ scenario, made }: LinkedRun): Scenario {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...told } = scenario;
   const { view: _view, point: _point, ...run } = told;
   return withVersions(asScript(run), made);
 }
 
-/** The run on the stage: one of the library by its id where it is that one untouched, else all of it. */
+/**
+ * Returns the library ID if the run on the stage is an unmodified library scenario, otherwise the
+ * full scenario.
+ */
 export async function runNow({ ways }: App): Promise<Scene['scenario']> {
   const content = ways.content(false);
   return (await entryLike(content.scenario))?.id ?? sceneRun(content);
 }
 
-/** The clusters that it is compared with. */
 export const besideNow = (): readonly Scenario[] | undefined =>
   besideStore.getState().now?.runs(false).map(sceneRun);
 
-/** How the run is looked at now, as far as a scene can say it. */
+/** Returns the current view settings that a scene can store. */
 export function viewNow({ ways }: App): SceneView | null {
   const { select, messages, pace } = ways.content(false).scenario.view ?? {};
   const view: SceneView = {
@@ -36,18 +41,18 @@ export function viewNow({ ways }: App): SceneView | null {
   return Object.keys(view).length === 0 ? null : view;
 }
 
-/** The instant of a place; null for the start, before anything has happened. */
+/** Returns null at the start of the run, before any event. */
 export function momentOf({ event, us }: Playhead): Moment | null {
   return event === 0 && us === 0 ? null : { atMs: us / 1000 };
 }
 
 /**
- * True if nobody has chosen an instant yet: a run that was just opened plays by itself, and whoever takes it before
- * anything has happened means all of it.
+ * True if the user has not picked a time yet. A newly opened run plays automatically, so capturing
+ * it before anything has happened means capturing all of it.
  */
 export function isWhole({ session, stores }: App): boolean {
   const { playhead, facts } = session;
-  // Who leads from the start is how the run begins, and nothing that happened.
+  // An initial leader at time 0 is part of the initial state, so it does not count as progress.
   const isTold = facts.some(
     ({ fact, event, us }) =>
       event < playhead.event && us > 0 && (fact === 'command' || fact === 'seated'),
@@ -55,7 +60,10 @@ export function isWhole({ session, stores }: App): boolean {
   return !isTold && stores.player.getState().playing;
 }
 
-/** The scene of the lesson that stands on the stage, if it is as it opened: then it is taken as it is. */
+/**
+ * Returns the lesson scene on the stage if it is still in its opening state, so that it can be
+ * copied as is.
+ */
 export function sceneOnStage({ session, stores }: App): Scene | null {
   const { run = null, phase } = stores.lesson.getState().standing ?? {};
   const from = run?.from;

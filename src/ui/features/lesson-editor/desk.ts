@@ -1,6 +1,6 @@
 /**
- * The lesson that is being written: every change goes to the storage of this browser at once, can be taken back, and is
- * never written over what another tab has done. Knows no React and no run.
+ * The store for the lesson being edited. Every change is saved to browser storage immediately, can
+ * be undone, and never overwrites another tab's changes. Independent of React and the simulation.
  */
 import { createStore } from 'zustand/vanilla';
 import type { Draft } from './draft';
@@ -10,34 +10,33 @@ import type { Drawer, Kept } from './drawer';
 import { changedBy, compare, coversIn, putIn, takeOut, throwAway } from './drawer';
 
 export interface DeskState extends Kept {
-  /** Key of the scene that is open to be written on; null: none. */
+  /** Key of the expanded scene, or null if all scenes are collapsed. */
   readonly open: string | null;
   readonly past: readonly Draft[];
   readonly future: readonly Draft[];
-  /** False: this browser refuses to keep it. */
+  /** False if the browser refused to store the draft. */
   readonly isSaved: boolean;
-  /** What another tab did to it, to be told once; null: nothing. */
+  /** A pending notice about another tab's changes to this draft, or null. */
   readonly told: 'takenOver' | 'apart' | null;
-  /** Raised whenever what is kept on this device may have changed. */
+  /** Incremented whenever the stored drafts may have changed. */
   readonly revision: number;
 }
 
-/** Changes that can be taken back. */
 const UNDO_MAX = 200;
-/** Letters typed into one field within so many ms of each other are one change. */
+/** Keystrokes in one field that are less than this far apart form a single undo step. */
 const TYPING_MS = 1500;
-/** After so long somebody begins another lesson rather than to go on with the last. */
+/** If the last draft is older than this, the editor starts a new lesson instead of resuming it. */
 const FRESH_MS = 12 * 60 * 60 * 1000;
 
 export interface DeskPorts {
   readonly drawer: Drawer;
-  /** Wall ms. */
+  /** Wall-clock time in ms. */
   readonly now: () => number;
-  /** Which tab this is. */
+  /** Unique ID of this browser tab. */
   readonly tab: string;
-  /** What a second version of a lesson is called. */
+  /** Returns the title for a conflicting copy of a lesson. */
   readonly copyOf: (title: string) => string;
-  /** Another lesson takes the place of one that the browser did not keep: it is nowhere else. */
+  /** Called when a draft that could not be stored is replaced, and would otherwise be lost. */
   readonly unkept: (draft: Draft) => void;
 }
 
@@ -56,10 +55,13 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
     revision: 0,
   }));
   const { getState: get, setState: set } = store;
-  /** What was typed into last, and when. */
+  /** The last edited field and the time of that edit. */
   let typing = { field: '', atMs: -Infinity };
 
-  /** Keeps what this tab has now; as a lesson of its own if another tab has changed it meanwhile. */
+  /**
+   * Saves this tab's draft. If another tab has changed it in the meantime, saves it as a separate
+   * lesson.
+   */
   const keep = (draft: Draft, change: Partial<DeskState>): void => {
     const { id, seen, revision } = get();
     const there = compare(drawer, { id, seen });
@@ -75,7 +77,7 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
     set({ ...change, ...mine, isSaved, told, revision: revision + 1 });
   };
 
-  /** `field`: what was typed into; changes of one field in quick succession are taken back together. */
+  /** Consecutive quick changes to the same `field` are undone together. */
   const change = (edit: (draft: Draft) => Draft, field = ''): void => {
     const { draft, past } = get();
     const next = edit(draft);
@@ -91,14 +93,14 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
     set({ ...kept, open: null, past: [], future: [], isSaved: true, told: null });
   };
 
-  /** Another lesson comes; what found no room is not lost with it. */
+  /** Switches to another draft, and offers the current one back if it could not be stored. */
   const exchange = (kept: Kept): void => {
     const { isSaved, draft } = get();
     lay(kept);
     if (!isSaved) unkept(draft);
   };
 
-  /** Looks at what other tabs have written, and tries again to keep what found no room. */
+  /** Picks up changes from other tabs, and retries a failed save. */
   const look = (): void => {
     const { id, seen, draft, past, revision, isSaved } = get();
     set({ revision: revision + 1 });
@@ -128,18 +130,18 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
       typing = { field: '', atMs: -Infinity };
       keep(next, { past: [...past, draft], future: later });
     },
-    /** Opens one that is kept here; false if it cannot be read. */
+    /** Opens a stored draft. Returns false if it cannot be read. */
     open(id: string): boolean {
       const kept = takeOut(drawer, id);
       if (kept !== null) exchange(kept);
       return kept !== null;
     },
-    /** Begins another one, with what stands in `draft`. */
+    /** Starts a new lesson with `draft` as its content. */
     begin(draft: Draft = EMPTY): void {
       exchange(fresh());
       if (draft !== EMPTY) change(() => draft);
     },
-    /** Goes on with the lesson of that id, or with the last one if it is not old. */
+    /** Resumes the draft with this ID, or else the latest draft if it is recent. */
     resume(id: string | null): void {
       const [last] = coversIn(drawer).covers;
       const recent = last !== undefined && now() - last.atMs < FRESH_MS ? last.id : null;

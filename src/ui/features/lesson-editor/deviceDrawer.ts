@@ -1,7 +1,9 @@
-/** The storage of this browser for lessons. Merely touching it may throw, as `storage.ts` says. */
+/**
+ * Draft storage backed by `localStorage`. Even accessing browser storage can throw, so every call
+ * is guarded.
+ */
 import type { Drawer } from './drawer';
 
-/** What `act` gives, or `instead` where the browser refuses. */
 function allowed<T>(act: () => T, instead: T): T {
   try {
     return act();
@@ -23,7 +25,7 @@ export const deviceDrawer: Drawer = {
 
 const DESK = 'conclave.desk';
 
-/** Notes which lesson this tab writes, so that it goes on with it after a reload. */
+/** Remembers which draft this tab is editing, so that it reopens after a reload. */
 export function noteDesk(id: string): void {
   allowed(() => window.sessionStorage.setItem(DESK, id), undefined);
 }

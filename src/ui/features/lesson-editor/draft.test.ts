@@ -1,6 +1,6 @@
 /**
- * Shows that whatever is written leaves the page as a lesson that is valid, that it comes back as it was, and that the
- * proposals of the page hold: each ready question has one right answer, no ready task is solved already.
+ * Tests that any draft exports as a valid lesson and round-trips, that each suggested question has
+ * exactly one correct answer, and that suggested tasks exist.
  */
 import { describe, expect, it } from 'vitest';
 import type { Scene } from '../../../lessons';
@@ -20,7 +20,7 @@ import { readyQuestions, readyTasks } from './ready';
 
 const NAMES = { lesson: 'A lesson', scene: (number: number) => `Scene ${number}` };
 
-/** What people type and paste, some of it where it does not belong. */
+/** Typical and malformed user input. */
 const TEXTS = [
   '',
   ' ',
@@ -37,8 +37,8 @@ const TEXTS = [
   '{{',
 ];
 
-describe('what is written', () => {
-  it('leaves the page as a valid lesson, whatever was typed', async () => {
+describe("a draft lesson", () => {
+  it("exports as a valid lesson for any input", async () => {
     const luck = new Stream('written');
     const one = <T>(all: readonly T[]): T => all[luck.between(0, all.length - 1)] as T;
     const text = (most: number): string => typed(one(TEXTS), most);
@@ -79,7 +79,7 @@ describe('what is written', () => {
     }
   });
 
-  it('comes back from its document as it was, and keeps what others wrote into it', async () => {
+  it("round-trips an existing lesson without losing fields", async () => {
     const { default: course } = await import('../../../lessons/course/1-start-here.json');
     const read = await readLesson(course, 'link');
     if (!read.ok) throw new Error('the course is refused');
@@ -92,7 +92,7 @@ describe('what is written', () => {
     expect(lessonOf(draft, slots, NAMES)).toEqual(read.value.lesson);
   });
 
-  it('is kept before it has a scene', () => {
+  it("can be stored before it has a scene", () => {
     const begun: Draft = { ...EMPTY, title: 'Week 3', end: 'Read chapter 4.' };
     expect(readDraft(draftText(begun))).toEqual(begun);
   });
@@ -106,7 +106,7 @@ async function ahead(scene: Pick<Scene, 'scenario' | 'from' | 'until'>): Promise
   return seen;
 }
 
-describe('a scenario of the library', () => {
+describe("a library scenario", () => {
   it.each([
     ['raft/leader-crashes', 'seated', 'n1'],
     ['raft/split-vote', 'seated', 'n3'],
@@ -118,7 +118,7 @@ describe('a scenario of the library', () => {
     ['payments/fenced-bank', 'paid', 'Once'],
     ['register/local', 'stale', 'Yes'],
   ])(
-    '%s is a good scene as it is; of each ready question one answer is right',
+    "%s makes a complete scene, and each suggested question has one correct answer",
     async (id, asked, right) => {
       const entry = (await findEntry(id))!.load();
       if (!entry.ok) throw new Error(id);

@@ -1,6 +1,6 @@
 /**
- * A lesson while it is written: its document, with a key for each scene, and with texts that may still be empty. What
- * leaves the page is made of it by `lessonOf`, which leaves out what is not finished.
+ * A lesson being edited. Unlike a lesson document, its scenes have keys and its texts may be empty.
+ * `draftToLesson` omits the unfinished parts on export.
  */
 import { newKey } from '../../lib/newKey';
 import type { Lesson, Moment, Question, Scene, Task } from '../../../lessons';
@@ -8,7 +8,7 @@ import { lessonShape, withSlots } from '../../../lessons';
 import { ABOUT_POINTS_MAX, LABEL_POINTS_MAX, NOTES_POINTS_MAX } from '../../../scenario/limits';
 
 export interface DraftScene extends Scene {
-  /** Stays the same whatever is changed in the scene. */
+  /** Stable identity of the scene across edits. */
   readonly key: string;
   /** `until` as it was before a question or task moved it; null if it was not set. */
   readonly previousEnd?: Moment | null;
@@ -20,7 +20,7 @@ export interface Draft extends Omit<Lesson, 'v' | 'scenes'> {
 
 export const EMPTY: Draft = { title: '', scenes: [] };
 
-/** A lesson to be written on. `keys`: those that its scenes had before. */
+/** Converts a lesson to an editable draft. Pass `keys` to reuse the scenes' previous keys. */
 export function draftOf({ v: _v, ...lesson }: Lesson, keys: readonly string[] = []): Draft {
   const fits = new Set(keys).size === lesson.scenes.length;
   const scenes = lesson.scenes.map((scene, at) => ({
@@ -30,22 +30,22 @@ export function draftOf({ v: _v, ...lesson }: Lesson, keys: readonly string[] = 
   return { ...lesson, scenes };
 }
 
-/** What is called by default what has no name yet. */
+/** Fallback titles for an untitled lesson or scene. */
 export interface Names {
   readonly lesson: string;
   readonly scene: (number: number) => string;
 }
 
-/** Characters that nobody sees, and halves of characters: no document may hold them. */
+/** Control characters and lone surrogates, which lesson documents must not contain. */
 const UNSEEN = /[^\P{Cc}\n\t]|\p{Cs}/gu;
 
-/** What was typed or pasted, as a document may hold it: whole characters, none unseen, at most so many. */
+/** Removes invalid characters from user input and truncates it to `max` code points. */
 export function typed(text: string, max: number): string {
   const whole = text.replaceAll('\r\n', '\n').replace(UNSEEN, '');
   return whole.length <= max ? whole : [...whole].slice(0, max).join('');
 }
 
-/** The same for a text of one line. */
+/** Like `sanitizeText`, but also replaces line breaks and tabs with spaces. */
 export const typedLine = (text: string, max: number): string =>
   typed(text.replaceAll(/[\r\n\t]+/g, ' '), max);
 
@@ -55,7 +55,7 @@ const label = (text: string): string => cleaned(text.replaceAll(/\s+/g, ' '), LA
 
 type Say = (text: string) => string;
 
-/** What is asked, once it can be: a text, and two answers that have one. */
+/** Returns null unless the question has a text and at least two non-empty answers. */
 function questionOf({ text, options }: Question, say: Say): Question | null {
   const told = options
     .map((option) => ({ ...option, text: say(option.text), because: say(option.because) }))
@@ -68,7 +68,7 @@ function taskOf({ text, hint, done, ...task }: Task, say: Say): Task | null {
   return { ...task, text: say(text), ...told({ hint, done }, say) };
 }
 
-/** The texts that say something. */
+/** Transforms each text and drops the empty ones. */
 function told<K extends string>(
   texts: { readonly [key in K]?: string | undefined },
   say: Say,
@@ -79,7 +79,7 @@ function told<K extends string>(
   return Object.fromEntries(said) as { [key in K]?: string };
 }
 
-/** `wanted`, or with a number behind it if others are called so. */
+/** Appends a number to `wanted` if that title is already taken. */
 function apart(wanted: string, others: readonly string[]): string {
   let name = wanted;
   for (let number = 2; others.includes(name); number++) {
@@ -89,7 +89,7 @@ function apart(wanted: string, others: readonly string[]): string {
   return name;
 }
 
-/** The titles of all scenes as the document has them: none empty, none twice. */
+/** Returns the scene titles for export, with no empty or duplicate titles. */
 function titlesOf({ scenes }: Draft, names: Names): readonly string[] {
   const titles: string[] = [];
   for (const [at, { title }] of scenes.entries()) {
@@ -99,8 +99,8 @@ function titlesOf({ scenes }: Draft, names: Names): readonly string[] {
 }
 
 /**
- * The document, valid whatever was typed. `slots`: the figures that the run of each scene has, by its key; a name in
- * double braces that is none of them is only a text.
+ * Builds a valid lesson from any draft. `slots` maps each scene key to the metrics of its run. Any
+ * other name in double braces is treated as plain text.
  */
 export function lessonOf(
   draft: Draft,
@@ -143,7 +143,9 @@ export function lessonOf(
   };
 }
 
-/** One without scenes, which is no lesson yet; null: it is damaged. */
+/**
+ * Parses a draft with no scenes, which is not yet a valid lesson. Returns null if it is corrupt.
+ */
 function readEmpty(lesson: unknown): Draft | null {
   const { title, about, end } = (lesson ?? {}) as { readonly [key: string]: unknown };
   if (typeof title !== 'string') return null;
@@ -155,7 +157,7 @@ function readEmpty(lesson: unknown): Draft | null {
   };
 }
 
-/** As it is kept on the device; null: it is not, or it has been damaged. */
+/** Parses a stored draft. Returns null if the text is not a valid draft. */
 export function readDraft(text: string): Draft | null {
   let found: unknown;
   try {
@@ -187,7 +189,7 @@ function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
   return previousEnd === undefined ? scene : { ...scene, previousEnd };
 }
 
-/** The text that `readDraft` reads. */
+/** The inverse of `parseDraft`. */
 export function draftText({ scenes, ...draft }: Draft): string {
   const keys = scenes.map(({ key }) => key);
   const lesson = {

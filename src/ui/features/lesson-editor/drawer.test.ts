@@ -1,4 +1,7 @@
-/** Shows that nothing that is written is lost: two tabs, a killed tab, a storage that is full, refused or damaged. */
+/**
+ * Tests that no edit is lost with two tabs, a killed tab, or storage that is full, blocked or
+ * corrupt.
+ */
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../../../lib/random';
 import type { Desk } from './desk';
@@ -9,7 +12,7 @@ import { coversIn, takeOut } from './drawer';
 
 interface Device extends Drawer {
   readonly entries: Map<string, string>;
-  /** Characters that it holds. */
+  /** Maximum length of an entry, in characters. */
   room: number;
 }
 
@@ -30,7 +33,7 @@ function device(): Device {
 }
 
 let tabs = 0;
-/** What was handed back because no device has it. */
+/** Drafts that were offered back because they could not be stored. */
 const unkept: Draft[] = [];
 const open = (drawer: Drawer, now = (): number => 0): Desk =>
   createDesk({
@@ -55,12 +58,12 @@ const type = (desk: Desk, say: string): void =>
     'say',
   );
 
-/** Everything that is kept, as text. */
+/** Serializes all stored drafts. */
 const kept = (drawer: Drawer): string =>
   JSON.stringify(coversIn(drawer).covers.map(({ id }) => takeOut(drawer, id)?.draft));
 
-describe('a lesson that is written', () => {
-  it('is there after the tab was killed, up to the last letter', () => {
+describe("a stored draft", () => {
+  it("survives a killed tab, including the last keystroke", () => {
     const drawer = device();
     const desk = open(drawer);
     desk.change((draft) => ({ ...draft, title: 'Week 3' }));
@@ -71,7 +74,7 @@ describe('a lesson that is written', () => {
     expect(later.store.getState().draft).toEqual({ title: 'Week 3', scenes: [scene('a', 'Who')] });
   });
 
-  it('is taken back a change at a time, not a letter at a time, and done again', () => {
+  it("undoes and redoes whole edits, not single keystrokes", () => {
     let ms = 0;
     const desk = open(device(), () => ms);
     const said = (): unknown => desk.store.getState().draft.scenes[0]?.say;
@@ -90,7 +93,7 @@ describe('a lesson that is written', () => {
     expect(said(), 'what was taken back is gone once something else is written').toBe('Else');
   });
 
-  it('stays on the page where the storage is full, says so, and is kept as soon as there is room', () => {
+  it("stays in memory when storage is full, reports it, and is saved once there is space", () => {
     const drawer = device();
     const desk = open(drawer);
     add(desk, 'a');
@@ -109,7 +112,7 @@ describe('a lesson that is written', () => {
     expect(kept(drawer)).toContain('not kept');
   });
 
-  it('that never found room is kept once another one is thrown away', () => {
+  it("is saved once deleting another draft frees space", () => {
     const drawer = device();
     const old = open(drawer);
     add(old, 'old');
@@ -124,7 +127,7 @@ describe('a lesson that is written', () => {
     expect(kept(drawer)).not.toContain('Scene old');
   });
 
-  it('leaves an entry that it cannot read as it is', () => {
+  it("never overwrites an unreadable entry", () => {
     const drawer = device();
     const desk = open(drawer);
     add(desk, 'a');
@@ -139,7 +142,7 @@ describe('a lesson that is written', () => {
     }
   });
 
-  it('is taken over from another tab, and told', () => {
+  it("picks up changes from another tab and reports them", () => {
     const drawer = device();
     const one = open(drawer);
     add(one, 'a');
@@ -154,7 +157,7 @@ describe('a lesson that is written', () => {
     expect(coversIn(drawer).covers).toHaveLength(1);
   });
 
-  it('loses nothing in two tabs, whenever each hears of the other', () => {
+  it("loses no edits from two tabs, however their syncs interleave", () => {
     const luck = new Stream('two tabs');
     let copies = 0;
     for (let run = 0; run < 200; run++) {

@@ -1,25 +1,24 @@
 /**
- * Where lessons that are written here are kept: one entry for each in the storage of this browser, shared by all tabs.
- * Every entry says what it has seen: how many changes of each tab are in it. So a tab knows whether what another one
- * wrote has its own changes in it, and where it has not, both are kept.
+ * Stores draft lessons in browser storage, one entry per lesson, shared by all tabs. Each entry has
+ * a version vector that counts the changes from each tab. This lets a tab detect concurrent edits,
+ * in which case both versions are kept.
  */
 import type { Draft } from './draft';
 import { draftText, readDraft } from './draft';
 
-/** What is needed of a storage. Every one of these may fail, and says so. */
+/** The key-value storage that drafts need. Failures are reported through return values. */
 export interface Drawer {
-  /** Null: nothing is there, or nobody may look. */
+  /** Returns null if the entry is missing or storage is blocked. */
   get(name: string): string | null;
-  /** False: full, or refused. What stood there before still does. */
+  /** Returns false if storage is full or blocked. The previous value is then unchanged. */
   set(name: string, text: string): boolean;
   remove(name: string): void;
   names(): readonly string[];
 }
 
-/** By tab, how many of its changes are in a version. */
+/** The number of changes that each tab has contributed to a version. */
 export type Seen = { readonly [tab: string]: number };
 
-/** A lesson as this tab has it. */
 export interface Kept {
   readonly id: string;
   readonly draft: Draft;
@@ -28,12 +27,12 @@ export interface Kept {
   readonly hasFile: boolean;
 }
 
-/** What is told of a lesson without reading all of it. */
+/** Metadata about a draft that can be read without parsing the whole entry. */
 export interface Cover {
   readonly id: string;
   readonly title: string;
   readonly scenes: number;
-  /** Wall ms of the last change. */
+  /** Wall-clock time of the last change. */
   readonly atMs: number;
   readonly seen: Seen;
   readonly hasFile: boolean;
@@ -41,22 +40,21 @@ export interface Cover {
 
 const PREFIX = 'conclave.lesson.';
 const FORM = 1;
-/** Tabs remembered of a lesson; the latest stay. */
+/** Maximum number of tabs in a version vector. The most recent are kept. */
 const TABS_MAX = 40;
 
 const nameOf = (id: string): string => PREFIX + id;
 
-/** The id of the lesson that an entry of the storage holds; null: it holds none. */
+/** Returns null if the storage key does not belong to a draft. */
 export function idOf(name: string): string | null {
   return name.startsWith(PREFIX) ? name.slice(PREFIX.length) : null;
 }
 
-/** True if everything that `other` has seen is in `seen` too. */
+/** True if `seen` includes every change in `other`. */
 export function covers(seen: Seen, other: Seen): boolean {
   return Object.entries(other).every(([tab, count]) => (seen[tab] ?? 0) >= count);
 }
 
-/** One more change of this tab. */
 export function changedBy(tab: string, { [tab]: count = 0, ...others }: Seen): Seen {
   const kept = Object.entries(others).slice(1 - TABS_MAX);
   return { ...Object.fromEntries(kept), [tab]: count + 1 };
@@ -67,7 +65,10 @@ function isSeen(value: unknown): value is Seen {
   return Object.values(value).every((count) => Number.isInteger(count));
 }
 
-/** The first line of an entry; null: it is damaged, or of a newer Conclave. */
+/**
+ * Parses the first line of an entry. Returns null if it is corrupt or was written by a newer
+ * Conclave.
+ */
 function coverOf(id: string, text: string): Cover | null {
   let found: unknown;
   try {
@@ -82,7 +83,7 @@ function coverOf(id: string, text: string): Cover | null {
   return { id, title, scenes, atMs, seen, hasFile: hasFile === true };
 }
 
-/** All lessons that are kept here, the latest first, and the names of entries that cannot be read. */
+/** Returns summaries of all stored drafts, newest first, and the keys of unreadable entries. */
 export function coversIn(drawer: Drawer): {
   readonly covers: readonly Cover[];
   readonly damaged: readonly string[];
@@ -99,7 +100,7 @@ export function coversIn(drawer: Drawer): {
   return { covers: found.sort((a, b) => b.atMs - a.atMs), damaged };
 }
 
-/** The lesson as it is kept; null: it is not, or cannot be read. What cannot be read stays where it is. */
+/** Returns null if the draft is missing or unreadable. Unreadable entries stay in storage. */
 export function takeOut(drawer: Drawer, id: string): Kept | null {
   const text = drawer.get(nameOf(id));
   const cover = text === null ? null : coverOf(id, text);
@@ -108,7 +109,7 @@ export function takeOut(drawer: Drawer, id: string): Kept | null {
   return draft && { id, draft, seen: cover.seen, hasFile: cover.hasFile };
 }
 
-/** Writes a lesson; false if the storage refuses. */
+/** Returns false if the storage rejects the write. */
 export function putIn(drawer: Drawer, { id, draft, seen, hasFile }: Kept, atMs: number): boolean {
   const { title, scenes } = draft;
   const cover = JSON.stringify({ form: FORM, title, scenes: scenes.length, atMs, seen, hasFile });
@@ -119,14 +120,17 @@ export function throwAway(drawer: Drawer, id: string): void {
   drawer.remove(nameOf(id));
 }
 
-/** How what is kept stands to what this tab has. `apart`: each has changes that the other has not. */
+/**
+ * How the stored version relates to this tab's version. `apart` means that each has changes the
+ * other lacks.
+ */
 export type Standing = 'same' | 'newer' | 'older' | 'apart' | 'gone';
 
 export function compare(drawer: Drawer, { id, seen }: Pick<Kept, 'id' | 'seen'>): Standing {
   const text = drawer.get(nameOf(id));
   const there = text === null ? null : coverOf(id, text);
   if (text === null) return 'gone';
-  // What cannot be read is never written over.
+  // Treat an unreadable entry as a conflict, so that it is never overwritten.
   if (there === null) return 'apart';
   const [has, lacks] = [covers(seen, there.seen), !covers(there.seen, seen)];
   if (has) return lacks ? 'older' : 'same';

@@ -1,7 +1,10 @@
-/** Changes of a draft: each makes another one, and gives the same back where nothing changes. */
+/**
+ * Immutable edits to a draft lesson. Each returns a new draft, or the same draft if nothing
+ * changes.
+ */
 import type { Draft, DraftScene } from './draft';
 
-/** New values of some keys of a scene; undefined: the key goes. */
+/** A partial update to a scene. An undefined value removes the field. */
 export type SceneChange = {
   readonly [K in Exclude<keyof DraftScene, 'key'>]?: DraftScene[K] | undefined;
 };
@@ -37,7 +40,7 @@ export const removeExercise = (key: string, kind: 'ask' | 'task') =>
     ...(previousEnd !== undefined && { until: previousEnd ?? undefined, previousEnd: undefined }),
   }));
 
-/** Another title; answers that lead to this scene follow it. */
+/** Renames a scene and updates the answers that refer to it. */
 export function renamed(key: string, title: string) {
   return (draft: Draft): Draft => {
     const old = draft.scenes.find((scene) => scene.key === key)?.title;
@@ -52,7 +55,7 @@ export function renamed(key: string, title: string) {
   };
 }
 
-/** The draft with one scene so many places further on. */
+/** Moves a scene `by` positions in the list. */
 export function moved(key: string, by: number) {
   return (draft: Draft): Draft => {
     const at = draft.scenes.findIndex((scene) => scene.key === key);

@@ -1,4 +1,4 @@
-/** From what is written to a lesson that can be played, saved and sent. */
+/** Turns a draft into a lesson that can be played, saved and shared. */
 import i18next from 'i18next';
 import type { Lesson, LoadedLesson } from '../../../lessons';
 import { readLesson, slotNames } from '../../../lessons';
@@ -7,7 +7,6 @@ import { runOf } from './ahead';
 import type { Draft } from './draft';
 import { lessonOf } from './draft';
 
-/** The document as it leaves the page. */
 export async function documentOf(draft: Draft): Promise<Lesson> {
   const slots = new Map<string, readonly string[]>();
   for (const { key, scenario } of draft.scenes) {
@@ -20,12 +19,11 @@ export async function documentOf(draft: Draft): Promise<Lesson> {
   });
 }
 
-/** The same, checked and with the runs of its scenes. */
+/** Builds the lesson document, validates it and loads its scenarios. */
 export async function finished(draft: Draft): Promise<Result<LoadedLesson>> {
   return readLesson(await documentOf(draft), 'link');
 }
 
-/** Without what is only for whoever teaches. */
 export function withoutNotes({ scenes, ...lesson }: Lesson): Lesson {
   return { ...lesson, scenes: scenes.map(({ notes: _, ...scene }) => scene) };
 }

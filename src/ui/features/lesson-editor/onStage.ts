@@ -1,4 +1,4 @@
-/** Scenes of the lesson that is written, on the stage: shown there, and cut to length by going there. */
+/** Opens draft scenes on the stage, and sets their start and end from the playhead. */
 import type { Moment } from '../../../lessons';
 import { loadBeside } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
@@ -8,20 +8,19 @@ import { besideNow, momentOf, runNow } from './capture';
 import type { DraftScene } from './draft';
 import { changeScene } from './ourDesk';
 
-/** Which run stood on the stage when a scene was taken from it or shown there. */
+/** Maps a scenario to the scene that was captured from it or opened as it. */
 const onStage = new WeakMap<Scenario, string>();
 
-/** Notes that this run is that of a scene. */
 export function noteOnStage(scenario: Scenario, key: string): void {
   onStage.set(scenario, key);
 }
 
-/** True if the stage shows the run of this scene, changed by hand or not. */
+/** True if the stage shows this scene's run, even if the user has modified the run. */
 export function isOnStage({ session }: App, key: string): boolean {
   return onStage.get(session.scenario) === key;
 }
 
-/** Puts the run of a scene on the stage, where the scene opens. */
+/** Opens a scene's run on the stage at the scene's start. */
 export async function showScene(app: App, { key, ...scene }: DraftScene): Promise<void> {
   const ahead = await playAhead(scene);
   if (!('run' in ahead)) return;
@@ -33,7 +32,10 @@ export async function showScene(app: App, { key, ...scene }: DraftScene): Promis
   await app.ways.openPlace(shown, from, 'push', others.ok ? others.value : []);
 }
 
-/** The scene begins, or ends, where the stage stands, with what has been done there since. */
+/**
+ * Moves the scene's start or end to the playhead, and saves the commands that the user has added to
+ * the run.
+ */
 export async function moveEdge(app: App, key: string, edge: 'from' | 'until'): Promise<void> {
   const place: Moment = momentOf(app.session.playhead) ?? { atMs: 0 };
   const scenario = await runNow(app);

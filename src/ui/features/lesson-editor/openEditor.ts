@@ -6,7 +6,7 @@ import { leaveSheet } from '../../state/actions/leaveSheet';
 
 export const loadWriting = () => import('./WritingDock');
 
-/** Opens the lesson that is written, or closes it; or adds to it what stands on the stage. */
+/** Toggles the lesson editor (`turn`), or adds the run on the stage to the draft (`add`). */
 export function write(app: App, how: 'turn' | 'add'): void {
   if (pageStore.getState().dialog !== null) leaveSheet();
   loadWriting()

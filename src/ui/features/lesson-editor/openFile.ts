@@ -1,4 +1,4 @@
-/** Opens the file of a lesson to be written on; what is wrong with it stands on the page of problems. */
+/** Opens a lesson file in the editor. Validation errors are shown on the error page. */
 import type { Problem, Result } from '../../../scenario/types';
 import { readLessonText } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
@@ -11,13 +11,13 @@ function refuse(problems: readonly Problem[]): false {
   return false;
 }
 
-/** False if it cannot be read; the lesson that was open stays. */
+/** Returns false, and keeps the current draft, if the file cannot be read. */
 export async function openForWriting(file: File): Promise<boolean> {
   let text: Result<string>;
   try {
     text = await textOfFile(file);
   } catch (error) {
-    // A folder, say, or a file that has gone.
+    // For example, the path is a folder or the file was deleted.
     const problem = error instanceof Error ? error.message : String(error);
     return refuse([{ path: '', problem, hint: '' }]);
   }

@@ -1,4 +1,4 @@
-/** The desk of this page: the lesson that is written here, kept in this browser and shared with its other tabs. */
+/** The page's draft store instance, backed by browser storage and synchronized with other tabs. */
 import i18next from 'i18next';
 import type { Scene } from '../../../lessons';
 import { notify } from '../../state/stores/noticeStore';
@@ -18,10 +18,12 @@ export const desk = createDesk({
   unkept: (draft) => offerBack('writing.unkept', draft, 'alert'),
 });
 
-/** What a lesson is called that has perhaps no name yet. */
 export const nameOf = (title: string): string => title || i18next.t('writing.noTitle');
 
-/** Says what has become of a lesson, with a way to have it back. `alert`: until somebody has read it. */
+/**
+ * Reports that a draft was deleted or lost, with an action to restore it. An `alert` stays until it
+ * is dismissed.
+ */
 export function offerBack(key: string, draft: Draft, tone: 'info' | 'alert' = 'info'): void {
   const way = { key: 'writing.bringBack', go: () => desk.begin(draft) };
   notify({ key, values: { title: nameOf(draft.title) }, tone, way });
@@ -38,7 +40,8 @@ const stopWaitingForEdit = desk.store.subscribe(({ past }) => {
   if ('storage' in navigator) navigator.storage.persist().catch(() => false);
 });
 
-// What another tab writes is heard of at once; a tab that slept looks when it is seen again.
+// Other tabs' writes trigger a sync immediately. A suspended tab syncs when it becomes visible
+// again.
 window.addEventListener('storage', ({ key }) => {
   if (key === null || idOf(key) !== null) desk.look();
 });
@@ -49,10 +52,10 @@ window.addEventListener('beforeunload', (event) => {
   if (!desk.store.getState().isSaved) event.preventDefault();
 });
 
-/** Changes one scene. `field`: what is typed into. */
+/** Updates one scene. Pass `field` for typed input, so that keystrokes merge into one undo step. */
 export function changeScene(key: string, change: SceneChange, field?: keyof Scene): void {
   desk.change(withScene(key, change), field === undefined ? '' : `${key} ${field}`);
 }
 
-/** Under which the place in the lesson that is written is kept while it is tried out. */
+/** The ID under which lesson progress is stored while the draft is previewed. */
 export const deskLesson = (): string => `file ${desk.store.getState().id}`;

@@ -1,4 +1,7 @@
-/** Plays what is written in the ordinary player, alone or before a class; whoever leaves it comes back to writing. */
+/**
+ * Plays the draft in the regular lesson player or in presentation mode. Leaving the lesson returns
+ * to the editor.
+ */
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
@@ -15,7 +18,7 @@ async function playFrom(app: App, at: number): Promise<void> {
   else pageStore.setState({ trouble: { from: 'file', problems: lesson.problems } });
 }
 
-/** From the scene that is written on, else from the first. */
+/** Starts at the expanded scene, or at the first scene if none is expanded. */
 export function tryOut(app: App): Promise<void> {
   const { draft, open } = desk.store.getState();
   return playFrom(
@@ -28,8 +31,8 @@ export function tryOut(app: App): Promise<void> {
 }
 
 /**
- * A class never sees what is written for whoever teaches: while one presents, it sees the lesson from its first scene
- * on, or the stage while there is none.
+ * The audience must never see teacher notes. In presentation mode the editor is replaced by the
+ * lesson from its first scene, or by the stage if the draft is empty.
  */
 export function usePresented(): void {
   const app = useApp();

@@ -1,6 +1,6 @@
 /**
- * Questions and tasks that are asked in every class, made for the run of a scene: its nodes are the answers, and what is
- * right is a condition, so that the run decides.
+ * Generates common questions and tasks for a scene's run. Each answer carries a condition, so the
+ * simulation decides which one is correct.
  */
 import type { Moment, Option, Question, Task } from '../../../lessons';
 import type { NodeId } from '../../../engine/protocol';
@@ -10,26 +10,26 @@ import { figureNames } from '../../../session/figures';
 import { judgeGoal } from '../../../session/goals';
 import type { Ahead } from './ahead';
 
-/** Words of the page by their key. */
+/** Looks up a UI string by its i18n key. */
 export type Say = (key: string, values?: { readonly [name: string]: string | number }) => string;
 
 export interface ReadyQuestion {
   readonly id: string;
   readonly ask: Question;
-  /** Where the scene ends with it. Left out: where it ends now. */
+  /** The scene's new end when this question is added. If omitted, the end is unchanged. */
   readonly until?: Moment;
 }
 
-/** More nodes than these are not all answers. */
+/** In larger clusters, not every node gets its own answer. */
 const NODES_SHOWN = 6;
-/** Nobody waits longer to see that nothing comes, ms. */
+/** The longest a scene runs just to show that nothing happens. */
 const NOTHING_MS = 3_000;
 
-/** Figures that a lesson fills in: they go through the catalogue as they are. */
+/** Passed through translation unchanged, so that the lesson can fill in the metrics later. */
 const SLOTS = { leader: '{{leader}}', lengthMs: '{{lengthMs}}', leaderlessMs: '{{leaderlessMs}}' };
 
 const SEATED: Condition = { when: 'seated' };
-/** Two of them for a moment are two; where it lasts, one looks a little longer. */
+/** Even a brief overlap of two leaders counts. If the overlap lasts, the scene shows more of it. */
 const RIVALS: Goal = { when: 'rivals', forMs: 1 };
 const RIVALS_LONG: Goal = { when: 'rivals', forMs: 100 };
 
@@ -47,7 +47,10 @@ export function describeNewLeader({ scenario, run, from }: Ahead): Condition {
   return startsWithLeader ? { ...SEATED, afterMs: 0.001 } : SEATED;
 }
 
-/** The first candidate to which something happens after the scene has opened; null: none in sight. */
+/**
+ * Returns the first candidate that meets `condition` after the scene starts, or null if none does
+ * in the computed run.
+ */
 function first({ run, from }: Ahead, condition: Condition): First | null {
   const { candidates } = run.world;
   const all = candidates.flatMap((node) => {
@@ -62,7 +65,7 @@ interface First {
   readonly event: number;
 }
 
-/** Yes and no: of two conditions exactly one holds. `why`: what came of it, true of both answers. */
+/** Exactly one of the two options is correct. `why` describes the outcome and explains both. */
 function yesOrNo(say: Say, yes: Goal, why: string): readonly Option[] {
   return [
     { text: say('ready.yes'), right: yes, because: why },
@@ -70,7 +73,7 @@ function yesOrNo(say: Say, yes: Goal, why: string): readonly Option[] {
   ];
 }
 
-/** One answer for each node that may be meant; where there are too many, the others are one answer together. */
+/** One option per candidate. In large clusters the remaining nodes share a single option. */
 function nodesAsked(
   { run }: Ahead,
   condition: Condition,
@@ -89,7 +92,7 @@ function nodesAsked(
   ];
 }
 
-/** How long nobody leads, in three steps that do not depend on the run. */
+/** Three fixed ranges for the time without a leader. */
 function lengths(say: Say): readonly Option[] {
   const figure = 'leaderlessMs';
   const because = say('ready.length.because', SLOTS);
@@ -100,7 +103,10 @@ function lengths(say: Say): readonly Option[] {
   ];
 }
 
-/** How often the bank takes the money: counted where there is one order, else whether once too often. */
+/**
+ * Options for how often the customer is charged: an exact count for a single order, otherwise
+ * whether any double charge occurs.
+ */
 function payments({ run, from, until }: Ahead, say: Say): readonly Option[] {
   const invoices = judgeGoal(
     run,
@@ -127,7 +133,7 @@ function payments({ run, from, until }: Ahead, say: Say): readonly Option[] {
   ];
 }
 
-/** The questions that fit this run, the most telling first. */
+/** Returns the questions that fit this run, most instructive first. */
 export function readyQuestions(ahead: Ahead, say: Say): readonly ReadyQuestion[] {
   const { run, from, until } = ahead;
   const figures = figureNames(run);
@@ -177,7 +183,7 @@ const TASKS: readonly { readonly id: string; readonly goal: Goal; readonly atMos
   { id: 'nobody', goal: { when: 'leaderless', forMs: 2000 } },
 ];
 
-/** The tasks that the run does not solve by itself. */
+/** Returns the tasks that the run does not already solve without the learner. */
 export function readyTasks({ run, from }: Ahead, say: Say): readonly ReadyTask[] {
   return TASKS.filter(({ goal }) => !judgeGoal(run, goal, from, run.frontier).met).map(
     ({ id, ...task }) => ({

@@ -1,6 +1,6 @@
 /**
- * Which stretch of a run is worth a scene: from just before the first thing that is done to it until what its scenario
- * comes down to, else until all has calmed down.
+ * Chooses a scene's time range: from just before the first command to the scenario's highlight, or
+ * else until the run settles.
  */
 import type { Moment, Scene } from '../../../lessons';
 import type { Fact } from '../../../engine/protocol';
@@ -9,27 +9,27 @@ import type { RunView } from '../../../session/types';
 import type { Ahead, Stretch } from './ahead';
 import { playAhead } from './ahead';
 
-/** What happens so soon after something belongs to it, us. */
+/** An event within this time of the previous one belongs to the same episode. */
 const TOGETHER_US = 2_000_000;
-/** So much is seen of what comes of the last thing, us. */
+/** How long the scene continues after the last notable event. */
 const AFTER_US = 100_000;
-/** So long before the first fault one sees how things stood, us. */
+/** How long before the first fault the scene starts, to show the prior state. */
 const BEFORE_US = 100_000;
-/** A run in which nothing happens is watched for so long, us. */
+/** Length of a scene in which nothing notable happens. */
 const CALM_US = 1_000_000;
 
 const STORY: ReadonlySet<Fact['fact']> = new Set<Fact['fact']>([
   ...(['command', 'seated', 'unseated', 'crashed', 'up', 'paused', 'resumed', 'links'] as const),
 ]);
 
-/** Where a scene opens whose run was taken from its start: nobody waits for the first fault. Null: at the start. */
+/** Skips the wait before the first fault. Null means the start of the run. */
 function openingOf({ commands }: Pick<RunView, 'commands'>): Moment | null {
   const firstUs = Math.min(...commands.map(({ us }) => us));
   const beforeUs = firstUs - BEFORE_US;
   return Number.isFinite(firstUs) && beforeUs > 0 ? { atMs: Math.floor(beforeUs / 1000) } : null;
 }
 
-/** The stretch of a run that is taken whole. `run`: not begun. */
+/** Chooses the range for a run that is captured in full. `run` must not have started. */
 export async function stretchOf(
   scenario: Scene['scenario'],
   run: Pick<RunView, 'commands' | 'scenario'>,
@@ -40,28 +40,29 @@ export async function stretchOf(
   const { say: _say, ...condition } = point;
   if (from === null) return { until: condition };
   if (condition.nth === undefined) return { from, until: condition };
-  // Counted from another place it would be another event.
+  // `nth` would select a different event when counted from a later start, so use an absolute time.
   const ahead = await playAhead({ scenario, until: condition });
   return 'run' in ahead && ahead.until
     ? { from, until: { atMs: ahead.until.us / 1000 } }
     : { from };
 }
 
-/** The stretch from where it opens to an end that fits its run. */
+/** Keeps the given start and picks a suitable end. */
 export async function withEnd({ scenario, from }: Stretch): Promise<Pick<Scene, 'from' | 'until'>> {
   const ahead = await playAhead({ scenario, ...(from && { from }) });
   const until = 'run' in ahead ? endingOf(ahead) : null;
   return { ...(from && { from }), ...(until && { until }) };
 }
 
-/** Null: the end of the run, or of the time that a scene has. */
+/** Null means the end of the run, or the scene's default time limit. */
 function endingOf({ scenario, run, from }: Ahead): Moment | null {
   const { point, untilMs } = scenario;
   if (point !== undefined) {
     const { say: _say, ...condition } = point;
     const met = firstMet(run, [condition], from.event, run.trace.length);
     if (met !== null) {
-      // Counted from another place it would be another event.
+      // `nth` would select a different event when counted from a later start, so use an absolute
+      // time then.
       const isSame = condition.nth === undefined || from.event === 0;
       return isSame ? condition : { atMs: run.trace.timeUs(met.event) / 1000 };
     }

@@ -1,4 +1,7 @@
-/** What a new scene is called: as its scenario, or as what has just happened in a run that somebody changed. */
+/**
+ * Names a new scene after its scenario, or after the latest key event if the user has modified the
+ * run.
+ */
 import i18next from 'i18next';
 import { say } from '../../../narration/words';
 import { LABEL_POINTS_MAX } from '../../../scenario/limits';
@@ -7,7 +10,10 @@ import type { App } from '../../state/context/app';
 import { moments } from '../../../scene/leader-bar/moments';
 import { translator } from '../../lib/story';
 
-/** What the story came to last, as a title: its sentence without the full stop; empty: nothing yet. */
+/**
+ * Returns the latest key event's caption without its period. Empty if there is none or it is too
+ * long.
+ */
 function happened(run: RunView): string {
   const last = moments(run).findLast(({ event }) => event <= run.playhead.event);
   if (last === undefined) return '';
@@ -15,7 +21,7 @@ function happened(run: RunView): string {
   return [...text].length <= LABEL_POINTS_MAX ? text : '';
 }
 
-/** `taken`: titles that other scenes have. */
+/** `taken` lists the titles of the other scenes. */
 export function titleFor({ session, algorithms }: App, taken: readonly string[]): string {
   const { scenario, commands } = session;
   const isChanged = commands.some(({ origin }) => origin === 'hand');

@@ -1,4 +1,4 @@
-/** The panel in which a lesson is written comes and goes. */
+/** Opens and closes the lesson editor panel. */
 import { finishInvitation } from '../../state/stores/guideStore';
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
@@ -8,7 +8,7 @@ import { isWritten } from '../../state/stores/lessonStore';
 import { draftOf } from './draft';
 import { desk, deskLesson } from './ourDesk';
 
-/** Opens the lesson that is written, or closes it. One that is played makes room for it. */
+/** Also closes the lesson being played, if any. */
 export function turnDesk(app: App): void {
   const { lesson, view } = app.stores;
   const isOpen = isWritten(lesson.getState()) && view.getState().panel === null;
@@ -22,7 +22,7 @@ export function turnDesk(app: App): void {
   lesson.setState({ writing: !isOpen });
 }
 
-/** Whoever leaves a lesson in order to write may want to write on that one. */
+/** A user who opens the editor from a lesson may want to edit a copy of that lesson. */
 function offerCopy({ id, loaded }: Standing): void {
   if (id === deskLesson()) return;
   const { title } = loaded.lesson;

@@ -1,4 +1,6 @@
-/** The run of a scene played ahead, for whoever writes it: made anew when the scene has another run or stretch. */
+/**
+ * Hooks that simulate the scene being edited, again whenever its scenario or time range changes.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import type { Question, Scene } from '../../../lessons';
 import { judgeOptions } from '../../../lessons';
@@ -8,7 +10,7 @@ import { playAhead } from './ahead';
 
 export type Seen = Ahead | readonly Problem[];
 
-/** Null: it is being played. */
+/** Returns null until the first preview has been computed. */
 export function useAhead({ scenario, from, until }: Scene): Seen | null {
   const [seen, setSeen] = useState<Seen | null>(null);
   useEffect(() => {
@@ -24,13 +26,13 @@ export function useAhead({ scenario, from, until }: Scene): Seen | null {
 
 export const isPlayed = (seen: Seen | null): seen is Ahead => seen !== null && 'run' in seen;
 
-/** Of each answer whether the run makes it right; null: that is not known. */
+/** Returns whether each option is correct in the simulated run, or null if that is not known. */
 export function useRight(seen: Seen | null, ask: Question): readonly boolean[] | null {
   const conditions = JSON.stringify(ask.options.map(({ right }) => right));
   return useMemo(() => {
     if (!isPlayed(seen) || seen.until === null) return null;
     return judgeOptions(seen.run, ask, seen.from, seen.until).map(({ met }) => met);
-    // Only the conditions decide, not the texts.
+    // Editing an option's text must not trigger another evaluation.
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `conditions` stands for `ask`
   }, [seen, conditions]);
 }

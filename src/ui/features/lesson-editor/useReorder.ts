@@ -1,4 +1,4 @@
-/** Scenes change their places: dragged by their grip, or moved by the arrow keys while it has the focus. */
+/** Reorders scenes by dragging their handle, or with the arrow keys while the handle has focus. */
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import { useState } from 'react';
 import { desk } from './ourDesk';
@@ -6,7 +6,7 @@ import { moved } from './edits';
 
 const STEPS: { readonly [key: string]: number } = { ArrowUp: -1, ArrowDown: 1 };
 
-/** A scene that is dragged, and by how many places it would move if it were let go. */
+/** The dragged scene, and how many positions it would move if dropped now. */
 interface Dragged {
   readonly key: string;
   readonly steps: number;
@@ -14,7 +14,7 @@ interface Dragged {
 
 export interface Reorder {
   readonly dragged: Dragged | null;
-  /** The scene that was moved by keys last: where it stands now is said aloud. */
+  /** Key of the scene last moved by keyboard. Its new position is announced to screen readers. */
   readonly moved: string | null;
   readonly grip: (key: string) => {
     readonly onPointerDown: (event: PointerEvent) => void;
@@ -25,7 +25,7 @@ export interface Reorder {
   };
 }
 
-/** By how many places a scene moves if it is held at this height. */
+/** Returns how many positions the scene moves if it is dropped at `y`. */
 function stepsTo(list: HTMLElement | null, key: string, y: number): number {
   const items = [...(list?.children ?? [])] as HTMLElement[];
   const at = items.findIndex((item) => item.dataset['key'] === key);
@@ -43,7 +43,7 @@ export function useReorder(list: RefObject<HTMLElement | null>): Reorder {
       onPointerDown: (event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
-        // Open, it would be too long to be seen among the others.
+        // Collapse the open scene, which is too tall to drag among the others.
         desk.openScene(null);
         setDragged({ key, steps: 0 });
       },
@@ -64,14 +64,14 @@ export function useReorder(list: RefObject<HTMLElement | null>): Reorder {
         const { target } = event;
         desk.change(moved(key, step), `${key} place`);
         setMoved(key);
-        // Moved in the page it may have lost the focus.
+        // Moving the element in the DOM may have removed its focus.
         requestAnimationFrame(() => (target as HTMLElement).focus());
       },
     }),
   };
 }
 
-/** Where the line is drawn at which a scene would come to stand; null: not at the scene at this index. */
+/** Returns the side of the scene at `index` that shows the drop indicator, or null for neither. */
 export function dropAt(
   { dragged }: Reorder,
   keys: readonly string[],

@@ -1,4 +1,7 @@
-/** The learner's answer to a task, to be sent to whoever asked for it: a link with the whole run, and a name if they like. */
+/**
+ * Lets a learner submit a task as a share link that contains the whole run and, optionally, their
+ * name.
+ */
 import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
@@ -15,19 +18,22 @@ import { isSolvedRun } from './conductor';
 
 addPageTexts(answerTexts);
 
-/** As long as a name in a link may be. */
+/** The longest name that a share link accepts. */
 const NAME_CHARACTERS_MAX = 80;
 
 type Encode = (content: LinkContent) => Result<string>;
 
-/** Writes links; null until that is loaded. Copying must not wait: some browsers only allow it at once. */
+/**
+ * Preloads the link encoder, and returns null until it is ready. Some browsers only allow copying
+ * directly after a click.
+ */
 function useEncoder(): Encode | null {
   const [encode, setEncode] = useState<Encode | null>(null);
   useEffect(() => {
     let isHere = true;
     loadLinkCodec().then(
       ({ encodeLink }) => isHere && setEncode(() => encodeLink),
-      // The button stays blocked, and the next scene tries again.
+      // On failure the button stays disabled, and the next scene retries.
       () => null,
     );
     return () => {
@@ -51,7 +57,7 @@ export function HandIn({ task, lesson }: Props): ReactNode {
   const field = useRef<HTMLInputElement>(null);
   const encode = useEncoder();
   const [name, setName] = useState(() => recall('name') ?? '');
-  /** What was copied last, or could not be; said only while it is still the answer. */
+  /** Result of the last copy attempt, shown only while the answer is unchanged. */
   const [last, setLast] = useState({ of: '', did: '' });
   const { revision, playhead } = app.session;
   const now = `${revision} ${playhead.event} ${name}`;

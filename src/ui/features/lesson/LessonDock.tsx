@@ -1,6 +1,6 @@
 /**
- * A lesson beside the stage: where one is in it, the scene in words, and the ways on. What it asks and what is to be
- * done have files of their own; what happens on the stage is the conductor's.
+ * The lesson player panel beside the stage: progress, the scene's text and navigation. The lesson
+ * controller drives the stage.
  */
 import { ArrowLeft, RotateCcw, X } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
@@ -40,7 +40,7 @@ export function LessonDock(): ReactNode {
   return present ? <RoomLesson standing={standing} /> : <Lesson standing={standing} />;
 }
 
-/** The conductor looks at every change of the run. */
+/** Notifies the lesson controller of every change to the run. */
 function useConductor(): void {
   const app = useApp();
   const tick = useTick();
@@ -82,7 +82,7 @@ function Lesson({ standing }: { readonly standing: Standing }): ReactNode {
   );
 }
 
-/** Digits choose an answer, and arrows go from one to the next, while the lesson has the focus. */
+/** While the lesson has focus, digit keys choose an answer and arrow keys move between answers. */
 function press(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTMLElement>): void {
   const { standing } = app.stores.lesson.getState();
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -98,10 +98,7 @@ function press(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTMLElement>
   event.preventDefault();
 }
 
-/**
- * The focus goes to the next thing to do, if it was in the lesson or nowhere; whoever works on the stage keeps it
- * there.
- */
+/** Focuses the next control to use, unless the user is working outside the lesson. */
 function useFocusOnNext({ at, phase }: Standing) {
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -119,10 +116,9 @@ function useFocusOnNext({ at, phase }: Standing) {
   return root;
 }
 
-/** Left above what was scrolled to. */
 const AIR_PX = 8;
 
-/** Where there is too little room, what was asked makes way for what came of it. */
+/** If the panel is too short, scrolls the question away to reveal the feedback. */
 function showFeedback(root: HTMLElement | null): void {
   const body = root?.querySelector('.lesson__body');
   const feedback = body?.querySelector('[role=status]');
@@ -131,7 +127,7 @@ function showFeedback(root: HTMLElement | null): void {
   if (said.bottom > place.bottom) body.scrollTop += said.top - place.top - AIR_PX;
 }
 
-/** Which part, which scene, and the way out. */
+/** Shows the current section and scene, and the close button. */
 function Head({ standing: { loaded, at } }: { readonly standing: Standing }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
@@ -171,7 +167,7 @@ function SceneBody({ standing }: { readonly standing: Standing }): ReactNode {
       </p>
     );
   }
-  // A moment as a rule: said only if it takes longer.
+  // Opening is usually instant, so CSS delays this message.
   if (run === null || phase === 'opens')
     return <p className="lesson__wait">{t('lesson.opening')}</p>;
   const { say, ask, task } = run.scene.scene;
@@ -189,14 +185,14 @@ function SceneBody({ standing }: { readonly standing: Standing }): ReactNode {
   );
 }
 
-/** Nothing is asked: one button plays, and plays on. */
+/** The play button of a scene that has no question or task. */
 function Watch({ standing: { phase } }: { readonly standing: Standing }): ReactNode {
   const { t } = useTranslation();
   if (phase === 'seen') return null;
   return <PlayOn label={t(phase === 'stands' ? 'lesson.play' : 'lesson.goOn')} />;
 }
 
-/** Back, again, on: always there. */
+/** The Back, Replay and Next buttons, which are always visible. */
 function Ways({ standing }: { readonly standing: Standing }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
@@ -206,7 +202,7 @@ function Ways({ standing }: { readonly standing: Standing }): ReactNode {
   const isWatched = phase === 'plays' && ask === undefined && task === undefined;
   const isThrough = phase === 'seen' || isWatched;
   const on = isThrough ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
-  // Either a question sent somebody here, or the look back after the last scene.
+  // The learner came here either from a question or from the recap after the last scene.
   const wayBack = asker === loaded.scenes.length ? 'lesson.toEnd' : 'lesson.toQuestion';
   return (
     <footer className="lesson__ways">

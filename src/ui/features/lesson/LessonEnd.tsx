@@ -1,4 +1,7 @@
-/** After the last scene: what to take along, what to look at once more; the next lesson, the shelf, or one's own run. */
+/**
+ * The screen after the last scene: a summary, the questions to review, and buttons for the next
+ * lesson, the catalog or the user's own run.
+ */
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -20,7 +23,7 @@ export function LessonEnd({ standing }: { readonly standing: Standing }): ReactN
   const place = all.findIndex((one) => one.id === id);
   const next = place < 0 ? undefined : all[place + 1];
   useEffect(() => {
-    // Whoever comes back goes on with the course, not only with a lesson.
+    // Mark the next lesson as started, so that a returning learner continues the course.
     if (next?.algorithm === null) void begin(next);
   }, [next]);
   return (
@@ -86,7 +89,7 @@ export function LessonEnd({ standing }: { readonly standing: Standing }): ReactN
   );
 }
 
-/** What the lesson says in the end, and how its questions were answered. */
+/** The lesson's closing text and the learner's score. */
 function Recap({ standing: { loaded, tried } }: { readonly standing: Standing }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();

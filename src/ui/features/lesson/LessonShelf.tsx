@@ -1,4 +1,4 @@
-/** The lessons that come with the page, at the head of the library: how far one is in each, opened by a press. */
+/** Lists the built-in lessons at the top of the library, with the learner's progress in each. */
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,7 +10,7 @@ import { keepFree } from '../../state/stores/lessonStore';
 import { placeStore } from '../../state/stores/places';
 import { openFromShelf, useShelf } from './shelfWays';
 
-/** Shown until more is asked for. */
+/** Number of lessons shown before the list is expanded. */
 const FEW = 6;
 
 export function LessonShelf(): ReactNode {

@@ -1,4 +1,6 @@
-/** The one button that lets the scene go on; while it does, a word that there is something to watch. */
+/**
+ * The button that plays or resumes a scene. During playback it is replaced by a prompt to watch.
+ */
 import { Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

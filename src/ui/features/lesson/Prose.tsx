@@ -1,4 +1,4 @@
-/** A text of a lesson: plain, with `**strong**` and words of the glossary. Nothing else in it means anything. */
+/** Renders lesson text with `**bold**` and glossary terms. No other markup is supported. */
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { WithTerms } from '../glossary/WithTerms';
@@ -6,7 +6,9 @@ import { strongParts } from './strongParts';
 
 interface Props {
   readonly text: string;
-  /** Inside a button: a word there cannot be pressed by itself. */
+  /**
+   * Disables glossary terms, for example inside a button, where they cannot be clicked separately.
+   */
   readonly still?: boolean;
 }
 

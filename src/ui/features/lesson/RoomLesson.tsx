@@ -1,6 +1,6 @@
 /**
- * What a room reads of a lesson while it is presented: title, what is said, the question with its answers, and which
- * is right once the lecturer wants it said. Nothing here can be pressed.
+ * The read-only view of a lesson in presentation mode: title, text, question and options, and the
+ * correct answer once the presenter reveals it.
  */
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -44,7 +44,6 @@ export function RoomLesson({ standing }: Props): ReactNode {
   );
 }
 
-/** What to take along. */
 function End({ standing }: Props): ReactNode {
   const { t } = useTranslation();
   const { title, end = t('lesson.endSaid', { title }) } = standing.loaded.lesson;
@@ -68,7 +67,7 @@ function SceneText({ standing }: Props): ReactNode {
   const { say, ask, task } = run.scene.scene;
   return (
     <>
-      {/* It has been read by then, and the answer needs the room. */}
+      {/* The audience has read the text by the time the answer is revealed, and the answer needs the space. */}
       {say !== undefined && !revealed && (
         <p dir="auto">
           <Prose still text={run.fill(say)} />
@@ -102,7 +101,9 @@ interface AskedProps {
   readonly revealed: boolean;
 }
 
-/** The question; which answer is right, and why, only once that is to be said. */
+/**
+ * Shows the question. The correct answer and its explanation appear only when `revealed` is set.
+ */
 function Asked({ run, ask: { text, options }, revealed }: AskedProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();

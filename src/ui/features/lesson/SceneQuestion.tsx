@@ -1,6 +1,6 @@
 /**
- * The question of a scene: options first; then, once it was seen, which one the run makes right and why. A wrong
- * answer is told what happened, and where it is explained.
+ * A scene's question. Shows the options and, after the scene has played, the correct answer with
+ * its explanation. A wrong answer also gets an explanation and a link to the relevant scene.
  */
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -119,7 +119,7 @@ interface BecauseProps {
   readonly isChosen?: boolean;
 }
 
-/** Why an option is right, or is not; and the scene that explains it. */
+/** Explains why an option is right or wrong, with a link to the scene that covers it. */
 function Because({ run, option, at, isChosen = false }: BecauseProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();

@@ -1,6 +1,6 @@
 /**
- * The task of a scene: what is to be done on the stage, how much of it was used, a hint for whoever asks; then that it
- * is done, and why it worked. Whoever has begun can hand it in.
+ * A scene's task: instructions, changes used, an optional hint and, once solved, why the solution
+ * works. The learner can submit any started attempt.
  */
 import { Check, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -104,7 +104,7 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
   );
 }
 
-/** Beside the task, because on a phone the bar with the same button is far away. */
+/** Repeated beside the task, because on a phone the playback bar is far away. */
 function PlayOrPause(): ReactNode {
   const { stores, controls } = useApp();
   const { t } = useTranslation();

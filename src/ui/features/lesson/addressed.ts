@@ -1,4 +1,7 @@
-/** A lesson that stands in the address of the page: `#l=...`, or `?lesson=folder/file.json` for a file beside it. */
+/**
+ * Opens the lesson named in the page URL: inline as `#l=...`, or as a hosted file with
+ * `?lesson=folder/file.json`.
+ */
 import type { LoadedLesson } from '../../../lessons';
 import { readLessonLink, readLessonText } from '../../../lessons';
 import { refuseAt } from '../../../scenario/problems';
@@ -10,7 +13,10 @@ import { openRead } from './shelfWays';
 
 const WHERE = 'address';
 
-/** A file beside the page; null: it would be somewhere else. */
+/**
+ * Resolves a relative path against the page. Returns null if the path is absolute or leads to
+ * another origin.
+ */
 function besideUs(path: string): URL | null {
   const isRelative = !/^(?:[a-z][a-z\d+.-]*:|[\\/])/i.test(path) && path !== '';
   const url = isRelative ? new URL(path, document.baseURI) : null;
@@ -33,12 +39,15 @@ async function readBeside(path: string): Promise<Result<LoadedLesson>> {
     return refuseAt(WHERE, problem, 'Try again later, or contact the person who hosts the lesson.');
   }
   const text = answer.ok ? await answer.text() : '';
-  // Many servers answer with a page where there is no file.
+  // Many servers return an HTML page instead of a 404 for a missing file.
   if (answer.ok && !/^\s*</.test(text)) return readLessonText(text);
   return refuseAt(WHERE, `No lesson was found at ${path}.`, 'Check the path to the file.');
 }
 
-/** Opens the lesson of this address where it was left. While it stands, the address stays as it is. */
+/**
+ * Resumes the lesson in this URL at its saved position. The URL stays unchanged while the lesson is
+ * open.
+ */
 export async function openAddressed(app: App, { hash, search }: Location): Promise<void> {
   const path = new URLSearchParams(search).get('lesson') ?? '';
   const read = hash.length > 1 ? await readLessonLink(hash) : await readBeside(path);

@@ -1,6 +1,6 @@
 /**
- * Plays a lesson on a stage: opens the run of each scene where the scene begins, lets it go on as far as the scene
- * does and no further, and gives back the run that was open before. Knows no React; what it says is in the store.
+ * Plays a lesson on the stage: opens each scene's run at its start, stops it at its end, and
+ * restores the previous run afterward. Independent of React. Its state lives in the lesson store.
  */
 import type { LoadedLesson, Rehearsal, TaskState } from '../../../lessons';
 import { fillText, overAt, rehearse, standAt, taskNow } from '../../../lessons';
@@ -19,7 +19,10 @@ import { isAsked } from '../../state/stores/lessonStore';
 import type { Tried } from '../../state/stores/places';
 import { keepPlace } from '../../state/stores/places';
 
-/** Opens a lesson at one of its scenes; what was open before stands again when it is left. */
+/**
+ * Opens a lesson at scene `at`, and remembers the current run so that leaving the lesson restores
+ * it.
+ */
 export function openLesson(
   app: App,
   loaded: LoadedLesson,
@@ -44,29 +47,35 @@ export function openLesson(
   void openScene(app, { loaded, id, tried }, at, { entry: isFirst ? 'push' : 'keep' });
 }
 
-/** Another scene of the lesson that stands, or the same anew. `asker`: the question it is to explain. */
+/**
+ * Opens or restarts a scene of the current lesson. `asker` is the index of the question scene to
+ * return to.
+ */
 export function toScene(app: App, at: number, asker: number | null = null): void {
   const { standing } = app.stores.lesson.getState();
   if (standing !== null) void openScene(app, standing, at, { asker });
 }
 
-/** A scene as it is once all of it was seen and said. One with a task opens as ever: nobody has done it. */
+/**
+ * Opens a scene at its end with the answer revealed. A task scene opens at its start, since it is
+ * still unsolved.
+ */
 export function toSceneSeen(app: App, at: number): void {
   const { standing } = app.stores.lesson.getState();
   if (standing !== null) void openScene(app, standing, at, { seen: true });
 }
 
-/** The lesson from its first scene, as if nothing had been answered. */
+/** Restarts the lesson from its first scene and clears all answers. */
 export function startAgain(app: App): void {
   const { standing } = app.stores.lesson.getState();
   if (standing !== null) void openScene(app, { ...standing, tried: {} }, 0);
 }
 
 interface Opening {
-  /** The question that it is to explain. */
+  /** Index of the question scene that this scene is opened to explain. */
   readonly asker?: number | null;
   readonly entry?: 'push' | 'keep';
-  /** At its end, with everything said. */
+  /** Open at the scene's end, with the answer revealed. */
   readonly seen?: boolean;
 }
 
@@ -85,7 +94,7 @@ async function openScene(
   const fresh = { run: null, onStage: null, chosen: null, end: null, solved: null } as const;
   const opened = { ...fresh, revealed: false, loaded, id, at, phase, asker, tried } as const;
   lesson.setState(({ standing }) => ({
-    // The run of the scene before stays on the stage until the next is there.
+    // The previous scene's run stays on the stage until the next one is ready.
     standing: { ...opened, onStage: standing?.onStage ?? null },
   }));
   if (scene === undefined) {
@@ -101,7 +110,7 @@ async function openScene(
     return;
   }
   const last = seen && scene.scene.task === undefined ? run.until : null;
-  // What is asked is not shown before it is answered.
+  // Do not play past the question until it is answered.
   const end = scene.scene.ask === undefined || last !== null ? run.until : run.from;
   const isThere = await stage(app, { ...opened, run }, last ?? run.from, end, entry);
   const { standing } = lesson.getState();
@@ -112,13 +121,16 @@ async function openScene(
   });
 }
 
-/** A task needs no more than its start, where its document names the end: what comes is the learner's own run. */
+/**
+ * A task whose scenario has an explicit end only needs its start computed, because the learner
+ * determines the rest.
+ */
 function isKnown({ from, scene: { scene, scenario } }: Rehearsal): boolean {
   const isOpen = scene.ask === undefined && scene.until === undefined;
   return from !== null && scene.task !== undefined && isOpen && scenario.untilMs !== undefined;
 }
 
-/** Puts the run of the scene on the stage, paused at `place`; it will go no further than `end`. */
+/** Opens the scene's run on the stage, paused at `place` and limited to `end`. */
 function stage(
   { stores, ways }: App,
   standing: Standing & { readonly run: Rehearsal },
@@ -133,7 +145,10 @@ function stage(
   return ways.openPlace(onStage, place, entry, beside);
 }
 
-/** The scenario without what it says of itself, looked at as the scene wants, ending with it. */
+/**
+ * Strips the scenario's descriptive fields, applies the scene's view settings and ends the run at
+ * `end`.
+ */
 export function sceneScenario(
   scenario: Scenario,
   { select, messages, pace }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
@@ -148,13 +163,16 @@ export function sceneScenario(
   return { ...run, view, ...(end !== null && { untilMs: end.us / 1000 }) };
 }
 
-/** Takes an answer and shows what happens, from where it was asked: whatever was done meanwhile is gone. */
+/**
+ * Records an answer and plays the scene from the question, discarding any changes made to the run
+ * in the meantime.
+ */
 export async function answer(app: App, chosen: number): Promise<void> {
   const { standing } = app.stores.lesson.getState();
   const { run = null } = standing ?? {};
   if (standing === null || run === null || run.from === null) return;
   if (standing.phase !== 'stands') return;
-  // Only the first answer counts.
+  // Only the first answer counts toward the score.
   const tried = { [standing.at]: run.options[chosen]?.met === true, ...standing.tried };
   const { loaded, id, at, asker } = standing;
   keepPlace({ id, at: asker ?? at, of: loaded.scenes.length, tried });
@@ -162,7 +180,10 @@ export async function answer(app: App, chosen: number): Promise<void> {
   if (await stage(app, answered, run.from, run.until, 'keep')) app.controls.play();
 }
 
-/** Lets a question be seen that a room has been asked: nobody has chosen. False if there is none, or no run. */
+/**
+ * Unlocks a question's outcome for an audience without choosing an answer. Returns false if there
+ * is no open question or no run.
+ */
 export async function showUnanswered(app: App): Promise<boolean> {
   const { standing } = app.stores.lesson.getState();
   if (standing === null || !isAsked(standing)) return false;
@@ -171,13 +192,12 @@ export async function showUnanswered(app: App): Promise<boolean> {
   return stage(app, { ...standing, run, phase: 'plays' }, run.from, run.until, 'keep');
 }
 
-/** Says the right answer of a scene that was seen, or takes it back. */
 export function reveal({ stores }: App, revealed: boolean): void {
   const { standing } = stores.lesson.getState();
   if (standing !== null) stores.lesson.setState({ standing: { ...standing, revealed } });
 }
 
-/** How the task of the scene stands at the playhead; null: there is none. */
+/** Evaluates the scene's task at the playhead. Returns null if the scene has no task. */
 export function taskState({ session, stores }: App): TaskState | null {
   const { standing } = stores.lesson.getState();
   const { run = null } = standing ?? {};
@@ -187,15 +207,15 @@ export function taskState({ session, stores }: App): TaskState | null {
 }
 
 /**
- * What is said where the run goes no further and the goal is not met: that the scene is lost only if nothing can be done
- * any more. `mayAct`: the task allows another change.
+ * Picks the message for a run that ended with the goal unmet. The task is only reported as failed
+ * if nothing more can be done. `mayAct` is true if the task allows another change.
  */
 export function overText(ended: RunEnd | null, mayAct: boolean): string {
   const isStill = ended?.reason === 'quiet' || ended?.reason === 'held';
   return isStill && mayAct ? 'lesson.still' : 'lesson.over';
 }
 
-/** True if the run as far as it is known solves the task, wherever one looks at it. */
+/** True if the computed run solves the task, regardless of the playhead position. */
 export function isSolvedRun({ session, stores }: App): boolean {
   const { run = null } = stores.lesson.getState().standing ?? {};
   const task = run?.scene.scene.task;
@@ -203,7 +223,7 @@ export function isSolvedRun({ session, stores }: App): boolean {
   return taskNow(session, task, run.from, session.ended !== null, session.frontier).solved;
 }
 
-/** Looks at how far the run has come: the scene is seen at its end, a task when it is solved. */
+/** Marks the scene as finished when the run reaches its end or the task is solved. */
 export function look(app: App): void {
   const { session, stores } = app;
   const { standing } = stores.lesson.getState();
@@ -223,10 +243,11 @@ function lookAtScene(
 ): void {
   const { session, stores } = app;
   const { phase } = standing;
-  // Before the answer the run ends where it is asked.
+  // Until the question is answered, the run ends at the question.
   if (isAsked(standing)) return;
   if (phase === 'seen' || atEnd(session)) {
-    // What ends a scene is one event: what else happens at that instant is not shown, nor spoken of.
+    // A scene ends at one specific event. Later events with the same timestamp are neither shown
+    // nor described.
     const end = overAt(session, scene, from);
     if (phase !== 'seen' || end?.event !== standing.end?.event)
       stores.lesson.setState({ standing: { ...standing, phase: 'seen', end } });
@@ -236,7 +257,7 @@ function lookAtScene(
   }
 }
 
-/** It stands still where the task was solved, and is told why that worked. */
+/** Pauses at the point where the task was solved and shows the explanation. */
 function lookAtTask(app: App, standing: Standing, run: Rehearsal, from: Playhead): void {
   const { session, stores } = app;
   const { phase } = standing;
@@ -253,19 +274,18 @@ function lookAtTask(app: App, standing: Standing, run: Rehearsal, from: Playhead
   }
 }
 
-/** Puts the playhead there and leaves it there. */
 export function stopAt({ session, controls }: App, place: Playhead): void {
   standAt(session, place);
   controls.pause();
 }
 
-/** Another run was opened on this stage: the lesson makes room, and its place is kept. */
+/** Closes the lesson when another run is opened on this stage, and offers a way to resume it. */
 export function makeRoom(app: App): void {
   const { session, stores } = app;
   const { standing } = stores.lesson.getState();
   const { onStage = null } = standing ?? {};
   if (standing === null || onStage === null || session.scenario === onStage) return;
-  // Its own run is still on its way to the stage.
+  // The scene's own run is still loading.
   if (standing.phase === 'opens') return;
   stores.lesson.setState({ standing: null, before: null });
   const { loaded, id, at, tried } = standing;
@@ -274,8 +294,8 @@ export function makeRoom(app: App): void {
 }
 
 /**
- * Leaves the lesson: the run that was open before stands again as it was, with all that could be undone in it and beside
- * what it was compared with.
+ * Closes the lesson and restores the previous run, including its undo history and any side-by-side
+ * comparison.
  */
 export function leave(app: App): void {
   const own = besideStore.getState().now?.own ?? app;
@@ -286,7 +306,7 @@ export function leave(app: App): void {
   if (before === null) return;
   const { scenario, whole, place, beside } = before;
   while (session.scenario !== scenario && controls.canUndo()) controls.undo();
-  // Else so much was done since that it is no longer remembered as a change.
+  // The undo history no longer reaches back to that run, so reopen it from the saved copy.
   if (session.scenario !== scenario) void ways.openPlace(whole, place, 'keep', beside);
   else if (beside.length > 0) void standBeside(own, beside, true);
 }

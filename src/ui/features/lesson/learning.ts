@@ -13,7 +13,7 @@ function opening(app: App, going: Promise<void>): void {
   keepFree(app.stores.lesson, going).catch(sayFailed);
 }
 
-/** Opens the lesson that was left last where it was left, else the first there is. */
+/** Resumes the most recent lesson, or opens the first one. */
 export function learn(app: App): void {
   opening(
     app,
@@ -21,7 +21,7 @@ export function learn(app: App): void {
   );
 }
 
-/** Opens one lesson of the shelf, where it was left. */
+/** Opens a built-in lesson at its saved position. */
 export function learnOne(app: App, lesson: ShelfLesson): void {
   opening(
     app,
@@ -29,11 +29,10 @@ export function learnOne(app: App, lesson: ShelfLesson): void {
   );
 }
 
-/** True for the address of a lesson; one that holds a run too is that run's. */
+/** True if the URL names a lesson. If the URL also contains a run, the run takes precedence. */
 export const isOfLesson = ({ hash, search }: Location): boolean =>
   hash.startsWith('#l=') || (hash.length <= 1 && /[?&]lesson=/.test(search));
 
-/** Opens the lesson in the address of the page. */
 export async function learnAddressed(app: App): Promise<void> {
   const opened = loadLessons().then((part) => part.openAddressed(app, window.location));
   await keepFree(app.stores.lesson, opened).catch(sayFailed);

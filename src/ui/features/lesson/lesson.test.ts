@@ -1,4 +1,7 @@
-/** Shows the pure parts of the lesson player: texts, parts, places on this device, what counts as a lesson's file. */
+/**
+ * Tests the lesson player's pure logic: bold text, sections, saved progress and lesson file
+ * detection.
+ */
 import { describe, expect, it } from 'vitest';
 import { isLessonText } from '../../state/persistence/uploads';
 import { overText, sceneScenario } from './conductor';
@@ -11,8 +14,8 @@ import { strongParts } from './strongParts';
 const strong = (text: string): readonly string[] =>
   strongParts(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
 
-describe('a text', () => {
-  it('is strong between pairs of stars, and else as it was written', () => {
+describe("lesson text", () => {
+  it("is bold between pairs of double asterisks and otherwise unchanged", () => {
     expect(strong('Half is **not** a **majority**.')).toEqual([
       'Half is ',
       '<not>',
@@ -25,10 +28,10 @@ describe('a text', () => {
   });
 });
 
-describe('the parts', () => {
+describe("lesson sections", () => {
   const scenes = [{}, { part: 'One' }, {}, { part: 'Two' }];
 
-  it('begin where a scene names one, and fill as one goes on', () => {
+  it("start at each scene that names one, and track progress", () => {
     expect(partsOf(scenes, 2)).toEqual([
       { title: '', scenes: 1, gone: 1 },
       { title: 'One', scenes: 2, gone: 2 },
@@ -38,8 +41,8 @@ describe('the parts', () => {
   });
 });
 
-describe('the places', () => {
-  it('take from the storage only what makes sense', () => {
+describe("saved lesson progress", () => {
+  it("ignores invalid stored entries", () => {
     const good = { id: 'a', at: 1, of: 3 };
     const tried = { ...good, tried: { 0: true } };
     const bad = [{ id: 'b', at: 4, of: 3 }, { id: 1 }, { ...good, tried: { 0: 1 } }, null, 'x'];
@@ -47,7 +50,7 @@ describe('the places', () => {
     for (const text of [null, '', '{"a"', '{}', '7']) expect(readPlaces(text)).toEqual([]);
   });
 
-  it('offer what was left last; a lesson that is through, or a file, is not offered', () => {
+  it("resumes the latest lesson, skipping finished lessons and files", () => {
     expect(unfinished([])).toBeNull();
     const file = { id: 'file Mine', at: 1, of: 3 };
     const through = { id: 'b', at: 3, of: 3 };
@@ -56,7 +59,7 @@ describe('the places', () => {
     expect(unfinished([through, file])).toBeNull();
   });
 
-  it('are kept for as long as the page stands where there is no storage', () => {
+  it("stays in memory when storage is unavailable", () => {
     const before = placeStore.getState();
     placeStore.setState({ places: [] });
     keepPlace({ id: 'a', at: 1, of: 3 });
@@ -70,8 +73,8 @@ describe('the places', () => {
   });
 });
 
-describe('the run of a scene', () => {
-  it('ends with the scene, says nothing of itself, and is looked at as the scene wants', () => {
+describe("a scene's scenario", () => {
+  it("ends with the scene, drops descriptive fields and uses the scene's view", () => {
     const plain = { v: 2, algorithm: 'raft', nodes: 3 } as const;
     const scenario = { ...plain, name: 'Told elsewhere', about: 'So is this.', untilMs: 9000 };
     expect(sceneScenario(scenario, { select: 'n3' }, { event: 7, us: 350_500 })).toEqual({
@@ -83,7 +86,7 @@ describe('the run of a scene', () => {
   });
 });
 
-it('a task is not lost where a run only waits for somebody to do something', () => {
+it("does not fail a task while the run is only waiting for the user", () => {
   const end = (reason: 'quiet' | 'held' | 'until') => ({ reason, us: 1, detail: '' });
   expect(overText(end('quiet'), true)).toBe('lesson.still');
   expect(overText(end('held'), true)).toBe('lesson.still');
@@ -91,7 +94,7 @@ it('a task is not lost where a run only waits for somebody to do something', () 
   expect(overText(end('until'), true)).toBe('lesson.over');
 });
 
-describe('after a deed', () => {
+describe("after a command", () => {
   const scenario = 'raft/old-leader';
   const task = { text: 'Crash the leader.', goal: { when: 'crashes' } } as const;
   const scenes = [
@@ -119,7 +122,7 @@ describe('after a deed', () => {
       deed === 'hold' ? { do: 'hold' } : { do: 'crash', node: 'n1' },
     );
 
-  it('the run plays on in a task that is not solved, unless time was held', () => {
+  it("playback continues in an unsolved task, unless the command is a hold", () => {
     expect(plays(standing(1, 'stands'), 'crash')).toBe(true);
     expect(plays(standing(1, 'plays'), 'crash')).toBe(true);
     expect(plays(standing(1, 'stands'), 'hold')).toBe(false);
@@ -129,8 +132,8 @@ describe('after a deed', () => {
   });
 });
 
-describe('a file', () => {
-  it('is a lesson if it has scenes, whatever else is wrong with it', () => {
+describe("lesson file detection", () => {
+  it("treats any JSON object with scenes as a lesson, even if it is invalid", () => {
     expect(isLessonText('{ "v": 1, "scenes": 3 }')).toBe(true);
     expect(isLessonText('\ufeff{ "scenes": [] }')).toBe(true);
     expect(isLessonText('{ "v": 2, "algorithm": "raft" }')).toBe(false);

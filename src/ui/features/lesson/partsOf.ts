@@ -1,15 +1,15 @@
-/** The parts of a lesson, as its scenes open them, and how far each has been gone through. */
+/** Groups a lesson's scenes into sections, and tracks the progress through each. */
 import type { Scene } from '../../../lessons';
 
 export interface Part {
-  /** Empty: scenes before the first part that has a name. */
+  /** Empty for the scenes before the first named section. */
   readonly title: string;
   readonly scenes: number;
-  /** Of these, the ones that lie behind or stand now. */
+  /** Number of this section's scenes up to and including the current one. */
   readonly gone: number;
 }
 
-/** `at`: index of the scene that stands. */
+/** `at` is the index of the current scene. */
 export function partsOf(scenes: readonly Pick<Scene, 'part'>[], at: number): readonly Part[] {
   const parts: Part[] = [];
   scenes.forEach(({ part }, index) => {
@@ -22,7 +22,6 @@ export function partsOf(scenes: readonly Pick<Scene, 'part'>[], at: number): rea
   return parts;
 }
 
-/** The part in which the scene of that index stands. */
 export function partAt(scenes: readonly Pick<Scene, 'part'>[], at: number): string {
   return scenes.slice(0, at + 1).findLast(({ part }) => part !== undefined)?.part ?? '';
 }

@@ -1,4 +1,4 @@
-/** The ways into a lesson: where one was, one of the shelf, a file. */
+/** Opens lessons from saved progress, the built-in catalog or a file. */
 import { useEffect, useState } from 'react';
 import type { LoadedLesson, ShelfLesson } from '../../../lessons';
 import { readLessonText, shelf } from '../../../lessons';
@@ -13,7 +13,7 @@ import { keepPlace, placeStore, unfinished } from '../../state/stores/places';
 
 let found: Promise<readonly ShelfLesson[]> | null = null;
 
-/** The lessons that come with the page; asked for once, and again if that failed. */
+/** Loads the built-in lessons once, and retries after a failure. */
 function lessons(): Promise<readonly ShelfLesson[]> {
   found ??= shelf();
   found.catch(() => {
@@ -22,7 +22,7 @@ function lessons(): Promise<readonly ShelfLesson[]> {
   return found;
 }
 
-/** The same for a component; null while they load. */
+/** Returns the built-in lessons, or null while they load. */
 export function useShelf(): readonly ShelfLesson[] | 'failed' | null {
   const [all, setAll] = useState<readonly ShelfLesson[] | 'failed' | null>(null);
   useEffect(() => {
@@ -38,22 +38,22 @@ export function useShelf(): readonly ShelfLesson[] | 'failed' | null {
   return all;
 }
 
-/** Opens a lesson where it was left; at its start if it was finished or never begun. */
+/** Opens a lesson at its saved position, or at its start if it is finished or new. */
 function openWhereLeft(app: App, loaded: LoadedLesson, id: string): void {
   const known = placeStore.getState().places.find((place) => place.id === id);
   if (known === undefined || known.at >= loaded.scenes.length) openLesson(app, loaded, id, 0);
   else openLesson(app, loaded, id, known.at, known.tried);
 }
 
-/** Remembers a lesson as the one to go on with, unless it was begun before. */
+/** Records a lesson as the one to resume, unless it was already started. */
 export async function begin({ id, load }: ShelfLesson): Promise<void> {
   if (placeStore.getState().places.some((place) => place.id === id)) return;
   const loaded = await load().catch(() => null);
-  // One that cannot be loaded now is not offered; whoever opens it is told why.
+  // Skip a lesson that fails to load. The error is reported if the user opens it.
   if (loaded !== null) keepPlace({ id, at: 0, of: loaded.scenes.length });
 }
 
-/** Opens a lesson that comes with the page: at a scene, else where it was left. */
+/** Opens a built-in lesson at scene `at`, or else at its saved position. */
 export async function openFromShelf(
   app: App,
   { id, load }: ShelfLesson,
@@ -68,7 +68,7 @@ export async function openFromShelf(
   }
 }
 
-/** Opens the lesson that was left last before its end, else the first. */
+/** Resumes the most recent unfinished lesson, or opens the first one. */
 export async function goOnLearning(app: App): Promise<void> {
   pageStore.setState({ dialog: null });
   app.stores.view.setState({ panel: null });
@@ -80,16 +80,17 @@ export async function goOnLearning(app: App): Promise<void> {
   else notify({ key: 'lesson.loadFailed', values: {}, tone: 'alert', way: null });
 }
 
-/** Opens the text of a lesson's file. */
+/** Parses and opens the contents of a lesson file. */
 export async function openLessonText(app: App, text: string): Promise<void> {
   openRead(app, await readLessonText(text), 'file');
 }
 
-/** Opens what was read; what is wrong with it stands on the page of problems, and the work is kept. */
+/** Opens a parsed lesson. If parsing failed, shows the error page and keeps the current run. */
 export function openRead(app: App, result: Result<LoadedLesson>, from: Trouble['from']): void {
   if (result.ok) {
     openWhereLeft(app, result.value, `file ${result.value.lesson.title}`);
-    // Its first scene is opened only now, and takes away what is told of runs.
+    // Use alerts, because the first scene is about to open, and opening a run clears ordinary
+    // notices.
     tellNotes(result.notes ?? [], 'alert');
     return;
   }

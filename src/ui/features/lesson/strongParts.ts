@@ -1,4 +1,4 @@
-/** Splits a text at `**strong**`. A pair that is not closed stays as it is written. */
+/** Splits a text at `**bold**` markers. Unmatched markers stay as literal text. */
 export interface Part {
   readonly text: string;
   readonly strong: boolean;

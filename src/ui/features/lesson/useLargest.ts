@@ -1,13 +1,18 @@
-/** Text for the last row: as large as it fits into its place. */
+/**
+ * Picks the largest font size that fits an element, so that the back row of an audience can read
+ * it.
+ */
 import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
 
-/** rem. Below the least nobody reads it from afar: then it is pushed by hand. */
+/** Text below the minimum size is unreadable from a distance, so longer text scrolls instead. */
 const MOST = 2;
 const LEAST = 1.125;
 const STEP = 0.0625;
 
-/** For an element that scrolls; `what` changes with its text. */
+/**
+ * Attach the returned ref to a scrollable element. Change `contentKey` whenever its text changes.
+ */
 export function useLargest(what: string): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

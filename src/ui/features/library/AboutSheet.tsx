@@ -1,4 +1,4 @@
-/** What the document that is open says of itself: its name, what it is about, and what to watch at which beat. */
+/** Shows the open scenario's name and description, and what to watch for at each key event. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';

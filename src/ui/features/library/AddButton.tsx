@@ -1,4 +1,4 @@
-/** Adds a card of the library to the lesson that is written, while the library stays open for more. */
+/** Adds a library item to the draft lesson, and keeps the library open. */
 import { Check, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';

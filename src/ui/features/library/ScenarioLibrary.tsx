@@ -1,6 +1,6 @@
 /**
- * The library: every scenario that comes with the page, found by words, else by the question it answers. What
- * shows the algorithm that runs stands first, then what takes least to understand.
+ * The library of built-in scenarios, searchable and grouped by the question they answer. Scenarios
+ * for the current algorithm come first, then the easiest.
  */
 import type { ReactNode } from 'react';
 import { Suspense, useId, useMemo, useState } from 'react';
@@ -25,9 +25,8 @@ import './library.css';
 const LessonShelf = lazyPart(async () => (await loadLessons()).LessonShelf);
 const YourLessons = lazyPart(async () => (await loadWriting()).YourLessons);
 
-/** Shown of each question until more is asked for. */
+/** Number of cards shown per question before the group is expanded. */
 const FEW = 4;
-/** Shown of what was found. */
 const MOST = 30;
 
 export function ScenarioLibrary(): ReactNode {
@@ -38,7 +37,7 @@ export function ScenarioLibrary(): ReactNode {
   return <Shelves all={found} />;
 }
 
-/** Whoever found a scenario by words and has taken it looks for another: the next words replace them. */
+/** After a search result is added, select the query so that typing starts a new search. */
 function findNext(): void {
   const field = document.querySelector<HTMLInputElement>('.library__search');
   if (field === null || field.value === '') return;
@@ -46,7 +45,10 @@ function findNext(): void {
   field.select();
 }
 
-/** Best first: of what runs now, then by level; else in the order of the registry. */
+/**
+ * Sorts scenarios for the current algorithm or workload first, then by level, then in registry
+ * order.
+ */
 function useBestFirst(all: readonly Example[]): readonly Example[] {
   const { session } = useApp();
   const { algorithm, workload } = session.scenario;
@@ -58,7 +60,10 @@ function useBestFirst(all: readonly Example[]): readonly Example[] {
   }, [all, own]);
 }
 
-/** Scenarios, and for whoever writes a lesson the scenes of others too. `isShort`: these could not be loaded. */
+/**
+ * Returns the scenarios and, while a lesson is being edited, the built-in lessons' scenes.
+ * `isShort` is true if those scenes failed to load.
+ */
 function useOffers(all: readonly Example[]) {
   const { stores } = useApp();
   const isWritten = useStore(stores.lesson, ({ writing }) => writing);
@@ -161,11 +166,11 @@ function Shelves({ all }: { readonly all: readonly Example[] }): ReactNode {
 
 interface CardsProps {
   readonly offers: readonly Offer[];
-  /** Each can be added to the lesson that is written. */
+  /** Shows an "add to lesson" button on each card. */
   readonly adds: boolean;
 }
 
-/** The cards that answer one question: a few, and the rest when asked for. */
+/** The cards for one question. Only the first few are shown until the group is expanded. */
 function Answers({ title, offers, adds }: CardsProps & { readonly title: string }): ReactNode {
   const { t } = useTranslation();
   const id = useId();

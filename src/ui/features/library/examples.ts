@@ -1,4 +1,4 @@
-/** The scenarios that come with the page, with their words: for the library and the palette. */
+/** Loads the built-in scenarios and their descriptions for the library and the command palette. */
 import { useEffect, useState } from 'react';
 import { registry } from '../../../algorithms/registry';
 import type { LibraryEntry } from '../../../scenario/library';
@@ -8,12 +8,11 @@ import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { leaveSheet } from '../../state/actions/leaveSheet';
 
-/** One scenario in words. */
 export interface Example extends Pick<
   LibraryEntry,
   'id' | 'question' | 'level' | 'load' | 'point' | 'title' | 'watch'
 > {
-  /** The algorithm or workload that it shows. */
+  /** The algorithm or workload that the scenario demonstrates. */
   readonly shelf: { readonly id: string; readonly name: string };
 }
 
@@ -36,7 +35,10 @@ async function loadExamples(): Promise<readonly Example[]> {
 
 let loading: Promise<readonly Example[]> | null = null;
 
-/** All of them; null while they load. They are loaded once, and again if that failed. */
+/**
+ * Returns all built-in scenarios, or null while they load. They are loaded once, with a retry after
+ * a failure.
+ */
 export function useExamples(): readonly Example[] | 'failed' | null {
   const [found, setFound] = useState<readonly Example[] | 'failed' | null>(null);
   useEffect(() => {
@@ -56,7 +58,10 @@ export function useExamples(): readonly Example[] | 'failed' | null {
   return found;
 }
 
-/** Opens one, with its name and what to watch, so that whoever gets its link reads them too. */
+/**
+ * Opens a built-in scenario with its title and description embedded, so that share links include
+ * them.
+ */
 export function openExample({ ways }: App, { load, title, watch }: Example): void {
   const loaded = load();
   leaveSheet();

@@ -1,6 +1,6 @@
 /**
- * What stands in the library, each thing as one card: the scenarios, and for whoever writes a lesson the scenes of those
- * that come with the page, with their questions.
+ * Builds the library's cards: scenarios and, for lesson authors, the built-in lessons' scenes with
+ * their exercises.
  */
 import type { TFunction } from 'i18next';
 import { useMemo } from 'react';
@@ -18,17 +18,20 @@ import type { Findable } from './search';
 
 export interface Offer extends Findable {
   readonly id: string;
-  /** Under its title: what it belongs to, or what it asks. */
+  /** The item's algorithm or workload, followed by its level or exercise. */
   readonly of: string;
-  /** Null: a scene of a lesson, which stands apart. */
+  /** Null for lesson scenes, which are listed in their own group. */
   readonly question: Question | null;
   readonly level: Level | null;
   readonly open: () => void;
-  /** Adds it to the lesson that is written. */
+  /** Adds the item to the draft lesson. */
   readonly add: () => Promise<void>;
 }
 
-/** What a scenario is found by: what happens in it counts less than its title. `also`: other words for its question. */
+/**
+ * The title ranks higher in search than the description. `synonyms` are extra keywords for the
+ * scenario's question.
+ */
 export function findable(
   { title, watch, point, shelf }: Pick<Example, 'title' | 'watch' | 'point' | 'shelf'>,
   also: string,
@@ -57,7 +60,10 @@ export function useScenarioOffers(examples: readonly Example[]): readonly Offer[
   );
 }
 
-/** `shelves`: the names of algorithms and uses by their ids. Scenes that ask nothing need those around them. */
+/**
+ * `shelves` maps algorithm and workload IDs to names. Scenes without an exercise are skipped,
+ * because they depend on their neighbors.
+ */
 function sceneOffers(
   app: App,
   lesson: ShelfLesson,
@@ -93,7 +99,6 @@ function sceneOffers(
   });
 }
 
-/** The same of the lessons that come with the page. */
 export function useSceneOffers(shelves: ReadonlyMap<string, string>): readonly Offer[] | 'failed' {
   const app = useApp();
   const { t } = useTranslation();

@@ -1,4 +1,6 @@
-/** Shows that the library finds a scenario by what happens in it, and puts first what fits most of the words. */
+/**
+ * Tests that library search finds scenarios by their description and ranks the closest match first.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { registry } from '../../../algorithms/registry';
 import { libraryOf, workloadShelves } from '../../../scenario/library';
@@ -25,28 +27,28 @@ beforeAll(async () => {
   first = (typed) => find(typed)[0]?.id ?? 'nothing';
 });
 
-describe('the library finds', () => {
-  it('a cut network by other words for it, though no scenario has them all', () => {
+describe("library search", () => {
+  it("finds a partition by synonyms, even if no scenario matches every word", () => {
     expect(first('raft network split')).toMatch(/^raft\//);
     expect(first('raft network split')).not.toBe('raft/split-vote');
   });
 
-  it('two leaders before one', () => {
+  it("finds a Bully scenario for \"two leaders bully\"", () => {
     expect(first('two leaders bully')).toMatch(/^bully\//);
   });
 
-  it('the fence that keeps its promise before the one that does not', () => {
+  it("ranks the scenario where fencing works above the one where it fails", () => {
     expect(first('fence')).toBe('payments/fenced-bank');
   });
 
-  it('an algorithm or a use by its name, before others that speak of it', () => {
+  it("ranks an algorithm's or workload's own scenarios above ones that mention it", () => {
     expect(first('bully')).toMatch(/^bully\//);
     expect(first('ring election')).toMatch(/^ring\//);
     expect(first('kubernetes cut')).toMatch(/^kubernetes\//);
     expect(first('double payment')).toMatch(/^payments\//);
   });
 
-  it('nothing by words that are nowhere', () => {
+  it("finds nothing for an unknown word", () => {
     expect(first('zzzzz')).toBe('nothing');
   });
 });

@@ -1,18 +1,21 @@
-/** Finds what the library offers by words: the name of an algorithm or a use chooses its scenarios. Pure. */
+/**
+ * Keyword search for the library. Naming an algorithm or workload restricts the results to its
+ * scenarios.
+ */
 import { finder } from '../../lib/find';
 
 export interface Findable {
   readonly title: string;
-  /** What it is found by too. */
+  /** Additional searchable text. */
   readonly more: string;
-  /** Names of the algorithm and the use that it shows. */
+  /** Names of the algorithm and workload that the item demonstrates. */
   readonly shelves: readonly string[];
 }
 
-/** `Kubernetes` is enough for `Kubernetes Lease`, and `payment` for `Payments`. */
+/** Lets `Kubernetes` match `Kubernetes Lease`, and `payment` match `Payments`. */
 const nameOf = (word: string): string => (word.split(' ')[0] ?? '').toLowerCase().replace(/s$/, '');
 
-/** Looks through `lines`, the best first. */
+/** Returns a search function that lists the best matches first. */
 export function librarySearch<T>(
   lines: readonly T[],
   read: (line: T) => Findable,
@@ -21,7 +24,7 @@ export function librarySearch<T>(
   const shelvesOf = new Map(lines.map((line) => [line, read(line).shelves.map(nameOf)]));
   const names = new Set([...shelvesOf.values()].flat());
   return (typed) => {
-    // A single letter stands in every text.
+    // A single letter would match everything.
     const words = typed.split(/\s+/).filter((word) => word.length > 1);
     const named = words.map(nameOf).filter((word) => names.has(word));
     if (named.length === 0) return find(words.join(' '));

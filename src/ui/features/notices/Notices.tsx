@@ -1,4 +1,7 @@
-/** The page's own messages, one above the other, in the free upper left of the stage (narrow: above the transport). */
+/**
+ * Stacks the app's toast notices in a free corner of the stage, or above the playback bar on narrow
+ * screens.
+ */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -10,10 +13,10 @@ import { pageWidth } from '../../lib/pageWidth';
 import { useDocked } from '../../state/context/docked';
 import { Press } from '../../components/Press';
 
-/** Wall ms after which a notice that asks for nothing goes away by itself. */
+/** Wall-clock time after which a notice that needs no response is dismissed automatically. */
 const DONE_MS = 5000;
 const INFO_MS = 12_000;
-/** On a page narrower than this a notice lies over the caption, so none stays. */
+/** On narrower pages a notice covers the caption, so only alerts persist. */
 const NO_ROOM_PX = 640;
 
 export function Notices(): ReactNode {
@@ -37,7 +40,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
     const timer = window.setTimeout(closeNotice, tone === 'done' ? DONE_MS : INFO_MS, id);
     return () => window.clearTimeout(timer);
   }, [id, tone]);
-  // The panel needs the place; what to watch has been read by then.
+  // Close a "what to watch" notice when a panel opens, because the panel needs the space.
   const crowded = useDocked() && tone === 'watch';
   useEffect(() => {
     if (crowded) closeNotice(id);

@@ -1,4 +1,7 @@
-/** Says what the document wants watched, at the beat for which it says so. Draws nothing itself. */
+/**
+ * Shows the scenario's "what to watch" hints as notices when the playhead reaches their key events.
+ * Renders nothing.
+ */
 import { useEffect } from 'react';
 import { beatsOf } from '../../../narration/beats';
 import { notify } from '../../state/stores/noticeStore';

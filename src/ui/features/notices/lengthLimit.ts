@@ -1,4 +1,4 @@
-/** Reports text that did not fit into a field with `maxLength`, which browsers cut off without a word. */
+/** Warns when input exceeds a field's `maxLength`, because browsers truncate it silently. */
 import { notify } from '../../state/stores/noticeStore';
 
 export const TEXT_CUT = 'notice.textCut';

@@ -1,4 +1,7 @@
-/** Has the page kept on the device, and asks before it goes over to a newer version. */
+/**
+ * Registers the service worker that caches the app for offline use, and asks the user before
+ * switching to a newer version.
+ */
 import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { offlineTexts } from '../../../i18n/en/offline';
@@ -52,7 +55,7 @@ export async function keepOnDevice(): Promise<void> {
     (registration?.waiting ?? serviceWorker.controller)?.postMessage(said);
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<Heard>) => {
     if (data === 'taken') window.location.reload();
-    // Before a room is no time for it; it is said again when the page is opened next.
+    // Do not interrupt a presentation. The update is offered again on the next page load.
     else if (!pageStore.getState().present) {
       const way = { key: 'offline.take', go: () => say('take') };
       notify({ key: 'offline.newer', values: {}, tone: 'info', way });
@@ -70,6 +73,7 @@ export async function keepOnDevice(): Promise<void> {
     say('isThereNewer');
     await registration.update();
   } catch {
-    // A browser that keeps nothing, as in a private window, or no network in which to look for a newer version.
+    // Either the browser blocks storage, as in private mode, or there is no network to check for
+    // updates.
   }
 }

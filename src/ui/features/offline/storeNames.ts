@@ -1,2 +1,2 @@
-/** How stores of the browser are called in which the page of one folder is kept: others may lie on the same host. */
+/** Cache names include the app's folder, because one origin may host several copies of the app. */
 export const storeOf = (folder: string, name: string): string => `conclave ${folder} ${name}`;

@@ -1,26 +1,26 @@
 /**
- * Keeps the page on the device, so that it opens without a network. All files of a version are fetched together, and the
- * page of a version asks only for files of its own, whose names hold their content: so no page is ever made of two
- * versions. A newer one is fetched and waits until somebody takes it. This file is `sw.js` beside the page.
+ * The service worker (`sw.js`), which caches the app for offline use. Each version is precached as
+ * a whole and uses content-hashed file names, so a page never mixes two versions. A newer version
+ * is downloaded but not served until the user accepts it.
  */
 
 import { fetchWithCache, getHostedFilesCache } from './hostedFiles';
 import { storeOf } from './storeNames';
 
-/** What the build says of itself. */
+/** Injected by the build. */
 interface Version {
   readonly name: string;
-  /** The script that the page of this version names. */
+  /** The entry script that this version's HTML references. */
   readonly script: string;
-  /** All that the page may ever ask for, beside itself. */
+  /** Assets to precache, excluding the HTML page. */
   readonly files: readonly string[];
 }
 
-/** What pages say to the worker, and what they hear from it. */
+/** Messages from a page to the service worker. The replies are listed below. */
 export type Said = 'isThereNewer' | 'take';
 export type Heard = 'newer' | 'taken';
 
-/** Of the worker's own world, which the types of a page do not know. */
+/** Minimal service worker types, which the DOM type library does not include. */
 interface Lasting extends Event {
   waitUntil(until: Promise<unknown>): void;
 }
@@ -47,14 +47,14 @@ interface Worker {
 
 const worker = globalThis as unknown as Worker;
 const { VERSION } = worker;
-/** The folder of the page. */
+/** The URL of the app's folder. */
 const { scope } = worker.registration;
 const PAGE = `${scope}index.html`;
-/** Which version opens, and the lessons that were opened from beside the page. */
+/** One cache records the active version. The other holds hosted lesson files. */
 const CHOICE = storeOf(scope, 'choice');
 const LESSONS = getHostedFilesCache(scope);
 
-/** The name of the version that opens; null: none was ever kept. */
+/** Returns the name of the version to serve, or null before the first installation. */
 async function chosen(): Promise<string | null> {
   const choice = await caches.open(CHOICE);
   return (await choice.match(scope))?.text() ?? null;
@@ -67,13 +67,16 @@ async function choose(name: string): Promise<void> {
 
 const isNewer = async (): Promise<boolean> => (await chosen()) !== VERSION.name;
 
-/** Fetches the page of this version. Throws if the host has another one by now, or is in the middle of a change. */
+/**
+ * Fetches this version's HTML. Throws if the host now serves another version or is being
+ * redeployed.
+ */
 async function fetchPage(): Promise<Response> {
   const answer = await fetch(PAGE, { cache: 'no-cache' });
   const text = await answer.text();
   if (!answer.ok || !text.includes(VERSION.script))
     throw new Error('the page belongs to a different version');
-  // Made anew: an answer that came from another address may not stand for a page.
+  // Copy the response, because browsers reject a redirected response for a navigation.
   return new Response(text, { headers: answer.headers });
 }
 
@@ -82,7 +85,7 @@ async function keep(): Promise<void> {
   await store.put(PAGE, await fetchPage());
   const keepFile = async (file: string): Promise<void> => {
     const url = scope + file;
-    // Most files of a new version are those of the old.
+    // Most assets are unchanged between versions, so reuse the cached copies.
     const known = file.startsWith('assets/') ? await caches.match(url) : undefined;
     if (known === undefined) await store.add(url);
     else await store.put(url, known);
@@ -90,7 +93,10 @@ async function keep(): Promise<void> {
   await Promise.all(VERSION.files.map(keepFile));
 }
 
-/** What neither opens nor waits goes. Until then pages that were open go on with the files of their own version. */
+/**
+ * Deletes the caches of all but the active and the pending version. Until then, open pages keep
+ * using their own version's files.
+ */
 async function tidy(): Promise<void> {
   const stay = [
     CHOICE,
@@ -108,7 +114,7 @@ async function page(request: Request): Promise<Response> {
   return (await store.match(PAGE)) ?? fetch(request);
 }
 
-/** A page of an older version may ask for a file of its own. */
+/** Falls back to other caches, because a page from an older version may request its own assets. */
 async function asset(request: Request): Promise<Response> {
   const cacheName = storeOf(scope, VERSION.name);
   const own = await caches.match(request, { cacheName, ignoreVary: true });
@@ -118,7 +124,7 @@ async function asset(request: Request): Promise<Response> {
 worker.addEventListener('install', (event) => {
   const installed = keep().then(async () => {
     if ((await chosen()) === null) await choose(VERSION.name);
-    // This script may change at any time: what opens is the choice of the reader all the same.
+    // Activating at once is safe, because the user still chooses which version is served.
     await worker.skipWaiting();
   });
   event.waitUntil(installed);

@@ -1,6 +1,6 @@
 /**
- * The one thing to do next: at a dead end its way on, else the invitation that stands now. Its place
- * is always kept, so that nothing moves when it comes or goes.
+ * Suggests one next step: the remedy if the run is stuck, otherwise the current onboarding prompt.
+ * Its space is always reserved, so that the layout does not shift.
  */
 import { ArrowRight, X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -56,7 +56,7 @@ export function NextThing({ end }: { readonly end: DeadEnd | null }): ReactNode 
   }
   const invitation = invitationNow(done, session);
   if (invitation === null) return <div className="next" />;
-  // With two that lead, "the leader" would be anybody's guess.
+  // With two leaders "the leader" is ambiguous, so name the node.
   const named = invitation.id === 'crash' && believers(session.world) > 1;
   const { first } = invitation;
   const words =
@@ -90,7 +90,6 @@ export function NextThing({ end }: { readonly end: DeadEnd | null }): ReactNode 
   );
 }
 
-/** Does what a dead end offers. */
 function takeWay({ controls, session }: App, { wayOn, node }: DeadEnd): void {
   switch (wayOn) {
     case 'restart':
@@ -128,16 +127,16 @@ function blockedTypes(run: RunView): readonly string[] {
   return [...new Set(networkRulesNow(run).blocked.flatMap(({ types }) => types))];
 }
 
-/** Live nodes that each believe they lead. */
+/** Counts the candidates that believe they are the leader. */
 function believers(world: WorldView): number {
   return world.candidates.filter((id) => world.node(id).belief.leader === id).length;
 }
 
-/** Does what the invitation invites to. */
+/** Performs the action that an onboarding prompt suggests. */
 function takeUp(app: App, { id, node, first }: Invitation): void {
   const { controls, session, stores } = app;
   if (id === 'lesson') {
-    // It stands until the lesson is through.
+    // This prompt stays until the lesson is finished.
     learn(app);
     return;
   }

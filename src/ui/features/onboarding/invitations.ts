@@ -1,6 +1,6 @@
 /**
- * The ladder of invitations: what a newcomer may try next, one at a time, gone once done or
- * dismissed. Pure: the run and what was done before decide; the component only shows it.
+ * The sequence of onboarding prompts for new users. One is shown at a time until it is completed or
+ * dismissed. The choice depends only on the run and the completed steps.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
@@ -11,13 +11,16 @@ export type InvitationId = (typeof LADDER)[number];
 
 export interface Invitation {
   readonly id: InvitationId;
-  /** The node its words name, if any. */
+  /** The node that the prompt's text names, if any. */
   readonly node: NodeId | null;
-  /** What it needs before it leads anywhere: a node back, or a leader. */
+  /** A prerequisite: restart a node, or continue until there is a leader. */
   readonly first?: { readonly do: 'restart'; readonly node: NodeId } | { readonly do: 'goOn' };
 }
 
-/** The run's own evidence that an invitation was taken up, by whatever way. */
+/**
+ * True if the run's commands show that the user has done this step, through the prompt or
+ * otherwise.
+ */
 function takenUp(id: InvitationId, run: RunView): boolean {
   const byHand = run.commands.filter(
     ({ origin, outcome }) => origin === 'hand' && outcome?.effect === 'done',
@@ -34,13 +37,13 @@ function takenUp(id: InvitationId, run: RunView): boolean {
   }
 }
 
-/** What was done before together with what this run shows; stable if nothing is new. */
+/** Adds the steps completed in this run. Returns the same array if there are none. */
 export function doneSoFar(done: readonly InvitationId[], run: RunView): readonly InvitationId[] {
   const fresh = LADDER.filter((id) => !done.includes(id) && takenUp(id, run));
   return fresh.length === 0 ? done : [...done, ...fresh];
 }
 
-/** The seat of the newest leader, if one is seated. */
+/** Returns the most recently established of the current leaders, if any. */
 function newestSeat(run: RunView): { node: NodeId; sinceUs: number } | null {
   return run.world.seats.reduce<{ node: NodeId; sinceUs: number } | null>(
     (newest, seat) => (newest === null || seat.sinceUs > newest.sinceUs ? seat : newest),
@@ -49,8 +52,9 @@ function newestSeat(run: RunView): { node: NodeId; sinceUs: number } | null {
 }
 
 /**
- * Takes the leader from the others, if they can choose another one; else first brings back who is missing. A
- * scenario that still has a story to tell is not interrupted, nor is a network that is cut.
+ * Suggests crashing or isolating the leader if the others still form a majority, and otherwise
+ * restarting a node first. Returns null while scripted commands are pending or the network is
+ * partitioned.
  */
 function without(id: 'crash' | 'cut', node: NodeId, run: RunView): Invitation | null {
   const { world, commands, playhead } = run;
@@ -63,7 +67,7 @@ function without(id: 'crash' | 'cut', node: NodeId, run: RunView): Invitation | 
   return down === undefined ? null : { id, node, first: { do: 'restart', node: down } };
 }
 
-/** The one invitation that stands now, or none. Later rungs wait until the earlier are done. */
+/** Returns the prompt for the first incomplete step, or null if it does not apply now. */
 export function invitationNow(done: readonly InvitationId[], run: RunView): Invitation | null {
   const id = LADDER.find((rung) => !done.includes(rung));
   const seat = newestSeat(run);
@@ -75,7 +79,7 @@ export function invitationNow(done: readonly InvitationId[], run: RunView): Invi
     case 'crash':
       return seat === null ? null : without(id, seat.node, run);
     case 'cut':
-      // One has just stepped back to before there was a leader.
+      // The user has just stepped back to before the election.
       if (seat === null) return { id, node: null, first: { do: 'goOn' } };
       return without(id, seat.node, run);
     case 'why': {

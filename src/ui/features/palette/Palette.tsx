@@ -1,6 +1,6 @@
 /**
- * The palette: type what you want done, choose it. A list under a field; arrow keys move, Enter does
- * the marked line, a click any line. Fed by the two lists of acts, the lessons and the library.
+ * The command palette: a search field over actions, lessons and library scenarios. Arrow keys move
+ * the selection, and Enter or a click runs an item.
  */
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
@@ -21,9 +21,8 @@ import { actLines, meantBy } from '../../state/actions/paletteLines';
 import { useActWords } from '../actions/words';
 import { Combobox } from '../../components/Combobox';
 
-/** Lines shown at once. */
 const MOST = 60;
-/** What can be done to this run stands before another run that fits as well. */
+/** Ranks scenarios and lessons below equally good matches among the actions. */
 const EXAMPLE_WEIGHT = 0.3;
 /** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
 const TRANSITIVE_ACTS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'drop', 'copy']);
@@ -32,16 +31,15 @@ interface Line {
   readonly id: string;
   readonly title: string;
   readonly choice: string;
-  /** Its keys; empty: none. */
+  /** The keyboard shortcut, or empty if there is none. */
   readonly keys: string;
-  /** What else it is found by; only scenarios and lessons have it. */
+  /** Additional searchable text. Only scenarios and lessons have it. */
   readonly more?: string;
   /** Synonyms that find a command but are not shown. */
   readonly keywords?: string | undefined;
   readonly go: () => void;
 }
 
-/** The lessons of the shelf, by name. */
 function useLessonLines(): readonly Line[] {
   const app = useApp();
   const { t } = useTranslation();
@@ -60,7 +58,7 @@ function useLessonLines(): readonly Line[] {
   );
 }
 
-/** Everything that fits what was typed, the best first. */
+/** Returns the items that match the query, best first. */
 function useLines(typed: string): readonly Line[] {
   const app = useApp();
   const { t } = useTranslation();

@@ -1,4 +1,7 @@
-/** Shows what the palette and the library find, in which order, and the figures the palette reads. */
+/**
+ * Tests search matching and ranking for the command palette and library, and number parsing in
+ * palette queries.
+ */
 import { describe, expect, it } from 'vitest';
 import { finder } from '../../lib/find';
 import { askedIn } from '../../state/actions/nodeActs';
@@ -15,27 +18,27 @@ const LINES = [
 ];
 const found = finder(LINES, (title) => ({ title }));
 
-describe('what is typed finds', () => {
-  it('the line that says just that, before longer ones', () => {
+describe("search", () => {
+  it("ranks an exact match above longer matches", () => {
     expect(found('pause n3')[0]).toBe('Pause n3');
     expect(found('crash n3')[0]).toBe('Crash n3');
     expect(found('crash leader')).toEqual(['Crash the leader (n2)']);
     expect(found('loss 20%')[0]).toBe('All links: loss 20%');
   });
 
-  it('a word with another ending or a letter missing, but no other word', () => {
+  it("tolerates a different ending or a missing letter, but not an unrelated word", () => {
     expect(found('fenced')).toEqual(['A fence at the bank']);
     expect(found('crsh n13')).toEqual(['Crash n13']);
     expect(found('zzz')).toEqual([]);
   });
 
-  it('everything, in its own order, while nothing is typed', () => {
+  it("returns all items in their original order for an empty query", () => {
     expect(found('  ')).toEqual(LINES);
   });
 });
 
-describe('figures', () => {
-  it('are percent with the sign or bare, a span with its unit', () => {
+describe("numbers in a query", () => {
+  it("are parsed as percentages or durations, depending on the unit", () => {
     expect(askedIn('loss 35%')).toEqual({ percent: 35, ms: 35 });
     expect(askedIn('loss 35 %')).toEqual({ percent: 35, ms: 35 });
     expect(askedIn('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });

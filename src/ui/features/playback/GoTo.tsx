@@ -1,4 +1,4 @@
-/** Two fields, one for each clock: so many events handled, so many ms of virtual time. */
+/** Fields that jump to an event number or to a virtual time in ms. */
 import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -70,9 +70,9 @@ export function GoTo({ onGone }: { readonly onGone: () => void }): ReactNode {
 
 interface FieldProps {
   readonly label: string;
-  /** What its button does, in full. */
+  /** Full accessible name of the submit button. */
   readonly does: string;
-  /** Id of the words that help. */
+  /** ID of the element that contains the help text. */
   readonly help: string;
   readonly start: string;
   readonly go: (text: string) => void;

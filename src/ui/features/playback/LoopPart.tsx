@@ -1,4 +1,4 @@
-/** The loop by buttons: both marks at the playhead, and away with them. */
+/** Buttons that set the loop's start and end at the playhead, or clear the loop. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';

@@ -1,4 +1,4 @@
-/** The breakpoints: those that are always offered, those a person made, and the form that makes one. */
+/** Lists the built-in and user-defined breakpoints, with a form to add one. */
 import { X } from 'lucide-react';
 import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
@@ -14,7 +14,10 @@ import { useApp, useTick } from '../../state/context/app';
 import { Press } from '../../components/Press';
 import { stopWords } from './watchStops';
 
-/** What can be waited for of one node; each type of message comes after the rest. */
+/**
+ * Returns the per-node events that a breakpoint can wait for. Message events are listed once per
+ * message type.
+ */
 function deedsOf(run: RunView): readonly Condition[] {
   const types = Object.keys(run.algorithm.face.messages);
   return INSTANT_NAMES.filter((when) => INSTANTS[when].does !== undefined)
@@ -75,7 +78,7 @@ function StopLine({ breakpoint }: { readonly breakpoint: Breakpoint }): ReactNod
   );
 }
 
-/** `Stop when [any node] [grants a vote] [Add]`. */
+/** A form that reads as a sentence: "Stop when [any node] [grants a vote] [Add]". */
 function AddStop(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();

@@ -1,4 +1,6 @@
-/** What the reign strip shows, sign by sign: for its own sheet and for the sheet of keys. */
+/**
+ * The legend for the leader bar's symbols, shown in its own popover and in the Shortcuts dialog.
+ */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SIGNS, SIGN_NAMES } from '../../../narration/beat';

@@ -1,6 +1,6 @@
 /**
- * The small sheets over the strip: go to a place in time; breakpoints and the loop; what the marks mean.
- * They lie beside the picture, not over it, and stay open while the run plays. Loaded on first use.
+ * The small non-modal dialogs above the leader bar: Go to, breakpoints and loop, and the legend.
+ * They leave the cluster visible and stay open during playback. Loaded on first use.
  */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -70,7 +70,7 @@ export function TimeSheet({ open }: { readonly open: TimeSheetId }): ReactNode {
   );
 }
 
-/** The focus goes in when a sheet opens, and back to where it came from when it closes. */
+/** Moves focus into the dialog when it opens, and restores it when the dialog closes. */
 function useFocus(sheet: { readonly current: HTMLElement | null }, open: TimeSheetId): void {
   const opener = useRef<Element | null>(null);
   useEffect(() => {

@@ -1,6 +1,6 @@
 /**
- * The transport: what moves time, how fast, what is shown, and the tools. Its clock is written by the
- * frame loop; everything else changes with slow state only.
+ * The playback bar: time controls, speed, the message filter and tools. The frame loop updates the
+ * clock, and React renders only the slow-changing state.
  */
 import { Pause, Play } from 'lucide-react';
 import type { TFunction } from 'i18next';
@@ -38,7 +38,6 @@ export function Transport(): ReactNode {
   );
 }
 
-/** The sheets of time, over the strip. */
 function Sheets(): ReactNode {
   const { stores } = useApp();
   const sheet = useStore(stores.time, (state) => state.sheet);
@@ -52,7 +51,7 @@ function Sheets(): ReactNode {
   );
 }
 
-/** A sheet that could not be loaded or drawn says so and lets go. */
+/** Reports that a dialog failed to load or render, and closes it. */
 function SheetFailed(): ReactNode {
   const { stores } = useApp();
   useEffect(() => {
@@ -62,7 +61,10 @@ function SheetFailed(): ReactNode {
   return null;
 }
 
-/** Both clocks, virtual time and events handled, written by the frame loop; a press goes elsewhere. */
+/**
+ * Shows the virtual time and the event count, both updated by the frame loop. Clicking opens the Go
+ * to dialog.
+ */
 export function Clock(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, frames, stores } = useApp();
@@ -145,7 +147,8 @@ export function PaceButtons(): ReactNode {
   const computing = useStore(stores.player, (state) => state.computing);
   const isAuto = pace === 'auto';
   const written = number(readablePace(isAuto ? auto.msPerSecond : pace), 0, i18n.language);
-  // Nothing runs, so nothing is slow: standing still, Auto says what it would do.
+  // The reason for the current speed applies only during playback. When paused, Auto mode describes
+  // what it would do.
   const running = behind ? t('pace.behind') : isAuto ? t(auto.why, { ns: NAMESPACE }) : '';
   const said = playing ? running : isAuto ? t('pace.autoRests') : '';
   const why = computing === null ? said : t('pace.computing', { percent: computing });
@@ -166,7 +169,7 @@ export function PaceButtons(): ReactNode {
   );
 }
 
-/** How many messages are under way, by how they are drawn; what there is none of is left out. */
+/** Summarizes the messages in flight by how they are drawn, omitting zero counts. */
 function messageCount(t: TFunction, { shown, quiet, ticks }: ViewState['counts']): string {
   const parts = [
     shown > 0 ? t('messages.shown', { count: shown }) : '',
@@ -256,7 +259,7 @@ function Tools(): ReactNode {
   );
 }
 
-/** Breakpoints and the loop; pressed while one of them will do something. */
+/** Opens the breakpoints and loop dialog. Highlighted while either is active. */
 function StopsButton(): ReactNode {
   const { stores } = useApp();
   const isOpen = useStore(stores.time, (state) => state.sheet === 'stops');
@@ -270,7 +273,10 @@ function StopsButton(): ReactNode {
   );
 }
 
-/** Holds time to choose what happens next, shows the choices again, or lets go. */
+/**
+ * Starts a hold so that the user picks the next event, reopens the list of choices, or ends the
+ * hold.
+ */
 export function SeatButton({ words = false }: { readonly words?: boolean }): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();

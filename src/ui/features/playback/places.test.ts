@@ -1,8 +1,8 @@
-/** Shows what may be typed as a number of events. */
+/** Tests which inputs are accepted as an event number. */
 import { expect, it } from 'vitest';
 import { eventIn } from './places';
 
-it('reads a number of events, grouped or not', () => {
+it("parses an event number with or without digit grouping", () => {
   expect(['0', ' 1204 ', '1,204', '1 204'].map((text) => eventIn(text, 2000))).toEqual([
     0, 1204, 1204, 1204,
   ]);

@@ -1,4 +1,4 @@
-/** Play stops at the breakpoints that are on, and says which it met. */
+/** Pauses playback at enabled breakpoints and reports which one was hit. */
 import type { Condition, Met } from '../../../session/conditions';
 import { fits, nodesOf } from '../../../session/conditions';
 import { INSTANTS, INSTANT_NAMES } from '../../../session/instants';
@@ -7,17 +7,16 @@ import type { Breakpoint } from '../../state/stores/stopStore';
 import type { App } from '../../state/context/app';
 import { createGate } from '../../state/player/gate';
 
-/** Those that stand ready in every list. */
 const READY: readonly Breakpoint[] = INSTANT_NAMES.filter((when) => INSTANTS[when].ready).map(
   (when) => ({ stop: { when }, on: false, own: false }),
 );
 
-/** Those that are on and fit the run, in their order. */
+/** Returns the conditions of the enabled breakpoints that apply to this run, in list order. */
 function armed(session: Session, list: readonly Breakpoint[]): readonly Condition[] {
   return list.filter(({ on, stop }) => on && fits(session, stop)).map(({ stop }) => stop);
 }
 
-/** Key and values of what a stop waits for, in the texts of the sheet. */
+/** Returns the i18n key and values that describe a breakpoint's condition. */
 export function stopWords(stop: Condition): {
   readonly key: string;
   readonly values: { readonly [name: string]: string };
@@ -35,8 +34,8 @@ export function stopWords(stop: Condition): {
 const watched = new WeakSet<Session>();
 
 /**
- * From now on play stops at what is on. With nothing on the gate is taken away, and play costs what it
- * cost before. Called by whoever first needs breakpoints; again it does nothing.
+ * Makes playback pause at enabled breakpoints. With none enabled the gate is removed, so playback
+ * has no overhead. Further calls for the same session do nothing.
  */
 export function watchStops({ session, controls, stores }: App): void {
   if (watched.has(session)) return;

@@ -1,6 +1,6 @@
 /**
- * The lecturer's own window: notes, the right answer, what the next press will do, and the ways on. It computes nothing
- * of the run; all that it shows comes from the page that the room sees.
+ * The presenter's window: notes, the correct answer, what the next click will do, and the controls.
+ * It runs no simulation. All data comes from the audience window.
  */
 import { Check, ChevronLeft, ChevronRight, MonitorOff, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -37,7 +37,7 @@ interface Heard {
   readonly isGone: boolean;
 }
 
-/** What the other page says, and how to tell it something. */
+/** Returns the latest state from the audience window and a function that sends it requests. */
 function useRoom(id: string): readonly [Heard, Tell] {
   const [heard, setHeard] = useState<Heard>({ notes: null, isGone: false });
   const [tell, setTell] = useState<Tell>(() => () => undefined);
@@ -91,7 +91,7 @@ function NotesPage({ id }: { readonly id: string }): ReactNode {
   );
 }
 
-/** Where one is, and how late it is. */
+/** Shows the position in the lesson, the elapsed time and the time of day. */
 function Head({ notes: { title, scenes, at, startedMs } }: { readonly notes: Notes }): ReactNode {
   const { t, i18n } = useTranslation();
   const [nowMs, setNow] = useState(() => Date.now());
@@ -177,7 +177,9 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
   );
 }
 
-/** A text of the lesson; its words are explained on the other page. */
+/**
+ * Renders lesson text with bold markup. Glossary terms are only available in the audience window.
+ */
 function Strong({ text }: { readonly text: string }): ReactNode {
   return strongParts(text).map(({ text: part, strong }, index) =>
     strong ? <strong key={index}>{part}</strong> : part,
@@ -189,7 +191,7 @@ interface WaysProps {
   readonly tell: Tell;
 }
 
-/** Any scene at a press: the room sees it open and nothing of this list. */
+/** Jumps to any scene. The audience sees only the scene, not this list. */
 function Scenes({ notes: { scenes, at }, tell }: WaysProps): ReactNode {
   const { t } = useTranslation();
   return (
@@ -218,7 +220,7 @@ function showInList(one: HTMLElement | null): void {
   one?.scrollIntoView({ block: 'nearest' });
 }
 
-/** What the next press does, and the presses themselves. */
+/** Shows what the next click will do, and the presentation controls. */
 function Ways({ notes, tell }: WaysProps): ReactNode {
   const { t } = useTranslation();
   const { next, dark, look, playing, scenes, at, blocked } = notes;

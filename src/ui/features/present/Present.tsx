@@ -1,6 +1,7 @@
 /**
- * Present mode: the cluster, or a lesson, for a whole room: drawn large, on the full screen where the browser lets us.
- * The keys of the page go on working, and so does a clicker; what a pointer needs shows while it moves and goes with it.
+ * Presentation mode shows the cluster or a lesson enlarged for an audience, in fullscreen where
+ * allowed. Keyboard shortcuts and clickers work, and the toolbar appears only while the pointer
+ * moves.
  */
 import { ChevronLeft, ChevronRight, Minimize, NotebookText, Pause, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -34,10 +35,9 @@ export { presentAgain } from './again';
 
 addPageTexts(presentTexts);
 
-/** Wall ms without a move after which the pointer and its buttons go. */
+/** The pointer and toolbar are hidden after this much wall-clock time without movement. */
 const REST_MS = 3000;
 
-/** Enters present mode, or leaves it. */
 export function togglePresent(stores: Stores): void {
   const present = !pageStore.getState().present;
   stores.view.setState({ panel: null, timeline: false });
@@ -46,20 +46,24 @@ export function togglePresent(stores: Stores): void {
   void (present ? fillScreen() : leaveScreen());
 }
 
-/** Opens the lecturer's own window, or brings it to the front. */
+/** Opens the presenter's window, or brings it to the front. */
 export function openNotes(app: App): void {
   noteWhenLeaving(app);
   showNotes(app);
 }
 
-/** In the mode clicks drive a lesson; a single run is driven by the keys of the page, which know them too. */
+/**
+ * Clicker keys drive a lesson. For a plain run they fall through to the global shortcuts, which
+ * handle them too.
+ */
 function takeClick(app: App, click: Click): boolean {
   const { stores } = app;
   const { tool, moving } = stores.tool.getState();
   if (pageStore.getState().dialog !== null) return false;
   if (click === 'dark' && !pageStore.getState().singleKeys) return false;
   const isDriven = hasPlace(stores.lesson.getState()) || roomStore.getState().dark;
-  // With the knife in hand, or a node, arrows and Enter mean these.
+  // While the Partition tool is active or a node is being moved, the arrow keys and Enter control
+  // that instead.
   const isFree = tool !== 'knife' && moving === null;
   if (click !== 'dark' && click !== 'start' && !(isDriven && isFree)) return false;
   if (click !== 'start') doClick(app, click);
@@ -80,7 +84,10 @@ function usePresenting(): void {
   }, [app]);
 }
 
-/** A clicker has one key for the start of a show and its end: a lesson that was left by it is gone on with by it. */
+/**
+ * Clickers use one key to start and end a slide show, so that key also resumes a lesson that it
+ * exited.
+ */
 function startAgainByClicker(stores: Stores): void {
   const stop = hearClicks((click) => {
     const isLeft = stores.lesson.getState().standing !== null && !pageStore.getState().present;
@@ -92,7 +99,6 @@ function startAgainByClicker(stores: Stores): void {
   });
 }
 
-/** The pointer and its buttons rest when it does. */
 function useRest(): void {
   useEffect(() => {
     const { dataset } = document.documentElement;
@@ -140,7 +146,10 @@ export function PresentBar(): ReactNode {
   );
 }
 
-/** Where the buttons were, while they rest: what is open, and that a run stands still. A lesson says that itself. */
+/**
+ * Replaces the hidden toolbar with the scenario's name and a "paused" hint. Lessons show their own
+ * status.
+ */
 function Cue(): ReactNode {
   const { session, stores } = useApp();
   const { t } = useTranslation();
@@ -184,7 +193,7 @@ function Steps(): ReactNode {
   );
 }
 
-/** What is done to the cluster. */
+/** Buttons that crash the leader, partition the network or heal it. */
 function Acts(): ReactNode {
   const app = useApp();
   const { t } = useTranslation();

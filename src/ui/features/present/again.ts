@@ -1,4 +1,4 @@
-/** A page that was loaded anew in the middle of a lecture goes on with it: the mode, the lesson, the notes. */
+/** Restores presentation mode, the lesson and the presenter's notes after a page reload. */
 import { readLessonText } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
@@ -13,7 +13,9 @@ interface Left {
   readonly present: boolean;
   readonly sharing: Sharing | null;
   readonly lesson: {
-    /** The whole document: a file that was opened is nowhere else. */
+    /**
+     * The full lesson document, because a lesson opened from a file is not stored anywhere else.
+     */
     readonly text: string;
     readonly id: string;
     readonly at: number;
@@ -23,7 +25,6 @@ interface Left {
 
 let isNoting = false;
 
-/** Notes what is presented whenever the page goes, from now on. */
 export function noteWhenLeaving({ stores }: App): void {
   if (isNoting) return;
   isNoting = true;
@@ -42,7 +43,10 @@ export function noteWhenLeaving({ stores }: App): void {
   });
 }
 
-/** Until the scene is there, the page shows where it stood: perhaps what has been asked. */
+/**
+ * Until the scene opens, the page shows the previous run, which could give away the answer to a
+ * question.
+ */
 function opened({ stores }: App): Promise<void> {
   const isThere = (): boolean => stores.lesson.getState().standing?.phase !== 'opens';
   if (isThere()) return Promise.resolve();
@@ -55,13 +59,13 @@ function opened({ stores }: App): Promise<void> {
   });
 }
 
-/** False if another address was opened in this tab: then something else is wanted. */
+/** False if the user navigated to a new URL in this tab, in which case nothing is restored. */
 function isSamePage(): boolean {
   const [entry] = performance.getEntriesByType('navigation');
   return entry instanceof PerformanceNavigationTiming && entry.type !== 'navigate';
 }
 
-/** Ends when the page can be shown. */
+/** Resolves when the page is ready to be shown. */
 export async function presentAgain(app: App): Promise<void> {
   const text = recallPresenting();
   notePresenting(null);

@@ -1,9 +1,12 @@
 /**
- * Keys of a lecture: what clickers and keyboards send for on, back and a black screen. They work in the window that the
- * room sees and in the lecturer's own.
+ * Maps the keys that presentation clickers and keyboards send to next, back and black screen. They
+ * work in both the audience window and the presenter's window.
  */
 
-/** `pause`: stops what plays, else it is `on`; `start`: a clicker's key for the start of a show. */
+/**
+ * `on` means next. `pause` pauses playback, or else acts as `on`. `start` is a clicker's "start
+ * slide show" key.
+ */
 export type Click = 'on' | 'back' | 'pause' | 'dark' | 'start';
 
 const CLICKS: { readonly [key: string]: Click } = {
@@ -19,18 +22,21 @@ const CLICKS: { readonly [key: string]: Click } = {
   '.': 'dark',
   b: 'dark',
   B: 'dark',
-  // It starts the show of other programs, and would load this page anew.
+  // F5 starts the slide show in presentation software, and would otherwise reload this page.
   F5: 'start',
 };
 
-/** What means something to whoever walks through the page by Tab. */
+/** Keys that belong to the focused control when the user navigates with Tab. */
 const WALKED = /^( |Enter|Arrow|Backspace)/;
 
 const TYPED = 'input, textarea, select, [contenteditable=true], [role=dialog], [role=menu]';
 
-/** Hears the clicks in this window; those that `go` does not want (false) stay what they are. Returns what stops it. */
+/**
+ * Listens for clicker keys in this window. If `handler` returns false, the key keeps its normal
+ * behavior. Returns a function that removes the listeners.
+ */
 export function hearClicks(go: (click: Click) => boolean): () => void {
-  // A button that was pressed with the mouse keeps the focus, and a clicker is not meant for it.
+  // A button clicked with the mouse keeps focus, but clicker keys should not activate it.
   let isWalking = false;
   const onPointer = (): void => {
     isWalking = false;
@@ -49,7 +55,7 @@ export function hearClicks(go: (click: Click) => boolean): () => void {
     event.stopImmediatePropagation();
     if (element instanceof HTMLElement && WALKED.test(key)) element.blur();
   };
-  // Before the keys of the page.
+  // Use the capture phase to run before the global shortcuts.
   window.addEventListener('keydown', onKey, true);
   window.addEventListener('pointerdown', onPointer, true);
   return () => {

@@ -1,4 +1,4 @@
-/** Does what a clicker wants, in whichever window it was heard. */
+/** Performs a clicker action, whichever window received the key. */
 import type { App } from '../../state/context/app';
 import type { Click } from './clicks';
 import { darken, goBack, goOn } from './presenter';

@@ -1,4 +1,7 @@
-/** What can be put before a room beside the picture: one at a time, so that the picture stays large. */
+/**
+ * The detail views that can be shown beside the cluster while presenting. Only one is open at a
+ * time, so that the cluster stays large.
+ */
 import type { LucideIcon } from 'lucide-react';
 import { ChartGantt, PanelRight } from 'lucide-react';
 import type { Stores } from '../../state/stores/stores';
@@ -14,13 +17,11 @@ export const LOOKS: readonly {
   { id: 'timeline', icon: ChartGantt, label: 'timeline.tab' },
 ];
 
-/** What stands there now. */
 export function lookNow({ view }: Pick<Stores, 'view'>): Look | null {
   const { panel, timeline } = view.getState();
   return panel !== null ? 'why' : timeline ? 'timeline' : null;
 }
 
-/** Puts it there, or away again. */
 export function turnLook(stores: Pick<Stores, 'view'>, look: Look): void {
   const next = lookNow(stores) === look ? null : look;
   stores.view.setState({

@@ -1,4 +1,4 @@
-/** The notes of what is presented now. */
+/** Builds the data for the presenter's window from the current lesson or run. */
 import type { App } from '../../state/context/app';
 import { lookNow } from './looks';
 import { pressNow } from './presenter';

@@ -1,27 +1,32 @@
-/** What the two windows of a lecture tell each other: the room's page its notes, the lecturer's window its orders. */
+/**
+ * The protocol between the two presentation windows. The audience window sends notes, and the
+ * presenter's window sends requests.
+ */
 import type { Click } from './clicks';
 import type { Look } from './looks';
 import type { NextPress } from './presses';
 import type { RoomActId } from './roomActs';
 
-/** What the lecturer reads. All texts with the figures of the run. */
+/** The content of the presenter's window. Placeholders in the texts are already filled in. */
 export interface Notes {
-  /** When presenting began, ms since 1970; null: it has not yet. */
+  /** Unix time at which the presentation started, or null if it has not. */
   readonly startedMs: number | null;
   readonly title: string;
-  /** The scenes of the lesson; none: a single run is presented. */
+  /** Scene titles. Empty when a single run is presented. */
   readonly scenes: readonly string[];
-  /** Index of the scene that stands; as many as there are: the end. */
+  /** Index of the current scene. Equals the number of scenes at the end of the lesson. */
   readonly at: number;
   readonly notes: string;
   readonly ask: { readonly text: string; readonly options: readonly NotedOption[] } | null;
   readonly task: { readonly text: string; readonly hint: string } | null;
-  /** What the next press does; `beat`: it goes to the next event of a single run. */
+  /** What the next click does. `beat` steps to the next key event of a single run. */
   readonly next: NextPress | 'beat';
   readonly playing: boolean;
   readonly dark: boolean;
   readonly look: Look | null;
-  /** Why an act cannot be done now, as a key of the page's texts; null: it can. */
+  /**
+   * For each action, the i18n key of the reason that it is unavailable, or null if it is available.
+   */
   readonly blocked: { readonly [act in RoomActId]: string | null };
 }
 
@@ -38,15 +43,15 @@ export type Order =
   | { readonly do: 'act'; readonly act: RoomActId }
   | { readonly do: 'look'; readonly look: Look };
 
-/** What goes over the channel. `gone`: the room's page was closed, or loads anew. */
+/** `gone` means that the audience window was closed or is reloading. */
 export type Said = { readonly notes: Notes } | { readonly gone: true } | { readonly order: Order };
 
-/** In the address of the lecturer's window: which page it belongs to. */
+/** The query parameter that links the presenter's window to its audience window. */
 export const NOTES_KEY = 'notes';
 
 export function openChannel(id: string, hear: (said: Said) => void): BroadcastChannel {
   const channel = new BroadcastChannel(`conclave.notes.${id}`);
-  // Only pages of ours, at this address, can write to it.
+  // Only same-origin pages can post to the channel, so messages are trusted.
   channel.addEventListener('message', ({ data }: MessageEvent<Said>) => hear(data));
   return channel;
 }

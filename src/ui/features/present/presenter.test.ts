@@ -1,4 +1,4 @@
-/** Shows the order in which a room gets to see a lesson, press by press, and that every press can be taken back. */
+/** Tests the order in which a presented lesson advances, and that Back undoes every step. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { StoreApi } from 'zustand/vanilla';
 import { shelf } from '../../../lessons';
@@ -18,7 +18,7 @@ import { goBack, goOn, pressNow } from './presenter';
 
 const nothing = (): void => undefined;
 
-/** A page without a browser, whose person wants no motion: a press is there at once. */
+/** Creates an app without a browser. Reduced motion is on, so every step completes immediately. */
 async function desk(): Promise<App> {
   const algorithm = (await loadWhole('raft'))!;
   const session = createSession({ v: 2, algorithm: 'raft', nodes: 5 }, algorithm);
@@ -58,7 +58,7 @@ async function desk(): Promise<App> {
   return { session, stores, frames, controls, ways, algorithms: [] } as unknown as App;
 }
 
-/** What a room sees: scene, event, whether the answer is said; and what the next press will do. */
+/** Returns the scene, the event, whether the answer is revealed, and what Next will do. */
 function sight(app: App): string {
   const { at = -1, revealed = false } = app.stores.lesson.getState().standing ?? {};
   return `${at} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${pressNow(app)}`;
@@ -69,7 +69,7 @@ const ready = async (app: App): Promise<string> => {
   return sight(app);
 };
 
-/** What the page as a whole remembers, to be put back for other tests. */
+/** Returns a function that restores a global store for other tests. */
 function kept<T>(store: StoreApi<T>): () => void {
   const before = store.getState();
   return () => store.setState(before, true);
@@ -83,10 +83,10 @@ afterAll(() => {
   for (const put of putBack) put();
 });
 
-describe('a lesson that is presented', () => {
+describe("a presented lesson", () => {
   const lessons = ['bully', 'ring'];
 
-  it.each(lessons)('%s goes on by one key to its end, and back by the other', async (id) => {
+  it.each(lessons)("%s advances to its end with Next and retraces every step with Back", async (id) => {
     const app = await desk();
     const { load } = (await shelf()).find((one) => one.id === id)!;
     const loaded = await load();

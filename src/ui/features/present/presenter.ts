@@ -1,6 +1,7 @@
 /**
- * Presents by two presses, on and back: through a lesson from its first scene to its end, or through the beats of a
- * single run. What a scene shows is the conductor's; here is only the order in which a room gets to see it.
+ * Next and Back navigation for presentations, through a whole lesson or through the key events of a
+ * single run. This module only decides the order. The lesson controller decides what each scene
+ * shows.
  */
 import type { Beat } from '../../../narration/beat';
 import { beatsOf } from '../../../narration/beats';
@@ -24,13 +25,16 @@ import { nextPress } from './presses';
 import type { NextPress } from './presses';
 import { roomStore } from './roomStore';
 
-/** Virtual us that are computed at a time while the next beat is looked for. */
+/** Virtual time to compute per step while searching for the next key event. */
 const LOOK_US = 1000;
-/** How far one looks for it, and how far for the solution of a task. */
+/** Search limits in virtual time, for the next key event and for a task's solution. */
 const FAR_US = 60_000_000;
 const TASK_US = 10_000_000;
 
-/** What the next press does to the lesson that stands; null: there is none, and it goes to the next beat of the run. */
+/**
+ * Returns what Next does in the current lesson. Null means that no lesson is open, so Next steps to
+ * the next key event.
+ */
 export function pressNow({ session, stores }: App): NextPress | null {
   const { standing, coming } = stores.lesson.getState();
   if (standing === null) return coming ? 'wait' : null;
@@ -40,7 +44,6 @@ export function pressNow({ session, stores }: App): NextPress | null {
   return nextPress(standing, { playing: stores.player.getState().playing, over });
 }
 
-/** On: whatever comes next. */
 export async function goOn(app: App): Promise<void> {
   if (lighten()) return;
   const press = pressNow(app);
@@ -53,7 +56,7 @@ export async function goOn(app: App): Promise<void> {
   else if (press === 'scene' || press === 'end') toScene(app, standing.at + 1);
 }
 
-/** Back: takes away what the last press on has shown, whatever that was. */
+/** Undoes whatever the last Next showed. */
 export function goBack(app: App): void {
   if (lighten()) return;
   const { session, stores } = app;
@@ -80,26 +83,29 @@ export function goBack(app: App): void {
   }
 }
 
-/** Another scene, from its start. */
+/** Opens a scene at its start. */
 export function goToScene(app: App, at: number): void {
   lighten();
   toScene(app, at);
 }
 
-/** Makes the screen of the room black, or shows the picture again. Meanwhile nothing happens. */
+/** Pauses playback, and blanks or restores the audience's screen. */
 export function darken({ controls }: App): void {
   controls.pause();
   roomStore.setState(({ dark }) => ({ dark: !dark }));
 }
 
-/** True if the screen was black: that is all that a press does then. */
+/** Returns true if the screen was black, in which case the key press does nothing else. */
 function lighten(): boolean {
   const { dark } = roomStore.getState();
   if (dark) roomStore.setState({ dark: false });
   return dark;
 }
 
-/** Plays to the next beat, or to the end of the scene; at once for whoever wants no motion. */
+/**
+ * Plays to the next key event or the end of the scene. Jumps there if the user prefers reduced
+ * motion.
+ */
 async function play(app: App, standing: Standing): Promise<void> {
   const { session, stores, controls, frames } = app;
   if (isAsked(standing) && !(await showUnanswered(app))) return;
@@ -119,14 +125,14 @@ async function play(app: App, standing: Standing): Promise<void> {
   });
 }
 
-/** True if nothing happens after that beat any more: then the run rests where the scene ends. */
+/** True if the scene ends with this key event, so playback stops there anyway. */
 function isLast({ session, stores }: App, { us, until }: Beat): boolean {
   const { run = null } = stores.lesson.getState().standing ?? {};
   const last = run?.until?.event ?? Infinity;
   return until >= last || us >= (untilUsOf(session.scenario) ?? Infinity);
 }
 
-/** Where the run was going to rest, it stands at once: in a task that is where it is solved. */
+/** Jumps to where playback would have paused. In a task, that is where the task is solved. */
 function hurry(app: App, { loaded, at }: Standing): void {
   const { session, controls } = app;
   const hasTask = loaded.lesson.scenes[at]?.task !== undefined;
@@ -143,7 +149,7 @@ function hurry(app: App, { loaded, at }: Standing): void {
   look(app);
 }
 
-/** The next beat before that instant; the run is computed no further than it must be. */
+/** Finds the next key event before `endUs`, computing no more of the run than necessary. */
 function nextBeat(session: Session, endUs: number): Beat | null {
   const from = session.playhead.event;
   let beat = beatsOf(session).next(from);

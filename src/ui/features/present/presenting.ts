@@ -1,4 +1,4 @@
-/** Into present mode and out of it, and to the lecturer's notes; all of it loads on first use. */
+/** Entry points for presentation mode and the presenter's notes, which load on first use. */
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
 import { recallPresenting } from '../../lib/storage';
@@ -14,17 +14,15 @@ function loaded(use: (part: Part) => void | Promise<void>): Promise<void> {
   return loadPresent().then(use).catch(sayFailed);
 }
 
-/** Shows the cluster to a room, or no longer. */
 export function present(stores: Stores): void {
   void loaded(({ togglePresent }) => togglePresent(stores));
 }
 
-/** Opens the lecturer's own window. */
 export function notes(app: App): void {
   void loaded(({ openNotes }) => openNotes(app));
 }
 
-/** Goes on with what was presented before the page was loaded anew. */
+/** Resumes a presentation that was interrupted by a page reload. */
 export async function presentAgain(app: App): Promise<void> {
   if (recallPresenting() !== null) await loaded((part) => part.presentAgain(app));
 }

@@ -1,4 +1,7 @@
-/** What a lecturer does to the cluster before a room, each at one press; what follows is played. */
+/**
+ * One-click fault actions for presenters: crash the leader, partition the network and heal it.
+ * Playback resumes after each.
+ */
 import type { LucideIcon } from 'lucide-react';
 import { Bandage, PowerOff, Scissors } from 'lucide-react';
 import type { Deed } from '../../../scenario/types';
@@ -13,11 +16,11 @@ export type RoomActId = 'crash' | 'cut' | 'heal';
 export interface RoomAct {
   readonly id: RoomActId;
   readonly icon: LucideIcon;
-  /** The key that does the same. */
+  /** The keyboard shortcut for this action. */
   readonly key: string;
-  /** Null: there is nothing to do it to. */
+  /** Returns null if the action has no target. */
   readonly deed: (run: RunView) => Deed | null;
-  /** Key of the text that says why there is nothing. */
+  /** The i18n key that explains why the action has no target. */
   readonly why: string;
 }
 
@@ -41,7 +44,10 @@ export const ROOM_ACTS: readonly RoomAct[] = [
   },
 ];
 
-/** The leader with as many others as are no majority, and everyone else: the larger side elects anew. */
+/**
+ * Partitions the cluster with the leader in the largest possible minority, so that the majority
+ * elects a new leader.
+ */
 export function cutInTwo({ world }: RunView): Deed | null {
   const { candidates } = world;
   if (candidates.length < 2) return null;
@@ -51,11 +57,13 @@ export function cutInTwo({ world }: RunView): Deed | null {
   return { do: 'partition', groups: [side, ['rest']] };
 }
 
-/** Key of the text that says why it cannot be done now; null: it can. */
+/**
+ * Returns the i18n key of the reason that the action is unavailable, or null if it is available.
+ */
 export function blockedNow(app: App, { deed, why }: RoomAct): string | null {
   const { standing } = app.stores.lesson.getState();
   if (standing !== null && isAsked(standing)) return 'present.asked';
-  // At its end a scene shows nothing that would follow.
+  // At the end of a scene playback is blocked, so the effects of a fault could not be shown.
   return pageAct('toggle').blocked?.(app) ?? (deed(app.session) === null ? why : null);
 }
 

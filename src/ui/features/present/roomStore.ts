@@ -1,8 +1,8 @@
-/** What a lecturer does to the screen of a room, whatever is shown on it. */
+/** State of the audience's screen that is independent of the run or lesson shown. */
 import { createStore } from 'zustand/vanilla';
 
 export interface RoomState {
-  /** The screen is black: nobody is to look at it now. */
+  /** True while the presenter has blanked the screen. */
   readonly dark: boolean;
 }
 

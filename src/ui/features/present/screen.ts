@@ -1,20 +1,24 @@
-/** The screen of the room: filled where the browser allows it, and everything on it as large as the screen is. */
+/** Fullscreen handling and text scaling for presentation mode. */
 import { roomScale } from '../stage/unit';
 
-/** A window was opened: browsers then leave the full screen by themselves, and nobody wants to leave the mode. */
+/** Opening a popup makes browsers exit fullscreen, which must not end presentation mode. */
 let isExcused = false;
-/** The page itself has asked to leave it; the mode may be entered again before the browser is through. */
+/**
+ * True while the app's own exit request is pending. Presentation mode may be reentered before it
+ * completes.
+ */
 let isLeaving = false;
 
-/** The whole screen, where the browser has one to give; present mode works without it. */
+/** Enters fullscreen if possible. Presentation mode also works without it. */
 export async function fillScreen(): Promise<void> {
   try {
     await document.documentElement.requestFullscreen({ navigationUI: 'hide' });
-    // Where a browser has it: Esc then lets go of one thing at a time, held down it leaves.
+    // Where Keyboard Lock is supported, Escape closes one thing at a time, and holding it exits
+    // fullscreen.
     const { keyboard } = navigator as { keyboard?: { lock?(keys: string[]): Promise<void> } };
     await keyboard?.lock?.(['Escape']);
   } catch {
-    // A frame or a phone that does not allow it: the page itself is large.
+    // Some iframes and phones forbid fullscreen. The page is still enlarged.
   }
 }
 
@@ -23,12 +27,12 @@ export async function leaveScreen(): Promise<void> {
   try {
     if (document.fullscreenElement !== null) await document.exitFullscreen();
   } catch {
-    // It was left already.
+    // Fullscreen has already ended.
   }
   isLeaving = false;
 }
 
-/** The screen is filled again at the next press: only then do browsers allow it. */
+/** Browsers only allow fullscreen in response to user input. */
 export function fillAtNextPress(): void {
   const moves = ['keydown', 'pointerdown'] as const;
   const fill = (): void => {
@@ -38,13 +42,16 @@ export function fillAtNextPress(): void {
   for (const move of moves) window.addEventListener(move, fill, true);
 }
 
-/** Opens a window beside the one that the room sees; null if the browser has blocked it. */
+/** Returns null if the browser blocks the popup. */
 export function openBeside(address: string, name: string): Window | null {
   isExcused = document.fullscreenElement !== null;
   return window.open(address, name, 'popup,width=1100,height=760');
 }
 
-/** Says when the browser's own way out of the full screen was taken; returns what stops it. */
+/**
+ * Calls `onExit` when the user leaves fullscreen through the browser. Returns a function that stops
+ * watching.
+ */
 export function watchScreen(left: () => void): () => void {
   let filled = document.fullscreenElement !== null && !isLeaving;
   const onScreen = (): void => {
@@ -60,7 +67,7 @@ export function watchScreen(left: () => void): () => void {
   return () => document.removeEventListener('fullscreenchange', onScreen);
 }
 
-/** Sets all text larger on a larger screen; returns what sets it back. */
+/** Scales the root font size with the screen size. Returns a function that restores it. */
 export function enlarge(): () => void {
   const { style } = document.documentElement;
   let size = '';
@@ -69,7 +76,7 @@ export function enlarge(): () => void {
     if (fitting === size) return;
     size = fitting;
     style.fontSize = size;
-    // Whoever has measured text measures it anew.
+    // Makes components that measure text measure it again.
     window.dispatchEvent(new Event('resize'));
   };
   fit();

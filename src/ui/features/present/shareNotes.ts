@@ -1,6 +1,7 @@
 /**
- * The room's page: opens the lecturer's window, keeps it in step, and does what is ordered there. Either of the two may
- * be closed or loaded anew, and finds the other again by the name of their channel.
+ * The audience window's side of the presenter channel: opens the presenter's window, keeps it up to
+ * date and executes its requests. Either window can be closed or reloaded, and reconnects by the
+ * channel's name.
  */
 import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
@@ -16,10 +17,10 @@ import { notedNow } from './noted';
 import type { Order } from './notes';
 import { NOTES_KEY, openChannel, say } from './notes';
 
-/** The channel of this page, once the lecturer's window was opened. */
+/** Identifies this page's channel once the presenter's window has been opened. */
 export interface Sharing {
   readonly id: string;
-  /** When the room began to look. */
+  /** Unix time at which the presentation started, or null if it has not. */
   readonly startedMs: number | null;
 }
 
@@ -27,7 +28,7 @@ let sharing: Sharing | null = null;
 
 export const sharingNow = (): Sharing | null => sharing;
 
-/** Opens the lecturer's window, or brings it to the front. */
+/** Brings the window to the front if it is already open. */
 export function showNotes(app: App): void {
   const { id } = shareNotes(app, sharing ?? { id: newKey(), startedMs: null });
   const { origin, pathname } = window.location;
@@ -36,7 +37,7 @@ export function showNotes(app: App): void {
   else opened.focus();
 }
 
-/** Tells whoever listens, from now on and for as long as the page stands. */
+/** Broadcasts the notes on every change for the lifetime of the page. */
 export function shareNotes(app: App, as: Sharing): Sharing {
   if (sharing !== null) return sharing;
   sharing = as;

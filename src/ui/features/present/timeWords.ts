@@ -1,4 +1,7 @@
-/** The time of day, and how long it has been since the start, if it has begun: `12:05`, after an hour `1:12:05`. */
+/**
+ * Formats the time of day and the time since the presentation started, as `12:05` or, after an
+ * hour, `1:12:05`.
+ */
 const SECOND_MS = 1000;
 
 export function timeWords(

@@ -1,6 +1,6 @@
 /**
- * A printed page is the picture with its sentence, under its name and in light colours; below stands which run it is, and
- * its link. The style sheet leaves out the rest.
+ * Prepares the page for printing: a title, the cluster view and caption in the light theme, and a
+ * footer with the run's details and share link. The print style sheet hides everything else.
  */
 import i18next from 'i18next';
 import type { App } from '../../state/context/app';
@@ -11,9 +11,12 @@ import './print.css';
 
 addPageTexts(printTexts);
 
-/** A longer address is no help on paper; in a PDF what stands in its place still leads there. */
+/**
+ * Longer URLs are useless on paper and are shortened. In a PDF the link still points to the full
+ * URL.
+ */
 const WRITTEN_MAX = 400;
-/** Around the picture, in its own units. */
+/** Margin around the cluster view, in SVG units. */
 const MARGIN = 12;
 
 function element(tag: 'header' | 'footer', ...content: readonly (Node | string)[]): HTMLElement {
@@ -23,7 +26,6 @@ function element(tag: 'header' | 'footer', ...content: readonly (Node | string)[
   return made;
 }
 
-/** Which run this is, in words and as a link. */
 function whichRun({ session, algorithms, ways }: App): HTMLElement {
   const { algorithm: id, nodes, seed } = session.scenario;
   const algorithm = algorithms.find((one) => one.id === id)?.name ?? id;
@@ -41,7 +43,10 @@ function whichRun({ session, algorithms, ways }: App): HTMLElement {
   );
 }
 
-/** The stage keeps room for panels: on paper a picture is no larger than what is drawn. Returns what undoes it. */
+/**
+ * Crops each stage to its content, removing the space reserved for panels. Returns a function that
+ * undoes the crop.
+ */
 function cropPictures(): () => void {
   const all = [...document.querySelectorAll<SVGSVGElement>('.stage-frame > svg')].map((svg) => {
     const before = svg.getAttribute('viewBox') ?? '';
@@ -55,7 +60,7 @@ function cropPictures(): () => void {
   };
 }
 
-/** Makes the page one to be printed; returns what makes it the page again. */
+/** Returns a function that restores the page after printing. */
 function prepare(app: App): () => void {
   const { dataset } = document.documentElement;
   const { theme = 'paper' } = dataset;

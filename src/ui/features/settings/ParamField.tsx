@@ -1,6 +1,6 @@
 /**
- * One parameter as a line of the form: its name as scenarios write it, what it does, its field, its
- * bounds, default and source, and what the check says against it. Knows shapes, no parameter by name.
+ * One parameter row in Settings: its name, description, input, bounds, default, source and
+ * validation error. The input is chosen by the parameter's shape, never by its name.
  */
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -19,19 +19,19 @@ export interface ParamFieldProps {
   readonly spec: ParamSpec;
   readonly draft: Draft;
   readonly nodes: readonly NodeId[];
-  /** Texts of the algorithm's face. */
+  /** The texts from the algorithm's presentation. */
   readonly texts: { readonly [key: string]: string };
   readonly problem: Problem | null;
   readonly onChange: (draft: Draft) => void;
 }
 
-/** What every kind of field gets. */
+/** Props shared by all kinds of parameter input. */
 interface Inner {
   readonly spec: ParamSpec;
   readonly draft: Draft;
   readonly words: ParamWords;
   readonly change: (part: Partial<Draft>) => void;
-  /** Ids of what describes the field. */
+  /** IDs for `aria-describedby`. */
   readonly told: string;
   readonly wrong: boolean;
 }
@@ -137,7 +137,7 @@ function FieldOf(props: Inner & { readonly nodes: readonly NodeId[] }): ReactNod
 interface FigureProps extends Inner {
   readonly label: string;
   readonly at: 'text' | 'high';
-  /** A list of them. */
+  /** True for a list of numbers, which needs a wider field. */
   readonly long?: boolean;
 }
 
@@ -196,7 +196,7 @@ function Choice(props: Inner & { readonly of: readonly string[] }): ReactNode {
   );
 }
 
-/** A choice, or nodes one by one. */
+/** A dropdown of choices, plus an option to select individual nodes. */
 function ChoiceOrNodes(props: Inner & { readonly nodes: readonly NodeId[] }): ReactNode {
   const { spec, draft, change, nodes } = props;
   const { t } = useTranslation();
@@ -204,7 +204,7 @@ function ChoiceOrNodes(props: Inner & { readonly nodes: readonly NodeId[] }): Re
     const { nodes: picked } = draft;
     change({ nodes: nodes.filter((one) => (one === node) !== picked.includes(one)) });
   };
-  // Whoever goes over to nodes begins with one: nobody at all is no answer.
+  // Preselect one node when switching to individual nodes, because an empty selection is invalid.
   const choose: Inner['change'] = ({ text = '' }) =>
     change({ text, nodes: draft.nodes.length > 0 ? draft.nodes : nodes.slice(0, 1) });
   return (

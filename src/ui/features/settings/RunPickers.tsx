@@ -1,6 +1,6 @@
 /**
- * What a run is made of and how the page looks, to be chosen: algorithm, nodes, seed, colours. They stand
- * in the title row, and in the set-up where the row has no room.
+ * Pickers for the algorithm, node count, seed and theme. They appear in the title bar, or in
+ * Settings when the bar is too narrow.
  */
 import { Moon, Sun } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -15,14 +15,13 @@ import { ActButton } from '../actions/ActButton';
 import { Press } from '../../components/Press';
 import { shownTheme, useDarkSystem } from '../../state/persistence/theme';
 
-/** Nodes one can choose here; scenarios may have more. */
+/** The largest cluster in the picker. Scenarios may have more nodes. */
 const MOST_NODES = 25;
 
 export function openDialog(dialog: DialogId | null): void {
   pageStore.setState({ dialog });
 }
 
-/** Names of the algorithms there are. */
 export function AlgorithmPicker(): ReactNode {
   const { t } = useTranslation();
   const { session, controls, algorithms, stores } = useApp();
@@ -46,7 +45,10 @@ export function AlgorithmPicker(): ReactNode {
   );
 }
 
-/** How many candidates: 1 to 25, or as many as the scenario has. Those they bring along take room too. */
+/**
+ * Picks the number of candidates, from 1 to 25 or the scenario's own count. Service and workload
+ * nodes also count toward the node limit.
+ */
 export function NodesPicker(): ReactNode {
   const { t } = useTranslation();
   const { session, controls, stores } = useApp();
@@ -55,7 +57,7 @@ export function NodesPicker(): ReactNode {
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { world, algorithm } = session;
   const most = Math.max(Math.min(MOST_NODES, NODES_MAX - world.ids.length + count), count);
-  // Below a service, those who ask it are counted, not its replicas.
+  // With a coordination service, the number counts its clients and not its replicas.
   const served = algorithm.face.kinds?.[algorithm.candidates]?.place === 'main';
   const words = served ? 'title.candidates' : 'title.nodesCount';
   return (
@@ -74,7 +76,7 @@ export function NodesPicker(): ReactNode {
   );
 }
 
-/** The seed, and a button that draws another. */
+/** The seed field, with a button that generates a random seed. */
 export function SeedField(): ReactNode {
   const { t } = useTranslation();
   const { session, controls, stores } = useApp();
@@ -112,7 +114,7 @@ export function SeedField(): ReactNode {
   );
 }
 
-/** Paper or night: the other one than what is shown. What the system shows anyway is not held on to. */
+/** Switches between the light and dark theme. Choosing the system's theme clears the override. */
 export function ThemeToggle({ words = false }: { readonly words?: boolean }): ReactNode {
   const { t } = useTranslation();
   const theme = useStore(pageStore, (state) => state.theme);

@@ -1,4 +1,7 @@
-/** The parts of the set-up's form: parameters by variant, inbox, timers, disk, clocks. They keep nothing. */
+/**
+ * Stateless sections of the Settings form: parameters, crashed nodes' inboxes, timers, disk and
+ * clocks.
+ */
 import type { ReactNode } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -23,7 +26,7 @@ export interface ParamsProps {
   readonly onDraft: (name: string, draft: Draft) => void;
 }
 
-/** Every parameter, those that may change during a run first. */
+/** Lists all parameters, starting with the ones that can change during a run. */
 export function Params(props: ParamsProps): ReactNode {
   const { t } = useTranslation();
   const { face, variants, variant, onVariant } = props;
@@ -81,7 +84,7 @@ interface PartProps {
   readonly change: (change: Partial<SetupFields>) => void;
 }
 
-/** What becomes of messages to a crashed node. */
+/** Chooses whether messages sent to a crashed node are lost or kept. */
 export function Inbox({ fields, change }: PartProps): ReactNode {
   const { t } = useTranslation();
   return (
@@ -95,7 +98,7 @@ export function Inbox({ fields, change }: PartProps): ReactNode {
   );
 }
 
-/** Where timers stand as the run starts. */
+/** Chooses whether timers start fresh or at a random point. */
 export function Timers({ fields, change }: PartProps): ReactNode {
   const { t } = useTranslation();
   return (
@@ -109,7 +112,6 @@ export function Timers({ fields, change }: PartProps): ReactNode {
   );
 }
 
-/** How long a disk write takes. */
 export function Disk({ fields, change }: PartProps): ReactNode {
   const { t } = useTranslation();
   return (
@@ -133,7 +135,7 @@ export function Disk({ fields, change }: PartProps): ReactNode {
   );
 }
 
-/** How far each clock runs off the true rate. */
+/** Sets each node's clock drift, in percent. */
 export function Clocks({ fields, change }: PartProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
@@ -182,7 +184,6 @@ interface EitherProps<T extends string> {
   readonly onChange: (one: T) => void;
 }
 
-/** One of a few, in a list. */
 export function Either<T extends string>(props: EitherProps<T>): ReactNode {
   const { label, value, of, word, onChange } = props;
   const id = useId();

@@ -1,6 +1,7 @@
 /**
- * The set-up: the parameters of what runs, what its leader is for, and what a run starts with (disks,
- * clocks, what a crashed node loses). One form, applied at once: at the playhead where all that changed may, else from the start.
+ * The Settings dialog: algorithm parameters, workload, disks, clocks and crash behavior. All
+ * changes are applied together, at the playhead if every one allows it, and otherwise by restarting
+ * the run.
  */
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -92,7 +93,7 @@ interface AppliedProps {
   readonly children: ReactNode;
 }
 
-/** The form around its fields, and the ways to apply it: always in sight below them. */
+/** Wraps the fields in a form whose apply buttons stay visible at the bottom. */
 function Applied({ plan, refused, children }: AppliedProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, ways } = useApp();

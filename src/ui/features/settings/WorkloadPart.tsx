@@ -1,6 +1,6 @@
 /**
- * The part of the set-up that says what the leader is for: a workload on top of the algorithm, and its
- * parameters, in the same fields as the algorithm's. It keeps nothing.
+ * The stateless Settings section that chooses the workload to run on top of the algorithm, and its
+ * parameters.
  */
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -13,7 +13,7 @@ import { draftsOf, sameValue } from './paramForm';
 import { Either, Params } from './SetupParts';
 import type { OfferedWorkload, SetupForm } from './useSetup';
 
-/** How "none" stands in the list. */
+/** The dropdown value for "no workload". */
 const NONE = '';
 
 interface Props {

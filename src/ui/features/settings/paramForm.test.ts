@@ -1,4 +1,4 @@
-/** Shows that the form of parameters reads and writes every shape, whatever the algorithm, and loses nothing. */
+/** Tests that the parameter form round-trips every parameter shape of every algorithm. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm, registry } from '../../../algorithms/registry';
 import type { Json, ParamSpec } from '../../../engine/protocol';
@@ -22,8 +22,8 @@ const LIMIT = spec({ shape: 'numberOrNull', default: null, typical: 20 });
 const WHO = spec({ shape: 'choiceOrNodes', unit: 'choice', choices: ['all'], default: 'all' });
 const LIST = spec({ shape: 'numbers', default: [0] });
 
-describe('the fields of a parameter', () => {
-  it('give back what they were made from, in every shape', () => {
+describe("parameter fields", () => {
+  it("round-trip a value of every shape", () => {
     const cases: readonly (readonly [ParamSpec, Json])[] = [
       [WAIT, [100, 200]],
       [BEAT, 0.5],
@@ -40,7 +40,7 @@ describe('the fields of a parameter', () => {
     }
   });
 
-  it('take a bare number for a fixed range, and a switched-on limit for the usual one', () => {
+  it("treat a single number as a fixed range, and use the typical value for a newly enabled limit", () => {
     expect(valueOf(WAIT, draftOf(WAIT, 80))).toEqual([80, 80]);
     expect(sameValue(WAIT, 80, [80, 80])).toBe(true);
     expect(valueOf(LIMIT, { ...draftOf(LIMIT, null), on: true })).toBe(20);
@@ -48,7 +48,7 @@ describe('the fields of a parameter', () => {
     expect(valueOf(LIST, { ...draftOf(LIST, [0]), text: '0, 1,500' })).toEqual([0, '1,500']);
   });
 
-  it('keep what is no number as it was written, so that it can be refused in words', () => {
+  it("keep non-numeric text as typed, so that the error can quote it", () => {
     const typed = (text: string): Json => valueOf(BEAT, { ...draftOf(BEAT, 50), text });
     expect([
       typed(''),
@@ -61,7 +61,7 @@ describe('the fields of a parameter', () => {
   });
 });
 
-it('another variant keeps what was set, and takes its own defaults for the rest', () => {
+it("switching variants keeps changed values and uses the new defaults for the rest", () => {
   const before = [BEAT, { ...LIMIT, name: 'limit' }];
   const next = [{ ...BEAT, default: 70 }, { ...LIMIT, name: 'limit', default: 9 }, WHO];
   const untouched = valuesOf(next, draftsFor(next, before, draftsOf(before, {})));
@@ -70,8 +70,8 @@ it('another variant keeps what was set, and takes its own defaults for the rest'
   expect(valuesOf([next[0]!, next[1]!], set)).toEqual({ x: 60, limit: 5 });
 });
 
-describe('every algorithm and variant there is', () => {
-  it('has a form that says the defaults by saying nothing, and words for every parameter', async () => {
+describe("every algorithm and variant", () => {
+  it("omits defaults from the scenario and documents every parameter", async () => {
     let fields = 0;
     for (const { id } of registry) {
       const whole = (await loadAlgorithm(id))!;
@@ -94,7 +94,7 @@ describe('every algorithm and variant there is', () => {
     expect(fields).toBeGreaterThan(20);
   });
 
-  it('has a form that gives every scenario of its library back as it was', async () => {
+  it("round-trips the parameters of every library scenario", async () => {
     for (const { id } of registry) {
       const whole = (await loadAlgorithm(id))!;
       for (const entry of libraryOf(whole)) {

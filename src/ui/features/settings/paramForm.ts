@@ -1,19 +1,22 @@
 /**
- * Parameters as fields, made from what the algorithm says of them: from values to what stands in the
- * fields, and back to what a scenario or a command says. Knows no algorithm and draws nothing.
+ * Converts between parameter values and form field contents, using only the algorithm's parameter
+ * specs.
  */
 import type { Json, NodeId, ParamSpec } from '../../../engine/protocol';
 import { figureIn, figuresIn } from '../../../scenario/figure';
 
 export type Values = { readonly [name: string]: Json };
 
-/** What stands in the fields of one parameter; which of them count depends on its shape. */
+/** The form contents for one parameter. Its shape determines which fields are used. */
 export interface Draft {
-  /** A number or several, the low end of a range, a choice; '' where nodes are picked one by one. */
+  /**
+   * A number, a list of numbers, the low end of a range, or a choice. Empty when individual nodes
+   * are selected.
+   */
   readonly text: string;
   /** The high end of a range. */
   readonly high: string;
-  /** A switch; for a number that may be off: it is in use. */
+  /** The value of a flag, or whether an optional number is enabled. */
   readonly on: boolean;
   readonly nodes: readonly NodeId[];
 }
@@ -24,14 +27,14 @@ const EMPTY: Draft = { text: '', high: '', on: false, nodes: [] };
 
 const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
 
-/** Equal as a run sees them: 50 and [50, 50] are the same range. */
+/** Compares values by their effect: 50 and [50, 50] are the same range. */
 export function sameValue(spec: ParamSpec, one: Json, other: Json): boolean {
   const whole = (value: Json): Json =>
     spec.shape === 'range' && typeof value === 'number' ? [value, value] : value;
   return JSON.stringify(whole(one)) === JSON.stringify(whole(other));
 }
 
-/** A value as its fields show it. A number that is off shows the one it would begin with. */
+/** A disabled optional number is prefilled with the value that it would take when enabled. */
 export function draftOf(spec: ParamSpec, value: Json): Draft {
   switch (spec.shape) {
     case 'flag':
@@ -53,10 +56,10 @@ export function draftOf(spec: ParamSpec, value: Json): Draft {
   }
 }
 
-/** The number a text means; the text itself where it means none, so that the check can quote it. */
+/** Unparsable text is passed through, so that the validation error can quote it. */
 const figure = (text: string): Json => figureIn(text) ?? text;
 
-/** What the fields say, in bounds or not. */
+/** Does not check bounds. */
 export function valueOf(spec: ParamSpec, draft: Draft): Json {
   switch (spec.shape) {
     case 'flag':
@@ -76,14 +79,14 @@ export function valueOf(spec: ParamSpec, draft: Draft): Json {
   }
 }
 
-/** The fields of these parameters at these values; where there is none, at the default. */
+/** Parameters missing from `values` get their default. */
 export function draftsOf(specs: readonly ParamSpec[], values: Values): Drafts {
   return Object.fromEntries(
     specs.map((spec) => [spec.name, draftOf(spec, values[spec.name] ?? fallback(spec, values))]),
   );
 }
 
-/** Null is a value; only what is not there falls back. */
+/** Null is a valid value. Only absent parameters use the default. */
 function fallback({ name, default: usual }: ParamSpec, values: Values): Json {
   return Object.hasOwn(values, name) ? null : usual;
 }
@@ -98,8 +101,8 @@ export function valuesOf(specs: readonly ParamSpec[], drafts: Drafts): Values {
 }
 
 /**
- * The fields of another variant: what was set by hand stays where the other one knows it, what stood at
- * its default takes the other's default.
+ * Converts drafts for another variant. Values that the user changed are kept if the new variant has
+ * them, and the rest take its defaults.
  */
 export function draftsFor(
   next: readonly ParamSpec[],
@@ -115,7 +118,7 @@ export function draftsFor(
   return draftsOf(next, kept);
 }
 
-/** The values that differ from `before`, by name. */
+/** Returns the values that differ from `before`. */
 export function changesOf(specs: readonly ParamSpec[], before: Values, after: Values): Values {
   const changed: { [name: string]: Json } = {};
   for (const spec of specs) {
@@ -125,7 +128,7 @@ export function changesOf(specs: readonly ParamSpec[], before: Values, after: Va
   return changed;
 }
 
-/** What a scenario has to say of its parameters: the variant unless it is the first, and no defaults. */
+/** Returns the minimal `params` for a scenario, omitting default values and the default variant. */
 export function sayParams(
   specs: readonly ParamSpec[],
   values: Values,

@@ -1,4 +1,7 @@
-/** Shows what applying the set-up does: nothing, a change from here on, a new start, or a refusal in words. */
+/**
+ * Tests what applying Settings does: nothing, a change at the playhead, a restart, or a validation
+ * error.
+ */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadWithWorkload } from '../../../scenario/withWorkload';
@@ -44,27 +47,27 @@ async function plan(
   });
 }
 
-describe('applying the set-up', () => {
-  it('does nothing while nothing is changed', async () => {
+describe("applying settings", () => {
+  it("does nothing if nothing changed", async () => {
     expect(await plan(RAFT, {})).toMatchObject({ live: null, anew: null });
     expect(await plan(RAFT, { electionTimeoutMs: [150, 300] })).toMatchObject({ live: null });
   });
 
-  it('sets from here on what may change during a run, and only that', async () => {
+  it("applies only the changed live parameters at the playhead", async () => {
     const { live, anew } = await plan(RAFT, { electionTimeoutMs: [400, 500] });
     expect(live).toEqual({ electionTimeoutMs: [400, 500] });
     expect(anew?.params).toEqual({ electionTimeoutMs: [400, 500], heartbeatMs: 40 });
     expect(anew?.commands).toEqual(RAFT.commands);
   });
 
-  it('starts anew for what may not, and leaves defaults unsaid', async () => {
+  it("restarts for other parameters and omits defaults", async () => {
     const { live, anew } = await plan(RAFT, { noop: true, heartbeatMs: 50 });
     expect(live).toBeNull();
     expect(anew?.params).toEqual({ noop: true });
     expect(anew?.seed).toBe('7');
   });
 
-  it('refuses in the words of the scenario’s own check, at the parameter', async () => {
+  it("reports scenario validation errors at the affected parameter", async () => {
     const { live, anew, problems } = await plan(RAFT, { electionTimeoutMs: [300, 'x'] });
     expect([live, anew]).toEqual([null, null]);
     expect(problems.get('electionTimeoutMs')).toMatchObject({
@@ -76,7 +79,7 @@ describe('applying the set-up', () => {
     expect(empty.problems.get('electionTimeoutMs')?.problem).toBe('The range [300, 200] is empty.');
   });
 
-  it('starts another variant with its own defaults, without a script that it cannot follow', async () => {
+  it("starts another variant with its own defaults and drops an incompatible script", async () => {
     const ring: Scenario = {
       v: 2,
       algorithm: 'ring',
@@ -98,7 +101,7 @@ describe('applying the set-up', () => {
   });
 });
 
-/** What applying this workload, or none, to a run of Raft would do. */
+/** Plans applying a workload, or none, to a Raft run. */
 async function planWith(
   kind: string | null,
   change: { readonly [name: string]: Json },
@@ -119,22 +122,22 @@ async function planWith(
   });
 }
 
-describe('what the leader is for', () => {
+describe("a workload", () => {
   const PAID = { workload: { kind: 'payments', customers: 1 } };
 
-  it('is put on top, with nodes, seed, parameters and script kept, and its defaults unsaid', async () => {
+  it("is added without its defaults, keeping the nodes, seed, parameters and script", async () => {
     const { live, anew, unscripted } = await planWith('payments', { fence: 'bank', customers: 2 });
     expect([live, unscripted]).toEqual([null, false]);
     expect(anew).toEqual({ ...RAFT, workload: { kind: 'payments', fence: 'bank' } });
   });
 
-  it('is nothing to do while it stays as it is', async () => {
+  it("causes no restart while it is unchanged", async () => {
     expect(await planWith('payments', {}, PAID)).toMatchObject({ live: null, anew: null });
     const { anew } = await planWith('payments', { customers: 2 }, PAID);
     expect(anew?.workload).toEqual({ kind: 'payments' });
   });
 
-  it('goes, and with it the clocks, links and scripts of its nodes', async () => {
+  it("is removed along with the clocks, links and commands of its nodes", async () => {
     const { anew, unscripted } = await planWith(
       null,
       {},
@@ -157,7 +160,7 @@ describe('what the leader is for', () => {
     });
   });
 
-  it('is refused at its parameter, and where there is no room for its nodes', async () => {
+  it("is rejected for an invalid parameter or too many nodes", async () => {
     const { anew, problems, above } = await planWith('orchestrator', { apis: 99 });
     expect([anew, problems.size]).toEqual([null, 0]);
     expect(above.get('apis')?.path).toBe('workload.apis');
@@ -171,7 +174,7 @@ describe('what the leader is for', () => {
 });
 
 describe('the parameters at the playhead', () => {
-  it('follow what commands set, back and forth', async () => {
+  it("follow set commands when seeking forward and backward", async () => {
     const whole = (await loadAlgorithm('raft'))!;
     const session = createSession(RAFT, whole, undefined, () => []);
     expect(paramsNow(session)).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [150, 300] });

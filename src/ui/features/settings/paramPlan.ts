@@ -1,6 +1,6 @@
 /**
- * What applying the set-up's form would do: nothing, change parameters from here on, or start a changed
- * scenario; and what the scenario's own check says against it. Pure.
+ * Works out what applying the Settings form would do (nothing, change parameters at the playhead,
+ * or restart with a new scenario) and validates the result.
  */
 import type { Algorithm, NodeId, ParamSpec } from '../../../engine/protocol';
 import { otherNodesOf } from '../../../scenario/assemble';
@@ -14,49 +14,48 @@ import { edited } from '../../state/player/edits';
 import type { Values } from './paramForm';
 import { changesOf, sayParams } from './paramForm';
 
-/** What the leader is to be for. */
 export interface WantedWorkload {
   readonly of: Workload;
   readonly values: Values;
 }
 
 export interface Wanted {
-  /** As the run stands: with what was set up to the playhead. */
+  /** The parameter values in effect at the playhead. */
   readonly before: Values;
   readonly after: Values;
-  /** Parameters of the variant that is wanted. */
+  /** Parameter specs of the requested variant. */
   readonly specs: readonly ParamSpec[];
   readonly variant: string | null;
-  /** Null: an election and nothing on top of it. */
+  /** Null to run the election without a workload. */
   readonly workload: WantedWorkload | null;
-  /** The other parts of the set-up; null if they stay. */
+  /** The remaining settings, or null if they are unchanged. */
   readonly setup: Setup | null;
 }
 
 type Problems = ReadonlyMap<string, Problem>;
 
 export interface Plan {
-  /** Parameters that can change at the playhead, and nothing else has to; null if something has. */
+  /** The changes to apply at the playhead, or null if any change requires a restart. */
   readonly live: Values | null;
-  /** The changed scenario from its start; null while nothing is changed or something is refused. */
+  /** The updated scenario to restart with. Null if nothing changed or validation failed. */
   readonly anew: Scenario | null;
-  /** It leaves out the script of the present one, which speaks of what is no longer there. */
+  /** True if the current script is dropped because it refers to things that no longer exist. */
   readonly unscripted: boolean;
-  /** What is doubtful about values that are taken. */
+  /** Warnings about values that are accepted but questionable. */
   readonly doubts: readonly Problem[];
-  /** What the scenario's check says, by parameter; '' holds what belongs to none. */
+  /** Validation errors by parameter name. The key '' holds errors that belong to no parameter. */
   readonly problems: Problems;
-  /** The same by parameter of the workload. */
+  /** Validation errors by workload parameter name. */
   readonly above: Problems;
 }
 
-/** `params.heartbeatMs[0]` is about `heartbeatMs`. */
+/** For example, `params.heartbeatMs[0]` yields `heartbeatMs`. */
 function nameIn(path: string, under: 'params' | 'workload'): string {
   const [, where, name = ''] = /^(\w+)\.([A-Za-z0-9_]+)/.exec(path) ?? [];
   return where === under ? name : '';
 }
 
-/** The workload as a scenario says it: its kind, and no defaults. */
+/** Returns the workload's kind and its non-default parameters. */
 function sayWorkload({ of, values }: WantedWorkload): WorkloadChoice {
   return { kind: of.id, ...changesOf(of.params, filled(of, undefined), values) };
 }
@@ -68,7 +67,7 @@ function isAsBefore({ workload: before }: Scenario, wanted: WantedWorkload | nul
   return before.kind === of.id && Object.keys(changes).length === 0;
 }
 
-/** Without clocks and links of nodes that are not there. */
+/** Removes clock and link settings for nodes that no longer exist. */
 function withoutStrangers(scenario: Scenario, ids: ReadonlySet<NodeId>): Scenario {
   const only = <T>(all: { readonly [name: string]: T }): { readonly [name: string]: T } =>
     Object.fromEntries(
@@ -87,7 +86,7 @@ interface Changed {
   readonly unscripted: boolean;
 }
 
-/** The scenario as it is wanted; a script that it cannot follow is left out. */
+/** Builds the requested scenario, and drops its script if the script is no longer valid. */
 function changed(scenario: Scenario, whole: Algorithm, top: Algorithm, wanted: Wanted): Changed {
   const { specs, after, variant, setup, workload } = wanted;
   const same = edited(scenario, setup === null ? {} : { setup });

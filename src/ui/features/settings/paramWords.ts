@@ -1,7 +1,7 @@
 /**
- * Parameters in words: values with their units, bounds, choices, names of variants. An algorithm may give
- * words for a choice (`<key of its help>.<choice>`) and a variant (`variant.<id>`); without them they are
- * shown as scenarios write them.
+ * Formats parameter values, units, bounds, choices and variant names. An algorithm can supply
+ * labels for a choice (`<help key>.<choice>`) or a variant (`variant.<id>`). Otherwise the ID is
+ * shown.
  */
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,7 +12,7 @@ import { number } from '../../../i18n/format';
 export interface ParamWords {
   unit(unit: ParamSpec['unit']): string;
   value(spec: ParamSpec, value: Json): string;
-  /** What a number may be; null where there is nothing to say. */
+  /** Describes the allowed range, or returns null for non-numeric parameters. */
   bounds(spec: ParamSpec): string | null;
   choice(spec: ParamSpec, choice: string): string;
   variant(id: string): string;
@@ -22,7 +22,7 @@ type Texts = { readonly [key: string]: string };
 
 const HOUR_MS = 3_600_000;
 
-/** `chang-roberts` as a name. */
+/** For example, `chang-roberts` becomes "Chang-Roberts". */
 function nameOf(id: string): string {
   const words = id.split('-').map((word) => word.slice(0, 1).toUpperCase() + word.slice(1));
   return words.join('-');

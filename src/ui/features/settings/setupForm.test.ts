@@ -1,4 +1,7 @@
-/** Shows that the set-up sheet reads a scenario, writes only what differs from the defaults, and refuses nonsense. */
+/**
+ * Tests that the Settings form reads a scenario, writes only non-default values and rejects invalid
+ * input.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../scenario/types';
 import { edited } from '../../state/player/edits';
@@ -14,8 +17,8 @@ const odd: Scenario = {
   initial: { timers: 'random', leader: 'n1' },
 };
 
-describe('the set-up sheet', () => {
-  it('shows what the scenario says', () => {
+describe("the settings form", () => {
+  it("shows the scenario's values", () => {
     expect(setupFields(odd, ids)).toEqual({
       crashedInbox: 'kept',
       writeFrom: '1',
@@ -25,7 +28,7 @@ describe('the set-up sheet', () => {
     });
   });
 
-  it('unchanged gives the same scenario back', () => {
+  it("returns the same scenario when nothing is changed", () => {
     for (const scenario of [plain, odd]) {
       const setup = setupOf(setupFields(scenario, ids), scenario.clocks);
       if ('refused' in setup) throw new Error(setup.refused);
@@ -33,7 +36,7 @@ describe('the set-up sheet', () => {
     }
   });
 
-  it('writes what was changed', () => {
+  it("writes the changed values", () => {
     const fields = {
       ...setupFields(plain, ids),
       crashedInbox: 'kept' as const,
@@ -51,7 +54,7 @@ describe('the set-up sheet', () => {
     });
   });
 
-  it('refuses clocks more than half off and writes that end before they begin', () => {
+  it("rejects clock drift above 50 percent and an inverted write latency range", () => {
     const fields = setupFields(plain, ids);
     expect(setupOf({ ...fields, clocks: { n1: '51' } }, undefined)).toHaveProperty('refused');
     expect(setupOf({ ...fields, writeFrom: '3', writeTo: '2' }, undefined)).toHaveProperty(

@@ -1,4 +1,4 @@
-/** The set-up of a run as figures: from a scenario to fields, and from fields to what the scenario says. Pure. */
+/** Converts a scenario's disk, clock, timer and inbox settings to form fields and back. */
 import type { NodeId } from '../../../engine/protocol';
 import type { Range, Scenario } from '../../../scenario/types';
 import type { Setup } from '../../state/player/edits';
@@ -10,13 +10,12 @@ export interface SetupFields {
   readonly writeFrom: string;
   readonly writeTo: string;
   readonly timers: 'fresh' | 'random';
-  /** Percent fast, by node. */
+  /** Clock drift by node, in percent. A positive value runs fast. */
   readonly clocks: { readonly [node: NodeId]: string };
 }
 
 const MOST_MS = 14_400_000;
 const MOST_PERCENT = 50;
-/** Parts per million in one percent. */
 const PPM = 10_000;
 
 export function setupFields(scenario: Scenario, ids: readonly NodeId[]): SetupFields {
@@ -33,13 +32,13 @@ export function setupFields(scenario: Scenario, ids: readonly NodeId[]): SetupFi
   };
 }
 
-/** A figure in its range, to so many decimals; null if it is none. */
+/** Rounds to `decimals` places. Returns null if the text is not a number within the range. */
 function figure(text: string, least: number, most: number, decimals: number): number | null {
   const value = figureIn(text) ?? NaN;
   return value >= least && value <= most ? Number(value.toFixed(decimals)) : null;
 }
 
-/** What the fields say, or the key of the sentence that tells what makes no sense. */
+/** Returns the settings, or the i18n key of a validation error. */
 export function setupOf(
   fields: SetupFields,
   before: Scenario['clocks'],

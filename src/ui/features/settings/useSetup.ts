@@ -1,6 +1,6 @@
 /**
- * What the set-up's form stands on: what it offers, what it began with, what stands in its fields, and
- * what applying them would do. Draws nothing.
+ * Hooks for the Settings form's state: the available options, the initial and current values, and
+ * the effect of applying them.
  */
 import { useEffect, useMemo, useState } from 'react';
 import { loadAlgorithm } from '../../../algorithms/registry';
@@ -20,10 +20,9 @@ import { planOf } from './paramPlan';
 import type { SetupFields } from './setupForm';
 import { setupFields, setupOf } from './setupForm';
 
-/** One workload that can be chosen, loaded. */
 export type OfferedWorkload = Pick<WorkloadEntry, 'name'> & { readonly of: Workload };
 
-/** What the form offers: the algorithm that runs, with nothing on top, and every workload. */
+/** The current algorithm without its workload, and all available workloads. */
 export interface Offered {
   readonly whole: Algorithm;
   readonly workloads: readonly OfferedWorkload[];
@@ -31,14 +30,14 @@ export interface Offered {
 
 async function loadOffered(id: string): Promise<Offered | null> {
   const [whole, found] = await Promise.all([
-    // The session holds one variant of it; the form offers all.
+    // The session holds only one variant of the algorithm, but the form offers all of them.
     loadAlgorithm(id),
     Promise.all(workloads.map(async ({ name, load }) => ({ name, of: (await load()).workload }))),
   ]);
   return whole && { whole, workloads: found };
 }
 
-/** Null while it loads. */
+/** Returns null while loading. */
 export function useOffered(id: string): Offered | 'failed' | null {
   const [offered, setOffered] = useState<Offered | 'failed' | null>(null);
   useEffect(() => {
@@ -57,14 +56,16 @@ export function useOffered(id: string): Offered | 'failed' | null {
 export interface FormState {
   readonly variant: string | null;
   readonly drafts: Drafts;
-  /** The kind of workload; null: none. */
+  /** The workload's kind, or null for no workload. */
   readonly workload: string | null;
-  /** What stands in the fields of every workload, chosen or not. */
+  /** Field contents for every workload, including the unselected ones. */
   readonly above: { readonly [kind: string]: Drafts };
   readonly fields: SetupFields;
 }
 
-/** What the form began with: a run that goes on meanwhile does not move it. */
+/**
+ * Captures the values when the form opens, so that a run that keeps playing does not change them.
+ */
 function useBeginning({ whole, workloads: all }: Offered) {
   const { session } = useApp();
   return useState(() => {
@@ -90,7 +91,6 @@ function useBeginning({ whole, workloads: all }: Offered) {
 export interface SetupForm {
   readonly state: FormState;
   readonly change: (part: Partial<FormState>) => void;
-  /** Goes over to another variant. */
   readonly choose: (variant: string) => void;
   readonly face: VariantFace;
   readonly isUsual: boolean;

@@ -1,4 +1,7 @@
-/** Share: the code that shows this run in a page of another site, and how it is to look there. */
+/**
+ * The Share dialog section with the HTML for embedding this run in another site, and the embed's
+ * options.
+ */
 import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
@@ -18,13 +21,13 @@ import './framePart.css';
 
 addPageTexts(frameTexts);
 
-/** The instants as they are typed. */
+/** The start and end times as typed, in ms. */
 interface Typed {
   readonly from: string;
   readonly to: string;
 }
 
-/** A marked stretch of the strip is what somebody wants to show. */
+/** Defaults the embed's time range to the loop marked on the leader bar. */
 function useMarked(): Typed {
   const { stores } = useApp();
   const [marked] = useState(() => {

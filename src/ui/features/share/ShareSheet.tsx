@@ -1,6 +1,6 @@
 /**
- * Share: the link to this very event, and the run as a file. Copying may be refused by the browser;
- * then the link is selected, to be copied by hand.
+ * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
+ * copying, the link is selected so that the user can copy it.
  */
 import { Check, Copy, Download, FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -22,7 +22,7 @@ export function ShareSheet(): ReactNode {
   const { session, ways, controls, stores } = useApp();
   const [link, setLink] = useState<Result<string> | null>(null);
   useEffect(() => {
-    // A link is made of one event: the run stands still while it is handed on, and then goes on.
+    // A share link points to one event, so pause while the dialog is open and resume afterward.
     const { playing } = stores.player.getState();
     if (playing) controls.pause();
     finishInvitation('share');
@@ -37,7 +37,7 @@ export function ShareSheet(): ReactNode {
   }, [session, stores, ways, controls]);
   useStore(stores.player, (state) => state.tick);
   const { event } = session.playhead;
-  // Where the link opens: at its event, not at the moment after it that is looked at now.
+  // The link opens at the event's own timestamp, which may be earlier than the playhead.
   const us = event === 0 ? 0 : session.trace.timeUs(event - 1);
   return (
     <div className="share">

@@ -1,13 +1,13 @@
-/** The HTML that shows a run in a page. */
+/** Builds the `<iframe>` HTML that embeds a run in another page. */
 
-/** High enough for the picture with its sentence, the strip and the buttons at any width. */
+/** Tall enough for the cluster view, caption, leader bar and buttons at any width. */
 const HEIGHT_PX = 560;
 
 const MARKS: Readonly<Record<string, string>> = { '&': '&amp;', '"': '&quot;', '<': '&lt;' };
 
 const inQuotes = (text: string): string => text.replaceAll(/[&"<]/g, (mark) => MARKS[mark] ?? mark);
 
-/** `title`: what a screen reader calls it. */
+/** `title` is the iframe's accessible name. */
 export function frameCode(address: string, title: string): string {
   const attributes = [
     `src="${inQuotes(address)}"`,

@@ -1,11 +1,11 @@
-/** Opens a file, or its text: a run, or a lesson. What cannot be read or played is told on the page of problems. */
+/** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
 import type { Trouble } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { loadLessons } from '../lesson/learning';
 import { loadLinkCodec } from '../../state/persistence/opening';
 
-/** Opens a file that was chosen, or dropped onto the page. */
+/** Opens a file that was picked or dropped onto the page. */
 export async function openFile(app: App, file: File): Promise<void> {
   let problems: Trouble['problems'];
   try {
@@ -18,7 +18,7 @@ export async function openFile(app: App, file: File): Promise<void> {
     }
     ({ problems } = text);
   } catch (error) {
-    // A folder, say, or a file that has gone.
+    // For example, the path is a folder or the file was deleted.
     const problem = error instanceof Error ? error.message : String(error);
     problems = [{ path: '', problem, hint: '' }];
   }
@@ -27,8 +27,8 @@ export async function openFile(app: App, file: File): Promise<void> {
 }
 
 /**
- * A file dropped anywhere onto the page is opened; text that is dragged about stays the browser's. So is a link that is
- * pasted outside of every field, in whatever text it came.
+ * Opens files dropped anywhere on the page, and share links found in text pasted outside a field.
+ * Dragged text is left to the browser.
  */
 export function bindDrop(app: App): void {
   window.addEventListener('paste', ({ target, clipboardData }) => {

@@ -1,4 +1,4 @@
-/** Binds the keys of everything that the page can do. */
+/** Binds the app's global keyboard shortcuts. */
 import { tinykeys } from 'tinykeys';
 import { pageStore } from '../../state/stores/pageStore';
 import { pageActs } from '../../state/actions/pageActs';
@@ -7,8 +7,8 @@ import { besideStore } from '../../state/context/beside';
 import { bindings, keysRest } from '../../lib/keys';
 
 /**
- * Once something is chosen in a list, keys mean the page again: chosen by mouse it lets go of the focus, by key it
- * keeps it, and only the arrows up and down still mean the list.
+ * Reenables shortcuts after a choice in a `<select>`. A mouse choice blurs it. A keyboard choice
+ * keeps focus, but only Up and Down still control the list.
  */
 function followLists(): void {
   document.addEventListener('change', ({ target }) => {
@@ -19,7 +19,8 @@ function followLists(): void {
   document.addEventListener('focusout', ({ target }) => {
     if (target instanceof HTMLSelectElement) delete target.dataset['chosen'];
   });
-  // After the page's own keys: a letter that means nothing to the page chooses nothing either.
+  // Runs after the global shortcuts, and stops unbound letters from changing the selection by
+  // type-ahead.
   window.addEventListener('keydown', (event) => {
     const { target, key, ctrlKey, metaKey } = event;
     const chosen = target instanceof HTMLSelectElement && target.dataset['chosen'] !== undefined;
@@ -27,10 +28,10 @@ function followLists(): void {
   });
 }
 
-/** Binds every key; returns what unbinds them. */
+/** Returns a function that unbinds the shortcuts. */
 export function bindKeys(app: App): () => void {
   const rests = (event: KeyboardEvent): boolean => {
-    // A sheet that still loads is typed into already.
+    // The user may start typing before a dialog has finished loading.
     if (pageStore.getState().dialog !== null) return true;
     const { target } = event;
     return keysRest({

@@ -1,4 +1,4 @@
-/** The `?` sheet: the table of keys as it is bound, and the switch for single letters. */
+/** The Shortcuts dialog (`?`): the current key bindings, and a switch for single-key shortcuts. */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -12,7 +12,7 @@ import { TIMELINE_KEYS } from '../timeline/keys';
 
 const GROUPS: readonly KeyGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
 
-/** What a hand does without a key; each line has its words in two: how, and what it does. */
+/** Pointer gestures. Each has two texts: how to perform it and what it does. */
 const GESTURES = [
   'select',
   'drag',
@@ -29,7 +29,7 @@ interface Line {
   readonly id: string;
   readonly keys: readonly string[];
   readonly words: string;
-  /** A letter, digit or sign alone: it can be switched off. */
+  /** True for a single letter, digit or symbol. The user can turn these shortcuts off. */
   readonly single: boolean;
 }
 

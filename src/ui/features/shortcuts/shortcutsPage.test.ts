@@ -1,4 +1,7 @@
-/** docs/shortcuts.md is generated from the key bindings. `npx vitest run -u src/ui/shortcutsPage` updates it. */
+/**
+ * docs/shortcuts.md is generated from the key bindings. `npx vitest run -u shortcutsPage` updates
+ * it.
+ */
 import { expect, it } from 'vitest';
 import { pageActs } from '../../state/actions/pageActs';
 import { dialogTexts } from '../../../i18n/en/dialogs';

@@ -1,6 +1,6 @@
 /**
- * What a workload has come to at the playhead, first in the line under the stage: charges, uptime, wrong
- * answers. Which figures and in which words is the workload's to say. Not the summary of a whole run.
+ * Shows the workload's metrics at the playhead, such as charges, uptime or wrong answers, at the
+ * start of the legend. The workload defines the metrics and their labels.
  */
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
@@ -10,18 +10,20 @@ import { figuresAt } from '../../../scene/figures';
 import type { SceneView } from '../../../scene/types';
 import { useApp } from '../../state/context/app';
 
-/** Wall time that figures may take of all wall time. */
+/** The largest fraction of wall-clock time to spend on computing metrics. */
 const SHARE = 1 / 20;
 
 interface Kept {
   readonly figures: readonly Figure[];
   readonly us: number;
   readonly of: unknown;
-  /** Not before this wall instant, ms: a long history takes its time. */
+  /** The earliest wall-clock time to recompute. Long histories are slow to evaluate. */
   readonly nextMs: number;
 }
 
-/** They change as often as the legend is told anew; while the run plays, no more often than is cheap. */
+/**
+ * Updates whenever the legend renders. During playback, updates are throttled to the time budget.
+ */
 export function Figures({ words }: { readonly words: SceneView['words'] }): ReactNode {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);

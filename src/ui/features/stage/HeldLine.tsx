@@ -1,6 +1,6 @@
 /**
- * What the stage says while time is held, and the way to the list of what can be chosen. Shown as long
- * as a hold lasts, whatever panel is open.
+ * The banner shown on the stage for as long as a hold lasts, with a button that opens the list of
+ * events to choose from.
  */
 import { Hourglass } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -11,7 +11,7 @@ import type { RunView } from '../../../session/types';
 import { useApp, useTick } from '../../state/context/app';
 import { Press } from '../../components/Press';
 
-/** The nodes at which something is held, as the last hold named them; null: everywhere. */
+/** Returns the nodes named by the last hold command, or null if the hold applies to all nodes. */
 function heldAt({ commands, playhead }: RunView): readonly NodeId[] | null {
   const last = commands.findLast(
     ({ command, outcome }) =>

@@ -1,7 +1,7 @@
 /**
- * One line under the stage that explains the kinds of mark now visible, each with its own small
- * drawing. Which ones is the scene's to say; it changes a few times a second at most. While the run
- * plays, what has gone keeps its place for a while: nobody reads a line whose words jump.
+ * The legend below the stage, with a small icon for each kind of mark in the current scene. During
+ * playback, entries linger for a while after their marks disappear, because a line that keeps
+ * shifting is unreadable.
  */
 import type { ReactNode, RefObject } from 'react';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
@@ -23,21 +23,23 @@ addPageTexts(legendTexts);
 
 interface LegendProps {
   readonly scene: Scene;
-  /** What puts the algorithm's own texts into words. */
+  /** Translates the algorithm's own texts. */
   readonly words: SceneView['words'];
 }
 
-/** Room for the button that shows the rest, px. */
 const MORE_PX = 80;
 
-/** The line of each entry; -1: it has no room. An entry is there whole or not at all. */
+/**
+ * Returns the line on which each entry fits, or -1 if it does not fit. Entries are never truncated.
+ */
 function linesOf(list: HTMLElement): readonly number[] {
   const items = [...list.querySelectorAll<HTMLElement>('.figures, [data-entry]')];
-  // An empty legend has no first entry to measure a line by.
+  // An empty legend has no entry to take the line height from.
   if (items.length === 0) return [];
   const before = items.filter((one) => !one.hasAttribute('data-entry')).length;
   const { paddingLeft, paddingRight, columnGap } = getComputedStyle(list);
-  // On a phone what is longer than the screen goes on below: only the first one may, and takes a line more.
+  // On a phone, an entry wider than the screen wraps. Only the first entry may wrap, which uses up
+  // an extra line.
   const linePx = Math.min(...items.map((one) => one.offsetHeight)) || 1;
   const [isFirstTall, ...areTall] = items.map((one) => one.offsetHeight > linePx + 1);
   const lines = Math.round(list.clientHeight / linePx) - Number(isFirstTall);
@@ -53,7 +55,10 @@ function linesOf(list: HTMLElement): readonly number[] {
   return items.map((_, at) => fitted.find(({ index }) => index === at)?.line ?? -1).slice(before);
 }
 
-/** The same, measured whenever the line or an entry changes; as it last was while the legend is open. */
+/**
+ * Measures again whenever the list or an entry is resized. Keeps the last result while the legend
+ * is expanded.
+ */
 function useLines(
   list: RefObject<HTMLUListElement | null>,
   shown: string,
@@ -77,7 +82,7 @@ function useLines(
     measure();
     const size = new ResizeObserver(measure);
     size.observe(element);
-    // Their words may come later, or in another type.
+    // An entry's text or font may load later.
     for (const item of element.children) size.observe(item);
     return () => size.disconnect();
   }, [list, shown, open]);
@@ -93,7 +98,7 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
   const { session } = useApp();
   const wordsOf = ({ key, of: last }: LegendEntry): string =>
     entryWords(key, last, session.algorithm, (id, values = {}) => t(id, values), words);
-  // What has gone does not say again what something else says.
+  // Hide a lingering entry if a current entry has the same label.
   const shown = entries.filter(
     (one) => now.includes(one.key) || !now.some((key) => wordsOf({ key, of }) === wordsOf(one)),
   );

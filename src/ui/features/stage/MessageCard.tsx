@@ -1,6 +1,6 @@
 /**
- * The fields of the message a person clicked on, and what can be done to it, beside it. It stays where it
- * was opened while the message flies on.
+ * A card beside the selected message that shows its fields and actions. The card stays in place
+ * while the message travels on.
  */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -16,13 +16,13 @@ import { MessageActs } from '../actions/MessageActs';
 import { usePlaced } from '../../components/placed';
 import { Press } from '../../components/Press';
 
-/** A field as a person reads it; lists and records as compact text. */
+/** Formats arrays and objects as compact JSON. */
 function shown(value: unknown, none: string): string {
   if (value === null || value === undefined) return none;
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
-/** Where a message without a mark of its own is looked for: half way. */
+/** The anchor for a message that has no mark: halfway between its sender and receiver. */
 function middle(scene: Scene, from: NodeId, to: NodeId): Point {
   const [a, b] = [from, to].map((id) => scene.nodes.find((node) => node.id === id));
   return a === undefined || b === undefined
@@ -31,8 +31,8 @@ function middle(scene: Scene, from: NodeId, to: NodeId): Point {
 }
 
 /**
- * True once the picture shows the message as picked out: a quiet one has no mark of its own before that, and
- * the card could not stand beside it.
+ * True once a frame has been painted with the selection. Until then, a hidden message has no mark
+ * to anchor the card to.
  */
 function useDrawn(): boolean {
   const { frames } = useApp();
@@ -52,7 +52,7 @@ export interface MessageCardProps {
   readonly run: RunView;
   readonly sent: number;
   readonly scene: () => Scene | null;
-  /** Room it may use: the stage less an open panel. */
+  /** Available width: the stage minus any open panel. */
   readonly width: number;
 }
 
@@ -61,7 +61,8 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
   const { t } = useTranslation();
   const card = useRef<HTMLElement>(null);
   useTick();
-  // A message that ends meanwhile loses its acts: the card is placed again then.
+  // The card loses its action buttons when the message arrives or is lost, and must then be
+  // repositioned.
   const [height, setHeight] = useState(0);
   useEffect(() => {
     const element = card.current;
@@ -88,7 +89,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
   });
   if (sent >= run.trace.sends) return null;
   const record = run.trace.sent(sent);
-  // A message that a jump back has made unsent has nothing to show.
+  // After seeking backward, the message may not have been sent yet.
   if (record.sentBy >= run.playhead.event) return null;
   const message = run.message(sent);
   const fields = Object.entries(message).filter(([name]) => name !== 'type');

@@ -1,6 +1,6 @@
 /**
- * What can be done to one node, beside it: a toolbar with arrow keys that covers neither the node nor
- * what happens next. Its buttons are the page's list of interventions.
+ * A toolbar of fault actions beside the selected node, navigable with the arrow keys. It is placed
+ * so that it covers neither the node nor upcoming activity.
  */
 import type { ReactNode } from 'react';
 import { Ellipsis } from 'lucide-react';
@@ -19,27 +19,29 @@ import { INTERVENTIONS } from '../../state/player/interventions';
 export interface NodeToolbarProps {
   readonly node: NodeId;
   readonly scene: () => Scene | null;
-  /** Room it may use: the stage less an open panel. */
+  /** Available width: the stage minus any open panel. */
   readonly width: number;
-  /** Opened by key: its first button takes the focus. */
+  /** Focuses the first button. Set when the toolbar was opened by keyboard. */
   readonly focus: boolean;
-  /** `done`: something was done; else it was put away. */
+  /** Called after an action is chosen or the toolbar is dismissed. */
   readonly onClose: () => void;
-  /** Opens the menu of everything else that can be done to the node. */
+  /** Opens the menu with all other actions for the node. */
   readonly onMore: () => void;
 }
 
-/** The shapes a toolbar may take, the fullest first, and what each costs against it. */
+/**
+ * Toolbar layouts, from most to least informative. `handicap` is added to the cost of a placement.
+ */
 const SHAPES = [
   { name: 'is-column', handicap: 0 },
   { name: 'is-row', handicap: 60 },
   { name: 'is-icons', handicap: 160 },
 ] as const;
-/** On a narrow stage the bar may lie over the legend below it, px. */
+/** On a narrow stage the toolbar may extend this far over the legend below. */
 const BELOW_PX = 48;
 const NARROW_PX = 560;
 
-/** Gives the bar the shape and place that cover least. */
+/** Chooses the layout and position that cover the least of the scene. */
 function settle(bar: HTMLElement, scene: Scene, id: NodeId, width: number): void {
   if (!scene.nodes.some((one) => one.id === id)) return;
   const belongs = ofNode(scene, id);
@@ -65,7 +67,7 @@ function settle(bar: HTMLElement, scene: Scene, id: NodeId, width: number): void
   bar.style.visibility = 'visible';
 }
 
-/** Closes the bar when groups change: their nodes take other positions. */
+/** Closes the toolbar when the partition groups change, because the nodes then move. */
 function useLeftBehind(groups: readonly (readonly NodeId[])[], onClose: () => void): void {
   const now = groups.map((ids) => ids.join(' ')).join('|');
   const opened = useRef(now);

@@ -1,6 +1,6 @@
 /**
- * The stage: the living cluster. React mounts it once and adds what is words (legend, text twin,
- * toolbar, card); every moving thing is written by the frame loop through `Picture`.
+ * The stage: the animated view of the cluster. React mounts it once and renders the legend, toolbar
+ * and message card. The frame loop draws everything that moves through `StageRenderer`.
  */
 import type { CSSProperties, ReactNode } from 'react';
 import { Suspense, useEffect, useRef } from 'react';
@@ -34,7 +34,9 @@ import './overlays.css';
 export const loadActMenu = () => import('../actions/ActMenu');
 const ActMenu = lazyPart(async () => (await loadActMenu()).ActMenu);
 
-/** Exactly one node is in the tab order: the focused one, else the selected one, else the first. */
+/**
+ * Keeps exactly one node in the tab order: the focused node, else the selected one, else the first.
+ */
 function useRovingNode({ picture, told }: StageHandles, selected: NodeId | null): void {
   const app = useApp();
   const ids = useStore(told, ({ scene }) => scene?.nodes.map((node) => node.id).join(' ') ?? '');
@@ -52,7 +54,7 @@ function useRovingNode({ picture, told }: StageHandles, selected: NodeId | null)
     if (first !== undefined) set(first);
     const onFocus = (event: FocusEvent): void => {
       const id = nodeOf(event.target);
-      // Another stage may have a node of that name.
+      // In a comparison, another stage may have a node with the same ID.
       if (id === null || picture.current?.nodeElement(id) !== nodeElementOf(event.target)) return;
       set(id);
       if (app.stores.view.getState().zoom !== null) bringIntoSight(app, id);
@@ -67,7 +69,10 @@ interface KnifeLineProps {
   readonly gathered: readonly NodeId[];
 }
 
-/** What the knife would do: a hint, the gathered group, or the links the stroke crosses now. */
+/**
+ * Previews the Partition tool: a hint, the selected group of nodes, or the links that the stroke
+ * crosses.
+ */
 function KnifeLine({ stroke, gathered }: KnifeLineProps): ReactNode {
   const { t } = useTranslation();
   if (stroke === null || stroke.points.length < 2) {
@@ -90,13 +95,12 @@ function KnifeLine({ stroke, gathered }: KnifeLineProps): ReactNode {
   );
 }
 
-/** What the arrow keys do while they move a node. */
+/** Explains the arrow keys while a node is moved by keyboard. */
 function MoveLine({ node }: { readonly node: NodeId }): ReactNode {
   const { t } = useTranslation();
   return <p className="knife-line">{t('stage.moving', { node })}</p>;
 }
 
-/** What the hand that holds the knife, or the keys that move a node, would do. */
 function HandLine({ told }: Pick<StageHandles, 'told'>): ReactNode {
   const { stores } = useApp();
   const { tool, moving } = useStore(stores.tool);
@@ -112,7 +116,6 @@ function HandLine({ told }: Pick<StageHandles, 'told'>): ReactNode {
   );
 }
 
-/** The way back from a closer look. */
 function WholePicture(): ReactNode {
   const { stores } = useApp();
   const closer = useStore(stores.view, ({ zoom }) => zoom !== null);
@@ -124,7 +127,9 @@ function WholePicture(): ReactNode {
   );
 }
 
-/** What lies over the picture: the knife's line, the toolbar of a node, the card of a message. */
+/**
+ * The overlays on the stage: tool hints, the node toolbar, the action menu and the message card.
+ */
 function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   const { session, stores } = useApp();
   const { told, scene, toolbar, openToolbar, picture } = stage;
@@ -143,7 +148,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   useEffect(() => {
     if (subject !== null) openToolbar(null);
   }, [subject, openToolbar]);
-  // Another node, another message, another run: the menu was about something else.
+  // Close the action menu when another node or a message is selected.
   useEffect(() => {
     const open = stores.acts.getState().subject;
     const other = open?.of === 'node' && open.node !== selected;

@@ -1,4 +1,4 @@
-/** The legend under the stage. */
+/** Connects the legend below the stage to the current scene. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
@@ -6,11 +6,11 @@ import { Part } from '../../components/ErrorBoundary';
 import { Legend } from './Legend';
 import type { StageHandles } from './useStage';
 
-/** What is said of the picture in words, renewed a few times a second. */
+/** Rerenders a few times per second at most. */
 export function Words({ told, words }: Pick<StageHandles, 'told' | 'words'>): ReactNode {
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
-  // The marks of another algorithm have no words in this one.
+  // Ignore a scene left over from the previous algorithm, whose marks have no labels in this one.
   const scene = useStore(told, (now) => (now.algorithm === session.algorithm ? now.scene : null));
   return (
     <Part name="words">

@@ -1,7 +1,7 @@
 /**
- * The cluster in words, for those who do not see it and for when it cannot be drawn: where the run
- * stands, each node, what is on its way, which links are not as they were. Read from the run itself,
- * not from the picture. Never live: the caption alone speaks up.
+ * A text alternative to the stage, for screen readers and for when drawing fails. It describes the
+ * time, nodes, messages in flight and altered links, from the run and not from the scene. It is not
+ * a live region, because only the caption announces changes.
  */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
@@ -24,12 +24,12 @@ import { faceWords, nodeWords } from './words';
 
 addPageTexts(twinTexts);
 
-/** Lines of one kind; what is more is counted. */
+/** Maximum lines per list. The rest are summarized as a count. */
 const MOST = 40;
 
 interface Props {
   readonly seen?: boolean;
-  /** The cluster, where there are several. */
+  /** Names the cluster when several are shown. */
   readonly of?: string;
 }
 
@@ -76,7 +76,9 @@ export function TextTwin({ seen = false, of }: Props): ReactNode {
   );
 }
 
-/** What is on its way: story by name, routine by number, unless all is to be shown. */
+/**
+ * Lists the significant messages in flight and only counts the routine ones, unless `all` is set.
+ */
 function messagesTold(run: RunView, t: TFunction, all: boolean): readonly string[] {
   const held = run.world.holding.includes('messages');
   const flights = run.flights().filter(({ from, to }) => from !== to);
@@ -101,7 +103,7 @@ function messagesTold(run: RunView, t: TFunction, all: boolean): readonly string
   ];
 }
 
-/** Equal lines are one line with its number. */
+/** Merges identical lines into one line with a count. */
 function counted(lines: readonly string[], t: TFunction): readonly string[] {
   const times = new Map<string, number>();
   for (const line of lines) times.set(line, (times.get(line) ?? 0) + 1);
@@ -110,7 +112,10 @@ function counted(lines: readonly string[], t: TFunction): readonly string[] {
   );
 }
 
-/** What is cut, stopped or ruled otherwise; else that all is as it was. */
+/**
+ * Describes partitions, cut links, blocked message types and altered link settings, or says that
+ * all links are up.
+ */
 function linksTold(run: RunView, t: TFunction): readonly string[] {
   const { world } = run;
   const { links, everywhere, blocked } = networkRulesNow(run);

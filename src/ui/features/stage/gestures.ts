@@ -1,6 +1,6 @@
 /**
- * Listens to hands and keys on the stage: pointers, wheel, the other button, the keys of a focused node.
- * What they mean is decided by the pointer machine, zoomGestures and moveGestures.
+ * Attaches the stage's DOM listeners for pointers, the wheel, the context menu and keys on a
+ * focused node. The pointer state machine and the zoom and move handlers interpret the events.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Point } from '../../../scene/types';
@@ -15,7 +15,7 @@ import { pointerOf } from './stageGestures';
 import type { StageHandles } from './useStage';
 import { wheel } from '../../state/actions/zoomGestures';
 
-/** A finger that rests so long opens the menu, wall ms. */
+/** A touch held for this long opens the action menu. */
 const LONG_PRESS_MS = 500;
 
 const ARROWS: { readonly [key: string]: number } = {
@@ -25,24 +25,26 @@ const ARROWS: { readonly [key: string]: number } = {
   ArrowUp: -1,
 };
 
-/** What stands for a node, around a focused or clicked element. */
+/** Returns the node's SVG element that contains `target`. */
 export function nodeElementOf(target: EventTarget | null): Element | null {
   return target instanceof Element ? target.closest('[data-node]') : null;
 }
 
-/** The node a focused or clicked element belongs to. */
+/** Returns the ID of the node that contains `target`. */
 export function nodeOf(target: EventTarget | null): NodeId | null {
   return nodeElementOf(target)?.getAttribute('data-node') ?? null;
 }
 
-/** Where a pointer is, in units of the scene. */
 function pointOf(event: MouseEvent, svg: SVGSVGElement): Point {
   const at = new DOMPoint(event.clientX, event.clientY);
   const { x, y } = at.matrixTransform(svg.getScreenCTM()?.inverse());
   return { x, y };
 }
 
-/** Keys on a focused node: arrows move between nodes or move this one, Enter opens its toolbar. */
+/**
+ * On a focused node, the arrow keys move focus (or the node itself in move mode), and Enter opens
+ * the toolbar.
+ */
 function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
   const node = nodeOf(event.target);
   if (node === null || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -71,7 +73,7 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
   }
 }
 
-/** Pointers, one or two of them, and the finger that rests. */
+/** Handles one or two pointers, and long presses. */
 function listenToPointers(
   stores: Stores,
   svg: SVGSVGElement,
@@ -117,7 +119,7 @@ function listenToPointers(
   stop.addEventListener('abort', () => window.clearTimeout(resting));
 }
 
-/** Hears hands and keys on the stage; returns what stops that. */
+/** Returns a function that removes the listeners. */
 export function listen(app: App, svg: SVGSVGElement, stage: StageHandles): () => void {
   const pointer = pointerOf(app, stage.gestures);
   const stop = new AbortController();
@@ -129,7 +131,8 @@ export function listen(app: App, svg: SVGSVGElement, stage: StageHandles): () =>
     (event) => {
       event.preventDefault();
       const node = nodeOf(event.target);
-      // The key for menus reports no button; a finger's long press comes while it is down.
+      // The context menu key reports no mouse button. A long press fires this event while the
+      // pointer is still down.
       if (event.button !== 2 && !pointer.busy && node !== null) {
         selectNode(app.stores.selection, node);
         stage.openToolbar(null);
@@ -149,7 +152,7 @@ export function listen(app: App, svg: SVGSVGElement, stage: StageHandles): () =>
     },
     { signal, passive: false },
   );
-  // Escape during a stroke or a drag puts it away, before any other Escape is heard.
+  // Escape cancels a stroke or drag. Use the capture phase to run before other Escape handlers.
   window.addEventListener(
     'keydown',
     (event) => {

@@ -1,6 +1,5 @@
 /**
- * What stands under the stage: it explains every mark of the picture, and all of it fits the two lines of a
- * desktop, in the states that everyone comes through.
+ * Tests that in common states the legend explains every mark and fits on two lines on a desktop.
  */
 import { describe, expect, it } from 'vitest';
 import { legendOf } from '../../../scene/legend';
@@ -17,14 +16,16 @@ import { legendTexts } from '../../../i18n/en/legend';
 import { isWhole } from '../../../lib/testing/amount';
 
 const TEXT_PX = 14;
-/** Drawing, the gap to its words, the gap to the next entry, px. */
+/** Widths of the icon, the gap before its label and the gap between entries. */
 const DRAWING = 28;
 const GAP = 4;
 const BETWEEN = 12;
-/** The page at 1280 px less its margins. */
+/** A 1280 px page minus its margins. */
 const DESK = 1280 - 48;
 
-/** They come last and explain themselves: where an election, a tear and a cut meet, these may be cut off. */
+/**
+ * These entries come last and are self-explanatory, so they may be hidden when the legend is full.
+ */
 const PLAIN: readonly string[] = ['asking', 'waiting', 'crashed', 'paused', 'routine', 'tick'];
 
 const CRASH: Command = { atMs: 2000, do: 'crash', node: 'leader' };
@@ -34,7 +35,6 @@ const HOLD: Command = { atMs: 2000, do: 'pause', node: 'any' };
 
 const texts: { readonly [key: string]: string } = legendTexts;
 
-/** What the page writes beside a mark. */
 function wordsOf(key: LegendKey, scene: Scene, algorithm: Algorithm): string {
   const page: SceneView['words'] = (id, values = {}) =>
     fill(texts[`${id}_${algorithm.mandate}`] ?? texts[id] ?? '', values);
@@ -47,7 +47,7 @@ function wordsOf(key: LegendKey, scene: Scene, algorithm: Algorithm): string {
   );
 }
 
-/** Every mark that is drawn, by the key that explains it. */
+/** Returns the legend key of every mark in the scene. */
 function marksOf(scene: Scene): Set<string> {
   const marks = new Set<string>();
   for (const node of scene.nodes) {
@@ -72,7 +72,7 @@ function marksOf(scene: Scene): Set<string> {
     if (label?.cells) marks.add('cells');
   }
   for (const { form, shape, word } of scene.messages) {
-    // A pill with its word on it may be left to explain itself.
+    // A pill that shows its message name needs no legend entry.
     if (form !== 'pill' || word !== '') marks.add(form === 'tick' ? 'tick' : shape);
   }
   for (const { kind } of scene.breaks) marks.add(kind === 'loss' ? 'lost' : 'broken');

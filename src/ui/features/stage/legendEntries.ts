@@ -1,6 +1,6 @@
 /**
- * Which entries the line under the stage shows: at rest those of the picture; while the run plays, what
- * has gone keeps its place for a while. Not which marks there are: that is the scene's to say.
+ * Chooses the legend's entries. When paused they match the scene exactly. During playback, entries
+ * linger for a while after their marks disappear.
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
@@ -9,17 +9,17 @@ import { NEWS, entriesAtRest } from '../../../scene/legend';
 import type { LegendKey } from '../../../scene/legendKey';
 import { useApp } from '../../state/context/app';
 
-/** How long an entry stands in the line although its mark has gone, wall ms. */
+/** How long an entry stays after its mark has disappeared, in wall-clock time. */
 const STAYS_MS = 4000;
 
 interface Seen extends LegendEntry {
-  /** When its mark was last in the picture, wall ms. */
+  /** Wall-clock time at which the mark was last visible. */
   readonly seenMs: number;
 }
 
 /**
- * What is told while the run plays: first the news, as long as it is true; of the rest, what was there stays where it is
- * and what is new comes at the end.
+ * Orders entries during playback. Urgent entries come first and never linger. Other entries keep
+ * their position, and new ones are appended.
  */
 export function staying(told: readonly Seen[], of: Explained, nowMs: number): readonly Seen[] {
   const keys = of.legend;
@@ -32,7 +32,7 @@ export function staying(told: readonly Seen[], of: Explained, nowMs: number): re
   return [...news.map(seen), ...kept, ...added.map(seen)];
 }
 
-/** The entries to show: at rest those of the picture, in its order. */
+/** When paused, returns the scene's entries in the scene's order. */
 export function useEntries(of: Explained): readonly LegendEntry[] {
   const { stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);

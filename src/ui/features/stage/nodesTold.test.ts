@@ -1,6 +1,6 @@
 /**
- * Shows that the words and the picture say the same of every node, at many instants of an eventful run,
- * although they are read from the run on two ways.
+ * Tests that node descriptions built from the world match the ones built from the scene, throughout
+ * an eventful run.
  */
 import { describe, expect, it } from 'vitest';
 import type { TFunction } from 'i18next';
@@ -9,13 +9,13 @@ import { EVENTFUL, sessionOf, viewOf } from '../../../scene/testing/runs';
 import { nodesTold } from './nodesTold';
 import { nodeWords, toldOf } from './words';
 
-/** Texts as their key with its values. */
+/** A fake translator that returns the key and its values. */
 const t = ((key: string, values?: object) =>
   values === undefined ? key : `${key} ${JSON.stringify(values)}`) as unknown as TFunction;
 
 for (const algorithm of ['raft', 'bully']) {
-  describe(`the words of ${algorithm}`, () => {
-    it('agree with the picture at every instant', async () => {
+  describe(`node descriptions for ${algorithm}`, () => {
+    it("match the scene throughout the run", async () => {
       const session = await sessionOf({ ...EVENTFUL, algorithm });
       const view = viewOf();
       session.seekUs(3_500_000);

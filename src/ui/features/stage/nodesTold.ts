@@ -1,6 +1,6 @@
 /**
- * What is to be said of each node at the playhead, read from the world: the facts that the painter turns
- * into marks, without the picture. The text twin speaks from these.
+ * Summarizes each node at the playhead for the stage's text alternative. It reads the world
+ * directly, so that it works without a scene.
  */
 import type { NodeView } from '../../../engine/protocol';
 import { isWiped } from '../../../scene/nodeMarks';

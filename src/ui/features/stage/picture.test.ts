@@ -1,4 +1,6 @@
-/** The glide: starts when groups change, lasts 400 ms of wall time, and is left out on request. */
+/**
+ * Tests that nodes glide for 400 ms when the partition groups change, unless reduced motion is on.
+ */
 import { describe, expect, it } from 'vitest';
 import { FakeElement } from '../../../render/testing/fakeSvg';
 import { sessionOf, viewOf } from '../../../scene/testing/runs';
@@ -25,8 +27,8 @@ async function stage(stepsInstead: boolean) {
   return { session, picture, view, seatOf };
 }
 
-describe('Picture', () => {
-  it('glides to new seats and back, and then rests', async () => {
+describe("StageRenderer", () => {
+  it("glides nodes to new positions and back, then stops animating", async () => {
     const { session, picture, view, seatOf } = await stage(false);
     session.seekUs(50_000);
     expect(picture.paint(session, view, 0)).toBe(false);
@@ -46,7 +48,7 @@ describe('Picture', () => {
     expect(seatOf('n3')).toEqual(home);
   });
 
-  it('turns round from where it is when healed half way', async () => {
+  it("reverses from the current position when the partition heals mid-glide", async () => {
     const { session, picture, view, seatOf } = await stage(false);
     session.seekUs(50_000);
     picture.paint(session, view, 0);
@@ -59,7 +61,7 @@ describe('Picture', () => {
     expect(seatOf('n3').x).toBeCloseTo(half.x);
   });
 
-  it('steps where motion is unwanted', async () => {
+  it("moves nodes instantly with reduced motion", async () => {
     const { session, picture, view, seatOf } = await stage(true);
     session.seekUs(50_000);
     picture.paint(session, view, 0);

@@ -1,6 +1,6 @@
 /**
- * The stage between React and the painter: every frame it reads the run and the view, builds the scene
- * and paints it. Holds what belongs to wall time only: the glide to new positions. No React in here.
+ * Builds and paints the stage's scene on every frame, independently of React. Its only animation
+ * state is the wall-clock glide of nodes to new positions.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Maker } from '../../../render/elements';
@@ -11,17 +11,17 @@ import type { Positions } from '../../../scene/positions';
 import type { NodeMark, Point, Scene, SceneView } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 
-/** How long nodes glide to new positions, wall ms. */
+/** Wall-clock duration of the animation that moves nodes to new positions. */
 export const GLIDE_MS = 400;
 
-/** Everything of the view but the glide, which this object owns. */
+/** The scene view without `glide`, which the renderer manages itself. */
 export type View = Omit<SceneView, 'glide'>;
 
 function eased(share: number): number {
   return share < 0.5 ? 4 * share * share * share : 1 - 4 * (1 - share) * (1 - share) * (1 - share);
 }
 
-/** Which nodes share a group: what a glide answers to. */
+/** Identifies the current partition groups. A change starts a glide. */
 function groupsKey(run: RunView): string {
   return run.world.groups.map((ids) => ids.join(' ')).join('|');
 }
@@ -29,7 +29,7 @@ function groupsKey(run: RunView): string {
 export class Picture {
   private readonly painter: SvgPainter;
   private readonly memory = createSceneMemory();
-  /** The scene last painted; null before the first frame. */
+  /** The last painted scene, or null before the first frame. */
   scene: Scene | null = null;
   private plan: Positions | null = null;
   private groups = '';
@@ -45,7 +45,7 @@ export class Picture {
     this.painter = new SvgPainter(svg, make, describe);
   }
 
-  /** Paints one frame; true while something of its own still moves. */
+  /** Paints one frame. Returns true while a glide is in progress. */
   paint(run: RunView, view: View, wallMs: number): boolean {
     if (view.width <= 0 || view.height <= 0) return false;
     const glide = this.glideAt(run, { ...view, glide: null }, wallMs);
@@ -58,7 +58,7 @@ export class Picture {
     return this.painter.nodeElement(id);
   }
 
-  /** Starts a glide when groups changed, and says how far it is. */
+  /** Starts a glide if the partition groups have changed, and returns its progress. */
   private glideAt(run: RunView, view: SceneView, wallMs: number): SceneView['glide'] {
     const plan = positionsOf(run, view, this.memory);
     const groups = groupsKey(run);
@@ -81,7 +81,7 @@ export class Picture {
     return { from: this.glide.from, progress: eased(Math.max(0, share)) };
   }
 
-  /** Where nodes of a plan stand at this moment of wall time. */
+  /** Returns the node positions at `wallMs`, taking a running glide into account. */
   private where(plan: Positions, wallMs: number): ReadonlyMap<NodeId, Point> {
     if (this.glide === null) return plan.positions;
     const progress = eased(Math.min(1, (wallMs - this.glide.startMs) / GLIDE_MS));

@@ -1,6 +1,6 @@
 /**
- * The pointer machine: what is a click, a drag, a pan, a pinch, a long press, a stroke, and that each of
- * them can be put away.
+ * Tests how the pointer state machine recognizes and cancels clicks, drags, pans, pinches, long
+ * presses and strokes.
  */
 import { describe, expect, it } from 'vitest';
 import { buildScene } from '../../../scene/buildScene';
@@ -44,7 +44,7 @@ async function machine(pans = false) {
 }
 
 describe('one pointer', () => {
-  it('selects with a click that trembles less than six pixels', async () => {
+  it("treats movement under six pixels as a click", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, MOUSE);
     made.move(1, { x: at.x + 5, y: at.y });
@@ -52,7 +52,7 @@ describe('one pointer', () => {
     expect(said).toEqual(['click n1']);
   });
 
-  it('drags from six pixels on, leaves the node there, and does not select', async () => {
+  it("drags a node after six pixels and drops it without selecting it", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, MOUSE);
     made.move(1, { x: at.x + 6, y: at.y });
@@ -65,7 +65,7 @@ describe('one pointer', () => {
     ]);
   });
 
-  it('lets a finger tremble more than a mouse', async () => {
+  it("allows more jitter for touch than for a mouse", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, FINGER);
     made.move(1, { x: at.x + 9, y: at.y });
@@ -73,7 +73,7 @@ describe('one pointer', () => {
     expect(said).toEqual(['tap n1']);
   });
 
-  it('gives a finger the nearest node, whatever flies beside it', async () => {
+  it("prefers the nearest node over a nearby message for touch", async () => {
     const { made, said, scene } = await machine();
     const node = scene.nodes[0]!;
     const link = scene.links.find(({ a, b }) => a === node.id || b === node.id)!;
@@ -90,7 +90,7 @@ describe('one pointer', () => {
     expect(said).toEqual([`tap ${node.id}`, 'click message 7']);
   });
 
-  it('puts a dragged node back on Escape', async () => {
+  it("restores a dragged node on Escape", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, MOUSE);
     made.move(1, { x: at.x + 30, y: at.y });
@@ -100,7 +100,7 @@ describe('one pointer', () => {
     expect(made.abort()).toBe(false);
   });
 
-  it('neither cuts nor pans the ground of the whole picture, and does not deselect by a drag', async () => {
+  it("ignores a background drag when not zoomed in", async () => {
     const { made, said } = await machine();
     made.down(1, GROUND, MOUSE);
     made.move(1, { x: 400, y: 400 });
@@ -111,7 +111,7 @@ describe('one pointer', () => {
     expect(said).toEqual(['click ground']);
   });
 
-  it('pans the ground of a closer look by the way of the hand', async () => {
+  it("pans by the pointer's movement when zoomed in", async () => {
     const { made, said } = await machine(true);
     made.down(1, GROUND, MOUSE);
     made.move(1, { x: 13, y: 10 });
@@ -121,7 +121,7 @@ describe('one pointer', () => {
     expect(said).toEqual(['pan 10 5', 'pan 1 0']);
   });
 
-  it('opens a link where nothing else lies, and says where it would', async () => {
+  it("hits a link where nothing covers it, for both click and hover", async () => {
     const { made, said, scene } = await machine();
     const link = scene.links[0]!;
     const at = {
@@ -136,8 +136,8 @@ describe('one pointer', () => {
   });
 });
 
-describe('the menu', () => {
-  it('opens by a finger that rests, once, and nothing more happens when it is lifted', async () => {
+describe("the action menu", () => {
+  it("opens once on a long press and ignores the rest of the gesture", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, FINGER);
     expect(made.waits).toBe(true);
@@ -149,7 +149,7 @@ describe('the menu', () => {
     expect(made.busy).toBe(false);
   });
 
-  it('does not open for a finger that went on', async () => {
+  it("does not open if the touch has moved", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, FINGER);
     made.move(1, { x: at.x + 40, y: at.y });
@@ -159,7 +159,7 @@ describe('the menu', () => {
     expect(said).toEqual([`move n1 ${at.x + 40} ${at.y}`, 'drop']);
   });
 
-  it('opens by the other button, but not in the middle of something', async () => {
+  it("opens on right click, but not during another gesture", async () => {
     const { made, said, at } = await machine();
     made.menuAt(at);
     expect(said).toEqual(['menu n1']);
@@ -170,7 +170,7 @@ describe('the menu', () => {
 });
 
 describe('two fingers', () => {
-  it('pinch from where they are, whatever lies under them, and select nothing', async () => {
+  it("pinch over any target without selecting it", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, FINGER);
     made.down(2, { x: at.x + 100, y: at.y }, FINGER);
@@ -181,7 +181,7 @@ describe('two fingers', () => {
     expect(made.busy).toBe(false);
   });
 
-  it('put back what the first of them had begun', async () => {
+  it("cancel the gesture that the first finger started", async () => {
     const { made, said, at } = await machine();
     made.down(1, at, FINGER);
     made.move(1, { x: at.x + 20, y: at.y });
@@ -195,7 +195,7 @@ describe('two fingers', () => {
     expect(knife.said).toEqual(['stroke 1', 'away']);
   });
 
-  it('go on as one that pans when the other is lifted', async () => {
+  it("continue as a pan when one is lifted", async () => {
     const { made, said } = await machine(true);
     made.down(1, { x: 100, y: 100 }, FINGER);
     made.down(2, { x: 200, y: 100 }, FINGER);
@@ -206,8 +206,8 @@ describe('two fingers', () => {
   });
 });
 
-describe('the knife', () => {
-  it('cuts once', async () => {
+describe("the Partition tool", () => {
+  it("applies a stroke once, on release", async () => {
     const { made, said } = await machine();
     made.down(1, GROUND, KNIFE);
     made.move(1, { x: 11, y: 10 });
@@ -217,7 +217,7 @@ describe('the knife', () => {
     expect(made.busy).toBe(false);
   });
 
-  it('is put away without a cut', async () => {
+  it("cancels a stroke without cutting any link", async () => {
     const { made, said } = await machine();
     made.down(1, GROUND, KNIFE);
     made.move(1, { x: 100, y: 10 });

@@ -1,7 +1,7 @@
 /**
- * What hands do on the stage, as a small machine: press, move, release of one pointer or two become a
- * click, a drag of a node, a pan, a pinch, a stroke of the knife, a long press. It touches neither the
- * page nor the session and knows no clock; `StageHands` does what it says.
+ * A state machine that turns the events of one or two pointers into a click, node drag, pan, pinch,
+ * partition stroke or long press. It has no access to the DOM, the session or a clock, and reports
+ * gestures to `StageGestureHandlers`.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { freeRadius, linkAt, messageAt, NODE_REACH, nodeAt, onDisc } from '../../../scene/hit';
@@ -9,40 +9,42 @@ import { distance } from '../../../scene/geometry';
 import type { Point, Scene } from '../../../scene/types';
 import type { Pair } from '../../state/actions/zoomGestures';
 
-/** A pointer that moves less than this only selects, px. A finger trembles more than a mouse. */
+/**
+ * Movement below this threshold is a click. Touch is less steady than a mouse, so its threshold is
+ * larger.
+ */
 export const DRAG_PX = 6;
 export const TOUCH_DRAG_PX = 10;
-/** Points of a stroke are at least so far apart, px. */
+/** Minimum distance between consecutive points of a stroke. */
 const STROKE_STEP_PX = 4;
 
-/** What lies under a point: the topmost of what can be pressed. */
+/** The topmost clickable item at a point. */
 export type Under =
   | { readonly of: 'node'; readonly node: NodeId }
   | { readonly of: 'message'; readonly sent: number }
   | { readonly of: 'link'; readonly a: NodeId; readonly b: NodeId }
   | { readonly of: 'ground' };
 
-/** What the machine asks for. */
+/** The callbacks through which the state machine reports gestures. */
 export interface StageGestures {
   readonly scene: () => Scene | null;
   /** A click or a tap. */
   readonly press: (what: Under, at: Point, touch: boolean) => void;
-  /** A long press, or the other button: everything that can be done to it. */
+  /** A long press or right click, which opens the target's action menu. */
   readonly menu: (what: Under, at: Point) => void;
   readonly moveNode: (node: NodeId, to: Point) => void;
-  /** The drag is over. `stays`: the node is left where it is; else it goes back. */
+  /** Ends a node drag. If `stays` is false, the node returns to where it started. */
   readonly dropNode: (stays: boolean) => void;
-  /** True if the ground can be dragged: only while less than the whole picture is shown. */
+  /** True if the background can be dragged, which is only the case while zoomed in. */
   readonly pans: () => boolean;
   readonly pan: (dx: number, dy: number) => void;
   readonly pinch: (from: Pair, to: Pair) => void;
-  /** The stroke so far; null: it was put away. */
+  /** Reports the partition stroke so far, or null when it ends. */
   readonly stroke: (points: readonly Point[] | null) => void;
-  /** The stroke is finished. */
+  /** Applies a completed partition stroke. */
   readonly cut: (points: readonly Point[]) => void;
 }
 
-/** How a pointer comes down. */
 export interface Down {
   readonly knife: boolean;
   readonly touch: boolean;
@@ -60,13 +62,16 @@ type State =
   | { readonly at: 'panning'; readonly last: Point }
   | { readonly at: 'pinching' }
   | { readonly at: 'cutting'; readonly points: readonly Point[] }
-  /** What was begun is over; the pointer is still down. */
+  /** The gesture has ended, but the pointer is still down. */
   | { readonly at: 'spent' };
 
-/** Of the room between two nodes that are close, so much is theirs under a finger; the rest is the messages'. */
+/**
+ * The fraction of the free space around a crowded node that counts as a touch on the node. The rest
+ * is left for messages.
+ */
 const SHARE_OF_FINGER = 0.75;
 
-/** The nearest node, if a finger there means it: a finger hits what is near. */
+/** Returns the nearest node if it is within touch reach. */
 function nodeUnderFinger(scene: Scene, point: Point): NodeId | null {
   const node = scene.nodes.find(({ id }) => id === nodeAt(scene, point));
   if (node === undefined) return null;
@@ -76,8 +81,8 @@ function nodeUnderFinger(scene: Scene, point: Point): NodeId | null {
 }
 
 /**
- * What a pointer at this point would meet. Discs come first, then messages, nodes, links; for a finger the
- * nearest node comes before what flies about it.
+ * Hit priority is node disc, message, the area around a node, then link. For touch, a nearby node
+ * takes priority over messages.
  */
 export function under(scene: Scene | null, point: Point, touch = false): Under {
   if (scene === null) return { of: 'ground' };
@@ -101,7 +106,7 @@ export class PointerMachine {
     return this.state.at !== 'rest';
   }
 
-  /** True while a long press may still become one. */
+  /** True while the current touch can still become a long press. */
   get waits(): boolean {
     return this.state.at === 'pressed' && this.state.touch;
   }
@@ -110,7 +115,7 @@ export class PointerMachine {
     this.fingers = [...this.fingers.filter((finger) => finger.id !== id), { id, at: point }];
     if (this.fingers.length > 2) return;
     if (this.fingers.length === 2) {
-      // A second finger: whatever the first began was no more than the beginning of this.
+      // A second pointer starts a pinch and cancels whatever the first one began.
       this.letGo();
       this.state = { at: 'pinching' };
     } else if (knife) {
@@ -144,7 +149,7 @@ export class PointerMachine {
     const { state } = this;
     const [other] = this.fingers;
     if (other !== undefined) {
-      // One finger of two was lifted: the other one goes on shifting the picture.
+      // When one finger of a pinch is lifted, the other continues as a pan.
       if (state.at === 'pinching' && this.fingers.length === 1) {
         this.state = this.hands.pans() ? { at: 'panning', last: other.at } : { at: 'spent' };
       }
@@ -159,7 +164,7 @@ export class PointerMachine {
     }
   }
 
-  /** The pointer has rested where it came down: a long press. */
+  /** Called when the pointer has stayed in place long enough. */
   held(): void {
     const { state } = this;
     if (state.at !== 'pressed') return;
@@ -167,18 +172,23 @@ export class PointerMachine {
     this.hands.menu(state.on, state.start);
   }
 
-  /** The other button, or the key for menus. */
+  /** Handles a right click or the context menu key. */
   menuAt(point: Point): void {
     if (this.busy) return;
     this.hands.menu(under(this.hands.scene(), point), point);
   }
 
-  /** What a press here would meet: for the shape of the pointer, and the name of a node in a crowd. */
+  /**
+   * Returns what a click here would hit. Used for the cursor, and for labeling the hovered node in
+   * a large cluster.
+   */
   over(point: Point): Under {
     return under(this.hands.scene(), point);
   }
 
-  /** Escape, a lost pointer: nothing is done. True if there was something to put away. */
+  /**
+   * Cancels the gesture after Escape or a lost pointer. Returns true if a gesture was in progress.
+   */
   abort(): boolean {
     const { at } = this.state;
     this.letGo();
@@ -187,13 +197,13 @@ export class PointerMachine {
     return at !== 'rest';
   }
 
-  /** Ends what is under way as if it had not been begun. */
+  /** Undoes the effects of the current gesture. */
   private letGo(): void {
     if (this.state.at === 'cutting') this.hands.stroke(null);
     if (this.state.at === 'dragging') this.hands.dropNode(false);
   }
 
-  /** A press that has moved far enough becomes a drag, a pan, or nothing. */
+  /** A press that has moved past the threshold becomes a drag or a pan, or is discarded. */
   private begin(state: Extract<State, { at: 'pressed' }>, point: Point): void {
     const { start, on, touch } = state;
     if (distance(start, point) < (touch ? TOUCH_DRAG_PX : DRAG_PX)) return;

@@ -1,6 +1,6 @@
 /**
- * What the page does with each gesture on the stage: selects, opens toolbars, cards and menus, positions
- * nodes, cuts. The gestures themselves are the pointer machine's.
+ * The app's response to each stage gesture: selecting, opening toolbars, cards and menus, moving
+ * nodes and partitioning the network.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { deedOf, strokeMark } from '../../../scene/stroke';
@@ -17,16 +17,15 @@ import { PointerMachine } from './pointer';
 import { EDGE_MARGIN } from '../../state/actions/moveGestures';
 import { closeIn, needsCloser, pan, pinch } from '../../state/actions/zoomGestures';
 
-/** Up to so many nodes a finger meets each at once. */
+/** With more nodes than this, an ambiguous tap zooms in instead of selecting. */
 const EASY_FOR_A_FINGER = 15;
 
-/** The node whose toolbar is open, and whether a key opened it. */
+/** The node whose toolbar is open, and whether it was opened by keyboard. */
 export interface OpenToolbar {
   readonly node: NodeId;
   readonly byKey: boolean;
 }
 
-/** What the gestures need of the stage. */
 export interface GesturesPort {
   readonly size: () => Pick<SceneView, 'width' | 'height' | 'reserveRight'>;
   readonly scene: () => Scene | null;
@@ -34,7 +33,7 @@ export interface GesturesPort {
   readonly stroke: (points: readonly Point[] | null) => void;
 }
 
-/** Cuts what the stroke crosses and returns to the hand. */
+/** Cuts the links that the stroke crosses and turns the Partition tool off. */
 function finishStroke(
   { session, controls, stores }: App,
   scene: Scene | null,
@@ -48,7 +47,10 @@ function finishStroke(
   controls.act(deed);
 }
 
-/** Opens what belongs to the thing: a toolbar or card, or (`whole`) everything that can be done to it. */
+/**
+ * Returns a handler that opens the target's toolbar or card, or its action menu if `fullMenu` is
+ * set.
+ */
 function opening(app: App, { openToolbar }: GesturesPort) {
   return (what: Under, at: Point, whole: boolean): void => {
     openToolbar(null);
@@ -78,12 +80,12 @@ function opening(app: App, { openToolbar }: GesturesPort) {
   };
 }
 
-/** The part of the gestures that changes how the cluster is looked at. */
+/** Handlers for the gestures that only change the view: moving nodes, panning and pinching. */
 function looking(
   app: App,
   port: GesturesPort,
 ): Pick<StageGestures, 'moveNode' | 'dropNode' | 'pans' | 'pan' | 'pinch'> {
-  /** Positions before the drag under way; null while there is none. */
+  /** Node positions before the current drag, or null if no drag is in progress. */
   let before: SceneView['positions'] | null = null;
   const away = (): void => {
     port.openToolbar(null);
@@ -113,7 +115,6 @@ function looking(
   };
 }
 
-/** The pointer machine of a stage, told what the page does with its gestures. */
 export function pointerOf(app: App, port: GesturesPort): PointerMachine {
   const open = opening(app, port);
   return new PointerMachine({

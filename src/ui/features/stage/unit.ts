@@ -1,23 +1,31 @@
 /**
- * How large the stage is drawn: CSS px per unit of the scene. 1 as a rule; more in present mode and where
- * a person has asked the browser for larger text. The scene is laid out in its own units and the picture
- * is magnified as a whole, so every size and every gap keeps its proportion.
+ * The stage's scale, in CSS px per scene unit. It is normally 1, and larger in presentation mode or
+ * with an enlarged browser font. The whole scene is scaled at once, so all proportions are kept.
  */
 import { pageStore } from '../../state/stores/pageStore';
 import { textScale } from '../../lib/pageWidth';
 
-/** look.md, present mode: pills of 14 become 22 px, names of 18 become 28. */
+/**
+ * From look.md: in presentation mode, pill text grows from 14 to 22 px, and node names from 18 to
+ * 28 px.
+ */
 export const PRESENT_UNIT = 22 / 14;
 
-/** A screen larger than this is not nearer to the last row: what it shows grows with it. */
+/**
+ * Above this screen size the content scales up, because more pixels do not make it more readable
+ * from the back row.
+ */
 const ROOM_PX = [1600, 900] as const;
 
-/** How many times larger than usual everything is in present mode, because of the screen alone. */
+/** Returns the extra magnification in presentation mode that is due to the screen size. */
 export function roomScale(): number {
   return Math.max(1, Math.min(window.innerWidth / ROOM_PX[0], window.innerHeight / ROOM_PX[1]));
 }
 
-/** A narrower stage, as beside a lesson, has smaller letters, so that the nodes keep their size. Down to this share. */
+/**
+ * A stage narrower than this, as beside a lesson, uses smaller text so that the nodes keep their
+ * size, down to `MIN_NARROW_SCALE`.
+ */
 const NARROW_PX = 760;
 const NARROW_LEAST = 0.75;
 
@@ -27,7 +35,10 @@ function presentUnit(widthPx: number): number {
   return PRESENT_UNIT * scale * Math.min(1, Math.max(NARROW_LEAST, share));
 }
 
-/** CSS px per unit of a stage of that width, now. Larger text magnifies; smaller text never shrinks the picture. */
+/**
+ * Returns CSS px per scene unit. A larger browser font magnifies the stage, but a smaller one never
+ * shrinks it.
+ */
 export function stageUnit(widthPx: number): number {
   return Math.max(pageStore.getState().present ? presentUnit(widthPx) : 1, textScale());
 }

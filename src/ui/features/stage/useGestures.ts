@@ -1,4 +1,4 @@
-/** Hears hands and keys on the stage for as long as it is mounted. */
+/** Listens for pointer and keyboard input on the stage while it is mounted. */
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useApp } from '../../state/context/app';

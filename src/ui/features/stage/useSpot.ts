@@ -1,10 +1,10 @@
-/** The name that the caption speaks of, marked in the picture. */
+/** Highlights the label of the node that the caption refers to. */
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useApp } from '../../state/context/app';
 import type { StageHandles } from './useStage';
 
-/** Marks the name of the node that the caption speaks of; no business of React's. */
+/** Updates the DOM directly, because React does not render the labels. */
 export function useSpot(svg: RefObject<SVGSVGElement | null>, { told }: StageHandles): void {
   const { stores } = useApp();
   useEffect(() => {

@@ -1,6 +1,6 @@
 /**
- * Wires the stage to the page: size, stores, the frame loop, pointer and keys. Everything that moves
- * goes past React; React hears of the scene a few times a second at most.
+ * Connects the stage to its size, the stores, the frame loop and user input. Animation bypasses
+ * React, which receives the scene a few times per second at most.
  */
 import type { RefObject } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -25,44 +25,52 @@ import { stageUnit } from './unit';
 import { faceWords, nodeWords, toldOf } from './words';
 import { bringIntoSight, fitLook } from '../../state/actions/zoomGestures';
 
-/** The panel lies over this much of the right side, on screens at least this wide. */
+/**
+ * The panel covers this much of the stage's right side, on screens at least `PANEL_BREAKPOINT_PX`
+ * wide.
+ */
 const PANEL_PX = 360;
 const PANEL_FROM_PX = 900;
-/** React hears of the scene at most this often, wall ms. */
+/** Minimum wall-clock time between scene updates to React. */
 const TELL_MS = 250;
-/** The same while a stroke is drawn: its count follows the hand. */
+/**
+ * A shorter interval while a partition stroke is drawn, so that its link count keeps up with the
+ * pointer.
+ */
 const TELL_STROKE_MS = 60;
 
-/** What React knows of the picture: a scene up to a quarter of a second old. */
+/** React's throttled snapshot of the stage. The scene can be up to 250 ms old. */
 export interface StageState {
   readonly scene: Scene | null;
-  /** Whose scene it is: for a moment that may be the one before. */
+  /** The algorithm that produced `scene`. Briefly stale after the algorithm changes. */
   readonly algorithm: Algorithm | null;
   readonly width: number;
-  /** CSS px per unit of the scene. */
+  /** CSS px per scene unit. */
   readonly unit: number;
 }
 
 export interface StageHandles {
-  /** Read by narrow selectors in small components, so that playing re-renders words and no picture. */
+  /**
+   * Read this with narrow selectors in small components, so that playback rerenders as little as
+   * possible.
+   */
   readonly told: StoreApi<StageState>;
-  /** The scene last painted. */
+  /** Returns the last painted scene. */
   readonly scene: () => Scene | null;
   readonly toolbar: OpenToolbar | null;
   readonly openToolbar: (open: OpenToolbar | null) => void;
-  /** Puts toolbar and menu away: what they belong to is about to move. */
+  /** Closes the toolbar and action menu before their anchor moves. */
   readonly away: () => void;
-  /** Says which node the pointer is on: a crowd writes its name. */
+  /** Sets the hovered node, whose label is then shown even in a large cluster. */
   readonly hover: (node: NodeId | null) => void;
   readonly picture: RefObject<Picture | null>;
-  /** What gestures need of the stage. */
   readonly gestures: GesturesPort;
   readonly words: SceneView['words'];
 }
 
-/** What changes between frames besides the stores: plain fields, no React. */
+/** State that changes between frames without going through React or a store. */
 interface Loose {
-  /** Size of the stage in units of the scene, and CSS px per unit. */
+  /** The stage size in scene units. `unit` is CSS px per scene unit. */
   width: number;
   height: number;
   unit: number;
@@ -71,7 +79,10 @@ interface Loose {
   toldMs: number;
 }
 
-/** What stays free for the panel, so that opening it moves no node; there is none in present mode, a comparison, a frame. */
+/**
+ * Returns the width kept free so that opening the panel moves no nodes. Zero in presentation mode,
+ * comparisons and embeds.
+ */
 export function reserveOf(width: number): number {
   const { present, framed } = pageStore.getState();
   const hasPanel = besideStore.getState().now === null && !present && !framed;
@@ -102,7 +113,7 @@ function viewNow(stores: Stores, loose: Loose, words: SceneView['words']): View 
   };
 }
 
-/** Paints every frame for as long as the stage is mounted; returns what stops it. */
+/** Paints on every frame. Returns a function that stops painting. */
 function startPainting(
   app: App,
   svg: SVGSVGElement,
@@ -123,7 +134,7 @@ function startPainting(
   };
   const size = new ResizeObserver(measure);
   size.observe(svg);
-  /** Tells React, not too often; true if something is still untold. */
+  /** Returns true if the update was postponed and needs another frame. */
   const tellSometimes = (scene: Scene, wallMs: number): boolean => {
     const rest = scene.stroke === null ? TELL_MS : TELL_STROKE_MS;
     if (wallMs - loose.toldMs < rest) return true;
@@ -161,7 +172,10 @@ function sizeOf({ width, height }: Loose): ReturnType<GesturesPort['size']> {
   return { width, height, reserveRight: reserveOf(width) };
 }
 
-/** A closer look ends with its run, and follows what is selected. Returns what stops that. */
+/**
+ * Resets the zoom when another run opens, and keeps the selected node in view. Returns a function
+ * that stops tracking.
+ */
 function startLooking(app: App, port: LookPort): () => void {
   const { stores, hands } = app;
   hands.port = port;

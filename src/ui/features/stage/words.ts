@@ -1,6 +1,6 @@
 /**
- * The words of the stage: how a node is told to a screen reader, and the face's texts. Looked up once
- * per key, because the frame loop asks for them sixty times a second.
+ * Text for the stage: node descriptions for screen readers, and the algorithm's own labels. Lookups
+ * are cached, because the frame loop requests them 60 times per second.
  */
 import type { TFunction } from 'i18next';
 import type { Algorithm } from '../../../engine/protocol';
@@ -9,7 +9,7 @@ import { spaceOf } from '../../../i18n/words';
 
 type Values = { readonly [name: string]: string | number };
 
-/** Looks up texts of an algorithm; remembers those without values. */
+/** Returns a lookup function for an algorithm's texts. Texts without values are cached. */
 export function faceWords(t: TFunction, algorithm: () => Algorithm): SceneView['words'] {
   const known = new Map<string, string>();
   return (key: string, values?: Values) => {
@@ -25,7 +25,7 @@ export function faceWords(t: TFunction, algorithm: () => Algorithm): SceneView['
   };
 }
 
-/** What is said of a node; a mark of the picture says it too. */
+/** The data needed to describe a node, taken from either the world or a scene's node mark. */
 export type Told = Pick<
   NodeMark,
   | 'id'
@@ -40,13 +40,14 @@ export type Told = Pick<
   | 'writing'
   | 'diskStuck'
 > & {
-  /** As written, or its word and value. */
+  /** Either formatted text, or a label key and a value. */
   readonly badge: string | { readonly word: string; readonly value: string | number } | null;
-  /** Votes it has and needs, while it asks for them; `word`: what is counted if not votes. */
+  /**
+   * Votes received and needed during an election. `word` names what is counted if it is not votes.
+   */
   readonly votes: { readonly have: number; readonly need: number; readonly word: string } | null;
 };
 
-/** What the picture shows of a node, to be said. */
 export function toldOf(node: NodeMark): Told {
   const { ring } = node;
   const votes =
@@ -54,7 +55,7 @@ export function toldOf(node: NodeMark): Told {
   return { ...node, votes };
 }
 
-/** What a node is and thinks, in one line. A crashed node is nothing but crashed. */
+/** Describes a node's role and belief in one line. A crashed node is only described as crashed. */
 export function nodeWords(t: TFunction, words: SceneView['words'], node: Told): string {
   if (!node.up) return t(node.wiped ? 'stage.node.wiped' : 'stage.node.down', { node: node.id });
   const belief = node.seated

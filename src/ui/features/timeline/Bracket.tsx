@@ -1,6 +1,7 @@
 /**
- * The window of the timeline as a bracket on the strip: dragged by its top it moves, by its corners it grows.
- * The driver places it; the band below it stays the scrubber's. For keys the timeline has their own.
+ * A bracket on the leader bar that marks the timeline's visible range. Drag its top to pan and its
+ * corners to resize. The timeline controller positions it, and keyboard users pan and zoom in the
+ * timeline itself.
  */
 import type { PointerEvent, ReactNode, RefCallback } from 'react';
 import { useRef } from 'react';
@@ -50,7 +51,7 @@ function Grip({
   return (
     <div
       className={`timeline-bracket__grip timeline-bracket__grip--${part}`}
-      // The focus stays where it is: the page's keys go on working.
+      // Do not take focus, so that global shortcuts keep working.
       onMouseDown={(event) => event.preventDefault()}
       onPointerDown={(event) => {
         if (event.button !== 0) return;

@@ -1,6 +1,6 @@
 /**
- * The divider above the timeline: a separator that can be dragged, or moved with the arrow keys. All the
- * way up the timeline takes the whole height.
+ * The separator above the timeline, which resizes it by dragging or with the arrow keys, up to the
+ * full height.
  */
 import type { KeyboardEvent, PointerEvent, ReactNode, RefObject } from 'react';
 import { useRef } from 'react';
@@ -9,7 +9,7 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 import { getCssZoom } from '../../lib/cssZoom';
 
-/** Lanes lower than this show nothing. */
+/** Below this height the lanes are unreadable. */
 export const LEAST_PX = 176;
 const STEP_PX = 24;
 const DEFAULT_SHARE = 0.46;
@@ -25,7 +25,7 @@ export function mostPx(region: HTMLElement | null): number {
   return Math.max(LEAST_PX, Math.round((room.clientHeight - taken) / getCssZoom(region)));
 }
 
-/** The height wanted, within what there is room for. */
+/** Clamps the requested height to the available space. Null requests the default height. */
 export function heightPx(wanted: number | null, most: number, zoom = 1): number {
   // A zoomed timeline takes a larger share by default, so that as many lanes fit.
   const height = wanted ?? Math.max(220, most * DEFAULT_SHARE * zoom);

@@ -1,4 +1,4 @@
-/** Which kinds of message the timeline shows, in the algorithm's own words; and what their marks mean. */
+/** Chooses which kinds of message the timeline shows, and explains the timeline's symbols. */
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -84,7 +84,7 @@ function KindLine({ kind: { key, type, face } }: { readonly kind: Kind }): React
   );
 }
 
-/** A message that goes up to the right, with the mark of its end. */
+/** A sample message line with the symbol for how the message ended. */
 function EndGlyph({ end }: { readonly end: LineEnd }): ReactNode {
   const isFilled = end === 'delivered';
   return (

@@ -1,6 +1,6 @@
 /**
- * The timeline: the space-time diagram of the run, one line for each node, one for each message. React
- * puts up what stands around it; the driver draws it in the frame loop.
+ * The timeline: a space-time diagram with a lane for each node and a line for each message. React
+ * renders the controls, and `TimelineController` draws the diagram in the frame loop.
  */
 import type { ReactNode, RefObject } from 'react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
@@ -22,11 +22,13 @@ import './timeline.css';
 
 addPageTexts(timelineTexts);
 
-/** Narrower than this the panel and the timeline do not stand open together. */
+/** On narrower pages the panel and the timeline cannot both be open. */
 const BOTH_FROM_PX = 640;
-/** Lanes taller than this share of the room open their sheet downwards. */
+/**
+ * When the timeline takes more than this fraction of the height, its filter dialog opens downward.
+ */
 const TALL_SHARE = 0.6;
-/** A stage lower than this is put away altogether. */
+/** The stage is hidden if it would be shorter than this. */
 const LEAST_STAGE_PX = 130;
 
 export function Timeline(): ReactNode {
@@ -60,7 +62,7 @@ export function Timeline(): ReactNode {
   );
 }
 
-/** The height of the timeline, kept within the room there is. */
+/** Returns the timeline's height, clamped to the available space. */
 function useHeight(region: RefObject<HTMLElement | null>): {
   readonly height: number;
   readonly most: number;
@@ -85,7 +87,7 @@ function useHeight(region: RefObject<HTMLElement | null>): {
   return { height: heightPx(wanted, most, zoom), most, zoom };
 }
 
-/** On a phone there is room for one: opening the panel puts the timeline away, and the other way round. */
+/** On phones, opening the panel closes the timeline, and vice versa. */
 function useOneSheet(): void {
   const { stores } = useApp();
   useEffect(() => {

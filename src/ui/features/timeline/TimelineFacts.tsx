@@ -1,6 +1,6 @@
 /**
- * The line under the timeline: what is pointed at, or chosen, in words, with what can be done about it.
- * It keeps its height, so that nothing moves when it changes.
+ * Describes the hovered or selected item in the timeline, with its actions. The bar has a fixed
+ * height, so that the layout does not shift.
  */
 import { ArrowLeftToLine, ArrowRightToLine, Crosshair, X } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -14,7 +14,6 @@ import type { TimelineDriver } from './driver';
 import type { Speech } from './words';
 import { messageFate, messageFields, messageWord, placeWords, useSpeech } from './words';
 
-/** As many messages of one event are offered as buttons. */
 const OFFERED = 3;
 
 interface FactsProps {
@@ -70,7 +69,7 @@ interface Chosen extends FactsProps {
   readonly speech: Speech;
 }
 
-/** The event whose causes are lit, and the messages it handled and sent. */
+/** Describes the selected event, with buttons for the messages that it handled and sent. */
 function EventFacts({ driver, speech, event }: Chosen & { readonly event: number }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
@@ -107,7 +106,7 @@ function EventFacts({ driver, speech, event }: Chosen & { readonly event: number
   );
 }
 
-/** One message from its sending to its end. */
+/** Describes the selected message from send to delivery or loss. */
 function MessageFacts({ driver, speech, sent }: Chosen & { readonly sent: number }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();

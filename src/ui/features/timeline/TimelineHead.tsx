@@ -1,4 +1,6 @@
-/** What stands over the timeline: which window, zoom, which messages, the list, and the way out. */
+/**
+ * The toolbar above the timeline: range presets, zoom, the message filter, the list view and Close.
+ */
 import { List, ListFilter, X, ZoomIn, ZoomOut } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
@@ -18,7 +20,7 @@ const ZOOM = 1.6;
 
 export interface HeadProps {
   readonly driver: TimelineDriver;
-  /** What is said of what is pointed at or chosen. */
+  /** The status bar for the hovered or selected item. */
   readonly children: ReactNode;
 }
 
@@ -70,7 +72,7 @@ export function TimelineHead({ driver, children }: HeadProps): ReactNode {
   );
 }
 
-/** Zoom by buttons, and how much time is in sight. */
+/** Zoom buttons and the length of the visible time range. */
 function Zoom({ driver }: { readonly driver: TimelineDriver }): ReactNode {
   const { stores } = useApp();
   const { t, i18n } = useTranslation();

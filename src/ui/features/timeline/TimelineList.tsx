@@ -1,4 +1,6 @@
-/** What is in the window as a list: every event by name, a click goes there. Only lines in sight are drawn. */
+/**
+ * A virtualized list of the events in the timeline's visible range. Clicking an event seeks to it.
+ */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import type { ReactNode } from 'react';
 import { useMemo, useRef } from 'react';
@@ -11,10 +13,10 @@ import type { TimelineDriver } from './driver';
 import { eventWords, useSpeech } from './words';
 
 const LINE_PX = 40;
-/** A window with more events than this is listed whole, hidden kinds too. */
+/** With more events than this in range, the message filter is not applied. */
 const FILTER_MAX = 50_000;
 
-/** The events in the window, without those of hidden kinds. */
+/** Returns the events in the visible range, excluding hidden message kinds. */
 function useEvents(driver: TimelineDriver): ArrayLike<number> & { readonly length: number } {
   const { session, stores } = useApp();
   const fromUs = useStore(stores.timeline, (state) => state.fromUs);

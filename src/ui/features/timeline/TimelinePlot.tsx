@@ -1,6 +1,6 @@
 /**
- * The drawing itself: a canvas inside a grid of rows that names what the keyboard stands on. Pointer,
- * wheel and keys meet the driver here.
+ * The timeline's canvas, inside an ARIA grid that describes the keyboard cursor. Forwards pointer,
+ * wheel and key input to the timeline controller.
  */
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
@@ -23,7 +23,7 @@ interface PlotProps {
   readonly driver: TimelineDriver;
 }
 
-/** Starts the driver on the canvas, with the words and colours of the page. */
+/** Starts the controller on the canvas, with the page's texts and theme colors. */
 function useDriver(driver: TimelineDriver, bracket: HTMLElement | null) {
   const { session } = useApp();
   const { t, i18n } = useTranslation();
@@ -107,7 +107,7 @@ export function TimelinePlot({ driver }: PlotProps): ReactNode {
   );
 }
 
-/** What a screen reader finds in the grid: a row for each node, and the event one stands on. */
+/** The grid rows for screen readers: one per node, with the event under the keyboard cursor. */
 function Rows({ driver }: PlotProps): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();

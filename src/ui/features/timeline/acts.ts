@@ -1,9 +1,9 @@
-/** What a person does on the timeline, by name: pointer, keys, list and buttons call these. */
+/** Timeline actions shared by the pointer, the keyboard, the event list and the buttons. */
 import { selectMessage } from '../../state/stores/selectionStore';
 import type { App } from '../../state/context/app';
 import type { TimelineDriver } from './driver';
 
-/** Goes to an event and lights up what led to it and what it led to. */
+/** Seeks to an event and highlights its causes and effects. */
 export function chooseEvent(app: App, driver: TimelineDriver, event: number, lane: number): void {
   const place = { event, lane };
   app.stores.selection.setState({ message: null });
@@ -12,14 +12,17 @@ export function chooseEvent(app: App, driver: TimelineDriver, event: number, lan
   driver.reveal(event);
 }
 
-/** Picks a message out; its line and its fields are shown. */
+/** Highlights a message's line and shows its fields. */
 export function chooseMessage(app: App, sent: number): void {
   app.stores.timeline.setState({ event: null, following: null });
   selectMessage(app.stores.selection, sent);
   app.frames.invalidate();
 }
 
-/** Lets go of one thing at a time; false if there was nothing. */
+/**
+ * Clears one thing per call: the event, then the message, then the cursor. Returns false if nothing
+ * was selected.
+ */
 export function letGo(app: App): boolean {
   const { event, cursor, following } = app.stores.timeline.getState();
   const { message } = app.stores.selection.getState();
@@ -32,7 +35,7 @@ export function letGo(app: App): boolean {
   return true;
 }
 
-/** Plays from the sending of a message to its end, and stops there. */
+/** Plays from a message's send to its delivery or loss, and pauses there. */
 export function followMessage({ session, controls, stores }: App, sent: number): void {
   controls.seekEvent(session.trace.sent(sent).sentBy + 1);
   selectMessage(stores.selection, sent);
@@ -40,7 +43,7 @@ export function followMessage({ session, controls, stores }: App, sent: number):
   if (stores.player.getState().playing) stores.timeline.setState({ following: sent });
 }
 
-/** The lane on which an event is shown; null for one that touched no node. */
+/** Returns null for an event that involves no node. */
 export function laneOf(driver: TimelineDriver, event: number): number | null {
   const { index } = driver;
   const { trace } = index.run;

@@ -1,4 +1,7 @@
-/** The colours of the page as the canvas needs them: the tokens of the theme, read anew when it changes. */
+/**
+ * Reads the theme's CSS color tokens for drawing on the canvas. Call it again after the theme
+ * changes.
+ */
 import type { TimelineColours } from '../../../render/timeline/looks';
 
 export function readColours(): TimelineColours {

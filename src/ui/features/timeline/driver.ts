@@ -1,7 +1,7 @@
 /**
- * Draws the timeline in the page's frame loop and keeps their window: the one that paints, moves the
- * bracket on the strip and finds what is under the pointer. No React in here; slow state goes to the
- * store a few times a second at most.
+ * Draws the timeline in the frame loop, manages its visible range, positions the bracket on the
+ * leader bar and does hit testing. Independent of React. It updates the store a few times per
+ * second at most.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { TimelineColours } from '../../../render/timeline/looks';
@@ -33,16 +33,18 @@ import type { Frame } from '../../lib/frame';
 import type { Stores } from '../../state/stores/stores';
 import { forgetPlaces } from '../../state/stores/timelineStore';
 
-/** Events taken into the index in one frame at most: a few ms on a slow machine. */
+/** Maximum number of events indexed per frame, which takes a few ms on a slow machine. */
 const EVENTS_PER_FRAME = 8000;
-/** Messages looked up by replay in one frame at most. */
+/** Maximum number of messages whose kind is resolved by replay per frame. */
 const RESOLVE_PER_FRAME = 96;
-/** React hears of the window at most this often, wall ms. */
+/** Minimum wall-clock time between updates of the visible range in the store. */
 const TELL_MS = 250;
-/** Where the playhead may stand when riding begins, at most. */
+/**
+ * The rightmost position of the playhead when auto-scrolling starts, as a fraction of the visible
+ * range.
+ */
 const RIDE_MOST = 0.96;
 
-/** What the driver is given to draw with. */
 export interface DriverParts {
   readonly canvas: HTMLCanvasElement;
   readonly bracket: HTMLElement;
@@ -62,10 +64,10 @@ export class TimelineDriver {
   private window: Window;
   private width = 0;
   private height = 0;
-  /** Pixels of the screen for each of the canvas. */
+  /** Device pixels per canvas CSS pixel. */
   private scale = 1;
   private ride = RIDE;
-  /** A pan while it plays lets the playhead go; the next preset or play takes it up again. */
+  /** Panning during playback turns auto-scrolling off until the next preset or Play. */
   private rides = true;
   private wasPlaying = false;
   private lastUs = -1;
@@ -82,7 +84,7 @@ export class TimelineDriver {
     this.window = presetWindow('election', session, stores.span.getState().us);
   }
 
-  /** Everything known of another run or another future is made anew. */
+  /** Discards everything derived from a different run or a replaced future. */
   private renew(): void {
     const { session } = this.app;
     this.index = new TimelineIndex(session, session.revision);
@@ -92,7 +94,7 @@ export class TimelineDriver {
     this.cone = null;
   }
 
-  /** Starts drawing; returns what stops it. */
+  /** Starts drawing, and returns a function that stops it. */
   start(parts: DriverParts): () => void {
     const { frames } = this.app;
     const context = parts.canvas.getContext('2d', { alpha: false });
@@ -125,7 +127,7 @@ export class TimelineDriver {
     };
   }
 
-  /** Paints again though nothing moved: the colours or the words changed. */
+  /** Forces a repaint, for example after the colors or texts change. */
   repaint(): void {
     this.key = '';
     this.app.frames.invalidate();
@@ -140,7 +142,7 @@ export class TimelineDriver {
     this.repaint();
   }
 
-  // --------------------------------------------------------------------------- the window
+  // Switches the visible range to a preset.
 
   show(preset: Preset): void {
     this.stores.timeline.setState({ preset });
@@ -148,7 +150,10 @@ export class TimelineDriver {
     this.app.frames.invalidate();
   }
 
-  /** Zooms around a place on the canvas, or around the playhead if it is in sight. */
+  /**
+   * Zooms around canvas position `x`. If `x` is null, zooms around the playhead if it is visible,
+   * or else the center.
+   */
   zoom(factor: number, x: number | null): void {
     const { us } = this.app.session.playhead;
     const share = shareOf(this.window, us);
@@ -162,7 +167,7 @@ export class TimelineDriver {
     this.move(panned(this.window, share), false);
   }
 
-  /** Moves the window, or one of its ends, by so much time: the bracket was dragged. */
+  /** Moves the visible range, or one of its ends, by `us` when the bracket is dragged. */
   shift(part: 'whole' | 'from' | 'to', us: number): void {
     const { fromUs, spanUs } = this.window;
     const toUs = fromUs + spanUs;
@@ -174,13 +179,12 @@ export class TimelineDriver {
     }
   }
 
-  /** The width of a drag in px as a share of the window. */
   shareOfPx(px: number): number {
     const plot = this.picture?.plot;
     return plot === undefined ? 0 : px / Math.max(1, plot.right - plot.left);
   }
 
-  /** Makes sure that an event is in sight. */
+  /** Scrolls the event into view. */
   reveal(event: number): void {
     this.window = withInstant(this.window, this.app.session.trace.timeUs(event));
     this.repaint();
@@ -189,7 +193,7 @@ export class TimelineDriver {
   private move(window: Window, rides: boolean): void {
     this.window = window;
     this.rides = rides;
-    // It goes on from where the playhead now stands, not with a jump.
+    // Auto-scrolling resumes from the playhead's current position, to avoid a jump.
     this.ride = Math.min(RIDE_MOST, shareOf(window, this.app.session.playhead.us));
     this.stores.timeline.setState({ preset: null });
     this.app.frames.invalidate();
@@ -199,7 +203,7 @@ export class TimelineDriver {
     return this.picture === null ? null : timelineHit(this.picture, this, x, y, reach);
   }
 
-  // ---------------------------------------------------------------------------- one frame
+  // Renders one frame. Returns true if another frame is needed.
 
   private frame({ elapsedMs, wallMs }: Frame): boolean {
     const { parts, painter } = this;
@@ -252,7 +256,7 @@ export class TimelineDriver {
     };
   }
 
-  /** Equal as long as the picture would be. */
+  /** The key stays the same as long as the drawing would. */
   private keyOf(view: TimelineView): string {
     const { session } = this.app;
     const { event, cursor } = this.stores.timeline.getState();
@@ -314,7 +318,7 @@ export class TimelineDriver {
     this.lastUs = us;
   }
 
-  /** A link says what to show. */
+  /** Applies a range requested by a share link. */
   private takeAsked(us: number): void {
     const { timelineAsked } = this.stores.time.getState();
     if (timelineAsked === null) return;
@@ -331,7 +335,7 @@ export class TimelineDriver {
     this.window = riding(this.window, us, this.ride);
   }
 
-  /** Following a message: the run stops where it ended. */
+  /** Pauses the run when the followed message is delivered or lost. */
   private follow(): void {
     const { following } = this.stores.timeline.getState();
     if (following === null) return;
@@ -343,7 +347,7 @@ export class TimelineDriver {
     if (isOver) controls.seekEvent(end + 1);
   }
 
-  /** Looks a few messages up whose kind is not known; true while there are more. */
+  /** Resolves the kinds of a batch of unknown messages. Returns true if another frame is needed. */
   private resolve(): boolean {
     const unknown = this.picture?.unknown ?? [];
     let left = RESOLVE_PER_FRAME;
@@ -365,7 +369,10 @@ export class TimelineDriver {
     bracket.style.width = `${(100 * (right - left)).toFixed(3)}%`;
   }
 
-  /** Tells React of the window and the kinds, not too often; true if something is still untold. */
+  /**
+   * Writes the visible range and message kinds to the store, throttled. Returns true if the update
+   * was postponed.
+   */
   private tell(wallMs: number): boolean {
     const { fromUs, spanUs } = this.window;
     const dense = (this.picture?.bands.length ?? 0) > 0;
@@ -384,7 +391,7 @@ export class TimelineDriver {
     return false;
   }
 
-  /** How a node stands at the playhead, for its row's name. */
+  /** Returns a node's status at the playhead, for its row label. */
   standing(node: NodeId): string {
     return this.spans.at(node, this.app.session.playhead.us).look;
   }

@@ -1,4 +1,7 @@
-/** The keyboard on the timeline: from event to event, from node to node, zoom, and letting go. */
+/**
+ * Keyboard controls for the timeline: moving between events and nodes, zooming, panning and
+ * clearing the selection.
+ */
 import type { KeyboardEvent } from 'react';
 import { nearestOnLane, nextOnLane } from '../../../scene/timeline/hit';
 import type { App } from '../../state/context/app';
@@ -6,7 +9,7 @@ import { chooseEvent, chooseMessage, letGo } from './acts';
 import type { TimelineDriver } from './driver';
 import type { Place } from '../../state/stores/timelineStore';
 
-/** What the help sheet says of these keys. */
+/** The timeline's entries in the Shortcuts dialog. */
 export const TIMELINE_KEYS = [
   { id: 'timelineAlong', shown: '← →', words: 'Previous or next event on the same node' },
   { id: 'timelineAcross', shown: '↑ ↓', words: 'Previous or next node' },
@@ -27,7 +30,10 @@ export const TIMELINE_KEYS = [
 
 const ZOOM = 1.6;
 
-/** Where the keyboard stands; before its first step at the playhead, on the first lane. */
+/**
+ * Before the first key press, the cursor is the event on the first lane that is nearest to the
+ * playhead.
+ */
 function here(app: App, driver: TimelineDriver): Place | null {
   const { cursor } = app.stores.timeline.getState();
   if (cursor !== null) return cursor;
@@ -62,7 +68,7 @@ function moved(app: App, driver: TimelineDriver, key: string): Place | null {
   }
 }
 
-/** The message an event handled, or else the first it sent. */
+/** Returns the message that an event handled, or else the first one it sent. */
 function messageOf(driver: TimelineDriver, event: number): number | null {
   const { index } = driver;
   const handled = index.run.trace.messageOf(event);
@@ -71,7 +77,7 @@ function messageOf(driver: TimelineDriver, event: number): number | null {
   return index.sentBy[first] === event && first < index.sends ? first : null;
 }
 
-/** Does what the key means on the timeline; others are left to the page. */
+/** Keys that the timeline does not use fall through to the global shortcuts. */
 export function onTimelineKey(event: KeyboardEvent, app: App, driver: TimelineDriver): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   if (act(event, app, driver)) {

@@ -1,6 +1,6 @@
 /**
- * Mouse, pen and fingers on the timeline: a press picks what is under it, a drag moves the window, the
- * wheel or two fingers zoom. Nothing here draws.
+ * Mouse, pen and touch input on the timeline: click to select, drag to pan, and wheel or pinch to
+ * zoom.
  */
 import { MOUSE, TOUCH } from '../../../scene/timeline/hit';
 import type { TimelineHit } from '../../../scene/timeline/hit';
@@ -9,9 +9,8 @@ import { getLocalPoint } from '../../lib/cssZoom';
 import { chooseEvent, chooseMessage, laneOf, letGo } from './acts';
 import type { TimelineDriver } from './driver';
 
-/** A press that moves less than this is a press. */
+/** Movement below this threshold is a click. */
 const DRAG_PX = 5;
-/** Zoom of one px of the wheel. */
 const WHEEL = 0.0016;
 
 interface Finger {
@@ -29,7 +28,10 @@ export class TimelinePointer {
     private readonly driver: TimelineDriver,
   ) {}
 
-  /** Listens on the drawing; returns what stops it. The wheel must be heard actively. */
+  /**
+   * Returns a function that removes the listeners. The wheel listener is not passive, so that it
+   * can prevent scrolling.
+   */
   listen(plot: HTMLElement | null): () => void {
     if (plot === null) return () => undefined;
     const at = (event: MouseEvent) => getLocalPoint(plot, event);

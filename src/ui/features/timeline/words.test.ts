@@ -1,9 +1,12 @@
-/** Shows how instants and spans are written: round, with their unit, as fine as the ticks need. */
+/**
+ * Tests that times and durations are formatted with a unit and only as precisely as the ticks
+ * require.
+ */
 import { describe, expect, it } from 'vitest';
 import { fineAxis } from '../../../i18n/axis';
 import { spanWords } from './words';
 
-describe('instants on the axis', () => {
+describe("axis labels", () => {
   it.each([
     [0, 20_000, '0'],
     [812_000, 1_000, '812 ms'],
@@ -16,7 +19,7 @@ describe('instants on the axis', () => {
   });
 });
 
-describe('spans', () => {
+describe("time spans", () => {
   it.each([
     [10_000, '10 ms'],
     [351_234, '351 ms'],

@@ -1,6 +1,6 @@
 /**
- * The words of the timeline: what an event is, what became of a message, instants on the axis. Put
- * together from the trace and the algorithm's own words.
+ * Text for the timeline: descriptions of events and message outcomes, and time spans, built from
+ * the trace and the algorithm's labels.
  */
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
@@ -13,13 +13,12 @@ import { instant, number } from '../../../i18n/format';
 import { spaceOf } from '../../../i18n/words';
 import { useWords } from '../../lib/story';
 
-/** What is needed to put something of a run into words. */
 export interface Speech {
   readonly t: TFunction;
   readonly language: string;
   readonly run: RunView;
   readonly kinds: TimelineKinds;
-  /** Puts what narration tells into words. */
+  /** Formats a narration phrase. */
   readonly say: (phrase: Phrase) => string;
 }
 
@@ -27,7 +26,6 @@ export function messageWord({ kinds }: Speech, sent: number): string {
   return kinds.label(sent);
 }
 
-/** One event in a few words. */
 export function eventWords(speech: Speech, event: number): string {
   const { t, run } = speech;
   const { kind, actor, message, timer, command } = run.trace.event(event);
@@ -53,13 +51,12 @@ export function eventWords(speech: Speech, event: number): string {
   return t(`timeline.event.${kind}`, { node: actor ?? '' });
 }
 
-/** The same with its instant. */
 export function placeWords(speech: Speech, event: number): string {
   const time = instant(speech.run.trace.timeUs(event), speech.language);
   return speech.t('timeline.place', { time, what: eventWords(speech, event) });
 }
 
-/** When a message was sent and what became of it, as far as it is known. */
+/** Describes when a message was sent and, if known, how it ended. */
 export function messageFate({ t, language, run }: Speech, sent: number): readonly string[] {
   const { sentUs, endedUs, fate } = run.trace.sent(sent);
   const known = endedUs >= 0;
@@ -69,7 +66,6 @@ export function messageFate({ t, language, run }: Speech, sent: number): readonl
   ];
 }
 
-/** The fields of a message as a person reads them. */
 export function messageFields({ t, run }: Speech, sent: number): readonly string[] {
   return Object.entries(run.message(sent))
     .filter(([name]) => name !== 'type')
@@ -80,14 +76,13 @@ export function messageFields({ t, run }: Speech, sent: number): readonly string
     });
 }
 
-/** A span of time for reading: `400 ms`, `2.5 s`, `1 min`. */
+/** Formats a duration with a suitable unit, such as `400 ms`, `12.5 s` or `2 min`. */
 export function spanWords(us: Micros, language: string): string {
   if (us < 10_000_000) return `${number(us / 1000, us < 100_000 ? 1 : 0, language)} ms`;
   if (us < 120_000_000) return `${number(us / 1_000_000, 1, language)} s`;
   return `${number(us / 60_000_000, 1, language)} min`;
 }
 
-/** All that is needed to speak of the run that is open. */
 export function useSpeech(kinds: TimelineKinds): Speech {
   const { t, i18n } = useTranslation();
   const { session } = useApp();

@@ -1,7 +1,4 @@
-/**
- * Small stand-ins for a run, for the tests of pure page modules: only what a test names is real.
- * Never used by the product.
- */
+/** Minimal fake runs for unit tests of UI modules. Only the fields that tests use are filled in. */
 import type { Fact, NodeId, NodeView, Seat, WorldView } from '../../../engine/protocol';
 import type { CommandRecord, Election, RunView } from '../../../session/types';
 import type { Deed } from '../../../scenario/types';
@@ -13,7 +10,10 @@ export interface FakeNode {
   readonly attempt?: number | null;
 }
 
-/** A world of candidates n1..nN; `cut` lists directed links `n1>n2`. */
+/**
+ * Creates a world of candidates n1 to nN. `cut` lists the directed links that are down, such as
+ * `n1>n2`.
+ */
 export function fakeWorld(
   nodes: readonly FakeNode[],
   seats: readonly Seat[] = [],
@@ -49,7 +49,7 @@ export function fakeWorld(
   } as unknown as WorldView;
 }
 
-/** A run at `us` whose frontier is the playhead. */
+/** Creates a run whose playhead and frontier are both at the world's current time. */
 export function fakeRun(world: WorldView, more: Partial<RunView> = {}): RunView {
   const playhead = { event: 100, us: world.us };
   return {
@@ -68,7 +68,7 @@ export function fakeRun(world: WorldView, more: Partial<RunView> = {}): RunView 
   } as unknown as RunView;
 }
 
-/** A command of a person that was done at `us`. */
+/** Creates the record of a user command that took effect at `us`. */
 export function handCommand(deed: Deed, us: number): CommandRecord {
   return {
     index: 0,

@@ -1,7 +1,7 @@
-/** The scripts that the page starts by their address. Its policy trusts these, and no other. */
+/** The Trusted Types policy for worker scripts. It allows only the URLs listed here. */
 import manyUrl from './worker.ts?worker&url';
 
-/** Of the browser's trusted types, which not every library of types knows. */
+/** Declared here because not every version of the DOM typings includes Trusted Types. */
 interface TrustedTypes {
   createPolicy(
     name: string,
@@ -9,7 +9,7 @@ interface TrustedTypes {
   ): { createScriptURL(url: string): string };
 }
 
-/** `offline` stands beside the page: it answers for that folder and all below. */
+/** The service worker must be next to the page, so that its scope covers the page's folder. */
 const SCRIPTS = { many: manyUrl, offline: './sw.js' } as const;
 
 const isOurs = (url: string): boolean => Object.values<string>(SCRIPTS).includes(url);
@@ -24,7 +24,7 @@ const policy = (globalThis as { readonly trustedTypes?: TrustedTypes }).trustedT
   },
 );
 
-/** The address of a script as the browser wants it. */
+/** Returns a `TrustedScriptURL` if the browser supports them, and the plain URL otherwise. */
 export function trusted(script: keyof typeof SCRIPTS): string {
   return policy?.createScriptURL(SCRIPTS[script]) ?? SCRIPTS[script];
 }

@@ -1,4 +1,6 @@
-/** A worker of the page: does what it is asked, and answers. Who asks is `crew.ts`. */
+/**
+ * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
+ */
 import type { Perform } from '../../../lab/jobs';
 import { LAB_JOBS } from '../../../lab/jobs';
 
@@ -7,7 +9,7 @@ export interface Asked {
   readonly job: object;
 }
 
-/** What comes back: the answer, or the words of what went wrong. */
+/** The job's result, or an error message. */
 export type Answered = { readonly answer: unknown } | { readonly failed: string };
 
 const JOBS: { readonly [kind: string]: Perform | undefined } = LAB_JOBS;

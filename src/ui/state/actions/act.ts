@@ -1,6 +1,5 @@
 /**
- * What an act is: one line of a menu, with the choices it opens. Types and small helpers only; the acts
- * themselves stand in the files beside this one.
+ * Types and helpers for actions. An action is a menu item together with the choices that it offers.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Deed } from '../../../scenario/types';
@@ -10,17 +9,19 @@ import type { DialogId } from '../stores/pageStore';
 import type { ViewState } from '../stores/viewStore';
 import type { PageActId } from './pageActs';
 
-/** Words of the page's catalogue. `ns`: the algorithm's own, if that is where the key is. */
+/** An i18n key with its interpolation values. */
 export interface Words {
   readonly key: string;
   readonly values?: { readonly [name: string]: string | number };
 }
 
-/** One way to do an act. It is a deed, or it leads on to another subject or to a sheet. */
+/**
+ * One option of an action. It runs a command, opens another menu or a dialog, or changes the view.
+ */
 export type Choice = {
-  /** Unique within its act. */
+  /** Unique within its action. */
   readonly id: string;
-  /** Null: the act has only this way. */
+  /** The label, or null if this is the action's only choice. */
   readonly words: Words | null;
 } & (
   | { readonly deed: Deed }
@@ -30,12 +31,12 @@ export type Choice = {
   | { readonly views: ViewDeed }
 );
 
-/** What changes only how the cluster is looked at. `node` null: all nodes. */
+/** A change that affects only the view, not the run. A null `node` means all nodes. */
 export type ViewDeed =
   | { readonly do: 'move'; readonly node: NodeId }
   | { readonly do: 'putBack'; readonly node: NodeId | null };
 
-/** Figures that a person typed (`20 %`, `35 ms`) and that are to be offered beside the usual ones. */
+/** Amounts typed in the command palette (`20 %`, `35 ms`), offered in addition to the defaults. */
 export interface Asked {
   readonly percent: number | null;
   readonly ms: number | null;
@@ -43,31 +44,34 @@ export interface Asked {
 
 export const NOTHING_ASKED: Asked = { percent: null, ms: null };
 
-/** Where a person has put nodes. */
+/** The positions of nodes that the user has moved. */
 export type Placed = ViewState['positions'];
 
 type Of<K extends Subject['of']> = Extract<Subject, { of: K }>;
 
-/** Something that can be done to one kind of subject. */
+/** An action on one kind of target: a node, a link, a message or the network. */
 export interface Act<K extends Subject['of']> {
   readonly id: string;
   readonly of: K;
   readonly labelKey: string;
-  /** The page acts whose keys do it, one after the other. */
+  /** The page actions whose shortcuts, pressed in sequence, perform this action. */
   readonly byKeys?: readonly PageActId[];
-  /** The choices that make sense now; none: the act is not offered. */
+  /** Returns the choices that currently apply. An action without choices is hidden. */
   choices(run: RunView, subject: Of<K>, asked: Asked, placed: Placed): readonly Choice[];
 }
 
-/** Something that can be done to some kind of subject. */
+/** An action on any kind of target. */
 export type AnyAct = { [K in Subject['of']]: Act<K> }[Subject['of']];
 
-/** An act whose only way is one deed. */
+/** Returns the choice list of an action that has only one command. */
 export function single(deed: Deed): readonly Choice[] {
   return [{ id: '', words: null, deed }];
 }
 
-/** The asked figure before the usual ones, each once, within its range. */
+/**
+ * Puts the typed amount before the defaults, without duplicates. Ignores an amount that is out of
+ * range.
+ */
 export function figures(
   usual: readonly number[],
   asked: number | null,

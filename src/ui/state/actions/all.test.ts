@@ -1,6 +1,6 @@
 /**
- * Shows that whatever a menu or the palette offers is a command the schema takes and the engine does:
- * every choice of every act, on every kind of subject, in a run where all of them make sense.
+ * Tests that every choice in the menus and the command palette produces a command that the schema
+ * accepts and the engine executes.
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
@@ -16,7 +16,7 @@ const NODE: Subject = { of: 'node', node: 'n1' };
 const LINK: Subject = { of: 'link', from: 'n1', to: 'n2' };
 const ALL: Subject = { of: 'network' };
 
-/** A run with messages on their way and something to mend. */
+/** Creates a run with messages in flight and network faults to heal. */
 async function eventful(): Promise<Session> {
   const session = await sessionOf({ nodes: 5, disk: { writeMs: 1 } });
   session.seekUs(1_000_000);
@@ -38,8 +38,8 @@ const choicesOf = (session: Session): readonly (Choice & { act: string })[] =>
     ),
   );
 
-describe('what is offered', () => {
-  it('is accepted by the schema and done by the engine', async () => {
+describe("available actions", () => {
+  it("produce commands that the schema accepts and the engine executes", async () => {
     const session = await eventful();
     const all = choicesOf(session);
     const deeds = new Set<string>();
@@ -78,7 +78,7 @@ describe('what is offered', () => {
     expect(missing).toEqual([]);
   });
 
-  it('takes the figures a person typed', async () => {
+  it("include the amounts that the user typed", async () => {
     const session = await eventful();
     const deeds = choicesOf(session).flatMap((choice) => ('deed' in choice ? [choice.deed] : []));
     expect(deeds).toContainEqual({ do: 'set', network: { loss: 0.33 } });
@@ -86,22 +86,22 @@ describe('what is offered', () => {
     expect(deeds).toContainEqual({ do: 'pause', node: 'n1', forMs: 7.5 });
   });
 
-  it('has each act and each of its choices once', async () => {
+  it("have unique action and choice IDs", async () => {
     expect(new Set(ACTS.map(({ id }) => id)).size).toBe(ACTS.length);
     const session = await eventful();
     const names = choicesOf(session).map(({ act, id }) => `${act} ${id}`);
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it('is nothing for a node that has gone and for a message that has ended', async () => {
+  it("are empty for an unknown node or a message that is no longer in flight", async () => {
     const session = await eventful();
     expect(offers(session, {}, { of: 'node', node: 'n9' }, true)).toEqual([]);
     expect(offers(session, {}, { of: 'message', sent: 0 }, true)).toEqual([]);
   });
 });
 
-describe('the palette', () => {
-  it('means the role where it says so, and links only between nodes that were named', async () => {
+describe("the command palette", () => {
+  it("targets the leader by role, and lists only links between the named nodes", async () => {
     const session = await eventful();
     const led = actLines(session, {}, 'crash leader').find(
       ({ act, subject }) => act.id === 'crash' && subject.of === 'node' && subject.role,
@@ -115,7 +115,7 @@ describe('the palette', () => {
     expect([...links]).toEqual(['n3 n4']);
   });
 
-  it('means the leader of the store below the candidates, where there is one', async () => {
+  it("targets the leader of the coordination service, if there is one", async () => {
     const session = await sessionOf({ algorithm: 'etcd', nodes: 5, params: { replicas: 3 } });
     session.seekUs(6_000_000);
     const leading = session.algorithm.storeLeader?.(session.world);
@@ -138,7 +138,7 @@ describe('the palette', () => {
     expect(roles).not.toContain('store-leader');
   });
 
-  it('offers what every algorithm has', async () => {
+  it("offers only the actions that the algorithm supports", async () => {
     expect(await loadAlgorithm('bully')).not.toBeNull();
     const session = await sessionOf({ algorithm: 'bully', nodes: 3 });
     session.seekUs(500_000);

@@ -1,6 +1,6 @@
 /**
- * The one list of everything a person can do to the cluster: the acts at one press and those
- * with choices. Menus, message card, palette and the test of the catalogue read it.
+ * The list of all actions on the cluster, both quick actions and those with choices. Used by the
+ * menus, the message card, the command palette and the text catalog test.
  */
 import type { LucideIcon } from 'lucide-react';
 import type { NodeId } from '../../../engine/protocol';
@@ -18,7 +18,7 @@ function named(node: NodeId, role: 'leader' | 'store-leader' | undefined): NodeI
   return role === 'leader' ? null : (role ?? node);
 }
 
-/** A one-press act as one of the list. */
+/** Adapts a quick action to the `Action` interface. */
 function pressed(one: Intervention): Act<'node'> {
   return {
     id: one.id,
@@ -26,7 +26,7 @@ function pressed(one: Intervention): Act<'node'> {
     labelKey: one.labelKey,
     ...(one.byKeys !== undefined && { byKeys: one.byKeys }),
     choices: (run, { node, role }) =>
-      // Without a node it is done to the leader.
+      // A null node targets the leader.
       one.appliesTo(run, node) ? single(one.deed(run, named(node, role))) : [],
   };
 }
@@ -41,21 +41,23 @@ export const ACTS: readonly AnyAct[] = [
   ...NETWORK_ACTS,
 ];
 
-/** Acts that stand in the toolbar already. */
 const IN_TOOLBAR: ReadonlySet<string> = new Set(ONE_PRESS.map(({ id }) => id));
 
-/** The picture of an act that is done at one press; null for all others. */
+/** Only quick actions have an icon. Returns null for all others. */
 export function iconOf({ id }: AnyAct): LucideIcon | null {
   return INTERVENTIONS.find((one) => one.id === id)?.icon ?? null;
 }
 
-/** An act with what it offers now. */
+/** An action with the choices that currently apply. */
 export interface Offer {
   readonly act: AnyAct;
   readonly choices: readonly Choice[];
 }
 
-/** What can be done to a subject now; with `all`, also what its toolbar offers. */
+/**
+ * Returns the actions that currently apply to a target. Toolbar actions are left out unless
+ * `includeToolbar` is set.
+ */
 export function offers(
   run: RunView,
   placed: Placed,

@@ -1,6 +1,6 @@
 /**
- * Chooses what happens next: names it for the command, does it, and stands right after it. Loaded with
- * its panel.
+ * Runs the pending event that the user chose, and pauses right after it. Loaded with the "What
+ * happens next?" panel.
  */
 import type { Pending, Micros } from '../../../engine/protocol';
 import type { Chosen } from '../../../scenario/types';
@@ -8,7 +8,7 @@ import type { Session } from '../../../session/types';
 import { notify } from '../stores/noticeStore';
 import type { App } from '../context/app';
 
-/** How a command names what was picked from the list of what is pending. */
+/** Converts a pending event to the fields that identify it in a `choose` command. */
 export function chosenOf({ trace }: Session, pending: Pending): Chosen {
   switch (pending.what) {
     case 'message': {
@@ -36,12 +36,12 @@ function isChosen(session: Session, pending: Pending): boolean {
   return kind === 'timer' && timer?.name === pending.timer.name && timer.key === pending.timer.key;
 }
 
-/** Most events that go first because nobody holds them. */
+/** Limits how many events that are not on hold may run before the chosen one. */
 const MOST_BEFORE = 20_000;
 
 /**
- * Runs up to and including what was chosen; what nobody holds and is due by then goes first. Returns how
- * many events went before it; null if it never came (it was cancelled by what went first).
+ * Runs through the chosen event. Events that are due earlier and not on hold run first. Returns how
+ * many did, or null if one of them canceled the chosen event.
  */
 export function runToChosen(session: Session, pending: Pending): number | null {
   const untilUs: Micros = Math.max(session.playhead.us, pending.dueUs);
@@ -57,7 +57,9 @@ export function runToChosen(session: Session, pending: Pending): number | null {
   return null;
 }
 
-/** Lets one pending thing happen; says so if other things went first, or if it never came. */
+/**
+ * Runs one pending event. Notifies the user if other events ran first or the event was canceled.
+ */
 export function chooseNext({ session, controls, stores }: App, pending: Pending): void {
   stores.player.setState({ playing: false });
   let before: number | null = 0;

@@ -1,4 +1,7 @@
-/** Shows that an act done while paused shows its effect, and that what was chosen has happened, and nothing more. */
+/**
+ * Tests that an action on a paused run shows its immediate effect, and that choosing an event runs
+ * exactly up to that event.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Pending } from '../../../engine/protocol';
 import { sessionOf } from '../../../scene/testing/runs';
@@ -21,8 +24,8 @@ function choose(session: Session, pending: Pending): number | null {
   return runToChosen(session, pending);
 }
 
-describe('an act while paused', () => {
-  it('shows the restarted node as what it starts as, at the same instant', async () => {
+describe("an action while paused", () => {
+  it("shows a restarted node in its initial role without advancing time", async () => {
     const session = await resting();
     act(session, { do: 'crash', node: 'n1' });
     const { event } = session.playhead;
@@ -31,14 +34,14 @@ describe('an act while paused', () => {
     expect(session.playhead).toEqual({ event: event + 2, us: 1_000_000 });
   });
 
-  it('shows the timer that was made to ring, and the request that came', async () => {
+  it("shows the effect of a forced timeout", async () => {
     const session = await resting();
     const follower = session.world.seats[0]?.node === 'n1' ? 'n2' : 'n1';
     act(session, { do: 'timeout', node: follower });
     expect(session.world.node(follower).role).toBe('candidate');
   });
 
-  it('shows the message that was delivered or dropped as ended', async () => {
+  it("completes a delivered or dropped message without advancing time", async () => {
     for (const deed of ['deliver', 'drop'] as const) {
       const session = await resting();
       while (session.flights().length === 0) session.stepForward();
@@ -51,15 +54,15 @@ describe('an act while paused', () => {
     }
   });
 
-  it('stops where nothing of this instant follows', async () => {
+  it("stops at the command if it has no immediate effect", async () => {
     const session = await resting();
     act(session, { do: 'pause', node: 'n1' });
     expect(session.trace.kind(session.playhead.event - 1)).toBe('command');
   });
 });
 
-describe('what was chosen', () => {
-  it('happens last, at its due, and is the only thing that happens', async () => {
+describe("a chosen event", () => {
+  it("runs at its due time with no other event before it", async () => {
     const session = await resting();
     act(session, { do: 'hold' });
     const ringing = session.pending().find(({ what }) => what === 'timer')!;
@@ -68,7 +71,7 @@ describe('what was chosen', () => {
     expect(session.trace.kind(session.playhead.event - 1)).toBe('timer');
   });
 
-  it('happens now if it is overdue, in whatever order', async () => {
+  it("runs immediately if it is overdue", async () => {
     const session = await resting();
     act(session, { do: 'hold' });
     const last = session.pending().at(-1)!;
@@ -80,7 +83,7 @@ describe('what was chosen', () => {
     expect(session.playhead.us).toBe(us);
   });
 
-  it('comes after what nobody holds and is due by then', async () => {
+  it("runs after earlier events that are not on hold", async () => {
     const session = await resting();
     while (session.flights().length === 0) session.stepForward();
     act(session, { do: 'hold', kinds: ['timers'] });
@@ -89,7 +92,7 @@ describe('what was chosen', () => {
     expect(session.playhead.us).toBe(heartbeat.dueUs);
   });
 
-  it('never comes if what goes first makes it void: a heartbeat sets the election timer anew', async () => {
+  it("is canceled if an earlier heartbeat resets the election timer", async () => {
     const session = await resting();
     while (session.flights().length === 0) session.stepForward();
     act(session, { do: 'hold', kinds: ['timers'] });
@@ -97,7 +100,7 @@ describe('what was chosen', () => {
     expect(choose(session, election)).toBeNull();
   });
 
-  it('replays from the link alone', async () => {
+  it("is reproduced from the saved scenario", async () => {
     const session = await resting();
     act(session, { do: 'hold' });
     for (let turn = 0; turn < 4; turn++) choose(session, session.pending()[turn % 2]!);

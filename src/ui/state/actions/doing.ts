@@ -1,4 +1,4 @@
-/** Does what a choice says: a deed, another menu, a change of the view, or the sheet of link rules. */
+/** Runs a menu choice: issues a command, changes the view, or opens another menu or a dialog. */
 import type { Subject } from '../stores/actStore';
 import { closeActs, openActs } from '../stores/actStore';
 import { pageStore } from '../stores/pageStore';
@@ -12,7 +12,8 @@ export function take(app: App, choice: Choice, byKey: boolean): void {
   const { controls } = app;
   if ('deed' in choice) {
     closeActs(app.stores.acts);
-    // Whoever holds something wants to choose next: at once, and with time standing still.
+    // After holding events, the user will want to choose the next one, so pause and open that
+    // panel.
     if (choice.deed.do === 'hold') controls.pause();
     controls.act(choice.deed);
     if (choice.deed.do === 'hold') app.stores.view.setState({ panel: 'choosing' });
@@ -30,7 +31,7 @@ export function take(app: App, choice: Choice, byKey: boolean): void {
   }
 }
 
-/** Opens the sheet of link rules for one link or all of them. */
+/** Opens the Network settings dialog for one link or for all links. */
 export function openRules(stores: Stores, subject: Subject): void {
   closeActs(stores.acts);
   selectNode(stores.selection, null);

@@ -1,6 +1,6 @@
 /**
- * What the page's keys do to the cluster: to the selected node, else to the leader; to the gathered nodes;
- * to all links. Each says so where there is nothing to do it to.
+ * Handlers for keyboard shortcuts that act on the cluster. Node shortcuts target the selected node,
+ * or the leader if none is selected. A notification explains when there is no target.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { closeActs, openActs } from '../stores/actStore';
@@ -16,7 +16,7 @@ import type { Stores } from '../stores/stores';
 import { clearLoop } from '../stores/timeStore';
 import { openRules } from './doing';
 
-/** Does something to the node of that number, if there is one. */
+/** Calls `act` with the nth candidate node (starting at 1), if it exists. */
 export function withNumbered({ session, frames }: App, n: number, act: (id: NodeId) => void): void {
   const id = session.world.candidates[n - 1];
   if (id !== undefined) act(id);
@@ -27,7 +27,7 @@ export function selectOrNot(stores: Stores, id: NodeId): void {
   selectNode(stores.selection, stores.selection.getState().node === id ? null : id);
 }
 
-/** Does the first of two deeds that makes sense for the selected node, or for the leader. */
+/** Runs the first of two actions that applies to the selected node, or to the leader. */
 export function turnNode(
   { session, controls, stores }: App,
   first: 'crash' | 'resume',
@@ -45,7 +45,10 @@ function sayNobodyLeads(): void {
   notify({ key: 'notice.noLeader', values: {}, tone: 'info', way: null });
 }
 
-/** The selected node, else the leader; says so if there is neither. */
+/**
+ * Returns the selected node or the leader. Shows a notification and returns null if there is
+ * neither.
+ */
 function nodeMeant({ session, stores }: App): NodeId | null {
   const node = stores.selection.getState().node ?? leaderNow(session.world);
   if (node === null) sayNobodyLeads();
@@ -58,7 +61,10 @@ export function forceTimeout(app: App): void {
   if (node !== null && deed.appliesTo(app.session, node)) app.controls.intervene(deed, node);
 }
 
-/** The menu of acts of the node that is meant, at one act's choices if one is named. */
+/**
+ * Opens the menu of the selected node or the leader. If `act` is given, opens that action's
+ * choices.
+ */
 export function openMenu(app: App, act: string | null): void {
   const node = nodeMeant(app);
   if (node === null) return;
@@ -66,18 +72,17 @@ export function openMenu(app: App, act: string | null): void {
   openActs(app.stores.acts, { of: 'node', node }, true, act);
 }
 
-/** The arrow keys move the node that is meant, until Enter or Esc. */
+/** Lets the arrow keys move the selected node or the leader until the user presses Enter or Esc. */
 export function moveNode(app: App): void {
   const node = nodeMeant(app);
   if (node !== null) startMove(app, node);
 }
 
-/** Opens the rules of all links. */
 export function showRules(stores: Stores): void {
   openRules(stores, { of: 'network' });
 }
 
-/** Picks the message on its way that arrives next after the one picked now, and around again. */
+/** Cycles the selection through the messages in flight, in order of arrival. */
 export function nextMessage({ session, frames, stores }: App): void {
   const flights = [...session.flights()]
     .filter(({ from, to }) => from !== to)
@@ -93,7 +98,10 @@ export function nextMessage({ session, frames, stores }: App): void {
   frames.invalidate();
 }
 
-/** Holds time to choose what happens next, shows the choices, or lets go. */
+/**
+ * Holds all events. If events are already held, opens the panel that lists them, or releases them
+ * if that panel is open.
+ */
 export function chooseNext({ session, controls, stores }: App): void {
   pageStore.setState({ dialog: null });
   if (session.world.holding.length === 0) controls.hold();
@@ -106,7 +114,7 @@ export function heal({ session, controls }: App): void {
   else notify({ key: 'notice.nothingCut', values: {}, tone: 'info', way: null });
 }
 
-/** What was done in this run, or the stage alone again. */
+/** Opens or closes the "Your actions" panel. */
 export function showDone({ stores }: App): void {
   const isOpen = stores.view.getState().panel === 'done';
   pageStore.setState({ dialog: null });
@@ -117,7 +125,10 @@ export function turnKnife(stores: Stores): void {
   holdTool(stores.tool, stores.tool.getState().tool === 'knife' ? 'hand' : 'knife');
 }
 
-/** With the knife in hand: cuts the gathered nodes, or the selected one, off from the rest. */
+/**
+ * Isolates the selected group or node from the others. Does nothing unless the Partition tool is
+ * active.
+ */
 export function cutGathered({ controls, stores }: App): void {
   const group = meantByKnife(stores.selection.getState());
   if (stores.tool.getState().tool !== 'knife' || group.length === 0) return;
@@ -126,7 +137,10 @@ export function cutGathered({ controls, stores }: App): void {
   holdTool(stores.tool, 'hand');
 }
 
-/** Esc: lets go of one thing at a time. */
+/**
+ * Cancels one thing per press: the tool, menu, selection, loop, and finally the panel or
+ * presentation mode.
+ */
 export function letGo({ frames, modes, stores }: App): void {
   const { node, message, gathered } = stores.selection.getState();
   if (stores.tool.getState().tool === 'knife') holdTool(stores.tool, 'hand');

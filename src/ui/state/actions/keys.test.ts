@@ -1,4 +1,4 @@
-/** Shows how keys are written, that they rest where a person types or chooses, and how they bind. */
+/** Tests how shortcuts are formatted and bound, and when they are ignored. */
 import { describe, expect, it } from 'vitest';
 import { pageActs, shownKeys } from './pageActs';
 import type { Pressed } from '../../lib/keys';
@@ -15,13 +15,13 @@ const fakeEvent = () => {
   return event as typeof event & KeyboardEvent;
 };
 
-describe('the keys of the page', () => {
-  it('each do one thing', () => {
+describe("page shortcuts", () => {
+  it("are unique", () => {
     const keys = pageActs.flatMap((act) => [...act.keys, ...(act.aliases ?? [])]);
     expect(new Set(keys).size).toBe(keys.length);
   });
 
-  it('are written for people, and for screen readers', () => {
+  it("are formatted for display and for screen readers", () => {
     expect(shortcutOf({ keys: ['n'] })).toEqual({ shown: 'N', also: '', aria: 'N' });
     expect(shortcutOf({ keys: ['Digit0'], aliases: ['Numpad0'] })).toMatchObject({ aria: '0' });
     expect(shortcutOf({ keys: ['-'] })).toMatchObject({ shown: '−', aria: '-' });
@@ -40,7 +40,7 @@ describe('the keys of the page', () => {
   });
 });
 
-describe('keys rest', () => {
+describe("shortcuts are ignored", () => {
   it('in fields, lists, menus and sliders', () => {
     for (const place of [
       'textarea',
@@ -61,7 +61,7 @@ describe('keys rest', () => {
     expect(keysRest(press('ArrowRight', 'button'))).toBe(false);
   });
 
-  it('for whatever an element has already taken', () => {
+  it("for events that an element has already handled", () => {
     expect(keysRest({ ...press('ArrowLeft'), defaultPrevented: true })).toBe(true);
     expect(keysRest(press('ArrowLeft'))).toBe(false);
   });
@@ -74,7 +74,7 @@ describe('keys rest', () => {
 });
 
 describe('bindings', () => {
-  it('do what the id says and keep the browser from doing its own', () => {
+  it("run the action and prevent the browser default", () => {
     let crashed = 0;
     const map = bindings(
       [{ keys: ['c'] }],
@@ -88,7 +88,7 @@ describe('bindings', () => {
     expect(map['h']).toBeUndefined();
   });
 
-  it('leave single letters alone when they are switched off, but not Ctrl+Z', () => {
+  it("ignore single keys when they are disabled, but not Ctrl+Z", () => {
     const done: string[] = [];
     const map = bindings(
       pageActs,

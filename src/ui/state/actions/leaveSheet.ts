@@ -1,13 +1,13 @@
-/** Closes a sheet in which something was chosen. */
+/** Closes a dialog after the user has made a choice in it. */
 import { pageStore } from '../stores/pageStore';
 
 /**
- * The focus goes to the caption, not back to the button that opened the sheet: keys mean the page again, and what
- * happens is read aloud from there.
+ * Focuses the caption rather than the button that opened the dialog, so that shortcuts work again
+ * and screen readers announce what happens next.
  */
 export function leaveSheet(): void {
   pageStore.setState({ dialog: null });
-  // The sheet is gone by then, and has not given the focus back yet.
+  // By the next frame, the dialog has unmounted but has not yet restored focus.
   requestAnimationFrame(() => {
     const isFree = document.activeElement === document.body && pageStore.getState().dialog === null;
     if (isFree) document.querySelector<HTMLElement>('.caption')?.focus({ preventScroll: true });

@@ -1,4 +1,4 @@
-/** What can be done to a link between two nodes, and to all links at once. */
+/** Actions on a single network link and on the whole network. */
 import type { Json, NodeId } from '../../../engine/protocol';
 import { blockedTypes, rulesNow, stops, networkRulesNow } from '../../../scene/networkRules';
 import type { Deed, LinkRules } from '../../../scenario/types';
@@ -10,14 +10,14 @@ import type { Act, Asked, Choice } from './act';
 import { figures, single } from './act';
 
 type OfLink = Extract<Subject, { of: 'link' }>;
-/** What has rules: one link, or all of them. */
+/** Settings apply to one link or to all links. */
 export type OfRules = OfLink | Extract<Subject, { of: 'network' }>;
 type Ways = 'both' | 'there' | 'back';
 
 const WAYS: readonly Ways[] = ['both', 'there', 'back'];
 const MOST_MS = 14_400_000;
 
-/** The names a way needs for its words. */
+/** Returns the sender and receiver for a direction. */
 const ends = ({ from, to }: OfLink, way: Ways): { readonly from: NodeId; readonly to: NodeId } =>
   way === 'back' ? { from: to, to: from } : { from, to };
 
@@ -43,12 +43,12 @@ function cutOrJoin(what: 'cut' | 'join'): Act<'link'> {
   };
 }
 
-/** Every type of message this algorithm sends. */
+/** Returns every message type that the algorithm sends. */
 function typesOf({ algorithm }: RunView): readonly string[] {
   return Object.keys(algorithm.face.messages);
 }
 
-/** The directed links a subject stands for. */
+/** Returns the directed links that a target covers. */
 function pairsOf({ world }: RunView, subject: OfRules): readonly (readonly [NodeId, NodeId])[] {
   if (subject.of === 'network') {
     return world.ids.flatMap((a) => world.ids.filter((b) => b !== a).map((b) => [a, b] as const));
@@ -80,7 +80,10 @@ function block<K extends 'link' | 'network'>(of: K): Act<K> {
   };
 }
 
-/** A block is lifted as it was made: a link's menu offers those that reach it, whatever else they cover. */
+/**
+ * A block can only be removed as it was created, so a link's menu lists every block that affects
+ * the link, even if the block also covers other links.
+ */
 function unblock<K extends 'link' | 'network'>(of: K): Act<K> {
   return {
     id: of === 'link' ? 'unblock' : 'unblockAll',
@@ -111,7 +114,6 @@ function unblock<K extends 'link' | 'network'>(of: K): Act<K> {
   };
 }
 
-/** A `set` of rules for a subject. */
 export function setRules(subject: OfRules, rules: LinkRules): Deed {
   if (subject.of === 'network') return { do: 'set', network: rules };
   return { do: 'set', link: { from: subject.from, to: subject.to, ...rules } };
@@ -205,14 +207,14 @@ function sheet<K extends 'link' | 'network'>(of: K): Act<K> {
   };
 }
 
-/** A value half or twice as large; a range without width is one number. */
+/** Scales a number or a range. A range with equal bounds becomes a single number. */
 function scaled(value: Json, by: number): Json {
   const times = (one: Json): number => Math.round(Number(one) * by * 1000) / 1000;
   if (!Array.isArray(value)) return times(value);
   return value[0] === value[1] ? times(value[0]) : value.map(times);
 }
 
-/** Parameters that may change during a run: half and twice what they are. */
+/** Offers to halve or double each time parameter that can change during a run. */
 const params: Act<'network'> = {
   id: 'params',
   of: 'network',
@@ -272,7 +274,7 @@ const unhold: Act<'network'> = {
   choices: ({ world }) => (world.holding.length > 0 ? single({ do: 'unhold' }) : []),
 };
 
-/** Every node moved by hand goes back to its position. */
+/** Resets every node that the user has moved. */
 const putBackAll: Act<'network'> = {
   id: 'putBackAll',
   of: 'network',
@@ -283,7 +285,7 @@ const putBackAll: Act<'network'> = {
       : [{ id: '', words: null, views: { do: 'putBack', node: null } }],
 };
 
-/** The stage as a picture. */
+/** Opens the Export dialog. */
 const takeAlong: Act<'network'> = {
   id: 'takeAlong',
   of: 'network',

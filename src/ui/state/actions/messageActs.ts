@@ -1,4 +1,4 @@
-/** What can be done to one message on its way, by its name. */
+/** Actions on a single message in flight. */
 import type { Flight } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import type { OneMessage } from '../../../scenario/types';
@@ -7,17 +7,17 @@ import { figures, single } from './act';
 
 const MOST_MS = 14_400_000;
 
-/** The message on its way; undefined once it has ended. */
+/** Returns undefined once the message has been delivered or dropped. */
 export function flightOf(run: RunView, sent: number): Flight | undefined {
   return run.flights().find((flight) => flight.sent === sent);
 }
 
-/** How a command names it: another message of that name would be missed. */
+/** Includes the type, so that the command is skipped if a different message gets the same name. */
 function name(run: RunView, { name: message, sent }: Flight): OneMessage {
   return { message, type: run.trace.sent(sent).type };
 }
 
-/** True for what is still under way, not in an inbox. */
+/** Returns null if the message has ended or is already waiting in an inbox. */
 const flying = (run: RunView, sent: number): Flight | null => {
   const flight = flightOf(run, sent);
   return flight === undefined || flight.waiting ? null : flight;

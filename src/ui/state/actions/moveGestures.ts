@@ -1,6 +1,6 @@
 /**
- * Moving a node by keys: arrows shift it, Shift for more, Enter leaves it there, Escape puts it back.
- * Whatever else takes the focus ends the move where it stands. The positions are the view's; undo knows them.
+ * Moves a node with the keyboard: arrow keys move it, Shift increases the step, Enter confirms and
+ * Escape cancels. Losing focus also confirms. Positions are view state and can be undone.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { insideStage, positionAt } from '../../../scene/positions';
@@ -9,10 +9,10 @@ import { moveByKey } from '../stores/toolStore';
 import { placeNode } from '../stores/viewStore';
 import type { App } from '../context/app';
 
-/** How near to the edge of the stage a node can be dragged, px. */
+/** The minimum distance between a moved node and the edge of the cluster view. */
 export const EDGE_MARGIN = 48;
 
-/** How far a press of an arrow moves a node, px of the whole picture; with Shift. */
+/** The distance per key press in unzoomed px, without and with Shift. */
 const STEP_PX = 8;
 const LONG_STEP_PX = 48;
 
@@ -23,7 +23,7 @@ const WAYS: { readonly [key: string]: readonly [number, number] } = {
   ArrowDown: [0, 1],
 };
 
-/** Takes a node in hand; its button gets the focus and keeps it while the move lasts. */
+/** Focuses the node's button. The move lasts as long as the button has focus. */
 export function startMove(app: App, node: NodeId): void {
   const { stores, hands } = app;
   const button = hands.port?.nodeElement(node) ?? null;
@@ -35,7 +35,7 @@ export function startMove(app: App, node: NodeId): void {
   button.addEventListener('focusout', () => endMove(app, true), { once: true });
 }
 
-/** True if the key belongs to the move under way. */
+/** Returns true if the key was handled as part of the current move. */
 export function moveKey(app: App, node: NodeId, key: string, shift: boolean): boolean {
   if (app.stores.tool.getState().moving !== node) return false;
   const way = WAYS[key];
@@ -60,7 +60,7 @@ function nudge(
   placeNode(stores.view, node, positionAt(to, port.size(), EDGE_MARGIN));
 }
 
-/** The move is over: the node stays where it is, or goes back. */
+/** Keeps the new position if `shouldCommit` is set, and restores the old one otherwise. */
 export function endMove({ controls, stores, hands }: App, stays: boolean): void {
   const was = hands.before;
   hands.before = null;
@@ -70,7 +70,7 @@ export function endMove({ controls, stores, hands }: App, stays: boolean): void 
   else stores.view.setState({ positions: was });
 }
 
-/** Gives a node, or all of them, the position of the algorithm's own picture again. */
+/** Restores the default position of a node, or of all nodes if `node` is null. */
 export function putBack({ controls, stores }: App, node: NodeId | null): void {
   const { positions } = stores.view.getState();
   const kept = Object.entries(positions).filter(([id]) => node !== null && id !== node);

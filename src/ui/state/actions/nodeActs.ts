@@ -1,4 +1,4 @@
-/** What can be done to a node beyond the one-press acts of its toolbar. */
+/** Node actions other than the quick actions in the node toolbar. */
 import type { NodeView } from '../../../engine/protocol';
 import { hasConnections, readsWallClock } from '../../../scenario/traits';
 import type { Deed } from '../../../scenario/types';
@@ -11,9 +11,9 @@ import { figures, NOTHING_ASKED, single } from './act';
 
 type OfNode = Extract<Subject, { of: 'node' }>;
 
-/** Parts per million in one percent. */
+/** Parts per million. */
 const PPM = 10_000;
-/** The engine's largest deviation, either way, percent. */
+/** The largest clock drift that the engine accepts, in either direction. */
 const MOST_PERCENT = 50;
 const MOST_MS = 14_400_000;
 
@@ -42,7 +42,9 @@ const pauseThen: Act<'node'> = {
   },
 };
 
-/** Offered where it is another fault than a crash. */
+/**
+ * Offered only if the algorithm uses connections. Otherwise a power loss is the same as a crash.
+ */
 const power: Act<'node'> = {
   id: 'power',
   of: 'node',
@@ -60,7 +62,7 @@ const wipe: Act<'node'> = {
   choices: (_run, subject) => single({ do: 'wipe', node: target(subject) }),
 };
 
-/** How long it writes, or whether it does at all. */
+/** Slows down, stalls or repairs the node's disk. */
 const disk: Act<'node'> = {
   id: 'disk',
   of: 'node',
@@ -82,7 +84,6 @@ const disk: Act<'node'> = {
   },
 };
 
-/** How fast its clock runs. */
 function rates(run: RunView, subject: OfNode, percent: number | null): readonly Choice[] {
   const now = view(run, subject).clock?.ppm ?? 0;
   const both = figures([50, 10, 1], percent, [0.0001, MOST_PERCENT]);
@@ -99,7 +100,7 @@ function rates(run: RunView, subject: OfNode, percent: number | null): readonly 
     });
 }
 
-/** How far its wall clock is set on or back; the words say so where nobody waits by that. */
+/** If the algorithm never reads the wall clock, the labels say that a jump has no effect. */
 function jumps(run: RunView, subject: OfNode, ms: number | null): readonly Choice[] {
   const idle = readsWallClock(run.algorithm, run.params) ? '' : '.idle';
   const spans = figures([50, 1000], ms, [0.001, MOST_MS]);
@@ -173,7 +174,7 @@ const request: Act<'node'> = {
   },
 };
 
-/** One way only: the node hears nothing, or nothing of it is heard. */
+/** A one-way partition, which drops either all incoming or all outgoing messages. */
 const cutOneWay: Act<'node'> = {
   id: 'cutOneWay',
   of: 'node',
@@ -201,7 +202,7 @@ const cutOneWay: Act<'node'> = {
   },
 };
 
-/** What the algorithm lets a person ask of a node (transfer, resign, release). */
+/** Algorithm-specific actions, such as transfer, resign or release. */
 const ask: Act<'node'> = {
   id: 'ask',
   of: 'node',
@@ -209,7 +210,7 @@ const ask: Act<'node'> = {
   choices: (run, subject) => {
     const node = view(run, subject);
     if (!node.up) return [];
-    // Nodes of another kind (a service's clients) can be asked for something else.
+    // Each kind of node, such as a service's clients, has its own actions.
     const { kinds, candidates } = run.algorithm;
     const kind = kinds[node.kind] ?? kinds[candidates];
     const names = (kind?.order ?? []).flatMap((part) =>
@@ -222,7 +223,7 @@ const ask: Act<'node'> = {
   },
 };
 
-/** What the leader can be asked to do about a node: add it, remove it, give it a vote. */
+/** Asks the leader to add or remove this node, or to make it a voter. */
 const membership: Act<'node'> = {
   id: 'membership',
   of: 'node',
@@ -258,7 +259,7 @@ const linkTo: Act<'node'> = {
           })),
 };
 
-/** Keeps what falls due at this node from happening until it is chosen. */
+/** Holds this node's events until the user chooses them. */
 const holdHere: Act<'node'> = {
   id: 'holdHere',
   of: 'node',
@@ -274,7 +275,7 @@ const unhold: Act<'node'> = {
   choices: ({ world }) => (world.holding.length > 0 ? single({ do: 'unhold' }) : []),
 };
 
-/** Puts it elsewhere on the stage with the arrow keys. */
+/** Lets the user move the node with the arrow keys. */
 const move: Act<'node'> = {
   id: 'move',
   of: 'node',
@@ -312,7 +313,10 @@ export const NODE_ACTS: readonly Act<'node'>[] = [
   putBack,
 ];
 
-/** The figure in what a person typed: with `ms` or `s` a span, with a percent sign or bare either. */
+/**
+ * Finds a number in the text. It is a duration if followed by `ms` or `s`, and may otherwise be a
+ * percentage or a duration.
+ */
 export function askedIn(text: string): Asked {
   const found = /(?:^|\s)(\d+(?:\.\d{1,3})?)\s*(ms|s|%)?(?=\s|$)/i.exec(text);
   if (found === null) return NOTHING_ASKED;

@@ -1,7 +1,7 @@
 /**
- * Everything that a person can do by a key or a button of the page, each told once: its words, keys and
- * icon, when it cannot be done, and what it does. Keys, buttons, palette and help sheet read this list.
- * What can be done to one node, link or message, with its choices, is in `all.ts`.
+ * Defines every page-level action once: its label, shortcut, icon, disabled state and handler.
+ * Shortcuts, buttons, the command palette and the Shortcuts dialog all use this list.
+ * `CLUSTER_ACTIONS` has the actions on a single node, link or message.
  */
 import type { LucideIcon } from 'lucide-react';
 import {
@@ -62,20 +62,29 @@ import {
   withNumbered,
 } from './keyActs';
 
-/** The parts of the help sheet. */
+/** The sections of the Shortcuts dialog. */
 export type KeyGroup = 'time' | 'nodes' | 'network' | 'timeline' | 'page';
 
 export interface PageAct extends Keyed {
   readonly group: KeyGroup;
-  /** What it does, as the help sheet and the palette say it; its button too, unless `button` is shorter. */
+  /**
+   * The description in the Shortcuts dialog and the command palette. Also the button label, unless
+   * `button` is set.
+   */
   readonly words: string;
   readonly button?: string;
   readonly icon?: LucideIcon;
-  /** Why it cannot be done now, as a key of the page's texts; null: it can. Absent: it always can. */
+  /**
+   * Returns the i18n key of the reason why the action is disabled, or null if it is enabled. Omit
+   * for actions that are always enabled.
+   */
   readonly blocked?: (app: App) => string | null;
-  /** `binding`: the key that was pressed, if one was. */
+  /** Runs the action. `binding` is the key that was pressed, if any. */
   readonly go: (app: App, binding: string) => void;
-  /** The palette has no line for it: it needs a selection, or stands there among the acts on its subject. */
+  /**
+   * Hides the action from the command palette, because it needs a selection or is already listed
+   * under its target.
+   */
   readonly unlisted?: true;
 }
 
@@ -103,7 +112,7 @@ const marks =
     app.frames.invalidate();
   };
 
-/** In the order of the help sheet and of the palette. */
+/** The order here is the order in the Shortcuts dialog and the command palette. */
 export const PAGE_ACTS = {
   toggle: {
     group: 'time',
@@ -505,7 +514,7 @@ export const PAGE_ACTS = {
 
 export type PageActId = keyof typeof PAGE_ACTS;
 
-/** The same as a list, each with its id. */
+/** `PAGE_ACTIONS` as an array, with each action's ID. */
 export const pageActs: readonly (PageAct & { readonly id: string })[] = Object.entries(
   PAGE_ACTS as { readonly [id: string]: PageAct },
 ).map(([id, act]) => ({ ...act, id }));
@@ -514,17 +523,16 @@ export function pageAct(id: PageActId): PageAct {
   return PAGE_ACTS[id];
 }
 
-/** The keys of a page act, written. */
 export function shortcut(id: PageActId): Shortcut {
   return shortcutOf(PAGE_ACTS[id]);
 }
 
-/** The keys by which something is done, written one after the other; empty: there are none. */
+/** Formats the keys to press in sequence. Returns an empty string if there are none. */
 export function shownKeys({ byKeys = [] }: { readonly byKeys?: readonly PageActId[] }): string {
   return byKeys.map((id) => shortcut(id).shown).join(' ');
 }
 
-/** The words of all page acts for the catalogue: in full, and as their buttons say it. */
+/** The i18n texts for all page actions: the full description and the button label. */
 export const pageActTexts: { readonly [key: string]: string } = Object.fromEntries(
   pageActs.flatMap(({ id, words, button = words }) => [
     [`key.${id}`, words],

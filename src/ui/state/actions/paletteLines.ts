@@ -1,6 +1,6 @@
 /**
- * Every line of the palette: what the page itself does, then every act on every subject there is, with
- * its choices. Links and messages come in as far as what was typed can mean them.
+ * Builds the command palette's entries for cluster actions: one for each choice of each action on
+ * each target. The query determines which links are included.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
@@ -10,14 +10,13 @@ import type { AnyAct, Choice, Placed } from './act';
 import { offers } from './all';
 import { askedIn } from './nodeActs';
 
-/** A line that is an act on a subject. */
 export interface ActLine {
   readonly act: AnyAct;
   readonly subject: Subject;
   readonly choice: Choice;
 }
 
-/** Above so many nodes, links are offered only between nodes that were named. */
+/** In larger clusters, only the links of nodes named in the query are listed. */
 const ALL_LINKS_UP_TO = 5;
 const MESSAGES_MAX = 40;
 
@@ -37,24 +36,23 @@ function pairs(ids: readonly NodeId[], named: readonly NodeId[]): readonly Subje
 
 const link = (from: NodeId, to: NodeId): Subject => ({ of: 'link', from, to });
 
-/** The node that has a role now, by its role; nobody where nobody has it. */
+/** Targets the node by its role. Returns an empty list if no node has the role. */
 function inRole(role: 'leader' | 'store-leader', node: NodeId | null): readonly Subject[] {
   return node === null ? [] : [{ of: 'node', node, role }];
 }
 
-/** All of a text that decides which lines there are: the nodes that it names, and its figure. */
+/** Extracts the parts of a query that affect which entries exist: node names and a number. */
 export function meantBy(typed: string, ids: readonly NodeId[]) {
   const words = typed.toLowerCase().split(/[\s>–-]+/);
   return { named: words.filter((word) => ids.includes(word)), asked: askedIn(typed) };
 }
 
-/** What can be done to whom, as far as `typed` can mean it. */
 export function actLines(run: RunView, placed: Placed, typed: string): readonly ActLine[] {
   const { ids } = run.world;
   const { named, asked } = meantBy(typed, ids);
   const subjects: readonly Subject[] = [
     ...inRole('leader', leaderNow(run.world)),
-    // The replica that leads the service which the candidates ask.
+    // The leader among the replicas of the coordination service.
     ...inRole('store-leader', run.algorithm.storeLeader?.(run.world) ?? null),
     ...ids.map((node): Subject => ({ of: 'node', node })),
     { of: 'network' },
@@ -67,7 +65,7 @@ export function actLines(run: RunView, placed: Placed, typed: string): readonly 
   return subjects.flatMap((subject) =>
     offers(run, placed, subject, true, asked).flatMap(({ act, choices }) =>
       choices
-        // Links are lines of their own, and so are sheets.
+        // Links and dialogs have their own entries.
         .filter((choice) => !('opens' in choice || 'sheet' in choice))
         .map((choice): ActLine => ({ act, subject, choice })),
     ),

@@ -1,6 +1,6 @@
 /**
- * Zoom and pan by wheel, pinch, drag, key and tap: what hands do becomes a look in the view store. A look
- * is nobody's business but the viewer's: not in the run, not in the link, not in the undo history.
+ * Zooms and pans the cluster view by wheel, pinch, drag, key and tap. The zoom is view state only
+ * and is never part of the run, the share link or the undo history.
  */
 import type { NodeId } from '../../../engine/protocol';
 import { distance } from '../../../scene/geometry';
@@ -11,21 +11,20 @@ import { clampedZoom, panned, zoomAbout, zoomAt } from '../../../scene/zoom';
 import type { App } from '../context/app';
 import type { LookPort } from '../context/hands';
 
-/** Two fingers. */
 export type Pair = readonly [Point, Point];
 
-/** How long the look takes to change by a key or a button, wall ms. */
+/** Wall-clock duration of the zoom animation after a key or button press. */
 const EASE_MS = 150;
-/** What one px of wheel means, and one of a trackpad's pinch (natural logarithm of the factor). */
+/** The natural logarithm of the zoom factor per px, for a wheel and for a trackpad pinch. */
 const WHEEL_RATE = 0.0016;
 const PINCH_RATE = 0.01;
 const LINE_PX = 16;
-/** How close a key or a tap goes where nothing asks for more. */
+/** The zoom factor for a key press, and the minimum for a tap. */
 const CLOSE = 2.5;
-/** Targets get at least this much room by a tap, px. */
+/** A tap zooms in until nodes have at least this much space. */
 const TARGET_PX = 44;
 const NARROW_PX = 640;
-/** A node is in sight this far from the edge of the stage, px. */
+/** A node counts as visible if it is at least this far from the edge. */
 const IN_SIGHT_PX = 40;
 
 const WHOLE: Zoom = { scale: 1, x: 0, y: 0 };
@@ -37,7 +36,7 @@ function show({ hands, stores }: App, zoom: Zoom | null): void {
 
 const now = ({ stores }: App): Zoom | null => stores.view.getState().zoom;
 
-/** Turns the wheel, or pinches a trackpad (which browsers report as a wheel with Ctrl). */
+/** Also handles trackpad pinches, which browsers report as wheel events with Ctrl. */
 export function wheel(app: App, point: Point, { deltaY, deltaMode, ctrlKey }: WheelEvent): void {
   const { port } = app.hands;
   if (port === null) return;
@@ -51,7 +50,7 @@ export function pan(app: App, dx: number, dy: number): void {
   if (port !== null && zoom !== null) show(app, panned(zoom, dx, dy, port.size()));
 }
 
-/** Two fingers: their middle carries the picture, their distance its size. */
+/** The midpoint of the two fingers pans the view, and their distance zooms it. */
 export function pinch(app: App, from: Pair, to: Pair): void {
   const { port } = app.hands;
   if (port === null) return;
@@ -62,7 +61,7 @@ export function pinch(app: App, from: Pair, to: Pair): void {
   show(app, zoomAt(wholePoint(middle(from), zoom), scale, middle(to), port.size()));
 }
 
-/** Closer to what is selected, or to the middle; from there back to the whole picture. */
+/** Zooms in on the selected node or the center, or resets the zoom if already zoomed in. */
 export function toggleZoom(app: App): void {
   const { port } = app.hands;
   const scene = port?.scene() ?? null;
@@ -75,13 +74,13 @@ export function toggleZoom(app: App): void {
   ease(app, port, zoomAt(wholePoint(at, null), CLOSE, middle, port.size()));
 }
 
-/** True if a finger would hardly meet one node of many: the tap shows them larger instead. */
+/** True if the nodes are too small to tap accurately, so that a tap should zoom in instead. */
 export function needsCloser(app: App, scene: Scene, point: Point): boolean {
   if (now(app) !== null) return false;
   return scene.width < NARROW_PX || 2 * freeRadius(scene, nearest(scene, point)) < TARGET_PX;
 }
 
-/** Closer to where a finger tapped, so that each node there can be met. */
+/** Zooms in on the tapped point until the nodes there are large enough to tap. */
 export function closeIn(app: App, point: Point): void {
   const { port } = app.hands;
   const scene = port?.scene() ?? null;
@@ -91,7 +90,6 @@ export function closeIn(app: App, point: Point): void {
   ease(app, port, zoomAbout(null, factor, point, port.size()));
 }
 
-/** Shifts the picture, if it has to, until this node is in sight. */
 export function bringIntoSight(app: App, id: NodeId): void {
   const [{ port }, zoom] = [app.hands, now(app)];
   const node = port?.scene()?.nodes.find((one) => one.id === id);
@@ -103,7 +101,7 @@ export function bringIntoSight(app: App, id: NodeId): void {
   if (dx !== 0 || dy !== 0) show(app, panned(zoom, dx, dy, port.size()));
 }
 
-/** The stage has another size: the look stays within its bounds. */
+/** Keeps the zoom within bounds after the cluster view is resized. */
 export function fitLook(app: App): void {
   const [{ port }, zoom] = [app.hands, now(app)];
   if (port !== null && zoom !== null) show(app, clampedZoom(zoom, port.size()));
@@ -116,7 +114,7 @@ function nearest(scene: Scene, point: Point): NodeId {
   return sorted[0]?.id ?? '';
 }
 
-/** From one look to another within a moment, or at once for those who want no motion. */
+/** Skips the animation if the user prefers reduced motion. */
 function ease(app: App, port: LookPort, to: Zoom | null): void {
   const from = now(app) ?? WHOLE;
   const goal = to ?? WHOLE;
@@ -140,7 +138,7 @@ function ease(app: App, port: LookPort, to: Zoom | null): void {
   port.frames.invalidate();
 }
 
-/** The part of the picture in sight grows or shrinks evenly. */
+/** Interpolates so that the visible area grows or shrinks at a constant rate. */
 export function lookBetween(from: Zoom, to: Zoom, share: number): Zoom {
   const mix = (a: number, b: number): number => a + (b - a) * share;
   const scale = 1 / mix(1 / from.scale, 1 / to.scale);

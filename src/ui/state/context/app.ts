@@ -1,6 +1,6 @@
 /**
- * What every part of the page can reach: the session, the frame loop and the controls. Made once by
- * main.tsx and handed down by context. Each stage has one, so that two on a page know nothing of each other.
+ * The React context that gives components access to the session, frame loop and controls. Each
+ * cluster view has its own `App`, so clusters shown side by side are independent.
  */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
@@ -25,13 +25,13 @@ export interface Modes {
 
 export interface App {
   readonly session: Session;
-  /** What is picked out of this run, how it is played and looked at. */
+  /** The selection, playback and view state of this run. */
   readonly stores: Stores;
-  /** What hands at work on its stage need to know. */
+  /** State shared by the zoom and keyboard move gestures. */
   readonly hands: Hands;
   readonly ways: Ways;
   readonly modes: Modes;
-  /** The algorithms one can choose, in the registry's order. */
+  /** The available algorithms, in registry order. */
   readonly algorithms: readonly { readonly id: string; readonly name: string }[];
   readonly frames: FrameLoop;
   readonly controls: Controls;
@@ -39,7 +39,7 @@ export interface App {
 
 export const AppContext = createContext<App | null>(null);
 
-/** The app; throws outside of it. */
+/** Throws if called outside `AppContext`. */
 export function useApp(): App {
   const app = use(AppContext);
   if (app === null) throw new Error('useApp was called outside the page');
@@ -47,8 +47,8 @@ export function useApp(): App {
 }
 
 /**
- * Makes a component look at the session again: at most 4 times a second while playing, at once when
- * paused, stepped or acted upon. Returns the counter, which changes exactly then.
+ * Re-renders the component when the session changes: throttled during playback, and immediately
+ * after a pause, step or action. Returns a counter that changes on each of these updates.
  */
 export function useTick(): number {
   const { stores } = useApp();

@@ -1,6 +1,6 @@
 /**
- * Whether other clusters stand beside the run of the page. What compares them is in `compare/` and loads on first use;
- * the rest of the page asks here what keys and links mean meanwhile.
+ * Tracks whether other clusters are shown next to the main run. The comparison feature loads
+ * lazily, so the rest of the page uses this store to route shortcuts and build share links.
  */
 import { createStore } from 'zustand/vanilla';
 import type { LinkedRun, Scenario } from '../../../scenario/types';
@@ -8,37 +8,38 @@ import type { Playhead } from '../../../session/types';
 import type { App } from './app';
 import type { BesideRun } from '../stores/comparedRun';
 
-/** One of the clusters, with what it is called here. */
+/** One cluster in a comparison, with its display name. */
 export interface Side {
   readonly name: string;
-  /** The same for where there is little room. */
+  /** A shorter name for narrow layouts. */
   readonly short: string;
   readonly app: App;
 }
 
 export interface Beside {
-  /** The page's own run, as it is without the others. */
+  /** The main run's app, unaffected by the comparison. */
   readonly own: App;
-  /** The first has the page's own run. */
+  /** The first cluster shows the main run. */
   readonly sides: readonly Side[];
-  /** From this instant on each has had a leader. */
+  /** The time by which every cluster has had a leader. */
   readonly ledUs: number;
-  /** What buttons and sheets act on: all clusters at once. */
+  /** The app that buttons and dialogs use. It acts on all clusters at once. */
   readonly front: App;
-  /** What keys act on: the cluster in which something is selected, else all of them. */
+  /** Returns the cluster that has a selection, or the app for all clusters if none does. */
   readonly keyed: () => App;
-  /** The other runs, as a link holds them. */
+  /** Returns the other runs in share link format. */
   readonly runs: (withPlace: boolean) => readonly LinkedRun[];
   /**
-   * The first run is another one, the others begin anew, and all stand at that place; false if these are not the
-   * others. So a scene of a lesson is gone through without a new page for each part of it.
+   * Replaces the main run, restarts the others and seeks all of them to `position`. Returns false
+   * if `others` are not the runs being compared. Lets a lesson step through a scene without
+   * remounting the page.
    */
   readonly beginAnew: (
     scenario: Scenario,
     place: Playhead,
     others: readonly BesideRun[] | undefined,
   ) => boolean;
-  /** Back to the first run alone, with what was done in it. */
+  /** Ends the comparison and keeps the main run, including its actions. */
   readonly leave: () => void;
 }
 

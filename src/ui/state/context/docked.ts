@@ -1,9 +1,12 @@
-/** Whether something stands at the right of the stage, so that the rest makes room for it. */
+/**
+ * Reports whether a panel is open to the right of the cluster view, so that the layout can make
+ * space for it.
+ */
 import { useStore } from 'zustand';
 import { useApp } from './app';
 import { hasPlace } from '../stores/lessonStore';
 
-/** True while the details are open there, or a lesson. */
+/** True while the details panel or a lesson is open. */
 export function useDocked(): boolean {
   const { stores } = useApp();
   const panel = useStore(stores.view, (state) => state.panel !== null);

@@ -1,6 +1,6 @@
 /**
- * What closer looks and moves by key need of the stage that is mounted now, and what they keep until they
- * are over: the keys of the whole page ask for them too, and find the stage here.
+ * State for zoom and keyboard move gestures. Page-wide shortcuts use it to reach the mounted
+ * cluster view.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Point, Scene } from '../../../scene/types';
@@ -8,31 +8,30 @@ import type { ViewState } from '../stores/viewStore';
 import type { FrameLoop } from '../../lib/frame';
 
 export interface LookPort {
-  /** Size of the stage in units of the scene, and what the panel may cover. */
+  /** The size of the cluster view in scene units, and the width that the panel may cover. */
   readonly size: () => {
     readonly width: number;
     readonly height: number;
     readonly reserveRight: number;
   };
-  /** The scene last painted. */
+  /** The most recently drawn scene. */
   readonly scene: () => Scene | null;
-  /** What stands for a node in the picture, and takes its keys. */
+  /** Returns the SVG element that receives a node's keyboard events. */
   readonly nodeElement: (node: NodeId) => SVGElement | null;
   readonly frames: FrameLoop;
-  /** The person wants no motion. */
   readonly still: () => boolean;
 }
 
 export interface Hands {
-  /** The stage that is mounted; null before and after. */
+  /** The mounted cluster view, or null if none is mounted. */
   port: LookPort | null;
-  /** Ends the change of look under way. */
+  /** Cancels the zoom animation in progress. */
   stopEasing: (() => void) | null;
-  /** Positions before the move by key; null while none is under way. */
+  /** Node positions before the current keyboard move, or null if there is no move. */
   before: ViewState['positions'] | null;
   /**
-   * Where the presses so far have brought the node, in the whole picture: the one on the page is a frame old,
-   * and a second press may come before the next. Null until the first press.
+   * The moved node's latest position in unzoomed coordinates, or null before the first key press.
+   * The drawn position can be a frame behind when presses come quickly.
    */
   reached: Point | null;
 }

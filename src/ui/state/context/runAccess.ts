@@ -4,37 +4,49 @@ import type { LinkContent, Result, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { BesideRun } from '../stores/comparedRun';
 
-/** How an opened run enters the history: an entry of its own, or the one that stands there; `again`: by a reload. */
+/**
+ * How opening a run affects browser history: `push` adds an entry, `keep` reuses the current one,
+ * and `again` restores a run after a reload.
+ */
 export type Entry = 'push' | 'keep' | 'again';
 
 export interface Ways {
-  /** The start scenario, playing. */
+  /** Opens and plays the default scenario. */
   openStart(): Promise<void>;
-  /** A scenario of ours or of the form: not checked again. */
+  /** Opens a built-in or form-generated scenario without validating it again. */
   openScenario(scenario: Scenario, from: 'start' | 'firstReign'): Promise<void>;
-  /** The same, paused at a place, without a word about it; false if it could not be loaded. */
+  /**
+   * Opens a scenario paused at `position`, without notifications. Returns false if it could not be
+   * loaded.
+   */
   openPlace(
     scenario: Scenario,
     place: Playhead,
     entry: Entry,
     beside?: readonly BesideRun[],
   ): Promise<boolean>;
-  /** What a run of this scenario needs; null, and it says so, if that cannot be loaded. */
+  /** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
   load(scenario: Scenario): Promise<Algorithm | null>;
-  /** A link: `#s=...`. Says so if it cannot be opened. */
+  /** Opens a share link (`#s=...`), or shows the error page. */
   openLink(fragment: string, entry: Entry): Promise<void>;
-  /** The text of a file: a scenario, or a link in whatever text. */
+  /** Opens a file that contains a scenario, or any text that contains a share link. */
   openFile(text: string): Promise<void>;
-  /** Back to what was open before something could not be opened. */
+  /** Returns to the previous run after a link or file failed to open. */
   keepWork(): Promise<void>;
   hasWork(): boolean;
-  /** The run as a link holds it; with the place unless `withPlace` is false. */
+  /** Returns the run in share link format, including the playhead position by default. */
   content(withPlace?: boolean): LinkContent;
   link(withPlace?: boolean): Promise<Result<string>>;
-  /** What the address says of the run: its link, or where this device keeps it. `isNew`: an entry of its own. */
+  /**
+   * Returns the run's share link, or a reference to local storage if the run is too large. Set
+   * `isNew` for a new history entry.
+   */
   address(withPlace: boolean, isNew: boolean): Promise<string>;
-  /** The same with the place, for the moment in which the page goes: null before links can be written. */
+  /**
+   * A synchronous version for page unload that always includes the position. Returns null if the
+   * link codec has not loaded.
+   */
   addressAtOnce(): string | null;
-  /** Hands the run to the browser as a file. */
+  /** Downloads the run as a JSON file. */
   saveFile(): void;
 }

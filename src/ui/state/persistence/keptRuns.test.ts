@@ -1,4 +1,6 @@
-/** Runs too long for a link come back from this device, each under its own address; and what is told of files. */
+/**
+ * Tests storing runs that are too large for a share link, and the warnings shown for opened files.
+ */
 import i18next from 'i18next';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { texts } from '../../../narration/texts';
@@ -10,7 +12,7 @@ import { addPageTexts, startWords } from '../../../i18n/words';
 import { keepRun, loadKept } from './keptRuns';
 import type * as Codec from './linkCodec';
 
-/** A storage with room for so many characters. */
+/** A fake `localStorage` that holds at most `capacity` characters per item. */
 const stored = new Map<string, string>();
 let room = Infinity;
 const localStorage = {
@@ -25,7 +27,7 @@ let codec: typeof Codec;
 beforeAll(async () => {
   startWords(noticeTexts, texts);
   codec = await import('./linkCodec');
-  // Another test may have begun the words anew after this module was loaded.
+  // Another test may have reinitialized i18next after this module was loaded.
   addPageTexts(openedTexts);
   vi.stubGlobal('window', { localStorage });
 });
@@ -36,7 +38,7 @@ beforeEach(() => {
   noticeStore.setState({ notices: [] });
 });
 
-/** A run with so many commands at odd times, which nothing can pack well. */
+/** Creates a run with `count` commands at irregular times, so that it compresses poorly. */
 function runOf(count: number, seed = '7'): LinkContent {
   const commands = Array.from({ length: count }, (_, at) => ({
     atMs: ((at * 7919) % 9973) + at / 1000,
@@ -47,8 +49,8 @@ function runOf(count: number, seed = '7'): LinkContent {
 }
 const LONG = runOf(3000);
 
-describe('a run that is too long for a link', () => {
-  it('is kept, and comes back from its address', async () => {
+describe("a run that is too large for a share link", () => {
+  it("is stored and can be loaded from its URL", async () => {
     const address = codec.addressFor(LONG, '#s=another');
     expect(address).toMatch(/^#kept=[0-9a-z]+$/);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'opened.kept' }]);
@@ -56,7 +58,7 @@ describe('a run that is too long for a link', () => {
     expect(loaded).toMatchObject({ ok: true, value: { scenario: LONG.scenario } });
   });
 
-  it('keeps its address while it is changed; another run has another', async () => {
+  it("keeps its URL when edited, and a different run gets a new URL", async () => {
     const address = codec.addressFor(LONG, '');
     noticeStore.setState({ notices: [] });
     const longer = runOf(3001);
@@ -69,7 +71,7 @@ describe('a run that is too long for a link', () => {
     expect(codec.addressFor(runOf(1), address)).toMatch(/^#s=/);
   });
 
-  it('makes room for itself by what was kept first', async () => {
+  it("evicts the oldest stored run when storage is full", async () => {
     const first = keepRun(LONG, '').fragment;
     room = 2.5 * (stored.get('conclave.kept') ?? '').length;
     const [second, third] = [keepRun(LONG, '').fragment, keepRun(LONG, '').fragment];
@@ -80,7 +82,7 @@ describe('a run that is too long for a link', () => {
     for (const kept of [second, third]) expect(await loadKept(kept)).toMatchObject({ ok: true });
   });
 
-  it('leaves room for what else the browser keeps', async () => {
+  it("stays within the storage budget", async () => {
     const long = runOf(9000);
     const all = Array.from({ length: 11 }, () => keepRun(long, '').fragment);
     expect((stored.get('conclave.kept') ?? '').length).toBeLessThan(600_000);
@@ -88,7 +90,7 @@ describe('a run that is too long for a link', () => {
     expect(await loadKept(all.at(-1) ?? '')).toMatchObject({ ok: true });
   });
 
-  it('has an address that names no other run where the browser keeps nothing, and says so', async () => {
+  it("gets a URL that opens no other run, and a warning, if storage is unavailable", async () => {
     room = 0;
     const address = codec.addressFor(LONG, '#s=another');
     expect(address).toMatch(/^#kept=/);
@@ -97,7 +99,7 @@ describe('a run that is too long for a link', () => {
   });
 });
 
-it('what a file leaves unclear is told on the page, a few in full', async () => {
+it("shows the first three warnings for a file and counts the rest", async () => {
   const keys = Object.fromEntries(['one', 'two', 'three', 'four', 'five'].map((key) => [key, 1]));
   const file = { v: 2, algorithm: 'raft', nodes: 3, ...keys };
   const loaded = await codec.loadText(JSON.stringify(file));

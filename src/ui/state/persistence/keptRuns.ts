@@ -1,6 +1,6 @@
 /**
- * Runs that are too long for a link: this device keeps them, and the address names the one that stands open. The last
- * few are kept, as many as there is room for.
+ * Stores runs that are too large for a share link in local storage. The URL then refers to the
+ * stored run by ID. Only the most recent runs are kept, as space allows.
  */
 import { packFragment, unpackFragment } from '../../../scenario/fragment';
 import type { LinkKind } from '../../../scenario/fragment';
@@ -11,14 +11,14 @@ import type { LinkContent, Result } from '../../../scenario/types';
 import { recall, remember } from '../../lib/storage';
 
 const PACKED: LinkKind = { prefix: '', of: 'scenario' };
-/** So many are kept at most: as far back as anybody goes. */
+/** Enough for the browser's Back button in practice. */
 const RUNS_MAX = 12;
-/** So much of the browser's storage they take together, unless one needs more: lessons are kept there too. */
+/** The storage budget for all runs, which leaves space for lessons. A single run may exceed it. */
 const CHARACTERS_MAX = 600_000;
-/** Three runs side by side, each as large as a file may be, and what is said around them. */
+/** Enough for three compared runs at the maximum file size, plus metadata. */
 const BYTES_MAX = 8 * 1024 * 1024;
 
-/** Its name, and the run as a link would hold it; the latest last. */
+/** A run's ID and its content in share link encoding. Stored oldest first. */
 type Kept = readonly [name: string, packed: string];
 
 function isKept(value: unknown): value is Kept {
@@ -27,7 +27,7 @@ function isKept(value: unknown): value is Kept {
   );
 }
 
-/** What is kept, as far as it makes sense. */
+/** Skips malformed entries. */
 function keptNow(): readonly Kept[] {
   let found: unknown;
   try {
@@ -38,18 +38,17 @@ function keptNow(): readonly Kept[] {
   return Array.isArray(found) ? found.filter(isKept) : [];
 }
 
-/** True for the address of a kept run. */
 export const isOfKept = (fragment: string): boolean => fragment.startsWith(KEPT_PREFIX);
 
-/** A name that no other run ever had, so that an old address never opens another run. */
+/** IDs are never reused, so an old URL cannot open a different run. */
 function newName(): string {
   const words = crypto.getRandomValues(new Uint32Array(2));
   return [...words].map((word) => word.toString(36)).join('');
 }
 
 /**
- * Keeps a run, under the name in this address if it has one. Gives the address that names it, and whether this browser
- * has taken it.
+ * Stores a run, reusing the ID in `address` if it has one. Returns the run's URL fragment and
+ * whether it could be stored.
  */
 export function keepRun(
   content: LinkContent,
@@ -67,7 +66,6 @@ export function keepRun(
   return { fragment, isKept: false };
 }
 
-/** Opens the run that an address names. */
 export async function loadKept(fragment: string): Promise<Result<Loaded>> {
   const name = fragment.slice(KEPT_PREFIX.length);
   const run = keptNow().find(([one]) => one === name);

@@ -1,6 +1,6 @@
 /**
- * Links and files, read and written. One module, so that the schema is one file to load, with the first
- * link that is read or written.
+ * Reads and writes links and files. This is a single module so that the schema loads as one chunk,
+ * on first use.
  */
 import type { LinkContent, Result } from '../../../scenario/types';
 import type { Loaded } from '../../../scenario/load';
@@ -20,8 +20,8 @@ export const loadLink = (fragment: string): Promise<Result<Loaded>> =>
 export const { loadText } = load;
 
 /**
- * What the address is to say of this run: its link; if that would be too long, where this device keeps it. `named`: what
- * it says of it now.
+ * Returns the run's share link. If the link would be too long, stores the run locally and returns a
+ * reference to it.
  */
 export function addressFor(content: LinkContent, named: string): string {
   const link = encodeLink(content);

@@ -1,10 +1,13 @@
-/** Keeps small choices over reloads: single keys, plain message labels, and that the course was done. The theme keeps itself. */
+/**
+ * Persists the single-key shortcut and plain label settings across reloads, and hides the lesson
+ * suggestion once lessons are finished. The theme is persisted separately.
+ */
 import { finishInvitation } from '../stores/guideStore';
 import { pageStore } from '../stores/pageStore';
 import { placeStore, unfinished } from '../stores/places';
 import { recall, remember } from '../../lib/storage';
 
-/** Takes up what was remembered and remembers what changes. */
+/** Restores the saved preferences and saves later changes. */
 export function startMemory(): void {
   if (recall('singleKeys') === 'off') pageStore.setState({ singleKeys: false });
   if (recall('plainLabels') === 'on') pageStore.setState({ plainLabels: true });

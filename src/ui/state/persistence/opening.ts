@@ -1,7 +1,6 @@
 /**
- * Every way a run comes into the page and leaves it: the start scenario, a link in the address, a file,
- * the library, back and forward; the address bar and the file as ways out. What is open is never
- * lost to something that cannot be opened.
+ * Opens runs from the default scenario, a URL, a file, the library or browser history, and writes
+ * them to the URL or a file. The current run is never lost when opening another one fails.
  */
 import type { Algorithm } from '../../../engine/protocol';
 import type { LinkContent, Problem, Result, Scenario } from '../../../scenario/types';
@@ -33,38 +32,41 @@ export const loadLinkCodec = () => import('./linkCodec');
 export interface OpeningPorts {
   readonly session: Session;
   readonly stores: Stores;
-  /** Loads an algorithm and whatever a run of it needs. */
+  /** Loads an algorithm with its workload and properties. */
   readonly loadAlgorithm: (id: string, workload?: string) => Promise<Algorithm | null>;
-  /** The run was replaced. `push`: it deserves an entry in the history. */
+  /** Called after the run has been replaced. `push` means that it needs a new history entry. */
   readonly onOpened: (entry: Entry) => void;
-  /** True once a person's run stands open, so that there is work to keep. */
+  /** True once the user has a run open, so that there is work to preserve. */
   readonly isOpen: () => boolean;
-  /** Puts the address of the open run back. */
+  /** Restores the URL of the current run. */
   readonly restoreAddress: () => void;
-  /** Puts other runs beside the one that is open. `stays`: at the very place where that one stands. */
+  /**
+   * Shows other runs next to the current one. With `keepPosition`, they start at the current run's
+   * position.
+   */
   readonly compare?: (runs: readonly BesideRun[], stays: boolean) => Promise<void>;
-  /** True if the page should begin to play by itself. */
+  /** True if playback should start automatically. */
   readonly mayPlay: () => boolean;
 }
 
-/** How far the page looks for the first leader of a run: virtual us and events. */
+/** Limits on the search for a run's first leader, in simulated time and in events. */
 const FIRST_REIGN_US = 20_000_000;
 const FIRST_REIGN_EVENTS = 40_000;
-/** A run that ends so soon after its first election is worth seeing from the start. */
+/** A run that ends within this time after its first election is shown from the start. */
 const AFTER_US = 1_000_000;
 
 export function createWays(ports: OpeningPorts): Ways {
   const { session, stores } = ports;
-  /** Raised with every opening: only the newest takes effect. */
+  /** Incremented each time a run is requested, so that only the latest request takes effect. */
   let opening = 0;
-  /** Links and files, once they have been loaded. */
+  /** Null until the link codec has loaded. */
   let codec: Awaited<ReturnType<typeof loadLinkCodec>> | null = null;
   const withCodec = async () => (codec = await loadLinkCodec());
-  /** What the address last said of the open run; '' while it has said nothing. */
+  /** The fragment last written for the current run, or an empty string if there is none. */
   let named = '';
 
   const show = (scenario: Scenario, algorithm: Algorithm, at?: number): void => {
-    // Another run has nothing to do with what the last was compared with.
+    // Opening a different run ends any comparison.
     besideStore.setState({ now: null });
     session.open(scenario, algorithm, at);
     named = '';
@@ -94,7 +96,7 @@ export function createWays(ports: OpeningPorts): Ways {
     if (algorithm === null || turn !== opening) return false;
     if (besideStore.getState().now?.beginAnew(scenario, place, beside) === true) return true;
     show(scenario, algorithm, event);
-    // Between two events: no further than the one it stands after.
+    // The position is between two events, so advance the time without running the next event.
     if (session.playhead.us < us) session.advanceTo(us, 0);
     stores.player.setState({ playing: false });
     ports.onOpened(entry);
@@ -106,7 +108,7 @@ export function createWays(ports: OpeningPorts): Ways {
     pageStore.setState({ dialog: null });
     const place = at?.event ?? scenario.view?.at;
     show(scenario, algorithm, place);
-    // Whoever names an instant wants it looked at.
+    // A link to a specific event opens paused.
     stores.player.setState({ playing: place === undefined && ports.mayPlay() });
     ports.onOpened(entry);
     codec?.tellOpened(session, loaded, notes);
@@ -165,14 +167,14 @@ export function createWays(ports: OpeningPorts): Ways {
   return ways;
 }
 
-/** What was picked out in the run that is no longer open. */
+/** Clears the selection, menu and notifications that belong to the previous run. */
 function forgetPicks(stores: Stores): void {
   clearSelection(stores.selection);
   closeActs(stores.acts);
   forgetWatch();
 }
 
-/** Back to the open run, or to the one that this browser remembers. */
+/** Returns to the current run, or to the last run saved in this browser. */
 async function keepWork(ports: OpeningPorts, ways: Ways): Promise<void> {
   if (ports.isOpen()) {
     pageStore.setState({ trouble: null });
@@ -183,7 +185,7 @@ async function keepWork(ports: OpeningPorts, ways: Ways): Promise<void> {
   if (work !== null) await ways.openLink(work, 'keep');
 }
 
-/** The run as a link holds it, with how it is looked at. */
+/** Returns the run in share link format, including its view hints. */
 function contentOf(stores: Stores, session: Session, withPlace = true): LinkContent {
   const { at, scenario, made } = session.toLink();
   const view = hintsNow(stores);
@@ -210,7 +212,7 @@ async function load(
   return null;
 }
 
-/** Reads, and loads whatever else a run of this algorithm needs. */
+/** Reads a link or file, and then loads the remaining code that its algorithm needs. */
 async function wholly(
   ports: OpeningPorts,
   read: () => Promise<Result<Loaded>>,
@@ -229,7 +231,10 @@ function refused(error: unknown): Result<never> {
   return { ok: false, problems };
 }
 
-/** So much of what a document is about is said at once; the rest stands behind its name. */
+/**
+ * The notification shows at most this many characters of the description. The About dialog has the
+ * rest.
+ */
 const ABOUT_LENGTH = 320;
 const ABOUT_LENGTH_SMALL = 110;
 
@@ -244,8 +249,8 @@ function tellAbout({ about }: Scenario): void {
 }
 
 /**
- * Puts the playhead just after the first election; at the start if there is none in sight, or if nothing is left to
- * see after it.
+ * Seeks to just after the first election. Seeks to the start instead if no leader is found or the
+ * run ends soon afterward.
  */
 export function seekFirstReign(session: Session): void {
   const chunkUs = 10_000;
@@ -260,7 +265,7 @@ export function seekFirstReign(session: Session): void {
   else session.seekUs(first.fromUs);
 }
 
-/** `conclave-raft-5-7`: what runs, how many, the seed. */
+/** Builds a name from the algorithm, node count and seed, such as `conclave-raft-5-7`. */
 export function fileName({ scenario }: Pick<Session, 'scenario'>): string {
   const { algorithm, nodes, seed } = scenario;
   const count = typeof nodes === 'number' ? nodes : nodes.length;

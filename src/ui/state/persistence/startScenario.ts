@@ -1,6 +1,6 @@
 /**
- * What the page opens with: five Raft nodes and a chosen seed, the playhead just after the first
- * election. Its first election is quick and has one round, so that a newcomer meets the plain case.
+ * The scenario shown on a first visit: five Raft nodes. With this seed, the first election finishes
+ * quickly in one round, so newcomers see the simplest case.
  */
 import type { Scenario } from '../../../scenario/types';
 

@@ -1,4 +1,7 @@
-/** Paper or night: follows the system until a person chooses; the choice is remembered. */
+/**
+ * The light (`paper`) or dark (`night`) theme. It follows the system setting until the user chooses
+ * one, and the choice is saved.
+ */
 import { useSyncExternalStore } from 'react';
 import type { Theme } from '../stores/pageStore';
 import { pageStore } from '../stores/pageStore';
@@ -7,13 +10,11 @@ import { recall, remember } from '../../lib/storage';
 
 const dark = (): MediaQueryList => window.matchMedia('(prefers-color-scheme: dark)');
 
-/** Which of the two is shown. */
 export function shownTheme(theme: Theme, systemIsDark: boolean): 'paper' | 'night' {
   if (theme === 'system') return systemIsDark ? 'night' : 'paper';
   return theme;
 }
 
-/** True while the system asks for dark pages. */
 export function useDarkSystem(): boolean {
   return useSyncExternalStore(
     (callback) => {
@@ -25,12 +26,12 @@ export function useDarkSystem(): boolean {
   );
 }
 
-/** Tells the style sheets how large a person has set text. */
+/** Exposes the user's text size to CSS as `--text-scale`. */
 function tellTextScale(): void {
   document.documentElement.style.setProperty('--text-scale', String(textScale(0)));
 }
 
-/** Keeps the page in the colours that its store and the system ask for. */
+/** Keeps the document's theme in sync with the page store and the system setting. */
 export function showTheme(): void {
   tellTextScale();
   window.addEventListener('resize', tellTextScale);
@@ -43,7 +44,7 @@ export function showTheme(): void {
   pageStore.subscribe(apply);
 }
 
-/** Shows the remembered theme, and remembers what is chosen. */
+/** Applies the saved theme and saves later changes. */
 export function startTheme(): void {
   const remembered = recall('theme');
   if (remembered === 'paper' || remembered === 'night') pageStore.setState({ theme: remembered });
@@ -53,7 +54,6 @@ export function startTheme(): void {
   });
 }
 
-/** True if the person asked for less motion. */
 export function wantsStillness(): boolean {
   return window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -1,4 +1,7 @@
-/** What is said of a run once it is open: whether it is the one that was linked, and what its file left unclear. */
+/**
+ * Notifications shown after opening a run: whether it matches the shared run, and any warnings
+ * about its file.
+ */
 import i18next from 'i18next';
 import { otherVersions } from '../../../scenario/versions';
 import { findVersionWarning } from '../../../scenario/versionWarning';
@@ -11,10 +14,10 @@ import { addPageTexts } from '../../../i18n/words';
 
 addPageTexts(openedTexts);
 
-/** So many notes are read; the others are only counted. */
+/** Further warnings are only counted. */
 const NOTES_MAX = 3;
 
-/** Shows what is to be known about a document that could be opened all the same. */
+/** Shows the warnings for a document that opened successfully. */
 export function tellNotes(notes: readonly Problem[], tone: 'watch' | 'alert' = 'watch'): void {
   if (notes.length === 0) return;
   const lines = notes
@@ -26,8 +29,8 @@ export function tellNotes(notes: readonly Problem[], tone: 'watch' | 'alert' = '
 }
 
 /**
- * Says whether the run of a link came out as it was when the link was made. Other versions may compute
- * another run; where the same ones do, the link was changed or an engine is not to be trusted.
+ * Reports whether the run matches the trace hash in its link. A different version may explain a
+ * mismatch. With the same version, the link was edited or the browser computes different results.
  */
 function tellReproduced(session: Session, { at, made }: Loaded): void {
   if (at === undefined) return;

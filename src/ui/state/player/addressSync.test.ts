@@ -1,9 +1,9 @@
-/** Shows when the address is written: a clock and a history of the test's own stand in for the browser. */
+/** Tests when the URL is written, using a fake clock and history. */
 import { describe, expect, it } from 'vitest';
 import type { AddressPort } from './addressSync';
 import { createAddressSync } from './addressSync';
 
-/** A wall clock that only moves when told to, and what was written when. */
+/** Creates a URL sync with a manual clock and a log of its writes. */
 function world() {
   let nowMs = 0;
   const timers: { atMs: number; callback: () => void }[] = [];
@@ -31,8 +31,8 @@ function world() {
   return { sync: createAddressSync(port), pass, writes };
 }
 
-describe('the address', () => {
-  it('is written at once by the first edit and then once a second', () => {
+describe("the URL", () => {
+  it("is written immediately on the first edit, and then once per second", () => {
     const { sync, pass, writes } = world();
     for (let ms = 0; ms < 30_000; ms += 10) {
       sync.edited();
@@ -43,7 +43,7 @@ describe('the address', () => {
     expect(writes.length).toBeGreaterThanOrEqual(29);
   });
 
-  it('owes an edit that is followed by a pause and by play before it could be written', () => {
+  it("still gets an edit if the user pauses and resumes before the write", () => {
     const { sync, pass, writes } = world();
     sync.edited();
     pass(300);
@@ -55,7 +55,7 @@ describe('the address', () => {
     expect(writes).toEqual(['0 replace', '1000 replace']);
   });
 
-  it('says the place one second after a pause', () => {
+  it("includes the position one second after a pause", () => {
     const { sync, pass, writes } = world();
     sync.settled();
     pass(999);
@@ -64,7 +64,7 @@ describe('the address', () => {
     expect(writes).toEqual(['1000 replace at']);
   });
 
-  it('waits for the last of many steps', () => {
+  it("is written only after the last of several steps", () => {
     const { sync, pass, writes } = world();
     for (let step = 0; step < 20; step++) {
       sync.settled();
@@ -74,7 +74,7 @@ describe('the address', () => {
     expect(writes).toEqual(['2900 replace at']);
   });
 
-  it('does not say a place that playing has left', () => {
+  it("omits the position if playback resumes first", () => {
     const { sync, pass, writes } = world();
     sync.settled();
     pass(500);
@@ -83,7 +83,7 @@ describe('the address', () => {
     expect(writes).toEqual([]);
   });
 
-  it('gives another run an entry of its own, also in a hurry', () => {
+  it("gets a new history entry for a new run, even in quick succession", () => {
     const { sync, pass, writes } = world();
     sync.opened();
     pass(100);
@@ -93,7 +93,7 @@ describe('the address', () => {
     expect(writes).toEqual(['0 push', '1000 push']);
   });
 
-  it('keeps the entry of its own when a step follows the opening', () => {
+  it("keeps the new history entry when a step follows opening a run", () => {
     const { sync, pass, writes } = world();
     sync.edited();
     sync.opened();

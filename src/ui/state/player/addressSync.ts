@@ -1,40 +1,44 @@
 /**
- * When the address bar is written: never more than once a second (Safari refuses after 100 writes in
- * 30 s), without the place while playing, with it one second after a pause or a step. What is
- * written is made at the moment of writing. Pure but for the port.
+ * Schedules URL updates, at most one per second (Safari rejects more than 100 in 30 s). The
+ * playhead position is omitted during playback, and written one second after a pause or step. The
+ * URL is computed at write time.
  */
 
-/** What the writer needs of the world, so that tests can be the world. */
+/** The clock and history APIs, so that tests can replace them. */
 export interface AddressPort {
-  /** Wall ms; only differences mean anything. */
+  /** Wall-clock time in ms. Only differences are meaningful. */
   now(): number;
-  /** Calls back after `ms`; returns what prevents it. */
+  /** Calls `callback` after `ms`. Returns a function that cancels the call. */
   later(ms: number, callback: () => void): () => void;
-  /** Writes the address; `push` makes an entry one can go back from. `withPlace`: say where it stands. */
+  /**
+   * Writes the URL. `push` adds a history entry, and `withPlace` includes the playhead position.
+   */
   write(how: 'push' | 'replace', withPlace: boolean): void;
 }
 
 export interface AddressSync {
-  /** The run changed (a command, an undo): write it soon. */
+  /** Call after a command or an undo. Writes the URL as soon as possible. */
   edited(): void;
-  /** Paused, stepped or sought: write the place a second from now. */
+  /** Call after a pause, step or seek. Writes the position one second later. */
   settled(): void;
-  /** Playing: the place in the address would be wrong at once, so a pending one is not written. */
+  /**
+   * Call when playback runs. Discards a pending position, which would be out of date immediately.
+   */
   moving(): void;
-  /** Another run stands open: an entry of its own. */
+  /** Call after opening a different run. Adds a history entry. */
   opened(): void;
-  /** Nothing pending is written any more. */
+  /** Cancels any pending write. */
   cancel(): void;
 }
 
-/** Least wall ms between two writes, and from a pause to the place being written. */
+/** Also the delay between a pause and writing the position. */
 export const WRITE_EVERY_MS = 1000;
 
 interface Pending {
   readonly how: 'push' | 'replace';
   readonly withPlace: boolean;
   readonly atMs: number;
-  /** The run changed since the last write: this may be put off, not left out. */
+  /** The run has changed since the last write, so this write may be delayed but not skipped. */
   readonly owed: boolean;
 }
 

@@ -1,14 +1,14 @@
 /**
- * Steps over what follows at once from an act, so that a paused run shows its effect: the restarted node
- * starts, the dropped message ends. No React, no wall clock.
+ * Steps through the events that an action causes immediately, so that a paused run shows its
+ * effect. For example, a restarted node starts and a dropped message disappears.
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { CommandRecord, Session } from '../../../session/types';
 
-/** No act has more consequences at one instant than this; a run away guard. */
+/** Guards against an infinite loop. No action causes this many events at one timestamp. */
 const MOST_STEPS = 1000;
 
-/** Whom and what a command was about. */
+/** The nodes and the message that a command affected. */
 interface About {
   readonly nodes: readonly NodeId[];
   readonly message: number;
@@ -20,7 +20,7 @@ function aboutOf({ facts }: Session, { outcome, index }: CommandRecord): About {
   return { nodes: outcome?.targets ?? [], message };
 }
 
-/** True if the event just before the playhead follows from the act. */
+/** True if the event just before the playhead was caused by the command. */
 function follows({ trace, world, playhead }: Session, about: About): boolean {
   const last = playhead.event - 1;
   switch (trace.kind(last)) {
@@ -41,7 +41,7 @@ function follows({ trace, world, playhead }: Session, about: About): boolean {
   }
 }
 
-/** Stands after the events of this instant that an act has just caused. */
+/** Advances past the events that the command at `index` caused at the current timestamp. */
 export function showConsequences(session: Session, index: number): void {
   const record = session.commands[index];
   if (record === undefined || record.outcome?.effect !== 'done') return;
@@ -52,13 +52,13 @@ export function showConsequences(session: Session, index: number): void {
     const { event } = session.playhead;
     if (!session.stepForward()) return;
     if (session.playhead.us === us && follows(session, about)) continue;
-    // One step too far: it belongs to what comes next.
+    // This event is unrelated to the command, so step back.
     session.seekEvent(event);
     return;
   }
 }
 
-/** Acts that change what holds from now on and cause no event of this instant. */
+/** Commands that only change state and cause no immediate event. */
 const LASTING: ReadonlySet<string> = new Set([
   'crash',
   'wipe',

@@ -1,4 +1,4 @@
-/** Shows what the buttons and keys do to a real run: stepping, searching, acting in the past, undo. */
+/** Tests the controls against a real run: stepping, skipping, acting in the past and undo. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';
@@ -20,7 +20,7 @@ const START: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
 
 let stores = createStores();
 
-/** Everything but the browser: frames are painted by `paint`. */
+/** Creates the controls without a browser. Call `paint` to run a frame. */
 async function desk(more: Partial<Scenario> = {}) {
   const algorithm = (await loadAlgorithm('raft'))!;
   await loadProperties('raft');
@@ -78,8 +78,8 @@ beforeEach(() => {
   noticeStore.setState(noticeStore.getInitialState());
 });
 
-describe('time', () => {
-  it('goes to the first leader though the run is not computed yet, and stands there paused', async () => {
+describe("playback", () => {
+  it("skips to the first leader before it is simulated, and pauses there", async () => {
     const { session, controls } = await desk();
     stores.player.setState({ playing: true });
     controls.nextReign();
@@ -87,7 +87,7 @@ describe('time', () => {
     expect(stores.player.getState().playing).toBe(false);
   });
 
-  it('says so when no leader will come', async () => {
+  it("shows a notification when no leader will be elected", async () => {
     const { session, controls } = await desk();
     for (const node of ['n1', 'n2', 'n3']) controls.act({ do: 'crash', node });
     controls.nextReign();
@@ -95,7 +95,7 @@ describe('time', () => {
     expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['notice.noReign']);
   });
 
-  it('where nothing comes any more stays where it is, with what is known of the run', async () => {
+  it("leaves the playhead and frontier unchanged when a search finds nothing", async () => {
     const { session, controls } = await desk();
     controls.nextReign();
     const { frontier, playhead } = session;
@@ -110,7 +110,7 @@ describe('time', () => {
     expect(session.canUndo).toBe(false);
   });
 
-  it('stays before the end of the scenario when nothing comes until then', async () => {
+  it("does not search past the end of the scenario", async () => {
     const END_MS = 1500;
     for (const press of ['beatForward', 'nextReign', 'storyForward'] as const) {
       noticeStore.setState(noticeStore.getInitialState());
@@ -126,7 +126,7 @@ describe('time', () => {
     }
   });
 
-  it('steps over routine in Focus and over nothing in All', async () => {
+  it("skips routine events in Focus mode but not in All mode", async () => {
     const { session, controls } = await desk();
     controls.nextReign();
     const start = session.playhead.event;
@@ -141,7 +141,7 @@ describe('time', () => {
     expect(session.playhead.event).toBeLessThan(start + 30);
   });
 
-  it('comes back to where it was by one event back and one on', async () => {
+  it("returns to the same state after stepping back and forward", async () => {
     const { session, controls } = await desk();
     controls.nextReign();
     const { event, us } = session.playhead;
@@ -152,7 +152,7 @@ describe('time', () => {
     expect([session.playhead, session.hashAt()]).toEqual([{ event, us }, hash]);
   });
 
-  it('seeks in the next frame, and only to the last of many places', async () => {
+  it("seeks on the next frame, and only to the latest target", async () => {
     const { session, controls, paint } = await desk();
     controls.seekUs(300_000);
     controls.seekUs(100_000);
@@ -161,7 +161,7 @@ describe('time', () => {
     expect(session.playhead.us).toBe(100_000);
   });
 
-  it('goes to the end of what is known, and from there to the end of the run in slices', async () => {
+  it("seeks to the frontier, and then to the end of the run over several frames", async () => {
     const { session, controls, paint } = await desk({ untilMs: 600_000 });
     controls.seekUs(200_000);
     paint(16);
@@ -172,7 +172,7 @@ describe('time', () => {
     controls.toEnd();
     expect(session.playhead.us).toBe(200_000);
     paint(300);
-    // Pressed again and again it still goes on.
+    // Pressing End again must not interrupt the seek.
     controls.toEnd();
     const percents: (number | null)[] = [];
     while (session.playhead.us < 600_000_000) {
@@ -185,7 +185,7 @@ describe('time', () => {
     expect(percents[0]).not.toBeNull();
   });
 
-  it('leaves a far seek where it is as soon as anything else is done', async () => {
+  it("cancels a long seek when another control is used", async () => {
     const { session, controls, paint } = await desk({ untilMs: 600_000 });
     controls.toEnd();
     paint(300);
@@ -197,7 +197,7 @@ describe('time', () => {
     expect([us, session.playhead.us < 100_000]).toEqual([0, true]);
   });
 
-  it('plays at the pace that was chosen', async () => {
+  it("plays at the selected speed", async () => {
     const { session, controls, paint } = await desk();
     controls.setPace(1000);
     controls.play();
@@ -208,8 +208,8 @@ describe('time', () => {
   });
 });
 
-describe('acting', () => {
-  it('crashes the leader and tells the address', async () => {
+describe("actions", () => {
+  it("crashes the leader and updates the URL", async () => {
     const { session, controls, told } = await desk();
     controls.nextReign();
     told.length = 0;
@@ -218,7 +218,7 @@ describe('acting', () => {
     expect(told).toEqual(['edited', 'settled']);
   });
 
-  it('in the past drops later acts, says how many, and undo brings them back', async () => {
+  it("drops later actions when acting in the past, reports the count, and restores them on undo", async () => {
     const { session, controls } = await desk();
     controls.nextReign();
     const { event } = session.playhead;
@@ -236,7 +236,7 @@ describe('acting', () => {
     expect(session.dropped).toEqual([]);
   });
 
-  it('in the past can keep what was done later: it is done again', async () => {
+  it("can reapply the later actions that were dropped", async () => {
     const { session, controls } = await desk();
     controls.nextReign();
     controls.act({ do: 'crash', node: 'leader' });
@@ -249,7 +249,7 @@ describe('acting', () => {
     expect(session.dropped).toEqual([]);
   });
 
-  it('changed afterwards stays at its time, and is one step of undo, in a scene of a lesson too', async () => {
+  it("keeps the time when actions are amended, as one undo step, even in a lesson scene", async () => {
     const { session, controls, paint } = await desk();
     session.open({ ...START, untilMs: 5000 }, session.algorithm);
     controls.changed('opened');
@@ -270,7 +270,7 @@ describe('acting', () => {
     expect([session.commands.length, controls.canUndo()]).toEqual([0, false]);
   });
 
-  it('draws a new seed', async () => {
+  it("generates a new seed", async () => {
     const { controls, edits } = await desk();
     controls.newSeed();
     expect(edits).toEqual([{ seed: '99' }]);
@@ -278,7 +278,7 @@ describe('acting', () => {
 });
 
 describe('the loop', () => {
-  it('plays from its first mark to its second again and again, and changes nothing', async () => {
+  it("repeats between its markers without changing the run", async () => {
     const { session, controls, paint } = await desk();
     session.seekUs(500_000);
     const hash = session.hashAt();
@@ -301,7 +301,7 @@ describe('the loop', () => {
     expect(session.canUndo).toBe(false);
   });
 
-  it('goes on past the end once it is cleared, and is gone with the run', async () => {
+  it("is cleared when another run is opened", async () => {
     const { session, controls, paint } = await desk();
     markLoop(stores.time, 'fromUs', 100_000);
     markLoop(stores.time, 'toUs', 200_000);
@@ -314,7 +314,7 @@ describe('the loop', () => {
     expect(session.playhead.us).toBeGreaterThan(300_000);
   });
 
-  it('turns back at the end of a run that ends before it', async () => {
+  it("wraps around when the run ends before the loop does", async () => {
     const { session, controls, paint } = await desk({ untilMs: 400 });
     markLoop(stores.time, 'fromUs', 300_000);
     markLoop(stores.time, 'toUs', 900_000);
@@ -333,7 +333,7 @@ describe('the loop', () => {
     expect(stores.player.getState().playing).toBe(true);
   });
 
-  it('keeps its marks in order', () => {
+  it("keeps its markers in order", () => {
     markLoop(stores.time, 'toUs', 100);
     markLoop(stores.time, 'fromUs', 200);
     expect(stores.time.getState().loop).toEqual({ fromUs: 200, toUs: null });
@@ -345,7 +345,7 @@ describe('the loop', () => {
 
 describe('a breakpoint', () => {
   for (const pace of ['auto', 100_000] as const) {
-    it(`stops play at the event, not later, at pace ${pace}`, async () => {
+    it(`pauses exactly at the matching event at speed ${pace}`, async () => {
       const { session, controls, paint, told } = await desk();
       const gate = createGate({
         session,

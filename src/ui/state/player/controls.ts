@@ -1,7 +1,6 @@
 /**
- * Everything a person can do through the page, by name: keys, buttons, panels and the stage call these
- * and nothing else. After each deed the page is told once: panels look again, a frame is drawn, the
- * address follows. No React in here.
+ * The commands behind every shortcut, button, panel and gesture. Each one notifies the page once,
+ * so that panels re-render, a frame is drawn and the URL is updated. Does not use React.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type { Command, Deed, HeldKind } from '../../../scenario/types';
@@ -26,52 +25,52 @@ export interface Controls {
   toggle(): void;
   eventForward(): void;
   eventBack(): void;
-  /** The next event worth a sentence (in All: any event). */
+  /** Steps to the next event that has a caption, or to the next event if all messages are shown. */
   storyForward(): void;
   storyBack(): void;
   beatForward(): void;
   beatBack(): void;
-  /** To just after the beat of that number, the first being 1; 0: to the start. */
+  /** Seeks to just after the key event with this number, starting at 1. Zero seeks to the start. */
   toBeat(number: number): void;
-  /** To the instant at which the next leader is seated. */
+  /** Seeks to the moment when the next leader is established. */
   nextReign(): void;
   toStart(): void;
-  /** To the end of what is known; from there to the end of the run, if it has one. */
+  /** Seeks to the last simulated event. From there, seeks to the end of the run, if it has one. */
   toEnd(): void;
-  /** Seeks in the next frame; computes its way past the frontier. Pauses. */
+  /** Pauses and seeks on the next frame, simulating past the frontier if needed. */
   seekUs(us: Micros): void;
   seekEvent(event: number): void;
   setPace(pace: Pace): void;
   faster(): void;
   slower(): void;
   /**
-   * Acts at the playhead. `then` moves on from there; without it a paused run stands after what follows
-   * from the act at the same instant. In the task of a lesson it plays on.
+   * Runs a command at the playhead and then calls `then`. Without `then`, a paused run advances
+   * past the command's immediate effects, and a lesson task resumes playback.
    */
   act(deed: Deed, then?: () => void): Acted | null;
   intervene(what: Intervention, node: NodeId | null): Acted | null;
-  /** Replaces all that a person did in this run; it stands at the same time in what comes of it. */
+  /** Replaces all of the user's commands in this run and keeps the playhead at the same time. */
   amend(byPerson: readonly Command[]): void;
-  /** Lets a person choose what comes next: what falls due waits from now on, everything or these kinds. */
+  /** Holds all events, or only the given kinds, so that the user can choose what happens next. */
   hold(kinds?: readonly HeldKind[]): void;
-  /** Lets what is held go, in its order. */
+  /** Releases the held events in their original order. */
   unhold(): void;
-  /** A node was put somewhere by hand, or back: what stands in the view now can be undone. */
+  /** Records the current node positions as an undo step, after a manual move or reset. */
   nodeMoved(): void;
-  /** Takes back whichever came last: a command, a change of the run, a move. */
+  /** Undoes the latest command, scenario edit or node move. */
   undo(): void;
   redo(): void;
   canUndo(): boolean;
   canRedo(): boolean;
-  /** From the start, playing. */
+  /** Plays the run from the start. */
   replay(): void;
-  /** The same run with another seed. */
+  /** Reopens the scenario with a new random seed. */
   newSeed(): void;
-  /** The same run with something changed; commands of a person are dropped. */
+  /** Reopens the scenario with a change applied. The user's commands are discarded. */
   edit(change: Edit): void;
   /**
-   * Says that the session was moved or changed from outside of these controls. `opened`: another run,
-   * with an entry of its own in the history; `entered`: another run that the address already names.
+   * Notifies the page that the session changed outside these controls. `opened` is a new run that
+   * needs a history entry, and `entered` is a new run that is already in the URL.
    */
   changed(what: 'moved' | 'edited' | 'opened' | 'entered'): void;
 }
@@ -82,9 +81,9 @@ export interface ControlsPorts {
   readonly frames: FrameLoop;
   readonly player: Player;
   readonly address: AddressSync;
-  /** Opens the run with something changed; loads what that needs. */
+  /** Reopens the scenario with a change applied, loading any code that it needs. */
   readonly edit: (change: Edit) => Promise<void>;
-  /** A seed nobody chose. */
+  /** Returns a random seed. */
   readonly drawSeed: () => string;
 }
 
@@ -129,7 +128,7 @@ export function createControls(ports: ControlsPorts): Controls {
       const { us } = session.playhead;
       if (!session.amend(byPerson)) return;
       undoing.acted();
-      // Far from the first change it gets there while the page answers.
+      // A long re-simulation is spread over several frames, so the page stays responsive.
       time.seekUs(us);
       told();
     },

@@ -1,4 +1,4 @@
-/** Tells the user what an edit did to the scenario beyond the change that was asked for. */
+/** Notifies the user of side effects that an edit had on the scenario. */
 import { assumesFifo } from '../../../algorithms/registry';
 import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';

@@ -1,4 +1,4 @@
-/** Shows what an edit keeps and what it drops, and that every edited scenario is one the schema accepts. */
+/** Tests what an edit keeps and drops, and that every edited scenario passes validation. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { libraryOf } from '../../../scenario/library';
@@ -28,8 +28,8 @@ const FULL: Scenario = {
   untilMs: 9000,
 };
 
-describe('another seed', () => {
-  it('keeps everything but the name, the words and the acts of a person', () => {
+describe("changing the seed", () => {
+  it("keeps everything except the name, the description and the user's commands", () => {
     const { name: _name, about: _about, ...rest } = FULL;
     expect(edited(FULL, { seed: '8' })).toEqual({
       ...rest,
@@ -39,8 +39,8 @@ describe('another seed', () => {
   });
 });
 
-describe('other nodes', () => {
-  it('drops whatever names a node', () => {
+describe("changing the node count", () => {
+  it("drops all settings that refer to a node", () => {
     expect(edited(FULL, { nodes: 3 })).toEqual({
       v: 2,
       algorithm: 'raft',
@@ -53,16 +53,16 @@ describe('other nodes', () => {
   });
 });
 
-describe('another algorithm', () => {
-  it('brings plain nodes: no parameters, no workload and no end of the old one', () => {
+describe("changing the algorithm", () => {
+  it("drops the parameters, the workload and the end time", () => {
     const next = edited({ ...FULL, workload: { kind: 'payments' } }, { algorithm: 'bully' });
     const network = { loss: 0.1 };
     expect(next).toEqual({ v: 2, algorithm: 'bully', nodes: 5, seed: '7', network });
   });
 });
 
-describe('what the leader is for', () => {
-  it('stays with other nodes and another seed', () => {
+describe("the workload", () => {
+  it("is kept when the node count or the seed changes", () => {
     const workload = { kind: 'payments', fence: 'bank' };
     const on: Scenario = { ...FULL, workload };
     for (const change of [{ seed: '8' }, { nodes: 3 }]) {
@@ -71,7 +71,7 @@ describe('what the leader is for', () => {
   });
 });
 
-it('makes no scenario that the schema refuses, from any of the library', async () => {
+it("produces a valid scenario from every library scenario", async () => {
   const raft = (await loadAlgorithm('raft'))!;
   const bully = (await loadAlgorithm('bully'))!;
   const ring = (await loadAlgorithm('ring'))!;
@@ -92,7 +92,7 @@ it('makes no scenario that the schema refuses, from any of the library', async (
   expect(count).toBeGreaterThanOrEqual(8);
 });
 
-it('forgets who begins where other nodes will stand, and keeps limits that are set or off', () => {
+it("drops the initiators when the node count changes, and keeps the other parameters", () => {
   const params = { variant: 'list', initiators: ['n4'], ackWaitMs: null, restartMs: 900 };
   const given = { v: 2 as const, algorithm: 'ring', nodes: 5, params };
   expect(edited(given, { nodes: 3 }).params).toEqual({
@@ -125,12 +125,12 @@ describe('resizing a scenario', () => {
     expect(listNoticeKeys(createRing(5, 4, 3, 2, 1), { nodes: 8 })).toEqual([]);
   });
 
-  it('says when it resets any other order', () => {
+  it("notifies the user when it resets any other order", () => {
     expect(nodePriorities(edited(createRing(3, 1, 2), { nodes: 4 }).nodes)).toEqual([1, 2, 3, 4]);
     expect(listNoticeKeys(createRing(3, 1, 2), { nodes: 4 })).toEqual(['notice.reset.layout']);
   });
 
-  it('says which scenario was left, and that its script or its initiators are gone', () => {
+  it("notifies the user that the scenario was left and its script or initiators were dropped", () => {
     expect(listNoticeKeys(FULL, { nodes: 3 })).toEqual([
       'notice.leftScenario',
       'notice.reset.setup',

@@ -1,12 +1,12 @@
 /**
- * What becomes of a scenario when a person changes its seed, its nodes or its algorithm: what no longer
- * fits goes, the rest stays. Acts of a person never survive: they belong to the run they were done in.
+ * Applies a change of seed, node count or algorithm to a scenario, and drops the settings that no
+ * longer fit. The user's commands are always dropped, because they belong to the original run.
  */
 import { assumesFifo } from '../../../algorithms/registry';
 import { nodeIds, nodePriorities } from '../../../scenario/nodes';
 import type { Network, Range, Scenario } from '../../../scenario/types';
 
-/** What a run starts with, besides its nodes and its algorithm. */
+/** The initial conditions of a run, other than its nodes and algorithm. */
 export interface Setup {
   readonly crashedInbox: 'lost' | 'kept';
   readonly writeMs: Range;
@@ -21,7 +21,7 @@ export interface Edit {
   readonly setup?: Setup;
 }
 
-/** The scenario with another set-up; what equals the default is left out. */
+/** Settings that equal their default are omitted from the result. */
 function arranged(scenario: Scenario, { crashedInbox, writeMs, timers, clocks }: Setup): Scenario {
   const { crashedInbox: _inbox, ...network } = scenario.network ?? {};
   const { timers: _timers, ...initial } = scenario.initial ?? {};
@@ -72,7 +72,7 @@ function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorit
   return assumesFifo(algorithm) ? unordered : rules;
 }
 
-/** Parameters without those that list nodes: others will stand there. */
+/** Parameters that list nodes become invalid when the nodes change. */
 function nameless(params: Scenario['params'] = {}): NonNullable<Scenario['params']> {
   return Object.fromEntries(Object.entries(params).filter(([, value]) => !isNodeList(value)));
 }
@@ -87,9 +87,9 @@ export function edited(given: Scenario, { seed, nodes, algorithm, setup }: Edit)
     ...(seed === undefined ? pick({ seed: scenario.seed }) : { seed }),
     ...(algorithm === undefined && pick({ params: sameNodes ? params : nameless(params) })),
     ...pick({ network: sameNodes ? network : createNetwork(scenario, algorithm), disk }),
-    // Whoever chooses an algorithm wants to see it plain, for as long as it runs.
+    // A new algorithm starts without a workload or a time limit.
     ...(algorithm === undefined && pick({ workload, untilMs, shiftMs })),
-    // These name nodes, and a script tells the story of one cluster.
+    // These settings refer to specific nodes, so they apply only to the same cluster.
     ...(sameNodes && pick({ clocks, initial, commands: script })),
   };
   return {
@@ -100,7 +100,7 @@ export function edited(given: Scenario, { seed, nodes, algorithm, setup }: Edit)
   };
 }
 
-/** Only what says something: neither absent nor empty. */
+/** Removes undefined values, empty objects and empty arrays. */
 function pick<T extends object>(values: { [K in keyof T]: T[K] | undefined }): Partial<T> {
   return Object.fromEntries(
     Object.entries(values).filter(

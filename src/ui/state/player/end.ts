@@ -1,7 +1,7 @@
-/** Whether a run is over. */
+/** Detects whether playback has reached the end of a run. */
 import type { Session } from '../../../session/types';
 
-/** True if the run is over and the playhead stands at its end. */
+/** True if the run has ended and the playhead is at its end. */
 export function atEnd({ ended, playhead, frontier }: Session): boolean {
   return ended !== null && playhead.us >= ended.us && playhead.event >= frontier.event;
 }

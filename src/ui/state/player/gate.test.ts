@@ -1,4 +1,4 @@
-/** Shows that play stops exactly at a breakpoint, however fast it goes and however often it is asked. */
+/** Tests that playback stops exactly at a breakpoint, regardless of speed and step size. */
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';
@@ -26,7 +26,7 @@ async function gated(stops: readonly Condition[], scenario = SCENARIO) {
   return { session, gate, met };
 }
 
-it('stops just after the event, with nothing computed beyond it, in one leap of a minute', async () => {
+it("stops just after the matching event in a one-minute advance, and simulates no further", async () => {
   const { session, gate, met } = await gated([SEATED]);
   expect(gate.advanceTo(60_000_000, 100_000)).toBe(false);
   expect(session.world.seats).toHaveLength(1);
@@ -38,7 +38,7 @@ it('stops just after the event, with nothing computed beyond it, in one leap of 
   expect(met).toHaveLength(2);
 });
 
-it('stops at the same event in small steps, in leaps, and over what is known already', async () => {
+it("stops at the same event for any step size, and in an already simulated run", async () => {
   const places: number[] = [];
   for (const strideUs of [500, 16_000, 5_000_000]) {
     const { session, gate } = await gated([SEATED]);
@@ -54,7 +54,7 @@ it('stops at the same event in small steps, in leaps, and over what is known alr
   expect(new Set(places).size).toBe(1);
 });
 
-it('keeps to the events it may compute, and goes on where it was', async () => {
+it("respects the event limit and resumes where it stopped", async () => {
   const { session, gate, met } = await gated([SEATED]);
   let turns = 0;
   while (met.length === 0 && turns++ < 1000) {
@@ -65,7 +65,7 @@ it('keeps to the events it may compute, and goes on where it was', async () => {
   expect(session.playhead.event).toBe(session.reigns[0]!.fromEvent + 1);
 });
 
-it('goes like the session where nothing is met', async () => {
+it("behaves like the session when no breakpoint matches", async () => {
   const { session, gate, met } = await gated([{ when: 'crashes', node: 'n9' }]);
   const plain = await gated([]);
   for (const us of [3000, 250_000, 1_300_000, 1_300_000]) {
@@ -77,7 +77,7 @@ it('goes like the session where nothing is met', async () => {
   expect(met).toEqual([]);
 });
 
-it('stops at the event that breaks a property', async () => {
+it("stops at the event that violates a property", async () => {
   const { session, gate } = await gated([BROKEN], {
     v: 2,
     algorithm: 'bully',

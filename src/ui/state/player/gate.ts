@@ -1,7 +1,7 @@
 /**
- * Moves a playhead on like the session does, and stops it at the event that meets a breakpoint. What lies
- * ahead is computed an event at a time and looked at before the playhead goes there, so that no pace
- * is too fast; what has been looked at is not looked at again. No clock, no React.
+ * Advances the playhead like `Session.advanceTo`, but stops at the first event that hits a
+ * breakpoint. Each event is simulated and checked once, before the playhead reaches it, so
+ * breakpoints work at any speed.
  */
 import type { Micros } from '../../../engine/protocol';
 import type { Condition, Met } from '../../../session/conditions';
@@ -9,14 +9,14 @@ import { firstMet } from '../../../session/conditions';
 import { INSTANTS } from '../../../session/instants';
 import type { Session } from '../../../session/types';
 
-/** Where looking costs much, so many events are computed at a time. */
+/** Events are simulated in batches of this size when a condition is expensive to check. */
 const STRIDE = 16;
 
 export interface GatePorts {
   readonly session: Session;
-  /** The breakpoints that are on and fit the run. */
+  /** Returns the enabled breakpoints that apply to this run. */
   readonly stops: () => readonly Condition[];
-  /** The playhead has been put just after the event. */
+  /** Called once the playhead is just after the matching event. */
   readonly onMet: (met: Met) => void;
 }
 

@@ -1,30 +1,30 @@
-/** Shows when each intervention is offered, and that each says what it does by its own deed. */
+/** Tests when each quick action is available and which command it issues. */
 import { describe, expect, it } from 'vitest';
 import { canHeal, INTERVENTIONS, intervention, leaderNow } from './interventions';
 import { fakeRun, fakeWorld } from '../../lib/testing/fakes';
 
 const seat = (node: string, sinceUs: number) => ({ node, attempt: 1, sinceUs });
 
-/** Which interventions are offered for a node, or for none. */
+/** Returns the IDs of the quick actions for a node, or for no selection if `node` is null. */
 function offered(run: ReturnType<typeof fakeRun>, node: string | null): readonly string[] {
   return INTERVENTIONS.filter((one) => one.appliesTo(run, node)).map(({ id }) => id);
 }
 
-describe('what is offered', () => {
-  it('for a node that runs, that is paused, that is down', () => {
+describe("available quick actions", () => {
+  it("depend on whether the node is running, paused or down", () => {
     const run = fakeRun(fakeWorld([{}, { paused: true }, { up: false }]));
     expect(offered(run, 'n1')).toEqual(['crash', 'pause', 'timeout', 'cutOff']);
     expect(offered(run, 'n2')).toEqual(['crash', 'resume', 'cutOff']);
     expect(offered(run, 'n3')).toEqual(['restart', 'cutOff']);
   });
 
-  it('without a selection: for the leader, if there is one', () => {
+  it("target the leader, if any, when no node is selected", () => {
     expect(offered(fakeRun(fakeWorld([{}, {}])), null)).toEqual([]);
     const led = fakeRun(fakeWorld([{}, {}, {}], [seat('n2', 5)]));
     expect(offered(led, null)).toEqual(['crash', 'pause', 'cutOff']);
   });
 
-  it('healing only while something is cut, one way included, or messages are stopped', () => {
+  it("include healing only while a link is cut in either direction or messages are blocked", () => {
     expect(canHeal(fakeRun(fakeWorld([{}, {}])))).toBe(false);
     expect(canHeal(fakeRun(fakeWorld([{}, {}, {}], [], ['n1>n3'])))).toBe(true);
     expect(canHeal(fakeRun(fakeWorld([{}, {}], [], ['n1>n2'])))).toBe(true);
@@ -34,8 +34,8 @@ describe('what is offered', () => {
   });
 });
 
-describe('the leader one acts on', () => {
-  it('is the one seated last, else the believer with the greatest attempt', () => {
+describe("the current leader", () => {
+  it("is the latest established leader, or else the self-declared leader with the highest attempt", () => {
     expect(leaderNow(fakeWorld([{}, {}, {}], [seat('n1', 5), seat('n3', 9)]))).toBe('n3');
     const believers = [
       { leader: 'n1', attempt: 2 },
@@ -47,7 +47,7 @@ describe('the leader one acts on', () => {
   });
 });
 
-it('does what it says, to the node or to the leader', () => {
+it("creates the command for the given node or for the leader", () => {
   const run = fakeRun(fakeWorld([{}, {}]));
   const deed = (id: Parameters<typeof intervention>[0], node: string | null) =>
     intervention(id).deed(run, node);

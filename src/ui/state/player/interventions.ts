@@ -11,18 +11,18 @@ import type { RunView } from '../../../session/types';
 
 export interface Intervention {
   readonly id: 'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'cutOff' | 'request';
-  /** Key of its words in the page's catalogue. */
+  /** The i18n key of the label. */
   readonly labelKey: string;
-  /** The page acts whose keys do it, one after the other. */
+  /** The page actions whose shortcuts, pressed in sequence, perform this action. */
   readonly byKeys?: readonly ('crash' | 'pause' | 'timeout' | 'knife' | 'cut')[];
   readonly icon: LucideIcon;
-  /** True if it makes sense now. `null`: nothing is selected, it acts on the leader. */
+  /** True if the action currently applies. A null `node` targets the leader. */
   readonly appliesTo: (run: RunView, node: NodeId | null) => boolean;
-  /** What is done, to this node or (`null`) to the leader. */
+  /** Returns the command for this node, or for the leader if `node` is null. */
   readonly deed: (run: RunView, node: NodeId | null) => Deed;
 }
 
-/** True if healing would change anything: a directed link is cut, or messages are stopped. */
+/** True if any link is cut in either direction, or any message type is blocked. */
 export function canHeal(run: RunView): boolean {
   const { groups, ids, linked } = run.world;
   return (
@@ -32,7 +32,10 @@ export function canHeal(run: RunView): boolean {
   );
 }
 
-/** The latest seated leader, else the live node with the greatest attempt that believes it leads. */
+/**
+ * Returns the most recently established leader. Falls back to the running node with the highest
+ * attempt that believes it is the leader.
+ */
 export function leaderNow(world: WorldView): NodeId | null {
   const seat = world.seats.reduce<WorldView['seats'][number] | null>(
     (latest, one) => (latest === null || one.sinceUs > latest.sinceUs ? one : latest),
@@ -50,7 +53,7 @@ export function leaderNow(world: WorldView): NodeId | null {
   return best;
 }
 
-/** True if the electing kind of node takes requests. */
+/** True if the algorithm's candidate nodes handle client requests. */
 export function takesRequests(run: RunView): boolean {
   const kind = run.algorithm.kinds[run.algorithm.candidates];
   return kind?.order.some((name) => kind.parts[name]?.onRequest !== undefined) ?? false;
@@ -136,7 +139,6 @@ export const INTERVENTIONS: readonly Intervention[] = [
   },
 ];
 
-/** The intervention of that name. */
 export function intervention(id: Intervention['id']): Intervention {
   const found = INTERVENTIONS.find((one) => one.id === id);
   if (found === undefined) throw new Error(`no intervention ${id}`);

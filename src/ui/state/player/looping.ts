@@ -1,6 +1,6 @@
 /**
- * The loop while the run plays: no further than its end, there a short rest, then back to its start. A
- * view of the run only; it computes nothing that play would not. Keeps how long it has rested.
+ * Loops playback: stops at the loop's end, waits briefly and returns to its start. Looping does not
+ * change the run or simulate anything that normal playback would not.
  */
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
@@ -13,15 +13,18 @@ interface LoopingPorts {
   readonly stores: Stores;
 }
 
-/** A loop rests at its end for so many wall ms, so that one sees how it ends. */
+/** Wall-clock pause at the end of the loop, so that the user can see the final state. */
 const REST_MS = 500;
 
 export interface Looping {
-  /** No later than the end of the loop. */
+  /** Limits a time to the end of the loop. */
   clamp(us: Micros): Micros;
-  /** Called before each stretch of play. `rests`: this frame moves nothing; `turned`: it stands at the start. */
+  /**
+   * Call before advancing playback. Returns `rests` if this frame should not advance, or `turned`
+   * if the playhead returned to the loop's start.
+   */
   turn(elapsedMs: number): 'goesOn' | 'rests' | 'turned';
-  /** True if a run that is over has somewhere to go back to. */
+  /** True if a finished run can return to the start of a loop. */
   mayTurn(): boolean;
 }
 

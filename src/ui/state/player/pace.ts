@@ -1,23 +1,23 @@
-/** Stepping through the paces that a person chooses from, and how a pace is written. Pure. */
+/** Steps through the preset playback speeds and rounds speeds for display. */
 import { PACES } from '../../../narration/pace';
 
-/** The next faster step; the fastest stays. */
+/** Returns the next faster preset, or the fastest one if there is none. */
 export function faster(pace: number): number {
   return PACES.find((step) => step > pace * 1.001) ?? PACES[PACES.length - 1]!;
 }
 
-/** The next slower step; the slowest stays. */
+/** Returns the next slower preset, or the slowest one if there is none. */
 export function slower(pace: number): number {
   return PACES.findLast((step) => step < pace * 0.999) ?? PACES[0]!;
 }
 
-/** The step nearest to a pace by ratio: where `+` and `-` start from when leaving Auto. */
+/** Returns the closest preset by ratio. The `+` and `-` keys start from it when leaving Auto. */
 export function nearestPace(pace: number): number {
   const distance = (step: number): number => Math.abs(Math.log(step / pace));
   return PACES.reduce((best, step) => (distance(step) < distance(best) ? step : best));
 }
 
-/** A pace in two figures, for reading: 37.4 is written 37, 1234 is 1200. */
+/** Rounds to at most two significant digits: 37.4 becomes 37, and 1234 becomes 1200. */
 export function readablePace(pace: number): number {
   if (pace < 10) return Math.max(1, Math.round(pace));
   let unit = 1;

@@ -1,7 +1,7 @@
 /**
- * Moves the playhead: the bridge from wall time to virtual time. Lives in the frame loop, keeps what
- * is left of a microsecond between frames, eases changes of pace and catches up with a far seek a
- * bounded number of events at a time. Never draws.
+ * Converts wall-clock time to simulated time and moves the playhead on each frame. It carries
+ * fractional microseconds between frames, eases speed changes and spreads long seeks over several
+ * frames. It does not draw.
  */
 import type { Micros } from '../../../engine/protocol';
 import { marking } from '../../../narration/beats';
@@ -16,28 +16,31 @@ import { atEnd } from './end';
 import { createLooping } from './looping';
 import { readablePace } from './pace';
 
-/** Events computed in one frame at most, all properties checked: about 6 ms of work. */
+/** About 6 ms of work with all properties checked. */
 export const EVENTS_PER_FRAME = 2000;
 
-/** A far seek computes so many events at a time until this much of a frame is spent, not more often. */
+/**
+ * A long seek simulates events in batches until the frame's time budget or batch limit is reached.
+ */
 const EVENTS_AT_A_TIME = 1000;
 const COMPUTING_MS = 8;
 const TIMES_PER_FRAME = 16;
 
-/** Panels look again at most this often while playing. */
+/** The regular interval between panel updates during playback. */
 export const TICK_EVERY_MS = 250;
-/** So soon after the last time when a role or a belief has changed: the sentence must not stay behind its picture. */
+/**
+ * A shorter interval for when a role or belief has changed, so that the caption keeps up with the
+ * cluster view.
+ */
 const TICK_NEWS_MS = 80;
 
 export interface Player {
   /**
-   * Seeks in the next frame; only the last of many counts. Past the frontier the playhead waits until
-   * what lies between is computed, a part of each frame.
+   * Seeks on the next frame, and only the latest call counts. Past the frontier, the playhead waits
+   * until the events in between have been simulated.
    */
   seekUs(us: Micros): void;
-  /** Forgets a seek under way. */
   stay(): void;
-  /** True while a seek is on its way. */
   seeking(): boolean;
   close(): void;
 }
@@ -46,23 +49,23 @@ export interface PlayerPorts {
   readonly session: Session;
   readonly stores: Stores;
   readonly frames: FrameLoop;
-  /** The playhead reached the end of the run, or a seek arrived. */
+  /** Called when playback reaches the end of the run or a seek completes. */
   readonly onSettled: () => void;
-  /** Wall ms, to share out a frame; nothing of a run depends on it. */
+  /** Wall-clock time in ms. Used only to budget frames, and never affects the run. */
   readonly now?: () => number;
-  /** What Auto goes by, if that is not this run alone. */
+  /** Overrides how the Auto speed is computed, for when it depends on more than this run. */
   readonly paceAt?: typeof autoPace;
 }
 
 export function createPlayer(ports: PlayerPorts): Player {
   const { session, stores, frames, onSettled, now = () => performance.now(), paceAt } = ports;
   let goalUs: Micros | null = null;
-  /** Virtual ms per wall second, on its way to the pace wanted. */
+  /** Simulated ms per real second, easing toward the target speed. */
   let runningAt = autoPace(session, session.playhead.us).msPerSecond;
-  /** Virtual us, with the fraction a whole playhead cannot hold. */
+  /** The playhead's time, including the fraction of a microsecond that the playhead cannot hold. */
   let exactUs = session.playhead.us;
   const looping = createLooping({ session, stores });
-  /** No further than the loop; with breakpoints no further than the first that is met. */
+  /** Stops at the end of the loop or at the first breakpoint hit. */
   const advanceTo = (us: Micros, eventsMax: number): boolean =>
     (stores.time.getState().gate ?? session).advanceTo(looping.clamp(us), eventsMax);
 
@@ -77,7 +80,10 @@ export function createPlayer(ports: PlayerPorts): Player {
     }
     return true;
   };
-  /** Auto: asked again and again within the frame, so that no message flies by unseen. */
+  /**
+   * Recomputes the Auto speed several times per frame, so that no message passes too quickly to
+   * see.
+   */
   const cruiseOn = (seconds: number): boolean => {
     const from = { exactUs, msPerSecond: runningAt };
     const now = cruise(session, from, seconds, EVENTS_PER_FRAME, advanceTo, paceAt);
@@ -91,7 +97,10 @@ export function createPlayer(ports: PlayerPorts): Player {
     exactUs += runningAt * 1000 * seconds;
     return advanceTo(Math.floor(exactUs), EVENTS_PER_FRAME);
   };
-  /** Play rests where the scenario comes to its point, so that one can read it; a lesson and a loop have ends of their own. */
+  /**
+   * Playback pauses at the scenario's highlight so that the user can read the caption. Lessons and
+   * loops have their own stopping points.
+   */
   const stoppedAtPoint = (from: number): boolean => {
     if (looping.mayTurn() || stores.lesson.getState().standing !== null) return false;
     const event = marking.reached?.(session, from, session.playhead.event) ?? null;
@@ -110,7 +119,7 @@ export function createPlayer(ports: PlayerPorts): Player {
     const from = session.playhead.event;
     const reached = pace === 'auto' ? cruiseOn(elapsedMs / 1000) : runOn(pace, elapsedMs / 1000);
     if (!reached) exactUs = session.playhead.us;
-    // A breakpoint has stopped it.
+    // A breakpoint paused playback.
     if (!stores.player.getState().playing) return true;
     if (stoppedAtPoint(from)) return true;
     if (reached === stores.player.getState().behind) stores.player.setState({ behind: !reached });
@@ -141,7 +150,7 @@ export function createPlayer(ports: PlayerPorts): Player {
   };
 }
 
-/** Panels look again now and then while the run plays or computes its way to a goal. */
+/** Triggers periodic panel updates during playback or a long seek. */
 function tickWhilePlaying(
   { session, frames, stores, paceAt = autoPace }: PlayerPorts,
   goalUs: () => Micros | null,
@@ -150,7 +159,7 @@ function tickWhilePlaying(
   let lastEvent = 0;
   return frames.on('after', ({ wallMs }) => {
     const { playing, pace, tick } = stores.player.getState();
-    // Standing still, the bar says what Auto would run at from here.
+    // While paused, the toolbar shows the speed that Auto would use from here.
     if (!playing && pace === 'auto') tellAuto(stores, paceAt(session, session.playhead.us));
     const goal = goalUs();
     if (!playing && goal === null) return;
@@ -166,7 +175,7 @@ function tickWhilePlaying(
   });
 }
 
-/** Computes on for a part of a frame; true once the goal, or the end of the run, is known. */
+/** Simulates for part of a frame. Returns true once the goal or the end of the run is reached. */
 function computeTo(session: Session, goal: Micros, now: () => number): boolean {
   const from = now();
   for (let time = 0; time < TIMES_PER_FRAME; time++) {
@@ -176,12 +185,12 @@ function computeTo(session: Session, goal: Micros, now: () => number): boolean {
   return false;
 }
 
-/** How much of the way to a goal has been computed; null without a goal. */
+/** Returns null if no seek is in progress. */
 function percentTo({ frontier }: Session, goalUs: Micros | null): number | null {
   return goalUs === null ? null : Math.min(100, Math.floor((100 * frontier.us) / goalUs));
 }
 
-/** Auto in the bar changes only when the figure one reads changes. */
+/** Updates the store only when the displayed speed or its reason changes. */
 function tellAuto(stores: Stores, { msPerSecond, why }: AutoPace): void {
   const { auto } = stores.player.getState();
   const readable = readablePace(msPerSecond);

@@ -1,4 +1,4 @@
-/** Undo takes back whichever came last, a position or a change of the run, and redo mirrors it. */
+/** Tests that undo and redo handle node moves and run changes in the order they happened. */
 import { describe, expect, it } from 'vitest';
 import type { Positions, Turn } from './positionHistory';
 import { PositionHistory } from './positionHistory';
@@ -7,7 +7,7 @@ const HERE = { event: 3, us: 1000 };
 const A: Positions = { n1: [0.1, 0.1] };
 const B: Positions = { n1: [0.1, 0.1], n2: [0.9, 0.9] };
 
-/** `move n1,n2`: the positions that hold after the turn. */
+/** Describes a step, such as `move n1,n2` for the nodes that have custom positions after it. */
 function told(turn: Turn | null, by: -1 | 1): string {
   if (turn === null) return 'nothing';
   if (turn.of === 'run') return 'run';
@@ -15,7 +15,7 @@ function told(turn: Turn | null, by: -1 | 1): string {
 }
 
 describe('PositionHistory', () => {
-  it('takes moves and acts back in the order in which they came, and does them again', () => {
+  it("undoes moves and actions in reverse order, and redoes them", () => {
     const history = new PositionHistory();
     history.moved(A, HERE);
     history.acted();
@@ -36,7 +36,7 @@ describe('PositionHistory', () => {
     expect(redone).toEqual(['move n1', 'run', 'move n1,n2', 'nothing']);
   });
 
-  it('forgets what was undone once something new is done', () => {
+  it("clears the redo history after a new change", () => {
     const history = new PositionHistory();
     history.acted();
     history.undo(true);
@@ -49,7 +49,7 @@ describe('PositionHistory', () => {
     expect(history.canRedo(false)).toBe(false);
   });
 
-  it('knows whether the run stands as it was opened, whatever was opened before at that depth', () => {
+  it("reports a just-opened run correctly when an earlier run was opened at the same depth", () => {
     const history = new PositionHistory();
     history.opened({});
     expect(history.hasJustOpened).toBe(true);
@@ -59,7 +59,7 @@ describe('PositionHistory', () => {
     expect(history.stepped(-1)).toBeNull();
   });
 
-  it('gives the positions of the run before another one was opened', () => {
+  it("restores the previous run's positions when opening a run is undone", () => {
     const history = new PositionHistory();
     history.moved(A, HERE);
     history.opened({});

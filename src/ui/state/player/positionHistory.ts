@@ -1,13 +1,13 @@
 /**
- * Positions given by hand among the changes of the run, so that undo takes back whichever came last. The
- * run's own changes stay in the session; here they are only counted. Pure: it moves nothing itself.
+ * Interleaves manual node moves with changes to the run, so that undo reverts whichever came last.
+ * The session stores the run's changes, and this class only counts them. It has no side effects.
  */
 import type { Playhead } from '../../../session/types';
 import type { ViewState } from '../stores/viewStore';
 
 export type Positions = ViewState['positions'];
 
-/** One change of positions: what it was, what it became, and where the run stood. */
+/** One move: the positions before and after it, and the playhead at the time. */
 export interface PositionChange {
   readonly before: Positions;
   readonly after: Positions;
@@ -15,11 +15,11 @@ export interface PositionChange {
 }
 
 interface Entry extends PositionChange {
-  /** Changes of the run in effect when the node was moved. */
+  /** The number of run changes in effect when the node was moved. */
   readonly depth: number;
 }
 
-/** What undo or redo has to do next. */
+/** The next step for undo or redo to perform. */
 export type Turn =
   | { readonly of: 'move'; readonly change: PositionChange }
   | { readonly of: 'run' };
@@ -27,14 +27,13 @@ export type Turn =
 export class PositionHistory {
   private readonly done: Entry[] = [];
   private readonly undone: Entry[] = [];
-  /** Positions on both sides of an opening, by the depth it led to. */
+  /** The positions before and after each run was opened, keyed by the resulting depth. */
   private readonly openings = new Map<number, Pick<PositionChange, 'before' | 'after'>>();
   private depth = 0;
-  /** The depth that redo reaches; anything new ends it there. */
+  /** Any new change resets this to the current depth. */
   private top = 0;
   private now: Positions = {};
 
-  /** A node was moved: the positions are now these. */
   moved(after: Positions, at: Playhead): void {
     this.done.push({ before: this.now, after, at, depth: this.depth });
     this.undone.length = 0;
@@ -42,7 +41,6 @@ export class PositionHistory {
     this.now = after;
   }
 
-  /** The run was acted upon. */
   acted(): void {
     this.undone.length = 0;
     this.depth += 1;
@@ -50,14 +48,14 @@ export class PositionHistory {
     this.top = this.depth;
   }
 
-  /** Another run stands open, with these positions. */
+  /** Records that a different run was opened with the given positions. */
   opened(after: Positions): void {
     this.acted();
     this.openings.set(this.depth, { before: this.now, after });
     this.now = after;
   }
 
-  /** True if the run stands as it was opened, or is as it was then. */
+  /** True if no change to the run is in effect since it was opened. */
   get hasJustOpened(): boolean {
     return this.openings.has(this.depth);
   }
@@ -66,17 +64,19 @@ export class PositionHistory {
     return this.done.length > 0;
   }
 
-  /** True if a node was moved since the run was last changed. */
+  /** True if a node was moved since the run last changed. */
   get hasJustMoved(): boolean {
     return this.done.at(-1)?.depth === this.depth;
   }
 
-  /** True if a move can be made again, or a change of the run may be. */
+  /** True if a move or a change to the run can be redone. */
   canRedo(ofRun: boolean): boolean {
     return this.nextMove() !== undefined || (ofRun && this.depth < this.top);
   }
 
-  /** What came last; `ofRun`: the run has something to take back. */
+  /**
+   * Returns the latest step. `isRunChangeAvailable` says whether the session has a change to undo.
+   */
   undo(ofRun: boolean): Turn | null {
     const last = this.done[this.done.length - 1];
     if (last !== undefined && (last.depth === this.depth || !ofRun)) {
@@ -99,7 +99,10 @@ export class PositionHistory {
     return ofRun && this.depth < this.top ? { of: 'run' } : null;
   }
 
-  /** The run took a change back (-1) or did it again (1): the positions that go with it, if they differ. */
+  /**
+   * Records an undo (-1) or redo (1) of a run change. Returns the positions to restore, or null if
+   * they are unaffected.
+   */
   stepped(by: -1 | 1): Positions | null {
     const opening = this.openings.get(by < 0 ? this.depth : this.depth + 1);
     this.depth += by;

@@ -1,6 +1,6 @@
 /**
- * Everything that moves the playhead and changes nothing: play and pause, steps, searches for what
- * comes next, seeks, pace. After each the page is told once.
+ * The controls that move the playhead without changing the run: play, pause, step, skip, seek and
+ * speed. Each notifies the page once.
  */
 import type { Micros } from '../../../engine/protocol';
 import { beatsOf } from '../../../narration/beats';
@@ -13,7 +13,7 @@ import type { Controls, ControlsPorts } from './controls';
 import { faster, nearestPace, slower } from './pace';
 import { atEnd } from './end';
 
-/** How far a search for what comes next runs ahead: events, and virtual time. */
+/** Limits on how far a forward search simulates, in events and in simulated time. */
 const SEARCH_EVENTS = 60_000;
 const SEARCH_US = 60_000_000;
 const CHUNK_US = 10_000;
@@ -36,7 +36,7 @@ export type TimeControls = Omit<
 
 type TimePorts = Pick<ControlsPorts, 'session' | 'stores' | 'frames' | 'player' | 'address'>;
 
-/** Pauses, moves and tells the page. */
+/** Pauses, runs `move` and notifies the page. */
 type Moving = (move: () => void) => void;
 
 export function timeControls({
@@ -50,7 +50,7 @@ export function timeControls({
     const { tick, opened, playing } = stores.player.getState();
     const another = what === 'opened' || what === 'entered';
     stores.player.setState({ tick: tick + 1, opened: another ? opened + 1 : opened });
-    // The marks were those of another run.
+    // The loop belonged to the previous run.
     if (another) clearLoop(stores.time);
     if (what === 'opened') address.opened();
     if (what === 'edited') address.edited();
@@ -58,7 +58,7 @@ export function timeControls({
     else address.settled();
     frames.invalidate();
   };
-  /** At the end of the run a loop still has somewhere to go. */
+  /** With a loop set, playback can continue from the end of the run. */
   const mayPlay = (): boolean => !atEnd(session) || wholeLoop(stores.time) !== null;
   const setPlaying = (playing: boolean): void => {
     player.stay();
@@ -72,7 +72,7 @@ export function timeControls({
     move();
     changed('moved');
   };
-  /** In slices: the page answers meanwhile. */
+  /** The seek is spread over several frames, so the page stays responsive. */
   const goOn = (us: Micros): void => {
     if (stores.player.getState().playing) stores.player.setState({ playing: false });
     player.seekUs(us);
@@ -112,11 +112,11 @@ type Searches = Pick<
   'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toBeat' | 'nextReign'
 >;
 
-/** Steps that have to look for where to go; those forward may run the run on. */
+/** The controls that search for their destination. Forward searches may simulate more events. */
 function searches(stores: Stores, session: ControlsPorts['session'], moving: Moving): Searches {
   /**
-   * Computes on, never past the scenario's end, until `found` names the number of events to stand
-   * at. If nothing comes all stays as it was, and it says so.
+   * Simulates until `findTarget` returns an event to seek to, but never past the scenario's end. If
+   * nothing is found, discards the extra events and shows a notification.
    */
   const search = (found: (from: number) => number | null, none: string): void =>
     moving(() => {
@@ -135,7 +135,7 @@ function searches(stores: Stores, session: ControlsPorts['session'], moving: Mov
       notify({ key: none, values: {}, tone: 'info', way: null });
     });
   const anyMessage = (): boolean => stores.view.getState().messages === 'all';
-  /** Looks at each event once, however often it is asked. */
+  /** The returned function examines each event only once, however often it is called. */
   const storyAfter = (): ((from: number) => number | null) => {
     let seen = 0;
     return (from) => {
@@ -170,7 +170,7 @@ function searches(stores: Stores, session: ControlsPorts['session'], moving: Mov
   };
 }
 
-/** The step of pace one stands on: Auto counts as the step nearest to what it runs at. */
+/** For Auto, returns the preset closest to the current speed. */
 function paceNow(stores: Stores): number {
   const { pace, auto } = stores.player.getState();
   return pace === 'auto' ? nearestPace(auto.msPerSecond) : pace;

@@ -1,6 +1,6 @@
 /**
- * Undo and redo over both kinds of change a person makes: those of the run, which the session keeps, and
- * the positions of nodes, which belong to the view. Each returns the playhead to just before it, paused.
+ * Undo and redo for changes to the run, which the session stores, and for node moves, which are
+ * view state. Each step pauses playback and returns the playhead to just before the change.
  */
 import type { Change, Session } from '../../../session/types';
 import type { Stores } from '../stores/stores';
@@ -12,14 +12,12 @@ export interface UndoPorts {
   readonly session: Session;
   readonly stores: Stores;
   readonly player: Player;
-  /** Something was taken back, done again, or moved: the page looks anew. */
+  /** Called after an undo, a redo or a node move, so that the page can update. */
   readonly edited: () => void;
 }
 
 export interface Undoing {
-  /** The run was acted upon. */
   acted(): void;
-  /** Another run stands open. */
   opened(): void;
   nodeMoved(): void;
   undo(): void;
@@ -33,7 +31,7 @@ export function createUndoing({ session, stores, player, edited }: UndoPorts): U
   const takePositions = (positions: Positions | null): void => {
     if (positions !== null) stores.view.setState({ positions });
   };
-  /** Positions alone: the run returns to where it stood when the node was moved. */
+  /** Restores the positions and returns the playhead to where it was when the node was moved. */
   const unmove = (positions: Positions, { at }: PositionChange): void => {
     takePositions(positions);
     session.seekEvent(at.event);
@@ -46,14 +44,17 @@ export function createUndoing({ session, stores, player, edited }: UndoPorts): U
       const change: Change | null = by < 0 ? session.undo() : session.redo();
       if (change === null) return;
       takePositions(history.stepped(by));
-      // Another run stands open again: whatever shows its set-up looks anew.
+      // The scenario changed, so components that show its settings must update.
       if (change.kind === 'edit') stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
     }
     player.stay();
     stores.player.setState({ playing: false });
     edited();
   };
-  /** A scene of a lesson stands as it was opened: what was before it is the lesson's to bring back. */
+  /**
+   * Undo must not go back past the opening of a lesson scene. The lesson restores the earlier run
+   * itself.
+   */
   const isFresh = (): boolean =>
     stores.lesson.getState().standing !== null && history.hasJustOpened;
   const canUndo = (): boolean =>

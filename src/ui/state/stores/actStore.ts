@@ -1,9 +1,12 @@
-/** What the menu of acts stands open for: a node, a link, a message. Slow state. */
+/** The state of the action menu for a node, link or message. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
-/** What something can be done to. `role`: the deed names the role, not the node that has it now. */
+/**
+ * The target of an action. If `role` is set, the command refers to the role rather than to the node
+ * that currently has it.
+ */
 export type Subject =
   | { readonly of: 'node'; readonly node: NodeId; readonly role?: 'leader' | 'store-leader' }
   | { readonly of: 'link'; readonly from: NodeId; readonly to: NodeId }
@@ -12,13 +15,19 @@ export type Subject =
 
 export interface ActState {
   readonly subject: Subject | null;
-  /** The act whose choices are open at once; null: the list of acts. */
+  /** The ID of the action whose choices are open, or null to show the list of actions. */
   readonly act: string | null;
-  /** Where on the stage it was asked for, for what has no place of its own; null: not by pointer. */
+  /**
+   * The pointer position at which the menu was opened, for targets without a position of their own.
+   * Null if not opened by pointer.
+   */
   readonly at: { readonly x: number; readonly y: number } | null;
-  /** Opened by key: its first entry takes the focus, and gives it back. */
+  /**
+   * Whether the menu was opened by keyboard. If so, it focuses its first item and restores focus on
+   * close.
+   */
   readonly byKey: boolean;
-  /** Whose rules the sheet of link rules shows. */
+  /** The target of the Network settings dialog. */
   readonly rulesOf: Subject;
 }
 
@@ -35,8 +44,8 @@ export function createActs(): ActStore {
 }
 
 /**
- * Opens the menu of what can be done to a subject, at one act's choices if one is named. `at`: where the
- * pointer asked for it; within one subject it stays.
+ * Opens the menu for a target, at the choices of `act` if given. The menu keeps its position while
+ * the target stays the same.
  */
 export function openActs(
   acts: ActStore,

@@ -1,5 +1,4 @@
 /** The type of a run that is compared with the main run. */
 import type { Loaded } from '../../../scenario/load';
 
-/** A run that is to stand beside the first. */
 export type BesideRun = Pick<Loaded, 'scenario' | 'algorithm'> & Partial<Pick<Loaded, 'at'>>;

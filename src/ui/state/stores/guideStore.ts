@@ -1,4 +1,7 @@
-/** Which invitations were taken up or dismissed: by id, in order. Forgotten with the page: whoever opens it anew may be somebody else. */
+/**
+ * The IDs of the suggestions that were followed or dismissed, in order. Not persisted, because the
+ * next visitor may be a different user.
+ */
 import { createStore } from 'zustand/vanilla';
 
 export interface GuideState {
@@ -7,7 +10,7 @@ export interface GuideState {
 
 export const guideStore = createStore<GuideState>(() => ({ done: [] }));
 
-/** Takes an invitation off the ladder. */
+/** Prevents a suggestion from being shown again. */
 export function finishInvitation(id: string): void {
   guideStore.setState(({ done }) => (done.includes(id) ? { done } : { done: [...done, id] }));
 }

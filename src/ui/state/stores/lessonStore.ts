@@ -1,6 +1,6 @@
 /**
- * The lesson that stands on a stage, and how far its scene has come. Slow state: written by `conductor.ts`, read by
- * whoever makes room for a lesson or keeps an answer to itself.
+ * The active lesson and the progress of its current scene. The lesson controller writes this store.
+ * Components read it to make space for a lesson or to avoid revealing an answer.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
@@ -11,54 +11,67 @@ import type { BesideRun } from './comparedRun';
 import type { Tried } from './places';
 
 /**
- * `opens`: the run of the scene is being made; `stands`: it waits for the person; `plays`: it is on its way to the
- * end of the scene; `seen`: that was reached, or the task is done; `failed`: there is no run to show.
+ * `opens`: the scene is loading. `stands`: it is waiting for the user. `plays`: it is playing to
+ * its end. `seen`: it has ended or its task is solved. `failed`: it cannot be shown.
  */
 export type Phase = 'opens' | 'stands' | 'plays' | 'seen' | 'failed';
 
 export interface Standing {
   readonly loaded: LoadedLesson;
-  /** Under which its place is kept on this device. */
+  /** The key under which progress is stored on this device. */
   readonly id: string;
-  /** Index of the scene; after the last one: the end of the lesson. */
+  /**
+   * The index of the current scene. An index past the last scene means that the lesson is complete.
+   */
   readonly at: number;
   readonly phase: Phase;
-  /** The scene as it goes when nobody touches it; null: not known yet. */
+  /** A dry run of the scene without user actions, or null if not yet computed. */
   readonly run: Rehearsal | null;
-  /** The scenario that stands on the stage for it: it ends with the scene, or where the question is asked. */
+  /** The scenario being shown, cut off at the end of the scene or at its question. */
   readonly onStage: Scenario | null;
-  /** Index of the option that was chosen; null: none was, or a room was asked. */
+  /**
+   * The index of the chosen option. Null if none was chosen or the question was put to an audience.
+   */
   readonly chosen: number | null;
-  /** The right answer may be said once the scene was seen: somebody has answered, or a lecturer wants it said. */
+  /**
+   * Whether the correct answer may be shown after the scene ends. Set once the user answers or the
+   * presenter reveals it.
+   */
   readonly revealed: boolean;
-  /** Where the scene was over, once it is seen and the playhead is there; nothing after it is shown. */
+  /**
+   * The position at which the scene ended, once the playhead has reached it. Later events are not
+   * shown.
+   */
   readonly end: Playhead | null;
-  /** Why the task worked, with the figures of the run that solved it; null: not solved, or nothing is said. */
+  /**
+   * The explanation of a solved task, with metrics from the solving run. Null if the task is
+   * unsolved or has no explanation.
+   */
   readonly solved: string | null;
-  /** Which questions were right at the first try. */
+  /** Which questions were answered correctly on the first try. */
   readonly tried: Tried;
-  /** Index of the question that somebody left to see what explains it. */
+  /** The index of the question to return to after viewing the scene that explains it. */
   readonly asker: number | null;
 }
 
-/** The run that was open before the lesson, to come back to. */
+/** The run that was open before the lesson, restored when the lesson is closed. */
 export interface Before {
   readonly scenario: Scenario;
-  /** With all that was done in it. */
+  /** The scenario including all of the user's commands. */
   readonly whole: Scenario;
   readonly place: Playhead;
-  /** What it was compared with. */
+  /** The runs that it was being compared with. */
   readonly beside: readonly BesideRun[];
 }
 
 export interface LessonState {
-  /** One is on its way: its place is kept free. */
+  /** Reserves space for the panel while a lesson loads. */
   readonly coming: boolean;
   readonly standing: Standing | null;
   readonly before: Before | null;
-  /** The one that stands in the address of the page; null: a run does. */
+  /** The lesson that the URL refers to, or null if the URL refers to a run. */
   readonly addressed: LoadedLesson | null;
-  /** A lesson is being written; what is played stands before it. */
+  /** Whether the lesson editor is open. An active lesson is shown in front of the editor. */
   readonly writing: boolean;
 }
 
@@ -74,19 +87,18 @@ export function createLesson(): LessonStore {
   }));
 }
 
-/** True while a lesson has the place at the right of the stage. */
+/** True while a lesson or the lesson editor occupies the panel to the right of the cluster view. */
 export const hasPlace = ({ coming, standing, writing }: LessonState): boolean =>
   coming || standing !== null || writing;
 
-/** True while the address of the page is that of the lesson on the stage, and of no run. */
+/** True while the URL refers to the active lesson rather than to a run. */
 export const isAddressed = ({ standing, addressed }: LessonState): boolean =>
   standing !== null && standing.loaded === addressed;
 
-/** True while one is written there and none played. */
+/** True while the lesson editor is open and no lesson is playing. */
 export const isWritten = ({ standing, writing }: LessonState): boolean =>
   writing && standing === null;
 
-/** Keeps the place free while a lesson is loaded. */
 export async function keepFree(store: LessonStore, loading: Promise<void>): Promise<void> {
   store.setState({ coming: true });
   try {
@@ -97,8 +109,8 @@ export async function keepFree(store: LessonStore, loading: Promise<void>): Prom
 }
 
 /**
- * True while the caption keeps to what happened: that a scene is over is no dead end, and what cannot go on by itself
- * may be the very thing that is asked.
+ * True if captions should only describe events and not warn about a stuck run. A scene's end is
+ * expected, and being stuck may be the answer to its question.
  */
 export function isTold({ standing }: LessonState): boolean {
   if (standing === null) return false;
@@ -106,28 +118,34 @@ export function isTold({ standing }: LessonState): boolean {
   return phase === 'opens' || loaded.lesson.scenes[at]?.task === undefined;
 }
 
-/** Deeds after which a person wants to choose what comes next: time stands still. */
+/** After these commands the user chooses the next event, so playback stays paused. */
 const HOLDS: readonly Deed['do'][] = ['hold', 'choose'];
 
-/** True if the run plays on after a deed: in a task one waits for what comes of it, and nobody should look for Play. */
+/**
+ * During a task, playback resumes after each command, so the user sees the result without pressing
+ * Play.
+ */
 export function playsOnAfter({ standing }: LessonState, deed: Deed): boolean {
   if (standing === null || HOLDS.includes(deed.do)) return false;
   const { phase, loaded, at } = standing;
   return phase !== 'seen' && loaded.lesson.scenes[at]?.task !== undefined;
 }
 
-/** True if the playhead stands where the scene was over, though more happens at that very instant. */
+/**
+ * True if the playhead has reached the end of the scene, even if more events have the same
+ * timestamp.
+ */
 export function isThrough({ standing }: LessonState, { event, us }: Playhead): boolean {
   const end = standing?.end ?? null;
   return end !== null && event >= end.event && us >= end.us;
 }
 
-/** True while a question waits for its answer: time stands still. */
+/** Playback is blocked until the question is answered. */
 export function isAsked({ phase, loaded, at }: Standing): boolean {
   return phase === 'stands' && loaded.lesson.scenes[at]?.ask !== undefined;
 }
 
-/** What runs, ending when its own document says and not with the scene. */
+/** Replaces the scene's end time with the end time that the scenario itself specifies. */
 export function asWritten(store: LessonStore, scenario: Scenario): Scenario {
   const { run = null } = store.getState().standing ?? {};
   if (run === null) return scenario;

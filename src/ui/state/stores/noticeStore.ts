@@ -1,14 +1,16 @@
-/** Short messages of the page about what it did or could not do. They stay until closed or replaced. */
+/** The notifications currently shown on the page. */
 import { createStore } from 'zustand/vanilla';
 
 export interface Notice {
   readonly id: number;
-  /** Key of the text and its values. */
+  /** The i18n key of the message. `values` fills its placeholders. */
   readonly key: string;
   readonly values: { readonly [name: string]: string | number };
-  /** `alert` interrupts a screen reader; `done` and `info` go away by themselves; `watch` stays. */
+  /**
+   * `alert` interrupts screen readers. `done` and `info` close automatically. `watch` stays open.
+   */
   readonly tone: 'info' | 'done' | 'alert' | 'watch';
-  /** One thing to do about it: the key of its words and what it does. */
+  /** An optional action button: the i18n key of its label, and its handler. */
   readonly way: { readonly key: string; readonly go: () => void } | null;
 }
 
@@ -17,12 +19,12 @@ export interface NoticeState {
   readonly next: number;
 }
 
-/** At most this many stand on the page; the oldest goes. */
+/** When the limit is exceeded, the oldest notification is removed. */
 const MOST = 3;
 
 export const noticeStore = createStore<NoticeState>(() => ({ notices: [], next: 1 }));
 
-/** Shows a notice, replacing one that says the same thing. */
+/** Shows a notification, replacing any existing one with the same key. */
 export function notify(notice: Omit<Notice, 'id'>): void {
   noticeStore.setState(({ notices, next }) => ({
     notices: [...notices.filter(({ key }) => key !== notice.key), { ...notice, id: next }].slice(
@@ -35,7 +37,7 @@ export function notify(notice: Omit<Notice, 'id'>): void {
 /** The version warning is an alert, because an open panel closes `watch` notices. It still ends with its run. */
 export const OTHER_VERSION = 'opened.otherVersion';
 
-/** Takes away what was said about a run that is no longer open. */
+/** Removes the notifications about a run that is no longer open. */
 export function forgetWatch(): void {
   noticeStore.setState(({ notices }) => ({
     notices: notices.filter(({ key, tone }) => tone !== 'watch' && key !== OTHER_VERSION),

@@ -1,6 +1,6 @@
 /**
- * What belongs to the whole page, whatever runs stand on it: theme, sheets, keys, present mode, and what
- * could not be opened.
+ * Page-wide state that is independent of any run: theme, open dialog, shortcut settings,
+ * presentation mode and load errors.
  */
 import { createStore } from 'zustand/vanilla';
 
@@ -21,9 +21,11 @@ export type DialogId =
   | 'many'
   | 'export';
 
-/** What is wrong with an address or a file that was opened: a page of its own, work kept. */
+/**
+ * The problems with a link or file that could not be opened. The error page shows them, and the
+ * current run is kept.
+ */
 export interface Trouble {
-  /** What was opened: a link or a file. */
   readonly from: 'link' | 'file';
   readonly problems: readonly {
     readonly path: string;
@@ -35,14 +37,14 @@ export interface Trouble {
 export interface PageState {
   readonly theme: Theme;
   readonly dialog: DialogId | null;
-  /** Single letters act as keys; can be switched off (WCAG 2.1.4). */
+  /** Whether single-key shortcuts are enabled. Users must be able to disable them (WCAG 2.1.4). */
   readonly singleKeys: boolean;
   /** The cluster view labels messages in plain words ("Vote for me?") instead of their real names. */
   readonly plainLabels: boolean;
   readonly trouble: Trouble | null;
-  /** For the back row: stage, legend, caption and strip alone, drawn large. */
+  /** Presentation mode shows only the cluster view, legend, caption and leader bar, enlarged. */
   readonly present: boolean;
-  /** One run in a page of somebody else, to look at: no panel opens beside it. */
+  /** True in the read-only embedded view, which has no panels. */
   readonly framed: boolean;
 }
 

@@ -1,30 +1,33 @@
 /**
- * Where somebody stopped in each lesson, on this device: the latest last. A storage that is full or refused forgets it
- * with the page, and the lesson goes on.
+ * Stores the user's progress in each lesson on this device, most recent last. If storage is full or
+ * blocked, progress lasts only until the page closes.
  */
 import { createStore } from 'zustand/vanilla';
 import { recall, remember } from '../../lib/storage';
 
-/** Of the questions that were answered, by the index of their scene, whether the first answer was right. */
+/** Whether the first answer to each question was correct, keyed by scene index. */
 export type Tried = { readonly [scene: number]: boolean };
 
 export interface Place {
-  /** Of a lesson of the shelf, or `file ` and the title of one that was opened as a file. */
+  /**
+   * The ID of a built-in lesson, or `file ` followed by the title of a lesson opened from a file.
+   */
   readonly id: string;
-  /** Index of the scene; as many as there are: the lesson is through. */
+  /**
+   * The index of the current scene. Equals `of`, the number of scenes, once the lesson is complete.
+   */
   readonly at: number;
   readonly of: number;
   readonly tried?: Tried;
 }
 
-/** Lessons remembered at most. */
 const MOST = 60;
 
 export const placeStore = createStore<{ readonly places: readonly Place[] }>(() => ({
   places: readPlaces(recall('lessons')),
 }));
 
-/** What was remembered, as far as it makes sense. */
+/** Skips malformed entries. */
 export function readPlaces(text: string | null): readonly Place[] {
   let found: unknown;
   try {
@@ -50,7 +53,7 @@ function isCount(value: unknown): value is number {
   return Number.isInteger(value) && Number(value) >= 0;
 }
 
-/** Remembers a place. Read anew: another tab may have written meanwhile. */
+/** Rereads storage first, because another tab may have written to it. */
 export function keepPlace(place: Place): void {
   const stored = readPlaces(recall('lessons'));
   const known = stored.length > 0 ? stored : placeStore.getState().places;
@@ -59,7 +62,7 @@ export function keepPlace(place: Place): void {
   remember('lessons', JSON.stringify(places));
 }
 
-/** The lesson of the shelf that was left last before its end; null: none was. */
+/** Returns the most recent built-in lesson that was left unfinished, or null. */
 export function unfinished(places: readonly Place[]): Place | null {
   return places.findLast(({ id, at, of }) => !id.startsWith('file ') && at < of) ?? null;
 }

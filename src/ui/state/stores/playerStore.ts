@@ -1,25 +1,25 @@
 /**
- * Whether the run plays, how fast, and a counter that tells panels to look again. The run itself, its
- * playhead and everything that moves live in the session and are never copied in here.
+ * Playback state, and a counter that makes panels re-render. The run and its playhead live in the
+ * session and are never copied here.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 
-/** Virtual ms per wall second, or Auto (narration decides). */
+/** Simulated ms per real second, or `auto` to let the narration choose. */
 export type Pace = 'auto' | number;
 
 export interface PlayerState {
   readonly playing: boolean;
   readonly pace: Pace;
-  /** What Auto runs at now (virtual ms per wall second, rounded for reading) and why, as a key. */
+  /** The current Auto speed, rounded for display, and a key for the reason. */
   readonly auto: { readonly msPerSecond: number; readonly why: string };
-  /** The machine cannot keep the pace asked for. */
+  /** True if the device cannot keep up with the requested speed. */
   readonly behind: boolean;
-  /** A seek past what is known computes its way: percent of it that is done; null: none is under way. */
+  /** The progress of a seek past the frontier in percent, or null if there is no such seek. */
   readonly computing: number | null;
-  /** Raised at most 4 times a second while playing, and at once by a step, a seek or an act. */
+  /** Incremented periodically during playback, and immediately after a step, seek or action. */
   readonly tick: number;
-  /** Raised when another run was opened. */
+  /** Incremented each time a different run is opened. */
   readonly opened: number;
 }
 

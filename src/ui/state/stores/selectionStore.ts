@@ -1,17 +1,17 @@
-/** What a person has picked out: one node, a gathered group (for the knife), one message. */
+/** The user's selection: one node, one message, or a group of nodes for the Partition tool. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
 export interface SelectionState {
   readonly node: NodeId | null;
-  /** Nodes gathered with Shift+1..9, in the order they were named: what the knife will cut off. */
+  /** The nodes added with Shift+1 to Shift+9, in the order they were added. */
   readonly gathered: readonly NodeId[];
-  /** Index of a send (`Sent.index`). */
+  /** The selected message, as a `Sent.index`. */
   readonly message: number | null;
-  /** Index of a send that is only pointed at, in a list beside the stage. */
+  /** The message being hovered in a list next to the cluster view, as a `Sent.index`. */
   readonly pointed: number | null;
-  /** The message was picked by key: its card takes the focus. */
+  /** Whether the message was selected by keyboard, in which case its card takes focus. */
   readonly byKey: boolean;
 }
 
@@ -27,29 +27,27 @@ export function createSelection(): SelectionStore {
   }));
 }
 
-/** Selects a node (and no message), or none. */
+/** Also deselects any message. */
 export function selectNode(selection: SelectionStore, node: NodeId | null): void {
   selection.setState({ node, message: null });
 }
 
-/** Selects a message (and no node), or none. */
+/** Also deselects any node. */
 export function selectMessage(selection: SelectionStore, message: number | null): void {
   selection.setState({ node: null, message, byKey: false });
 }
 
-/** Adds a node to the gathered group, or takes it out again. */
 export function gather(selection: SelectionStore, node: NodeId): void {
   selection.setState(({ gathered }) => ({
     gathered: gathered.includes(node) ? gathered.filter((id) => id !== node) : [...gathered, node],
   }));
 }
 
-/** Whom the knife and Enter cut off: the gathered group, or else the selected node alone. */
+/** Returns the partition group, or the selected node if the group is empty. */
 export function meantByKnife({ gathered, node }: SelectionState): readonly NodeId[] {
   return gathered.length > 0 || node === null ? gathered : [node];
 }
 
-/** Nothing selected, nothing gathered. */
 export function clearSelection(selection: SelectionStore): void {
   selection.setState({ node: null, gathered: [], message: null, pointed: null });
 }

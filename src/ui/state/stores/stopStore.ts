@@ -1,6 +1,6 @@
 /**
- * The breakpoints of a stage: which there are and which are on. They stay while the page is open,
- * whatever run is opened in it; those that name what a run has not are left aside by it.
+ * The breakpoints of a cluster view. They persist across runs while the page is open. A breakpoint
+ * that refers to something missing from the current run is ignored.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
@@ -9,21 +9,21 @@ import type { Condition } from '../../../session/conditions';
 export interface Breakpoint {
   readonly stop: Condition;
   readonly on: boolean;
-  /** Made by hand: can be taken away again. */
+  /** Only breakpoints added by the user can be removed. */
   readonly own: boolean;
 }
 
 export type StopStore = StoreApi<{ readonly list: readonly Breakpoint[] }>;
 
-/** Empty until someone looks at it: what there is to wait for loads with the sheet. */
+/** Starts empty, because the default breakpoints load with their dialog. */
 export function createStops(): StopStore {
   return createStore(() => ({ list: [] }));
 }
 
-/** Equal for conditions that say the same in the same order. */
+/** Two conditions have the same key if they have the same fields in the same order. */
 export const stopKey = (stop: Condition): string => JSON.stringify(stop);
 
-/** Adds one and switches it on; one that is there already is switched on. */
+/** Adds an enabled breakpoint, or enables it if it already exists. */
 export function addStop(stops: StopStore, stop: Condition): void {
   const key = stopKey(stop);
   stops.setState(({ list }) => {

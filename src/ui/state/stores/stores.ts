@@ -1,7 +1,6 @@
 /**
- * What one run on the page keeps beside itself: what is picked out, how it is played and how it is looked at.
- * Every stage has stores of its own; what belongs to the whole page is in `stores/pageStore.ts`, notices and
- * invitations beside it.
+ * The UI state of one run: selection, playback and view. Each cluster view has its own set of
+ * stores. Page-wide state is in `pageStore`.
  */
 import { createStore } from 'zustand/vanilla';
 import { createActs } from './actStore';
@@ -26,7 +25,10 @@ export function createStores() {
     view: createView(),
     time: createTime(),
     stops: createStops(),
-    /** What the strip shows, us; whoever draws on it reads it here. */
+    /**
+     * The time span that the leader bar shows, in microseconds. Shared by everything that draws on
+     * the bar.
+     */
     span: createStore(() => ({ opened: -1, us: FIRST_SPAN_US })),
     timeline: createTimeline(),
     lesson: createLesson(),

@@ -1,34 +1,33 @@
 /**
- * How a person goes through time, beside play and pause: the loop, the window of the timeline, what a
- * breakpoint said. Slow state of the view, never part of the run or of the undo history.
+ * Time navigation state: the playback loop, the timeline's visible range and the last breakpoint
+ * hit. This is view state and is never part of the run or the undo history.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
 
-/** Two marks; play goes from the first to the second again and again once both are set. */
+/** Playback loops between the two markers once both are set. */
 export interface Loop {
   readonly fromUs: Micros | null;
   readonly toUs: Micros | null;
 }
 
-/** Both marks set. */
+/** A loop with both markers set. */
 export interface WholeLoop {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** Why the run stands where it stands: a breakpoint, as a key of the page's texts. */
+/** The breakpoint that paused playback, as an i18n key with values. */
 export interface Stopped {
   readonly key: string;
   readonly values: { readonly [name: string]: string };
-  /** Events handled where it stopped, in this version of the run. */
+  /** The event count at which playback paused. Valid only for this `revision` of the run. */
   readonly event: number;
   readonly revision: number;
 }
 
-/** A window of time. */
 interface Window {
   readonly fromUs: Micros;
   readonly spanUs: Micros;
@@ -38,13 +37,16 @@ export type TimeSheetId = 'go' | 'stops' | 'key';
 
 export interface TimeState {
   readonly loop: Loop;
-  /** Moves the playhead on in place of the session while breakpoints are set: it stops at them. */
+  /**
+   * Advances the playhead instead of the session while breakpoints are set, so that it can stop at
+   * them.
+   */
   readonly gate: Pick<Session, 'advanceTo'> | null;
   readonly stopped: Stopped | null;
   readonly sheet: TimeSheetId | null;
-  /** What the timeline shows; null while it is closed or have not been drawn yet. */
+  /** The timeline's visible range, or null if the timeline is closed or not yet drawn. */
   readonly timelineWindow: Window | null;
-  /** What a link wants the timeline to show; it takes it when it is drawn next. */
+  /** A range requested by a share link. The timeline applies it on its next draw. */
   readonly timelineAsked: Window | null;
 }
 
@@ -63,18 +65,17 @@ export function createTime(): TimeStore {
   }));
 }
 
-/** Opens one of the small sheets, or closes it. */
 export function showTimeSheet(time: TimeStore, sheet: TimeSheetId): void {
   time.setState((state) => ({ sheet: state.sheet === sheet ? null : sheet }));
 }
 
-/** The loop, once both marks are set. */
+/** Returns null unless both markers are set. */
 export function wholeLoop(time: TimeStore): WholeLoop | null {
   const { fromUs, toUs } = time.getState().loop;
   return fromUs === null || toUs === null ? null : { fromUs, toUs };
 }
 
-/** Sets one mark; where the other would no longer be on its side, it is taken away. */
+/** Clears the other marker if the two would be out of order. */
 export function markLoop(time: TimeStore, mark: keyof Loop, us: Micros): void {
   const at = Math.max(0, Math.round(us));
   const { loop } = time.getState();
@@ -83,23 +84,22 @@ export function markLoop(time: TimeStore, mark: keyof Loop, us: Micros): void {
   time.setState({ loop: { ...(isRight ? loop : NO_LOOP), [mark]: at } });
 }
 
-/** Takes both marks away; false if there was none. */
+/** Returns false if there was no loop to clear. */
 export function clearLoop(time: TimeStore): boolean {
   if (time.getState().loop === NO_LOOP) return false;
   time.setState({ loop: NO_LOOP });
   return true;
 }
 
-/** The timeline are to show this window of time, from and to, ms. */
 export function askForWindow(time: TimeStore, [fromMs, toMs]: readonly [number, number]): void {
   const asked = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
   time.setState({ timelineAsked: asked });
 }
 
-/** The latest instant a document may name, ms: four hours. */
+/** The latest time that a document may specify: four hours. */
 const LATEST_MS = 14_400_000;
 
-/** What the timeline shows as a document holds it, from and to, in ms; null while it is closed. */
+/** Returns the visible range as `[from, to]` for a document, or null if the timeline is closed. */
 export function timelineWindowMs(time: TimeStore): readonly [number, number] | null {
   const { timelineWindow, timelineAsked } = time.getState();
   const shown = timelineAsked ?? timelineWindow;

@@ -1,6 +1,6 @@
 /**
- * How a person looks at the timeline: slow state only. The window itself moves with every frame and lives
- * in the driver; what React needs of it is told a few times a second.
+ * The timeline's React state. The visible range changes on every frame, so the driver owns it and
+ * copies it here only a few times per second.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -8,36 +8,35 @@ import type { Kind } from '../../../scene/timeline/messageKinds';
 import type { TimelineHit } from '../../../scene/timeline/hit';
 import type { Preset } from '../../../scene/timeline/window';
 
-/** An event on a lane. */
 export interface Place {
   readonly lane: number;
   readonly event: number;
 }
 
 export interface TimelineState {
-  /** The preset that made the window; null once it was zoomed or panned. */
+  /** The preset that set the visible range, or null after a manual zoom or pan. */
   readonly preset: Preset | null;
-  /** Kinds of message that are not shown, by key. */
+  /** The keys of the hidden message kinds. */
   readonly hidden: ReadonlySet<string>;
-  /** The event whose causes and consequences are lit. */
+  /** The selected event, whose causes and effects are highlighted. */
   readonly event: Place | null;
-  /** Where the keyboard stands. */
+  /** The position of the keyboard cursor. */
   readonly cursor: Place | null;
   readonly pointed: TimelineHit | null;
-  /** The keyboard is on the timeline: its keys are told. */
+  /** While true, the timeline shows its keyboard hints. */
   readonly keyed: boolean;
-  /** The list of what is in the window stands beside it. */
+  /** Whether the list of events in the visible range is shown. */
   readonly list: boolean;
-  /** Kinds seen so far. */
+  /** The message kinds seen so far. */
   readonly kinds: readonly Kind[];
-  /** The window as it was a moment ago, us. */
+  /** A recent copy of the visible range. */
   readonly fromUs: number;
   readonly spanUs: number;
-  /** Too many messages for lines: bands. */
+  /** True if there are too many messages to draw individually, so that bars are drawn instead. */
   readonly dense: boolean;
-  /** Plays on until this message has ended. */
+  /** Playback continues until this message is delivered or dropped. */
   readonly following: number | null;
-  /** Height chosen with the divider, px; null: the default. */
+  /** The height set with the divider, or null for the default. */
   readonly heightPx: number | null;
 }
 
@@ -61,7 +60,6 @@ export function createTimeline(): TimelineStore {
   }));
 }
 
-/** Shows or hides a kind of message. */
 export function showKind(timeline: TimelineStore, key: string, shown: boolean): void {
   timeline.setState(({ hidden }) => {
     const next = new Set(hidden);
@@ -71,7 +69,7 @@ export function showKind(timeline: TimelineStore, key: string, shown: boolean): 
   });
 }
 
-/** Forgets what another run, or another future, no longer has. */
+/** Clears references to events that may no longer exist after the run changes. */
 export function forgetPlaces(timeline: TimelineStore): void {
   timeline.setState({ event: null, cursor: null, pointed: null, following: null });
 }

@@ -1,4 +1,7 @@
-/** Which tool the pointer holds over the stage. One cut with the knife returns to the hand. */
+/**
+ * The active pointer tool: `hand` is the default, and `knife` is the Partition tool, which switches
+ * off after one cut.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
@@ -7,7 +10,7 @@ export type Tool = 'hand' | 'knife';
 
 export interface ToolState {
   readonly tool: Tool;
-  /** The node that arrow keys move now; null: they go from node to node. */
+  /** The node that the arrow keys are moving. If null, they move focus between nodes. */
   readonly moving: NodeId | null;
 }
 
@@ -21,7 +24,6 @@ export function holdTool(store: ToolStore, tool: Tool): void {
   store.setState({ tool });
 }
 
-/** Lets the arrow keys move a node, or none. */
 export function moveByKey(store: ToolStore, moving: NodeId | null): void {
   store.setState({ moving });
 }

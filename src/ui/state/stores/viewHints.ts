@@ -1,10 +1,12 @@
-/** How a run is looked at, as a scenario carries it along: taken from one that is opened, written into one that is handed on. */
+/**
+ * View hints are the view settings stored in a scenario. They are applied when it is opened and
+ * written when it is shared.
+ */
 import type { ViewHints } from '../../../scenario/types';
 import { selectNode } from './selectionStore';
 import type { Stores } from './stores';
 import { askForWindow, timelineWindowMs } from './timeStore';
 
-/** How the person who made the scenario looked at it. */
 export function takeHints(stores: Stores, view: ViewHints | undefined): void {
   if (view?.messages !== undefined) stores.view.setState({ messages: view.messages });
   if (view?.seats !== undefined) stores.view.setState({ positions: view.seats });
@@ -16,7 +18,7 @@ export function takeHints(stores: Stores, view: ViewHints | undefined): void {
   }
 }
 
-/** How the run is looked at now, as far as it differs from what anyone sees. */
+/** Returns the view settings that differ from the defaults, or null if none do. */
 export function hintsNow(stores: Stores): ViewHints | null {
   const { messages, positions } = stores.view.getState();
   const { pace } = stores.player.getState();

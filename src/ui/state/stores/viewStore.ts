@@ -1,6 +1,6 @@
 /**
- * How a person looks at one run: never part of the run's identity, never in the undo history. Slow
- * state only; what moves is read from the session in the frame loop.
+ * The view settings of one run, which never affect the simulation. Values that change on every
+ * frame are read from the session instead.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -9,21 +9,26 @@ import type { NodeId } from '../../../engine/protocol';
 export type PanelId = 'why' | 'node' | 'events' | 'checks' | 'choosing' | 'done';
 
 export interface ViewState {
-  /** Focus hides routine traffic; All shows everything. */
+  /** `focus` hides routine traffic, and `all` shows every message. */
   readonly messages: 'focus' | 'all';
-  /** Places of nodes moved by hand, as fractions of the stage. */
+  /** The positions of manually moved nodes, as fractions of the cluster view's size. */
   readonly positions: { readonly [node: NodeId]: readonly [number, number] };
-  /** A closer look at the stage; null: the whole picture. Never in the run, the link or the undo history. */
+  /** Null when not zoomed in. Never part of the run, the share link or the undo history. */
   readonly zoom: { readonly scale: number; readonly x: number; readonly y: number } | null;
   readonly panel: PanelId | null;
-  /** The timeline (a space-time diagram) stand open; opened by key, they take the focus. */
+  /**
+   * Whether the timeline is open. It takes focus if it was opened by keyboard (`timelineByKey`).
+   */
   readonly timeline: boolean;
   readonly timelineByKey: boolean;
-  /** Messages in full, those kept quiet, and how many of these are dashes, as the scene counted them. */
+  /**
+   * Message counts from the scene: drawn in full, de-emphasized, and how many of the latter are
+   * drawn as dashes.
+   */
   readonly counts: { readonly shown: number; readonly quiet: number; readonly ticks: number };
-  /** The node that the caption speaks of: marked in the picture. */
+  /** The node that the caption is about, which the cluster view highlights. */
   readonly spot: NodeId | null;
-  /** All nodes whose names stand in the caption: the picture writes them out. */
+  /** The nodes named in the caption. The cluster view always labels them. */
   readonly named: readonly NodeId[];
 }
 
@@ -43,12 +48,12 @@ export function createView(): ViewStore {
   }));
 }
 
-/** Places a node by hand; fractions of the stage, 0..1. */
+/** `at` is a pair of fractions of the cluster view's size, from 0 to 1. */
 export function placeNode(view: ViewStore, node: NodeId, at: readonly [number, number]): void {
   view.setState(({ positions }) => ({ positions: { ...positions, [node]: at } }));
 }
 
-/** Says how many messages the stage draws; no-op while nothing changed. */
+/** Does not notify subscribers if the counts are unchanged. */
 export function countMessages(view: ViewStore, now: ViewState['counts']): void {
   const { counts } = view.getState();
   if (counts.shown !== now.shown || counts.quiet !== now.quiet || counts.ticks !== now.ticks) {
@@ -56,7 +61,7 @@ export function countMessages(view: ViewStore, now: ViewState['counts']): void {
   }
 }
 
-/** Says which nodes the caption names; no-op while they are the same. */
+/** Does not notify subscribers if the nodes are unchanged. */
 export function nameNodes(view: ViewStore, named: readonly NodeId[]): void {
   if (view.getState().named.join(' ') !== named.join(' ')) view.setState({ named });
 }

@@ -1,13 +1,18 @@
-/** What faults do to servers that mend each other, on Raft: who watches the watcher. */
+/**
+ * Fault experiments for the orchestrator on Raft, which show what happens when the monitoring
+ * workers themselves fail.
+ */
 import type { Command, Scenario } from '../../../scenario/types';
 import { figures } from '../metrics';
 import type { ObservedRun } from '../../../fuzz/observed';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true, whatever happens. */
+/** Properties that must hold under every fault. */
 const SAFE = ['ORC1', 'ORC2', 'ORC3'];
 
-/** Three workers, n1 leads, each has one API server in its care. */
+/**
+ * Builds a scenario with three workers that monitor one API server each. n1 starts as the leader.
+ */
 function mending(seed: string, elect: boolean, commands: readonly Command[]): Scenario {
   return {
     v: 2,
@@ -21,7 +26,6 @@ function mending(seed: string, elect: boolean, commands: readonly Command[]): Sc
   };
 }
 
-/** An API server is down at the end. */
 function isRotten({ kernel, facts }: ObservedRun): boolean {
   return (figures(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
 }
@@ -36,7 +40,6 @@ function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
   };
 }
 
-/** What faults do to the orchestrator. */
 export const cells: readonly Cell[] = [
   cell({
     id: 'orchestrator/no-election',

@@ -1,4 +1,4 @@
-/** The orchestrator with one mistake each: checks and starts as one can get them wrong. */
+/** Orchestrator mutants. Each has one deliberate bug in health checks, restarts or orders. */
 import type { WorkerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
 import { disguised, inServers, onMessage, onTimer } from '../../../fuzz/mutation/wrap';

@@ -1,6 +1,6 @@
 /**
- * The rules of the orchestrator workload: pseudocode, conditions and sentences. The handlers decide them. Rules that
- * run on a candidate are prefixed with the name of its layer (`app:OR1`).
+ * The orchestrator's rule table: pseudocode, conditions and captions. The handlers decide which
+ * rules apply. Rules that run on a candidate are prefixed with the name of their layer (`app:OR1`).
  */
 import type { NodeId, Values } from '../../../engine/protocol';
 import { shown } from '../../../sdk/conditions';

@@ -1,4 +1,4 @@
-/** All words of the orchestrator, by key. */
+/** English text for the orchestrator workload, by translation key. */
 
 export const en: { readonly [key: string]: string } = {
   'orchestrator.kind.api': 'API server',

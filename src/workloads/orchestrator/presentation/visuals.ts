@@ -1,4 +1,7 @@
-/** How the orchestrator looks: API servers beside the workers, and what each worker is mending. */
+/**
+ * The orchestrator's presentation: API servers are drawn beside the workers, and each worker shows
+ * which nodes it is restarting.
+ */
 import type {
   Face,
   Json,
@@ -47,7 +50,10 @@ function one(name: string, value: Json) {
   return { name, value, durable: false, help: `orchestrator.var.${name}` };
 }
 
-/** Whom this worker watches: API servers in its care, and the other workers if that falls to it. */
+/**
+ * Returns the nodes that this worker monitors: its API servers, plus the other workers if it is the
+ * supervisor.
+ */
 function watchedBy({ mine }: WorkerState, world: WorldView, self: NodeId): readonly NodeId[] {
   const { workers, elect } = (world.params as Over<OrchestratorParams>).workload;
   const all = world.candidates;
@@ -61,7 +67,7 @@ function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
   return candidates.indexOf(node) + 1 === (params as Over<OrchestratorParams>).workload.wrong;
 }
 
-/** A leader that orders the wrong thing, or API servers that still do what one ordered. */
+/** Reports a faulty leader, or API servers that are still stopped by an earlier leader's order. */
 function underLeader(_app: PartState, world: WorldView, leader: NodeId): Phrase | null {
   if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
   const isOff = world.ids

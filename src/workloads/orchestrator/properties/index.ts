@@ -1,4 +1,4 @@
-/** What must hold of the orchestrator, on whatever algorithm it runs. */
+/** The orchestrator's properties, which apply with any underlying algorithm. */
 import { asOrdered } from './orders';
 import { backInTime, nobodyByItself, onlyTheLeader } from './starts';
 import type { Property } from '../../../properties/types';
@@ -10,5 +10,5 @@ export const properties: readonly Property[] = [
   asOrdered,
 ];
 
-/** Its wire names. */
+/** The workload's message types, which are hidden from the algorithm's checkers. */
 export const messages: readonly string[] = ['Check', 'CheckReply', 'Order', 'Switch'];

@@ -1,4 +1,4 @@
-/** ORC4: a worker passes on what was ordered, whatever it was. */
+/** ORC4: a worker forwards every order unchanged. */
 import { breach, stateless } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
 

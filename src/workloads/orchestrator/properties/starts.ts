@@ -1,6 +1,6 @@
 /**
- * Who comes back and why: nobody without having been asked for (ORC1), workers only at the leader's word
- * (ORC2), and an API server whose worker is up within a round, a wait and a start (ORC3).
+ * Restart properties: a node restarts only on request (ORC1), only the leader restarts workers
+ * (ORC2), and an API server whose worker is up restarts within a bounded time (ORC3).
  */
 import type { NodeId, PartState, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { OrchestratorParams, WorkerState } from '../protocol/types';
@@ -12,7 +12,7 @@ const SOURCE = 'the workload’s specification';
 
 const paramsOf = readWorkloadParams<OrchestratorParams>;
 
-/** Whom a worker has started again in this step: the rule, and its list. */
+/** Returns the nodes that a worker restarted in this step by applying rule OR4. */
 function startedIn(step: Step): readonly NodeId[] {
   if (!step.effects.some((effect) => effect.do === 'rule' && effect.id === 'app:OR4')) return [];
   const after: PartState | undefined = step.within?.after?.at(-1);
@@ -27,7 +27,7 @@ export const nobodyByItself: Property = {
   source: SOURCE,
   start: ({ params }) => {
     const { spawnUs } = paramsOf(params);
-    /** When each node was first asked for since it went down. */
+    /** The time of the first restart request for each node since it crashed. */
     const asked = history<NodeId, Micros>();
     return remembering([asked], {
       see: (step, facts) => {
@@ -72,7 +72,7 @@ export const onlyTheLeader: Property = {
     }),
 };
 
-/** The worker in whose care an API server is: they are dealt out in turn. */
+/** Returns the worker that monitors an API server. Servers are assigned round-robin. */
 function keeperOf(api: NodeId, world: WorldView, workers: number | null): NodeId | undefined {
   const apis = world.ids.filter((id) => world.node(id).kind === 'api');
   const count = Math.min(world.candidates.length, workers ?? world.candidates.length);
@@ -91,7 +91,7 @@ export const backInTime: Property = {
     const { pingEveryUs, pingWaitUs, spawnUs, workers } = paramsOf(params);
     const boundUs = 4 * pingEveryUs + 2 * pingWaitUs + spawnUs;
     const downSince = history<NodeId, Micros>();
-    /** When each worker last began to work: a start, the end of a pause. */
+    /** The time at which each worker last started or resumed. */
     const worksSince = history<NodeId, Micros>();
     return remembering([downSince, worksSince], {
       see: (_step, facts) => {
@@ -124,7 +124,7 @@ function works(node: NodeId, world: WorldView): boolean {
   return up && !paused && world.holding.length === 0;
 }
 
-/** A command of any kind may have moved what the worker would have done. */
+/** Any fault may have delayed the worker, so the deadline counts from the last one. */
 function lastFault({ lastFaultUs }: Ledger): Micros {
   return lastFaultUs ?? 0;
 }

@@ -1,4 +1,6 @@
-/** The parameters of the orchestrator: what a scenario may say, and how it reaches the handlers. */
+/**
+ * The orchestrator's scenario parameters, and their conversion to the values that handlers read.
+ */
 import type { OtherNode, ParamSpec } from '../../../engine/protocol';
 import { count, flag, numbered, time, usOf } from '../../shared/params';
 import type { Below, Given } from '../../types';
@@ -39,7 +41,7 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** The API servers a1, a2 ... */
+/** Creates the API servers a1, a2 and so on. */
 export function otherNodes(given: Given): readonly OtherNode[] {
   return numbered('a', 'api', given['apis'], APIS_MAX);
 }

@@ -1,33 +1,43 @@
 /**
- * The orchestrator: state, messages and parameters. Types only: properties import them. Workers watch API
- * servers, the leader among them watches the workers, and whoever is silent is started again.
+ * State, message and parameter types of the orchestrator. Workers monitor API servers, the leader
+ * monitors the workers, and unresponsive nodes are restarted. Types only, so that checkers can
+ * import them.
  */
 import type { Context, MessageContext, NodeId, Micros } from '../../../engine/protocol';
 import type { Over } from '../../types';
 
-/** As handlers read them. */
+/** Resolved parameters, as handlers read them. */
 export interface OrchestratorParams {
   /** The kind of node that hosts the workers: the algorithm's candidates. */
   readonly hosts: string;
-  /** So many of the candidates watch API servers, the first ones; null: all of them. */
+  /**
+   * The number of candidates that monitor API servers, starting with the first. Null means all of
+   * them.
+   */
   readonly workers: number | null;
   readonly pingEveryUs: Micros;
   readonly pingWaitUs: Micros;
   readonly spawnUs: Micros;
   readonly elect: boolean;
-  /** Which candidate, from 1, orders the wrong thing while it leads; null: nobody gives orders at all. */
+  /**
+   * The 1-based position of the candidate that sends faulty orders while it leads. If null, leaders
+   * send no orders.
+   */
   readonly wrong: number | null;
 }
 
 export interface Check {
-  /** The round in which it is asked: an answer counts for the round only. */
+  /** The health check round. A reply counts only for its own round. */
   readonly round: number;
 }
 export interface CheckReply {
   readonly round: number;
 }
 
-/** What the leader wants of the workers, and a worker of its API servers: to serve, or to stop. */
+/**
+ * An instruction to serve or to stop, from the leader to the workers or from a worker to its API
+ * servers.
+ */
 export interface Order {
   readonly serve: boolean;
 }
@@ -39,23 +49,23 @@ export type CheckMessages = {
   readonly Switch: Order;
 };
 
-/** The part of a candidate. Nothing of it survives a crash. */
+/** The workload's state on a candidate. None of it survives a crash. */
 export interface WorkerState {
   stable: object;
-  /** True while it believes that it leads. */
+  /** True while this worker believes that it is the leader. */
   mine: boolean;
   round: number;
-  /** Whom it has asked in this round and not heard from. */
+  /** Nodes that have not yet answered this round's health check. */
   asked: readonly NodeId[];
-  /** Whom it is having started again. */
+  /** Nodes that this worker is restarting. */
   mending: readonly NodeId[];
 }
 
 export interface ApiState {
   stable: object;
-  /** How often it was checked since it started. */
+  /** The number of health checks received since the last start. */
   checks: number;
-  /** It answers users. */
+  /** True while the API server is serving users. */
   serves: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * A worker: every round it asks its API servers whether they are there, and the leader asks the other workers
- * too; who does not answer in time is started again. Nobody watches the leader but the election.
+ * Worker and API server handlers. In each round a worker health-checks its API servers, and the
+ * leader also checks the other workers. Nodes that do not reply in time are restarted. Only the
+ * election detects a failed leader.
  */
 import type { Leads, NodeId, Part } from '../../../engine/protocol';
 import type { Over } from '../../types';
@@ -25,7 +26,7 @@ const FIELDS = {
   Switch: { serve: 'bool' },
 } as const;
 
-/** The API servers in the care of a worker: they are dealt out in turn. */
+/** Returns the API servers that a worker monitors. Servers are assigned round-robin. */
 export function careOf(
   self: NodeId,
   all: readonly NodeId[],
@@ -37,7 +38,10 @@ export function careOf(
   return place < count ? apis.filter((_, at) => at % count === place) : [];
 }
 
-/** Whether it watches the workers: the leader does; where nobody is elected, the first for ever. */
+/**
+ * True if this worker monitors the other workers: the leader or, with elections off, always the
+ * first worker.
+ */
 function isBoss(s: WorkerState, ctx: WorkerContext): boolean {
   return ctx.params.workload.elect ? s.mine : ctx.all[0] === ctx.self;
 }
@@ -66,7 +70,10 @@ function onRound(s: WorkerState, ctx: WorkerContext): void {
   for (const node of asked) ctx.send(node, { type: 'Check', round: s.round });
 }
 
-/** The leader says what all are to do. One with a fault says the opposite, and nobody asks why. */
+/**
+ * The leader orders all workers to keep serving. A faulty leader orders them to stop, and they do
+ * not validate the order.
+ */
 function order(s: WorkerState, ctx: WorkerContext): void {
   const { wrong } = ctx.params.workload;
   if (!ctx.when('OR5', wrong !== null, { wrong })) return;
@@ -93,7 +100,9 @@ function onCheckReply(s: WorkerState, { round }: CheckReply, ctx: WorkerMessageC
   s.asked = s.asked.filter((node) => node !== ctx.from);
 }
 
-/** Who has not answered by now is taken for dead. One that lives is none the worse for it. */
+/**
+ * Restarts every node that has not replied. Restarting a node that is actually up has no effect.
+ */
 function onWait(s: WorkerState, ctx: WorkerContext): void {
   const silent = s.asked.filter((node) => isBoss(s, ctx) || !ctx.peers.includes(node));
   if (!ctx.when('OR4', silent.length > 0, { silent })) return;
@@ -136,7 +145,7 @@ function onSwitch(s: ApiState, { serve }: Order, ctx: ApiContext): void {
   );
 }
 
-/** An API server: it is up or it is not, and it may be told to rest. */
+/** An API server answers health checks and can be ordered to stop or resume serving. */
 export const apiPart: Part<
   ApiState,
   Pick<CheckMessages, 'Check' | 'Switch'>,

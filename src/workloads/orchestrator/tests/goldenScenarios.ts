@@ -1,4 +1,4 @@
-/** The orchestrator in its own troubles: who is watched falls, and who watches. */
+/** Golden scenarios for the orchestrator, in which both API servers and their workers fail. */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const golden: readonly Trouble[] = [

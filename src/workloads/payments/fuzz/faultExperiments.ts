@@ -1,18 +1,21 @@
 /**
- * What faults do to payments, on Raft: whoever leads when, it is the bank that counts. Work takes 100 ms of
- * every 200, so that a fault at a random instant hits it often.
+ * Fault experiments for payments on Raft, measured by the charges at the bank. Processing takes 100
+ * ms of every 200, so a randomly timed fault often interrupts it.
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import { figures } from '../metrics';
 import type { ObservedRun } from '../../../fuzz/observed';
 import type { Cell } from '../../../fuzz/coverage/types';
 
-/** Always true, whatever happens. */
+/** Properties that must hold under every fault. */
 const SAFE = ['PAY1', 'PAY2', 'PAY3', 'PAY5', 'PAY6'];
 
 type Workload = NonNullable<Scenario['workload']>;
 
-/** Three servers, n1 leads, one customer; its orders arrive at 210 ms, 410 ms and so on. */
+/**
+ * Builds a scenario with three servers, n1 as the leader, and one customer whose orders arrive at
+ * 210 ms, 410 ms and so on.
+ */
 function paying(
   seed: string,
   workload: Omit<Workload, 'kind'>,
@@ -35,7 +38,7 @@ function isDouble({ kernel }: ObservedRun): boolean {
   return (figures(kernel.view)['doubleCharges'] ?? 0) > 0;
 }
 
-/** The leader stops for a second while it works: between its check and its charge. */
+/** Pauses the leader for one second between its leadership check and its charge. */
 const STOPPED: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 1000 };
 
 function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
@@ -48,7 +51,6 @@ function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
   };
 }
 
-/** What faults do to payments. */
 export const cells: readonly Cell[] = [
   cell({
     id: 'payments/no-election',

@@ -1,4 +1,4 @@
-/** Payments with one mistake each: fences, keys and checks as one can get them wrong. */
+/** Payments mutants. Each has one deliberate bug in fencing, idempotency keys or order checks. */
 import type { Context } from '../../../engine/protocol';
 import type { BankState, DatabaseState, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
@@ -8,7 +8,7 @@ import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
 const as = <S>(state: object): S => state as S;
 
-/** What it has seen before is gone before each message. */
+/** Clears the highest fencing token before each message of this type. */
 const forgetsTop = (type: string): Change =>
   onMessage(type, (handle) => (state, m, ctx) => {
     const s = as<BankState | DatabaseState>(state);

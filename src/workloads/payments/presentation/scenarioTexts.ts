@@ -1,4 +1,4 @@
-/** The words of the payments' scenarios. */
+/** Titles and descriptions of the payments scenarios. */
 export const presetTexts: { readonly [key: string]: string } = {
   'payments.preset.no-election.title': 'Payments without a leader',
   'payments.preset.no-election.watch':

@@ -1,4 +1,4 @@
-/** All words of the payments, by key; their scenarios' words are in `presetTexts.ts`. */
+/** English text for the payments workload, by translation key. Includes the scenario texts. */
 import { presetTexts } from './scenarioTexts';
 
 export const en: { readonly [key: string]: string } = {

@@ -1,6 +1,7 @@
 /**
- * How the payments look: customers at one side, the bank and the database at the other, tokens on what
- * servers send them, and at the bank's door the highest it has seen. Data and pure functions of a state.
+ * The payments presentation: customers on one side, the bank and database on the other. Requests
+ * show their fencing token, and the fencing service shows the highest token it has seen. Contains
+ * only data and pure functions of state.
  */
 import type {
   AnyMessage,
@@ -42,7 +43,7 @@ function looks(
   });
 }
 
-/** The same with the token it comes under, where it has one: that is what a fence looks at. */
+/** Styles a request with its fencing token, if it has one, instead of its invoice number. */
 function underToken(type: string, initial: string): (message: AnyMessage) => MessageFace {
   const face = looks(type, initial, 'request', 'lead');
   return (message) => {
@@ -52,7 +53,7 @@ function underToken(type: string, initial: string): (message: AnyMessage) => Mes
   };
 }
 
-/** A yes or a no, by one field. */
+/** Styles a reply as a grant or a rejection, depending on one message field. */
 function answers(
   type: string,
   initial: string,
@@ -76,7 +77,7 @@ const messages: Face['messages'] = {
   Paid: looks('Paid', 'PD', 'announce', 'yes'),
 };
 
-/** Everyday traffic between an order and its charge. */
+/** Background traffic that accompanies every order. */
 const ROUTINE: readonly string[] = ['Order', 'Lookup', 'LookupReply', 'Mark', 'MarkReply'];
 
 function door(
@@ -90,7 +91,7 @@ function door(
   return [{ kind: 'door', number, ...turned, label: 'payments.mark.door' }];
 }
 
-/** How often the bank has charged a customer, whether or not the customer has been told. */
+/** Counts the bank's charges to a customer, including those not yet confirmed. */
 function countCharges(world: WorldView, customer: NodeId): Ornament {
   const nodes = world.ids.map((id) => world.node(id));
   const customers = nodes.filter(({ kind }) => kind === 'customer');
@@ -116,7 +117,8 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): Ornament[]
     const doubles = total(stable.charges, beyondFirst);
     return [
       ...door('bank', fence, stable.maxToken, refused),
-      // Where there is room for one figure only, it is the one that must not be.
+      // Duplicate charges come first, so that they are shown when there is space for only one
+      // number.
       ...(doubles > 0
         ? [{ kind: 'count', word: 'payments.count.double', value: doubles, alarm: true } as const]
         : []),
@@ -130,13 +132,16 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): Ornament[]
   return [countCharges(world, node)];
 }
 
-// -------------------------------------------------------------------------------- variables
+// Variables
 
 function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `payments.var.${name}` };
 }
 
-/** The invoice that a server has checked and not yet charged; worse if the bank has charged it since. */
+/**
+ * Returns the text key for an invoice that the server has looked up but not yet charged, with a
+ * warning if the bank has charged it since.
+ */
 function onWaking(app: PartState, world: WorldView): string | null {
   const job = (app as ServerState).jobs.find(({ stage }) => stage === 'work');
   if (job === undefined) return null;

@@ -1,6 +1,6 @@
 /**
- * What matters in the end: how often each invoice is charged (PAY1, PAY4), that nobody is told of a charge
- * that was not made (PAY5), and that only who believes it leads takes orders (PAY6).
+ * Charge properties: each invoice is charged at most once (PAY1, PAY4), no payment is confirmed
+ * without a charge (PAY5), and only a server that believes it leads accepts orders (PAY6).
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { BankState } from '../protocol/types';
@@ -33,7 +33,10 @@ export const onceForAKey: Property = {
   },
 };
 
-/** What one leader from beginning to end, whose every question is answered in time, cannot get wrong. */
+/**
+ * Without idempotency keys, this holds only if one server leads for the whole run and every reply
+ * arrives in time.
+ */
 export const onceEach: Property = {
   id: 'PAY4',
   kind: 'IF',
@@ -73,14 +76,15 @@ export const onceEach: Property = {
         function failure(): string {
           if (!elect) return 'elections were off, so every server processed every order';
           if (others.now !== null) return 'the leader changed';
-          // Its token is lower than one of a leader before it: a number that does not grow is no fence.
+          // The leader's token is lower than a predecessor's. Fencing works only with increasing
+          // tokens.
           if (refused.now) return 'the leader’s fencing token was rejected';
           if (ledger.crashes > 0) return 'a node crashed';
           if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
           if (ledger.lost + ledger.cut + ledger.blocked > 0) return 'a message was lost';
           if (ledger.duplicated > 0) return 'a message was delivered twice';
           if (ledger.byHand > 0) return 'events were scheduled manually';
-          // A question and its answer, and a disk write between them.
+          // One round trip plus a disk write.
           if (ledger.delayUsMax * 2 + ledger.writeUsMax >= patienceUs)
             return 'a reply may have arrived after its timeout';
           return ledger.wiped > 0 ? 'a disk was wiped' : '';

@@ -1,11 +1,16 @@
-/** What a fence is for: under a lower token than one seen before nothing takes effect any more. */
+/**
+ * Fencing properties: a request with a token lower than one already accepted never takes effect.
+ */
 import type { Step } from '../../../engine/protocol';
 import type { BankState, Fence } from '../protocol/types';
 import { breach, cell, remembering } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
 import { forgotten, handled, paramsOf, sent, timesOf } from './view';
 
-/** The token under which this step had an effect; null: none, or without one. */
+/**
+ * Returns the token of a request that took effect in this step, or null if none did or it had no
+ * token.
+ */
 type TakenUnder = (step: Step) => number | null;
 
 const tokenOf = (step: Step): number | null => {
@@ -13,7 +18,7 @@ const tokenOf = (step: Step): number | null => {
   return typeof token === 'number' ? token : null;
 };
 
-/** A charge that moved money: the bank counts one more for its invoice. */
+/** A charge takes effect only if the bank's count for the invoice increases. */
 const charged: TakenUnder = (step) => {
   if (handled(step, 'bank', 'Charge') === null) return null;
   const before = step.before as BankState | null;

@@ -1,6 +1,6 @@
 /**
- * What must hold of the payments, on whatever algorithm they run. The checkers know states and messages
- * of the bank, the database and the servers, and nothing of their handlers.
+ * The payments properties, which apply with any underlying algorithm. The checkers read only states
+ * and messages, never handlers.
  */
 import { onceEach, onceForAKey, nothingUntrue, onlyTheLeader } from './charges';
 import { risingAtBank, risingAtDatabase } from './fences';
@@ -15,7 +15,7 @@ export const properties: readonly Property[] = [
   onlyTheLeader,
 ];
 
-/** Its wire names. */
+/** The workload's message types, which are hidden from the algorithm's checkers. */
 export const messages: readonly string[] = [
   'Order',
   'Lookup',

@@ -1,4 +1,7 @@
-/** Reading a step of the payments as a checker needs it: plain states and messages, no handlers. */
+/**
+ * Accessors that the payments checkers use to read states and messages from a step, without
+ * importing handlers.
+ */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import type { BankState, PaymentsParams } from '../protocol/types';
 import type { Ledger } from '../../../properties/types';
@@ -6,14 +9,19 @@ import { readWorkloadParams } from '../../../properties/steps';
 
 export const paramsOf = readWorkloadParams<PaymentsParams>;
 
-/** A message that a node of some kind has just handled, with that node. */
+/**
+ * Returns the step's node if it is of this kind and handled a message of this type; otherwise null.
+ */
 export function handled(step: Step, kind: string, type: string): NodeId | null {
   const { node, event, message } = step;
   if (node === null || event.kind !== 'deliver' || message?.type !== type) return null;
   return step.world.node(node).kind === kind ? node : null;
 }
 
-/** What a step sent of one type; copies that a link makes are not told apart. */
+/**
+ * Returns the messages of one type sent in the step. Duplicates made by the network are not
+ * distinguished.
+ */
 export function sent(step: Step, type: string): readonly { readonly [field: string]: unknown }[] {
   const found: { readonly [field: string]: unknown }[] = [];
   for (const effect of step.effects) {
@@ -22,7 +30,7 @@ export function sent(step: Step, type: string): readonly { readonly [field: stri
   return found;
 }
 
-/** How often the bank has charged an invoice (numbers from 1). */
+/** Returns how many times the bank has charged an invoice. Invoice numbers start at 1. */
 export function timesOf({ stable }: BankState, invoice: number): number {
   for (let at = 0, left = invoice - 1; at < stable.charges.length; at++) {
     const chunk = stable.charges[at] ?? [];
@@ -32,7 +40,7 @@ export function timesOf({ stable }: BankState, invoice: number): number {
   return 0;
 }
 
-/** How often all banks together have charged an invoice. */
+/** Returns how many times an invoice has been charged across all banks. */
 export function chargedIn(world: WorldView, invoice: number): number {
   let times = 0;
   for (const id of world.ids) {
@@ -42,7 +50,9 @@ export function chargedIn(world: WorldView, invoice: number): number {
   return times;
 }
 
-/** What a fence, a key or a mark on disk cannot outlive. */
+/**
+ * A disk wipe erases fencing tokens, idempotency keys and paid marks. Returns '' if there was none.
+ */
 export function forgotten({ wiped }: Ledger): string {
   return wiped > 0 ? 'a disk was wiped' : '';
 }

@@ -1,6 +1,6 @@
 /**
- * A customer: one invoice at a time, ordered from every server (it does not know who leads), again and again
- * until one of them says that it is paid. Its invoices have numbers that no other customer uses.
+ * A customer has one open invoice at a time. It does not know the leader, so it sends the order to
+ * every server and retries until one confirms payment. Invoice numbers are unique across customers.
  */
 import type { Part } from '../../../engine/protocol';
 import type { Over } from '../../types';
@@ -23,17 +23,18 @@ function begin(s: CustomerState, ctx: CustomerContext): void {
   ctx.becomes('shopping', 'payments.begins');
   const place = ctx.all.indexOf(ctx.self);
   const { everyUs } = ctx.params.workload;
-  // Not all at once: their first orders are spread over one interval.
+  // Stagger the customers' first orders over one interval.
   ctx.setTimer('order', Math.floor((everyUs * (place + 1)) / ctx.all.length));
 }
 
-/** The next invoice, or the open one once more. */
+/** Orders a new invoice, or retries the open one. */
 function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
   ctx.setTimer('order', ctx.params.workload.everyUs);
   if (ctx.when('PC1', s.open === null, { open: s.open })) {
     s.open = getInvoiceNumber(s.stable.made, ctx.all.indexOf(ctx.self), ctx.all.length);
     s.stable.made += 1;
-    // Its number must never come again, or somebody else's money would move for it.
+    // Persist the counter, because a reused invoice number would be confused with an earlier
+    // payment.
     ctx.persist();
   } else ctx.rule('PC2');
   const { servers } = ctx.params.workload;

@@ -1,4 +1,4 @@
-/** The parameters of the payments: what a scenario may say, and how it reaches the handlers. */
+/** The payments scenario parameters, and their conversion to the values that handlers read. */
 import type { OtherNode, ParamSpec } from '../../../engine/protocol';
 import { choice, count, flag, numbered, time, usOf } from '../../shared/params';
 import type { Below, Given } from '../../types';
@@ -16,7 +16,7 @@ export const params: readonly ParamSpec[] = [
   flag('payments', 'idempotency', false, `${OURS}off, so that a retry can cause a second charge`),
 ];
 
-/** Customers u1, u2 ..., the bank b1 and the database d1. */
+/** Creates the customers u1, u2 and so on, the bank b1 and the database d1. */
 export function otherNodes(given: Given): readonly OtherNode[] {
   return [
     ...numbered('u', 'customer', given['customers'], CUSTOMERS_MAX),
@@ -32,7 +32,7 @@ export function resolveParams(given: Given, { candidates }: Below): PaymentsPara
     customers: Number(given['customers']),
     everyUs,
     workUs: usOf(given, 'workMs'),
-    // A server that gives up earlier than the customer asks again would work for nothing.
+    // Longer than the customer's retry interval, because giving up sooner would waste the work.
     patienceUs: everyUs * 2,
     elect: given['elect'] === true,
     fence: String(given['fence']) as Fence,

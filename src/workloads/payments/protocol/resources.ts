@@ -1,7 +1,7 @@
 /**
- * What a charge ends at: the bank, which moves money, and the database, which remembers what is paid. Each
- * can fence: it turns away what comes with a lower token than it has seen. Check and effect are one step,
- * and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
+ * The bank, which moves money, and the database, which records paid invoices. Either can enforce
+ * fencing by rejecting tokens lower than the highest it has seen. The check and the effect are
+ * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
  */
 import type { Part } from '../../../engine/protocol';
 import { NONE, countAt, counted } from '../../shared/counts';
@@ -19,7 +19,7 @@ import type {
   ToDatabase,
 } from './types';
 
-/** True if a later leader has been here: the token is lower than the highest one seen. Equal ones pass. */
+/** True if the token is lower than the highest one seen. An equal token is accepted. */
 function isOld(token: number | null, maxToken: number | null): boolean {
   return token !== null && maxToken !== null && token < maxToken;
 }
@@ -32,7 +32,7 @@ function higher(a: number | null, b: number | null): number | null {
 function onCharge(s: BankState, { invoice, token, key }: Charge, ctx: BankContext): void {
   const { fence } = ctx.params.workload;
   const { maxToken, charges } = s.stable;
-  // What is saved under a key is the answer, whoever asks for it again and however late.
+  // A known idempotency key always gets the saved result, regardless of the sender or its token.
   const count = key === null ? null : countAt(charges, key - 1);
   const isKnown = ctx.when('PB2', count !== null && count > 0, { count });
   const isStale = fence === 'bank' && isOld(token, maxToken);

@@ -1,7 +1,10 @@
-/** What customers, servers, bank and database say: the fields of each message, in hash order. */
+/**
+ * Message schemas for customers, servers, the bank and the database. Fields are listed in the order
+ * in which they are hashed.
+ */
 import { intOrNull } from '../../../lib/orNull';
 
-/** `done` false: turned away, the token was older than one seen before. */
+/** `done` is false if the request was rejected for a stale fencing token. */
 const DONE = { invoice: 'int', done: 'bool' } as const;
 
 export const TO_SERVERS = {
@@ -12,8 +15,8 @@ export const TO_SERVERS = {
 } as const;
 export const TO_BANK = {
   /**
-   * `token`: the number of the leadership under which the job was taken; null: the algorithm has none.
-   * `key`: by which the bank knows a repetition; null: none is sent.
+   * `token` is the server's fencing token at the time it accepted the job, or null if the algorithm
+   * has none. `key` is the idempotency key, or null if keys are off.
    */
   Charge: { invoice: 'int', token: intOrNull, key: intOrNull },
 } as const;

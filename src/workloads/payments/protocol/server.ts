@@ -1,7 +1,8 @@
 /**
- * A server between customers and bank: it takes an order if it believes that it leads (or if nobody is
- * elected), asks the database, works, charges, marks the invoice paid. It asks who leads once, when it takes
- * the job, and not again before it charges: that gap is what the workload is about (Kleppmann 2016).
+ * A payment server accepts an order if it believes it is the leader, or if elections are off. It
+ * looks up the invoice, processes it, charges it and marks it paid. Leadership is checked only when
+ * the order is accepted, not again before the charge; that gap is the point of the workload
+ * (Kleppmann 2016).
  */
 import type { Leads, Part } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
@@ -22,7 +23,10 @@ import type {
   ToServers,
 } from './types';
 
-/** The job for an invoice, if it is at this stage. That is the first condition of each of `rules`. */
+/**
+ * Returns the invoice's job if it is at this stage, and records that as the first condition of each
+ * of `rules`.
+ */
 function findJob(
   s: ServerState,
   invoice: number,
@@ -36,7 +40,7 @@ function findJob(
     : undefined;
 }
 
-/** Goes on to a stage that waits for somebody's answer. */
+/** Moves a job to a stage that awaits a reply, and starts the reply timeout. */
 function goOn(s: ServerState, job: Job, stage: Stage, ctx: ServerContext): void {
   s.jobs = s.jobs.map((one) => (one === job ? { ...job, stage } : one));
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(job.invoice));
@@ -77,7 +81,7 @@ function onLookupReply(s: ServerState, m: LookupReply, ctx: ServerMessageContext
   ctx.setTimer('work', ctx.params.workload.workUs, String(m.invoice));
 }
 
-/** The work is done: the charge leaves, whoever may lead by now. */
+/** Processing is complete, so the server sends the charge without rechecking its leadership. */
 function onWork(s: ServerState, ctx: ServerContext, key: string): void {
   const job = findJob(s, Number(key), 'work', ['PY4'], ctx);
   if (job === undefined) return;
@@ -109,7 +113,10 @@ function onMarkReply(s: ServerState, m: MarkReply, ctx: ServerMessageContext): v
   ctx.send(job.customer, { type: 'Paid', invoice: m.invoice });
 }
 
-/** Nobody answered: what became of the request is not known. The customer will ask again. */
+/**
+ * No reply arrived, so the outcome is unknown. The server drops the job, and the customer will
+ * retry.
+ */
 function onPatience(s: ServerState, ctx: ServerContext, key: string): void {
   ctx.rule('PY8');
   s.jobs = s.jobs.filter((job) => job.invoice !== Number(key));

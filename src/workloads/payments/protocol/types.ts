@@ -1,30 +1,34 @@
 /**
- * Payments: state, messages and parameters, in words of the trade. Types only: properties import them.
- * Customers order, servers charge, the bank moves the money, the database remembers what is paid.
+ * State, message and parameter types of the payments workload. Customers order, servers charge, the
+ * bank moves the money and the database records paid invoices. Types only, so that checkers can
+ * import them.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { Counts } from '../../shared/counts';
 import type { Over } from '../../types';
 import type { TO_BANK, TO_CUSTOMERS, TO_DATABASE, TO_SERVERS } from './schemas';
 
-/** Who turns the requests of earlier leaders away. */
+/** The service that rejects requests from stale leaders. */
 export type Fence = 'none' | 'database' | 'bank';
 
-/** As handlers read them. */
+/** Resolved parameters, as handlers read them. */
 export interface PaymentsParams {
   /** The kind of node that hosts the servers: the algorithm's candidates. */
   readonly servers: string;
   readonly customers: number;
   readonly everyUs: Micros;
   readonly workUs: Micros;
-  /** How long a server waits for the database or the bank before it forgets the job. */
+  /**
+   * The reply timeout: how long a server waits for the database or the bank before it drops the
+   * job.
+   */
   readonly patienceUs: Micros;
   readonly elect: boolean;
   readonly fence: Fence;
   readonly idempotency: boolean;
 }
 
-// ---------------------------------------------------------------------------------- messages
+// Messages
 
 export type ToServers = MessagesOf<typeof TO_SERVERS>;
 export type ToBank = MessagesOf<typeof TO_BANK>;
@@ -41,9 +45,11 @@ export type Paid = ToCustomers['Paid'];
 
 export type PaymentMessages = ToServers & ToBank & ToDatabase & ToCustomers;
 
-// ------------------------------------------------------------------------------------- state
+// State
 
-/** What a server is doing for one invoice: asking whether it is paid, at work, charging, marking it paid. */
+/**
+ * A server's progress on one invoice: looking it up, processing it, charging it or marking it paid.
+ */
 export type Stage = 'lookup' | 'work' | 'charge' | 'mark';
 
 export interface Job {
@@ -53,7 +59,7 @@ export interface Job {
   readonly token: number | null;
 }
 
-/** The part of a candidate. Nothing of it survives a crash. */
+/** The workload's state on a candidate. None of it survives a crash. */
 export interface ServerState {
   stable: object;
   mine: boolean;
@@ -63,12 +69,12 @@ export interface ServerState {
 
 export interface BankState {
   stable: {
-    /** The highest token a charge came with. */
+    /** The highest fencing token seen on a charge. */
     maxToken: number | null;
-    /** How often each invoice was charged, by its number less one. */
+    /** The number of charges of each invoice, indexed by invoice number minus one. */
     charges: Counts;
   };
-  /** The last token turned away; null: none. */
+  /** The most recently rejected token, or null if there is none. */
   refused: number | null;
   refusals: number;
 }
@@ -76,7 +82,7 @@ export interface BankState {
 export interface DatabaseState {
   stable: {
     maxToken: number | null;
-    /** 1 or more where an invoice is marked paid. */
+    /** At least 1 for each invoice that is marked paid. */
     paid: Counts;
   };
   refused: number | null;
@@ -84,12 +90,12 @@ export interface DatabaseState {
 
 export interface CustomerState {
   stable: { made: number };
-  /** The invoice it waits for; null: all are paid. */
+  /** The invoice awaiting confirmation, or null if all are paid. */
   open: number | null;
   paid: number;
 }
 
-// ----------------------------------------------------------------------------------- context
+// Handler contexts
 
 export type ServerTimer = 'work' | 'patience';
 export type CustomerTimer = 'order';

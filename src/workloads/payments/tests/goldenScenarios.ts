@@ -1,4 +1,4 @@
-/** Payments in their own troubles: doors and keys, on algorithms of both mandates and on a service. */
+/** Golden scenarios for payments: fencing and idempotency keys on Raft, Bully and etcd. */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const golden: readonly Trouble[] = [

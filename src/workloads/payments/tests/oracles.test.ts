@@ -1,7 +1,7 @@
 /**
- * The published cases of fencing (Burrows 2006, 2.4; Kleppmann 2016 and 2017): a leader that stops between
- * its check and its charge, what a fence turns away and what it lets through, and which remedy saves money.
- * The number that counts is charges per invoice at the bank.
+ * Checks the published fencing cases (Burrows 2006, 2.4; Kleppmann 2016 and 2017): a leader that
+ * pauses between its check and its charge, which requests fencing rejects, and which safeguards
+ * prevent a double charge at the bank.
  */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../engine/protocol';
@@ -10,7 +10,10 @@ import { presets } from '../scenarios';
 
 type Some = { readonly [name: string]: Json };
 
-/** n1 leads, takes an order at 210 ms, stops at 240 ms with the charge in hand, and goes on at 1240 ms. */
+/**
+ * The leader n1 accepts an order at 210 ms, pauses at 240 ms before sending the charge, and resumes
+ * at 1240 ms.
+ */
 function paused(workload: Some, more: readonly Json[] = []): Some {
   return {
     v: 2,
@@ -27,7 +30,7 @@ function paused(workload: Some, more: readonly Json[] = []): Some {
 
 const figures = async (document: Some) => (await outcomeOfDocument(document)).workload ?? {};
 
-/** Services with a holder that stops for longer than its session, lease or lock lasts. */
+/** Coordination services, each with a pause that outlasts the holder's session, lease or lock. */
 const SERVICES: readonly (readonly [algorithm: string, params: Some, forMs: number])[] = [
   ['etcd', { ttlMs: 3000, keepAliveMs: 800, careful: true }, 8000],
   [
@@ -59,14 +62,14 @@ const SERVICES: readonly (readonly [algorithm: string, params: Some, forMs: numb
   ],
 ];
 
-describe('C-F1: a leader that stops between its check and its charge', () => {
-  it('C-F1: charges although another one leads and has charged', async () => {
+describe("C-F1: a leader that pauses between its check and its charge", () => {
+  it("C-F1: charges an invoice that the new leader has already charged", async () => {
     expect(await figures(paused({}))).toMatchObject({ doubleCharges: 1, refused: 0 });
   });
 });
 
 describe('C-F2: a resource that remembers the highest token', () => {
-  it('C-F2: turns the late charge away, even if it crashed meanwhile', async () => {
+  it("C-F2: rejects the late charge, even after a crash and restart", async () => {
     const fenced = { fence: 'bank' };
     expect(await figures(paused(fenced))).toMatchObject({ doubleCharges: 0, refused: 1 });
     const crash = [
@@ -76,15 +79,15 @@ describe('C-F2: a resource that remembers the highest token', () => {
     expect(await figures(paused(fenced, crash))).toMatchObject({ doubleCharges: 0, refused: 1 });
   });
 
-  it('C-F2: lets it through where the next leader has not come first', async () => {
-    // No order reaches the others: the next leader has nothing to charge.
+  it("C-F2: accepts the late charge if it has not seen the new leader’s token", async () => {
+    // No order reaches the other servers, so the next leader has nothing to charge.
     const deaf = { atMs: 200, do: 'block', types: ['Order'], to: ['n2', 'n3'] };
     const { refused, charges = 0 } = await figures(paused({ fence: 'bank' }, [deaf]));
     expect(refused).toBe(0);
     expect(charges).toBeGreaterThan(0);
   });
 
-  it('C-F2: lets one leader through as often as it comes', async () => {
+  it("C-F2: accepts repeated charges with the same token", async () => {
     const calm = { ...paused({ fence: 'bank' }), commands: [] };
     const { charges = 0, refused } = await figures(calm);
     expect(charges).toBeGreaterThan(10);
@@ -92,7 +95,7 @@ describe('C-F2: a resource that remembers the highest token', () => {
   });
 
   it.each(SERVICES)(
-    'C-F2: with the number that %s grants its leader',
+    "C-F2: rejects the late charge using the token that %s grants",
     async (algorithm, params, forMs) => {
       const run = (workload: Some): Some => ({
         v: 2,
@@ -111,18 +114,18 @@ describe('C-F2: a resource that remembers the highest token', () => {
   );
 });
 
-describe('C-F3: what each remedy buys', () => {
-  it('C-F3: a fence at the database leaves two charges at the bank; a key made from the invoice, one', async () => {
+describe("C-F3: safeguards against double charges", () => {
+  it("C-F3: an idempotency key prevents the double charge, but fencing at the database does not", async () => {
     expect(await figures(paused({ fence: 'database' }))).toMatchObject({ doubleCharges: 1 });
     expect(await figures(paused({ idempotency: true }))).toMatchObject({ doubleCharges: 0 });
   });
 
-  it('C-F3: with a key and a fence, whoever asks again gets the saved answer, however old its token', async () => {
+  it("C-F3: a retry with a known key gets the saved result even if its token is stale", async () => {
     const both = { fence: 'bank', idempotency: true };
     expect(await figures(paused(both))).toMatchObject({ doubleCharges: 0, refused: 0 });
   });
 
-  it('C-F3: after a crash between charge and mark only the key helps', async () => {
+  it("C-F3: only an idempotency key helps after a crash between Charge and Mark", async () => {
     const crashed = presets.find(({ id }) => id === 'crash-between')?.scenario as Some;
     expect((await outcomeOf(presets, 'crash-between')).workload).toMatchObject({
       doubleCharges: 1,

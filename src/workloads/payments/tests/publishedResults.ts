@@ -1,4 +1,4 @@
-/** Published figures and cases of fencing. */
+/** Published fencing cases that the tests reproduce. */
 import type { Oracle } from '../../../tests/published-results/list';
 
 export const oracles: readonly Oracle[] = [

@@ -1,4 +1,7 @@
-/** What a partition does to one value for all, on Raft and on Bully: answers given up, or their truth. */
+/**
+ * Fault experiments for the register on Raft and Bully: a partition costs either availability or
+ * consistency.
+ */
 import type { Scenario } from '../../../scenario/types';
 import { figures } from '../metrics';
 import type { ObservedRun } from '../../../fuzz/observed';
@@ -25,7 +28,6 @@ function split(seed: string, rest: Pick<Scenario, 'algorithm' | 'workload' | 'pa
   };
 }
 
-/** What faults do to the register. */
 export const cells: readonly Cell[] = [
   {
     id: 'register/leader-reads',

@@ -1,4 +1,4 @@
-/** The register with one mistake each: majorities, promises and answers as one can get them wrong. */
+/** Register mutants, each with one deliberate bug in how requests are answered. */
 import type { AnyMessage, MessageContext } from '../../../engine/protocol';
 import type { Read, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';

@@ -1,4 +1,4 @@
-/** All words of the register, by key. */
+/** English text for the register workload, by translation key. */
 
 export const en: { readonly [key: string]: string } = {
   'register.kind.user': 'user',

@@ -1,4 +1,7 @@
-/** How the register looks: users at the side, at each server the value it holds. Data and pure functions. */
+/**
+ * The register's presentation: users are drawn at the side, and each server shows its value.
+ * Contains only data and pure functions.
+ */
 import type { AnyMessage, Face, Json, MessageFace, Ornament } from '../../../engine/protocol';
 import { at } from '../../../lib/list';
 import type { Over, WorkloadFace } from '../../types';
@@ -33,7 +36,10 @@ const messages: Face['messages'] = {
   CopyReply: looks('CopyReply', 'CR', 'routine', 'quiet'),
 };
 
-/** What is the story here are questions that cannot be answered, and wrong answers. */
+/**
+ * Only redirects stand out, because this workload is about failed requests and stale reads. Other
+ * messages are routine.
+ */
 const TOLD: readonly string[] = ['Redirect'];
 
 function one(name: string, value: Json, durable = false) {
@@ -71,7 +77,7 @@ export const face: WorkloadFace = {
   sentences,
   onCandidate: (app, { params }) => {
     const { stable, queue } = app as ServerState;
-    // Where work takes time, what matters is who waits for it.
+    // When requests take time to process, show the queue instead of the value.
     if ((params as Over<RegisterParams>).workload.workUs > 0) {
       const { length: value } = queue;
       if (value === 0) return [{ kind: 'count', word: 'register.count.idle' }];

@@ -1,10 +1,10 @@
-/** What must hold of the register, on whatever algorithm it runs. */
+/** The register's properties, which apply with any underlying algorithm. */
 import { oneOrder } from './order';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [oneOrder];
 
-/** Its wire names. */
+/** The workload's message types, which are hidden from the algorithm's checkers. */
 export const messages: readonly string[] = [
   'Write',
   'WriteReply',

@@ -1,4 +1,4 @@
-/** REG1: what users were told fits one order of all operations, on the true clock. */
+/** REG1: the results that users saw are linearizable in simulation time. */
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import { at, length } from '../../../lib/list';
 import { misfits } from '../../../lib/linearize';
@@ -8,7 +8,7 @@ import { cell, history, journal, remembering } from '../../../properties/history
 import type { Assumed, Breach, Ledger, Property } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/steps';
 
-/** An operation that is over, with who asked and the event in which it was. */
+/** A finished operation, with its user and the event at which it finished. */
 interface Done {
   readonly operation: Operation;
   readonly user: NodeId;
@@ -24,7 +24,7 @@ interface Begun {
 
 const paramsOf = readWorkloadParams<RegisterParams>;
 
-/** Why an answer may be wrong; empty if it may not. */
+/** Explains why linearizability is not guaranteed in this run; returns '' if it is. */
 function excuse({ quorum, reads }: RegisterParams, isRanked: boolean, ledger: Ledger): string {
   if (!quorum) return 'this algorithm uses no quorums, so there can be two leaders';
   if (isRanked) return 'the leaders’ fencing tokens did not strictly increase';
@@ -36,7 +36,7 @@ function excuse({ quorum, reads }: RegisterParams, isRanked: boolean, ledger: Le
   return ledger.byHand > 0 ? 'events were scheduled manually' : '';
 }
 
-/** Takes in what a user's step began and ended. */
+/** Records the operations that a user's step started and finished. */
 function follow(
   step: Step,
   begun: { get(user: NodeId): Begun | undefined; set(user: NodeId, one: Begun): void },
@@ -71,9 +71,9 @@ export const oneOrder: Property = {
     const params = paramsOf(run.params);
     const begun = history<NodeId, Begun>();
     const done = journal<Done>();
-    /** Writes of users that crashed meanwhile: nobody will ever know. */
+    /** Writes whose user crashed while waiting, so their outcome is unknown. */
     const lost = journal<Operation>();
-    /** Under which number each leader led, and whether two led under the same. */
+    /** The leader for each fencing token, used to detect two leaders with the same token. */
     const leaderOf = history<number, NodeId>();
     const highest = cell(0);
     const isRanked = cell(false);
@@ -83,7 +83,10 @@ export const oneOrder: Property = {
       leaderOf.set(attempt, node);
       highest.now = Math.max(highest.now, attempt);
     };
-    /** The first event it was shown: who comes later does not know what had been written. */
+    /**
+     * The first event that the checker saw. A checker that starts late has missed writes and cannot
+     * evaluate the run.
+     */
     const first = cell<number | null>(null);
     return remembering([begun, done, lost, leaderOf, highest, isRanked, first], {
       see: (step, facts): null => {

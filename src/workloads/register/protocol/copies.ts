@@ -1,6 +1,7 @@
 /**
- * Copies of the register: whom a server follows and whose values it takes. Where leaders need a majority a
- * server promises to take nothing from an earlier one; elsewhere the later value wins, whoever wrote it.
+ * Register replication: which leader a server follows and which values it accepts. With quorums, a
+ * server promises to reject earlier leaders. Without them, the newest value wins, regardless of its
+ * writer.
  */
 import type { Micros } from '../../../engine/protocol';
 import type {
@@ -12,7 +13,7 @@ import type {
   ServerState,
 } from './types';
 
-/** True if it may follow this token now: no later leader was here, and no promise binds it. */
+/** True if the server has seen no newer leader and no lease binds it to another. */
 function mayFollow(
   s: ServerState,
   token: number,
@@ -26,7 +27,7 @@ function mayFollow(
   return token === promised || !isBound || reads !== 'lease';
 }
 
-/** It follows this token from now on. The caller writes it to disk. */
+/** Promises to follow this token, if allowed. The caller must persist the state. */
 export function follow(s: ServerState, token: number, ctx: ServerContext): boolean {
   if (!mayFollow(s, token, ctx.now, ctx.params.workload)) return false;
   s.stable.promised = Math.max(s.stable.promised, token);
@@ -45,14 +46,14 @@ export function onFollow(s: ServerState, m: Follow, ctx: ServerMessageContext): 
   ctx.reply({ type: 'FollowReply', round, asked, done, token, seq, value });
 }
 
-/** True if this value is later than the one it has. */
+/** True if the copy is newer than the stored value. */
 function isLater(s: ServerState, { token, seq }: Copy, quorum: boolean): boolean {
   const { stable } = s;
   if (quorum) return token > stable.token || (token === stable.token && seq > stable.seq);
   return seq > stable.seq || (seq === stable.seq && token > stable.token);
 }
 
-/** Takes the value over, if it is later. The caller writes it to disk. */
+/** The caller must persist the state. */
 export function keep(s: ServerState, copy: Copy, quorum: boolean): void {
   if (!isLater(s, copy, quorum)) return;
   const { promised } = s.stable;

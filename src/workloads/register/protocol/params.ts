@@ -1,4 +1,4 @@
-/** The parameters of the register: what a scenario may say, and how it reaches the handlers. */
+/** The register's scenario parameters, and their conversion to the values that handlers read. */
 import type { OtherNode, ParamSpec } from '../../../engine/protocol';
 import { choice, count, numbered, time, usOf } from '../../shared/params';
 import type { Below, Given } from '../../types';
@@ -39,7 +39,7 @@ export const params: readonly ParamSpec[] = [
   },
 ];
 
-/** The users u1, u2 ... */
+/** Creates the users u1, u2 and so on. */
 export function otherNodes(given: Given): readonly OtherNode[] {
   return numbered('u', 'user', given['clients'], CLIENTS_MAX);
 }
@@ -48,7 +48,8 @@ export function resolveParams(given: Given, { mandate, candidates }: Below): Reg
   const everyUs = usOf(given, 'everyMs');
   return {
     servers: candidates,
-    // A leader that needs nobody's consent asks nobody: that is how it stays available.
+    // If the algorithm elects a leader without a quorum, the register uses none either, and stays
+    // available in a partition.
     quorum: mandate !== 'component',
     everyUs,
     waitUs: everyUs * 2,

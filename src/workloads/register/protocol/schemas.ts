@@ -1,17 +1,22 @@
-/** What users and servers say: the fields of each message, in hash order. */
+/**
+ * Message schemas for users and servers. Fields are listed in the order in which they are hashed.
+ */
 import { idOrNull } from '../../../lib/orNull';
 
 export const TO_SERVERS = {
   Write: { op: 'int', value: 'int' },
   Read: { op: 'int' },
-  /** A leader asks to be followed: to learn what there is, to renew its lease, to confirm before a read. */
+  /**
+   * A leader asks the servers to follow it, in order to recover the latest value, renew its lease
+   * or confirm its leadership before a read.
+   */
   Follow: { token: 'int', round: 'int' },
   FollowReply: {
     round: 'int',
-    /** The token that asked. */
+    /** The token from the Follow request. */
     asked: 'int',
     done: 'bool',
-    /** Its copy. */
+    /** `token`, `seq` and `value` describe the sender's stored copy. */
     token: 'int',
     seq: 'int',
     value: 'int',

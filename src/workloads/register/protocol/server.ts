@@ -1,7 +1,7 @@
 /**
- * A server of the register. The leader takes writes and reads; where leaders need a majority it first learns
- * from one what there was, and answers a write only when one has it. Followers send users on to the leader,
- * unless reads are local. Start reading at `onLeads`.
+ * A register server. The leader serves reads and writes. With quorums, it first recovers the latest
+ * value from a majority, and acknowledges a write only once a majority has stored it. Followers
+ * redirect users to the leader, unless reads are local. Start reading at `onLeads`.
  */
 import type { Leads, NodeId, Part } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
@@ -23,7 +23,7 @@ import type {
   Write,
 } from './types';
 
-/** How many servers must have answered, the leader among them. */
+/** Returns the number of acknowledgments required, including the leader's own. */
 function needed(ctx: ServerContext): number {
   return ctx.params.workload.quorum ? Math.floor(ctx.all.length / 2) + 1 : 1;
 }
@@ -35,12 +35,16 @@ function onLeads(s: ServerState, { leader, mine, token }: Leads, ctx: ServerCont
   s.leaseEnd = null;
   s.pending = [];
   s.token = token ?? 0;
-  // A step of its own: the one that made it leader may be writing to disk already.
+  // Defer to a separate step, because the step that elected this node may already be writing to
+  // disk.
   if (mine) ctx.setTimer('follow', 0);
   else ctx.cancelTimer('follow');
 }
 
-/** A round: who follows me? Asked until enough do, and again and again where reads rest on a lease. */
+/**
+ * Sends Follow to all servers. Rounds repeat until a quorum follows, and continue if reads use a
+ * lease.
+ */
 function ask(s: ServerState, ctx: ServerContext): void {
   ctx.setTimer('follow', ctx.params.workload.waitUs);
   s.round += 1;
@@ -50,19 +54,23 @@ function ask(s: ServerState, ctx: ServerContext): void {
   if (!asked(s, ctx)) ctx.persist();
 }
 
-/** Itself, unless it follows a later leader by now. */
+/** The leader counts toward its own quorum unless it has since promised a newer leader. */
 function own(s: ServerState, ctx: ServerContext): readonly NodeId[] {
   return ctx.params.workload.quorum && s.stable.promised > s.token ? [] : [ctx.self];
 }
 
-/** If enough follow: the lease begins when the question left, and a new leader may begin. True if it wrote. */
+/**
+ * Once a quorum follows, the lease runs from the time the round was sent, and a new leader writes
+ * back the recovered value. Returns true if it wrote.
+ */
 function asked(s: ServerState, ctx: ServerContext): boolean {
   const acks = s.acks.length;
   if (!ctx.given('RL2', acks >= needed(ctx), { acks, needed: needed(ctx) })) return false;
   s.leaseEnd = s.askedUs + ctx.params.workload.leaseUs;
   const isFirst = !s.ready && !s.pending.some(({ what }) => what === 'write');
   if (!ctx.when('RL2', isFirst, { isFirst })) return false;
-  // What it found may not be known to a majority: it becomes the first value of its own.
+  // The recovered value may not be on a majority yet, so the leader replicates it as its own first
+  // write.
   const isSameOrder = !ctx.params.workload.quorum || s.stable.token === s.token;
   s.seq = isSameOrder ? s.stable.seq : 0;
   s.shownSeq = s.seq;
@@ -83,7 +91,7 @@ function onFollowReply(s: ServerState, m: FollowReply, ctx: ServerMessageContext
   const follows = m.done && m.asked === s.token;
   const isNew = follows && m.round === s.round && !s.acks.includes(ctx.from);
   if (ctx.given('RL2', mine, { mine }) && ctx.given('RL2', isNew, { isNew })) {
-    // While it learns what there was, the latest of the answers counts.
+    // During recovery, adopt the newest value among the replies.
     if (!s.ready && s.pending.length === 0) keep(s, m, quorum);
     s.acks = [...s.acks, ctx.from];
     asked(s, ctx);
@@ -119,7 +127,7 @@ function settle(s: ServerState, one: Pending, ctx: ServerContext): void {
     return;
   }
   s.ready = true;
-  // Of two writes under way the later one may be through first; the earlier is then past.
+  // Concurrent writes can complete out of order, so an older write must not replace a newer value.
   if (one.seq > s.shownSeq) {
     s.shown = one.value;
     s.shownSeq = one.seq;
@@ -131,7 +139,7 @@ function answer(s: ServerState, user: NodeId, op: number, ctx: ServerContext): v
   ctx.send(user, { type: 'ReadReply', op, value: s.shown });
 }
 
-/** A value of its own: kept, written to disk, and on its way to all others. */
+/** Stores and persists a new value, and sends it to all other servers. */
 function write(
   s: ServerState,
   user: NodeId | null,
@@ -157,12 +165,12 @@ function onRead(s: ServerState, { op }: Read, ctx: ServerMessageContext): void {
   take(s, { user: ctx.from, op, value: null }, ctx);
 }
 
-/** Whether it answers this kind of request itself. */
+/** True if this server answers the request itself instead of redirecting it. */
 function serves(s: ServerState, { value }: Request, { reads }: RegisterParams): boolean {
   return (value === null && reads === 'local') || (s.mine && s.ready);
 }
 
-/** A request that takes time waits until those before it are done; to send one on takes none. */
+/** Queues a request that takes time to process. Redirects are sent immediately. */
 function take(s: ServerState, request: Request, ctx: ServerContext): void {
   const { workload } = ctx.params;
   const { workUs } = workload;
@@ -175,7 +183,7 @@ function take(s: ServerState, request: Request, ctx: ServerContext): void {
   if (s.queue.length === 1) ctx.setTimer('work', workUs);
 }
 
-/** The first request is worked out, and the next one's turn begins. */
+/** Answers the request at the head of the queue and starts on the next. */
 function onWorked(s: ServerState, ctx: ServerContext): void {
   const [request, ...rest] = s.queue;
   s.queue = rest;
@@ -239,7 +247,9 @@ function onCopyReply(s: ServerState, m: CopyReply, ctx: ServerMessageContext): v
   confirm(s, 'RL4', (one) => one.what === 'write' && one.seq === m.seq, ctx);
 }
 
-/** After a crash it may have promised something: it is bound for as long as it could be. */
+/**
+ * The server may have granted a lease before the crash, so it stays bound for a full lease period.
+ */
 function onRestart(s: ServerState, ctx: ServerContext): void {
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
 }

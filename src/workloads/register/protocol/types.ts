@@ -1,34 +1,34 @@
 /**
- * The register: state, messages and parameters. Types only: properties import them. Users read and write one
- * value; servers keep copies of it; the leader decides what it is.
+ * State, message and parameter types of the register. Users read and write one value, servers store
+ * copies, and the leader orders the writes. Types only, so that checkers can import them.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { List } from '../../../lib/list';
 import type { Over } from '../../types';
 import type { TO_SERVERS, TO_USERS } from './schemas';
 
-/** Who may answer a read, and after what. */
+/** Determines which servers may answer a read, and what they must confirm first. */
 export type Reads = 'local' | 'leader' | 'lease' | 'readIndex';
 
-/** As handlers read them. */
+/** Resolved parameters, as handlers read them. */
 export interface RegisterParams {
   /** The kind of node that hosts the servers: the algorithm's candidates. */
   readonly servers: string;
-  /** True where a leader needs more than half of all servers: then a write does too. */
+  /** True if the algorithm needs a majority to elect a leader. Writes then need a majority too. */
   readonly quorum: boolean;
   readonly everyUs: Micros;
-  /** How long a user waits for an answer, and a leader for its followers. */
+  /** The timeout for a user's request, and for a leader's Follow round. */
   readonly waitUs: Micros;
-  /** How long a promise to follow one leader lasts. */
+  /** The duration of a promise to follow one leader. */
   readonly leaseUs: Micros;
-  /** Reads in a thousand operations. */
+  /** The number of reads per thousand operations. */
   readonly readsInThousand: number;
   readonly reads: Reads;
-  /** How long a server works on each request; 0: no time at all. */
+  /** The time a server takes to process each request; 0 means instantly. */
   readonly workUs: Micros;
 }
 
-// ---------------------------------------------------------------------------------- messages
+// Messages
 
 export type ToServers = MessagesOf<typeof TO_SERVERS>;
 export type Write = ToServers['Write'];
@@ -45,13 +45,13 @@ export type Redirect = ToUsers['Redirect'];
 
 export type RegisterMessages = ToServers & ToUsers;
 
-// ------------------------------------------------------------------------------------- state
+// State
 
-/** What a leader waits for others for: a value of its own, or leave to answer a read. */
+/** A write or read for which the leader is collecting acknowledgments. */
 export type Pending =
   | {
       readonly what: 'write';
-      /** Null: the value found at the beginning of its leadership, written once more. */
+      /** Null for the write-back of the value recovered at the start of a leadership. */
       readonly user: NodeId | null;
       readonly op: number;
       readonly seq: number;
@@ -66,19 +66,21 @@ export type Pending =
       readonly acks: readonly NodeId[];
     };
 
-/** What a user wants of a server; `value` null: to be told the present one. */
+/** A user's request to a server. `value` is null for a read. */
 export interface Request {
   readonly user: NodeId;
   readonly op: number;
   readonly value: number | null;
 }
 
-/** The part of a candidate. */
+/** The workload's state on a candidate. */
 export interface ServerState {
   stable: {
-    /** The highest token it has followed. */
+    /** The highest token that this server has promised to follow. */
     promised: number;
-    /** Its copy: under which leader it was written, as which of that leader's writes, and what. */
+    /**
+     * The stored copy: the writing leader's token, that leader's sequence number, and the value.
+     */
     token: number;
     seq: number;
     value: number;
@@ -86,26 +88,31 @@ export interface ServerState {
   leader: NodeId | null;
   mine: boolean;
   token: number;
-  /** The leader has learnt what there was, and answers. */
+  /** True once the leader has recovered the latest value and serves requests. */
   ready: boolean;
   round: number;
-  /** When the round of the lease was sent, and who has answered it. */
+  /** The send time of the current Follow round. `acks` lists the servers that accepted it. */
   askedUs: Micros;
   acks: readonly NodeId[];
-  /** Until when, by its own clock, it may answer reads without asking; null: not at all. */
+  /**
+   * Until this local time, the leader may answer reads without a quorum. Null if it has no lease.
+   */
   leaseEnd: Micros | null;
-  /** Until when it follows nobody else; null: it is free. */
+  /** Until this local time, the server follows no other leader. Null if it is not bound. */
   boundUntil: Micros | null;
   seq: number;
-  /** The last value that enough servers have: what a leader answers with. */
+  /** The latest value stored by a quorum, which the leader returns to reads. */
   shown: number;
   shownSeq: number;
   pending: readonly Pending[];
-  /** Requests in the order in which they came; it works on the first. */
+  /** Requests in arrival order. The first is being processed. */
   queue: readonly Request[];
 }
 
-/** An operation as its user saw it, by the user's own clock. `to` null: no answer. */
+/**
+ * An operation as its user observed it, timed by the user's clock. `to` is null if no reply
+ * arrived.
+ */
 export interface Seen {
   readonly kind: 'read' | 'write';
   readonly value: number;
@@ -115,12 +122,15 @@ export interface Seen {
 
 export interface UserState {
   stable: {
-    /** Values it has written. */
+    /** The number of writes that this user has issued. */
     made: number;
-    /** Operations it has begun: an answer to one from before a crash is for no later one. */
+    /**
+     * The number of operations started. Persisted so that a reply from before a crash cannot match
+     * a later operation.
+     */
     op: number;
   };
-  /** What it waits for; null: nothing. */
+  /** The operation awaiting a reply, or null if there is none. */
   open: {
     readonly op: number;
     readonly kind: 'read' | 'write';
@@ -128,17 +138,17 @@ export interface UserState {
     readonly from: Micros;
     readonly hops: number;
   } | null;
-  /** The server it takes for the leader. */
+  /** The index of the server that the user believes is the leader. */
   guess: number;
   seen: List<Seen>;
-  /** How long it has waited in vain, in us, and how often. */
+  /** The total time spent on operations that timed out. `failed` counts them. */
   vainUs: Micros;
   failed: number;
-  /** True if its latest completed operation got no answer. */
+  /** True if the user's latest finished operation timed out. */
   hasLastFailed: boolean;
 }
 
-// ----------------------------------------------------------------------------------- context
+// Handler contexts
 
 export type ServerTimer = 'follow' | 'work';
 export type UserTimer = 'opDue' | 'opWait';

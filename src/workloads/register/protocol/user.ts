@@ -1,7 +1,7 @@
 /**
- * A user: one operation at a time, at the server it takes for the leader; sent on, it asks there; without an
- * answer it gives up and tries the next server with the next operation. It never repeats a write: whether
- * one without an answer took effect stays open.
+ * A user runs one operation at a time against the presumed leader and follows redirects. After a
+ * timeout it gives up and sends its next operation to the next server. It never retries a write, so
+ * the outcome of a timed-out write is unknown.
  */
 import type { NodeId, Part } from '../../../engine/protocol';
 import { append, empty } from '../../../lib/list';
@@ -19,7 +19,7 @@ import type {
   WriteReply,
 } from './types';
 
-/** It is sent on so often at most; then it waits. */
+/** After this many redirects, the user waits for the operation to time out. */
 export const HOPS_MAX = 3;
 
 function begin(s: UserState, ctx: UserContext): void {
@@ -51,11 +51,11 @@ function onOpDue(s: UserState, ctx: UserContext): void {
   if (!ctx.when('RU1', !isRead, { kind })) ctx.rule('RU2');
   let value = 0;
   if (!isRead) {
-    // No value is ever written twice: an answer tells by which write it came about.
+    // Every written value is unique, so a read identifies the write that it observed.
     value = s.stable.made * ctx.all.length + ctx.all.indexOf(ctx.self) + 1;
     s.stable.made += 1;
   }
-  // A local read is asked of a server of one's own, wherever the leader may be.
+  // Local reads go to the user's own server, regardless of the leader.
   if (isRead && reads === 'local') s.guess = ctx.all.indexOf(ctx.self);
   s.stable.op += 1;
   s.open = { op: s.stable.op, kind, value, from: ctx.now, hops: 0 };
@@ -64,7 +64,7 @@ function onOpDue(s: UserState, ctx: UserContext): void {
   ask(s, ctx);
 }
 
-/** The operation is over; `value` null: without an answer. */
+/** Ends the pending operation. `value` is null if it timed out. */
 function close(s: UserState, value: number | null, ctx: UserContext): void {
   const { open } = s;
   if (open === null) return;

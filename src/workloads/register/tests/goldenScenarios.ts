@@ -1,4 +1,6 @@
-/** The register in its own troubles: every way to read, and two sides that write. */
+/**
+ * Golden scenarios for the register: several read modes, and writes on both sides of a partition.
+ */
 import type { Trouble } from '../../../tests/golden/troubles';
 
 export const golden: readonly Trouble[] = [

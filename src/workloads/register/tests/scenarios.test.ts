@@ -1,4 +1,4 @@
-/** Each scenario of the register shows what it says. */
+/** Each register scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/summary';
 import { outcomeOf } from '../../testing/outcome';
@@ -13,8 +13,8 @@ async function figures(id: string) {
   return { staleReads, unavailableMs };
 }
 
-describe('the scenarios of the register', () => {
-  it('have words, and break nothing that must hold', async () => {
+describe("register scenarios", () => {
+  it("have texts and cause no unexpected violations", async () => {
     for (const { id, title, watch } of presets) {
       expect(en[title], id).toBeTruthy();
       expect(en[watch], id).toBeTruthy();
@@ -24,7 +24,7 @@ describe('the scenarios of the register', () => {
       const broken = properties.filter(
         ({ id: name, verdict }) => verdict !== 'holds' && (isOurs(name) || verdict !== 'lesson'),
       );
-      // Wrong answers are a lesson here and nothing else is broken.
+      // Stale reads are an expected violation here, and no other violation is allowed.
       const expected = workload?.['staleReads'] === 0 ? [] : ['REG1 lesson'];
       expect(
         broken.map((one) => `${one.id} ${one.verdict}`),
@@ -33,11 +33,11 @@ describe('the scenarios of the register', () => {
     }
   });
 
-  it('calm: every answer fits, nobody waits in vain', async () => {
+  it("calm: has no stale reads and no timeouts", async () => {
     expect(await figures('calm')).toEqual({ staleReads: 0, unavailableMs: 0 });
   });
 
-  it('raft-split and bully-split: answers given up, or their truth', async () => {
+  it("raft-split and bully-split: Raft loses availability, and Bully loses consistency", async () => {
     const raft = await figures('raft-split');
     const bully = await figures('bully-split');
     expect(raft.staleReads).toBe(0);
@@ -46,19 +46,19 @@ describe('the scenarios of the register', () => {
     expect(bully.unavailableMs).toBeLessThan(raft.unavailableMs / 2);
   });
 
-  it('leader-reads, lease, lease-drift: who may answer without asking', async () => {
+  it("leader-reads, lease, lease-drift: reads are stale without a lease or with clock drift", async () => {
     expect((await figures('leader-reads')).staleReads).toBeGreaterThan(0);
     expect((await figures('lease')).staleReads).toBe(0);
     expect((await figures('lease-drift')).staleReads).toBeGreaterThan(0);
   });
 
-  it('bottleneck and relieved: the leader’s line grows, unless others answer reads', async () => {
+  it("bottleneck and relieved: latency is lower when other servers answer reads", async () => {
     const wait = async (id: string) => (await outcome(id)).workload?.['waitMs'] ?? 0;
     expect(await wait('bottleneck')).toBeGreaterThan(1.5 * (await wait('relieved')));
     expect((await figures('bottleneck')).staleReads).toBe(0);
   });
 
-  it('local: always an answer, not always a right one', async () => {
+  it("local: returns some stale reads", async () => {
     const { staleReads } = await figures('local');
     expect(staleReads).toBeGreaterThan(0);
   });

@@ -1,7 +1,8 @@
 /**
- * The rule table of Garcia-Molina's original algorithm: pseudocode, conditions and sentences. `i` is the node
- * itself and `j` is the caller or callee. The handlers decide which rule applies. A step can pass through
- * several stages of an election, and the sentence of its last rule describes all of them.
+ * The rule table of Garcia-Molina's original algorithm: pseudocode, conditions and captions. `i` is
+ * the node itself and `j` is the caller or callee. The handlers decide which rule applies. A step
+ * can pass through several stages of an election, and the caption of its last rule describes all of
+ * them.
  */
 import type { Values } from '../../../../engine/protocol';
 import { shown } from '../../../../sdk/conditions';
@@ -56,9 +57,9 @@ const lastCallOr =
       ? { text: noNode, value: shown(nodes) }
       : { text: LAST_CALL, value: shown(calling) };
 
-// Sentences
+// Captions
 
-/** The values that any sentence may use. */
+/** Placeholder values that are available to every caption. */
 export function common({ before, after }: OriginalStep): Values {
   return {
     c: before.c ?? after.c,
@@ -68,7 +69,7 @@ export function common({ before, after }: OriginalStep): Values {
   };
 }
 
-/** The first sentence for each cause of an election. */
+/** The first sentence of the caption for each cause of an election. */
 const CAUSES = {
   first: '{{node}} starts up.',
   again: '{{node}} restarts with no saved state.',
@@ -95,7 +96,10 @@ function combine(causes: readonly Cause[], action: string): { readonly [cause: s
   return Object.fromEntries(causes.map((cause) => [cause, `${CAUSES[cause]} ${action}`]));
 }
 
-/** Why the step started an election, or `silence` if it continues one in which no higher node replied. */
+/**
+ * Returns the reason the step started an election, or `silence` if it continues an election in
+ * which no higher node replied.
+ */
 function findCause({ step, before }: OriginalStep): Values {
   const roleChange = step.effects.find((effect) => effect.do === 'becomes');
   const why = roleChange?.why ?? '';

@@ -1,4 +1,7 @@
-/** The English labels and help texts of Garcia-Molina's variant. The step sentences are in `rules.ts`. */
+/**
+ * The English labels and help texts of the Garcia-Molina variant. Step captions are in the rule
+ * table.
+ */
 import { electedTexts } from '../electedBy';
 
 const words = {
@@ -34,7 +37,6 @@ const words = {
   'original.yields': 'halted by',
 };
 
-/** Why a role changed. */
 const why = {
   'why.recovered': 'it has just started',
   'why.silence': 'no node with a higher ID replied',
@@ -74,7 +76,7 @@ const panel = {
     'The number of elections this node has initiated since it last started up. Only the simulator uses this counter.',
 };
 
-/** What it assumes, and where it differs from its source; the README says more. */
+/** The variant's assumptions and its deviations from the paper. The README has the details. */
 const about = {
   'about.assumes.1':
     'The system is synchronous: message delays and processing times have known upper bounds, so a timeout proves that a node has crashed.',
@@ -88,7 +90,7 @@ const about = {
     'The algorithm has no terms. The attempt numbers in the summary are assigned by the simulator.',
 };
 
-/** The English texts of the paper's variant by key. */
+/** All English texts of the Garcia-Molina variant, by translation key. */
 export const en: { readonly [key: string]: string } = {
   toWin: 'A node wins once every lower node has halted or timed out.',
   ...words,

@@ -1,6 +1,7 @@
 /**
- * How the paper's own Bully looks: who yields to whom, the calls of a candidate one by one, and a crown
- * from the moment that everybody below has stopped. Data and pure functions of a state.
+ * The presentation of the Garcia-Molina variant, as data and pure functions of node state. It shows
+ * which node halted which, the progress of a candidate's calls, and a crown once all lower nodes
+ * have halted.
  */
 import type {
   Face,
@@ -28,7 +29,10 @@ function look(
 }
 
 const THERE = look('there', 'AT', 'request', 'ask');
-/** An answer from above: neither yes nor no, but word that somebody higher is there. */
+/**
+ * Styled as neutral: the reply is neither a grant nor a rejection, and only shows that a higher
+ * node is alive.
+ */
 const HERE = look('here', 'ATR', 'answer', 'quiet');
 const NORMAL = look('normal', 'AN', 'routine', 'quiet');
 const IS_NORMAL = look('isNormal', 'ANR', 'routine', 'quiet');
@@ -40,7 +44,7 @@ const AGREED = look('agreed', 'NCR', 'answer', 'quiet');
 const READY = look('ready', 'R', 'announce', 'lead');
 const IS_READY = look('isReady', 'RR', 'answer', 'quiet');
 
-/** Who stopped, who is asked still, who is silent: the calls to those below, in list order. */
+/** Shows each lower node, in list order, as halted, still to be called, or unresponsive. */
 function halted(s: OriginalState, world: WorldView, node: NodeId): Ornament {
   const own = world.node(node).priority;
   const below = world.candidates.filter((id) => world.node(id).priority < own);

@@ -1,7 +1,7 @@
 /**
- * What a node does that is called. Every call is answered at once, whatever the state: an answer says no
- * more than that the node is up. Garcia-Molina 1982, procedures AreYouThere, AreYouNormal, Halt,
- * NewCoordinator, Ready.
+ * Handlers for incoming calls (Garcia-Molina 1982, procedures AreYouThere, AreYouNormal, Halt,
+ * NewCoordinator and Ready). A node replies to every call immediately and in any state, so a reply
+ * in itself only proves that the node is up.
  */
 import type { Call, OriginalMessageContext, OriginalState, ReadyCall } from '../types';
 import { stopAll } from './election';
@@ -18,12 +18,15 @@ export function onAreYouNormal(s: OriginalState, m: Call, ctx: OriginalMessageCo
   if (isHeard(s, ctx)) watch(s, ctx);
 }
 
-/** A sign of life of the coordinator that this node waits for. */
+/**
+ * True if the call comes from the coordinator that this node is monitoring, and so counts as a
+ * heartbeat.
+ */
 function isHeard(s: OriginalState, ctx: OriginalMessageContext): boolean {
   return s.s !== 'ELECTION' && s.c === ctx.from && s.stage === null;
 }
 
-/** Stops whatever it was doing; from now on it yields to the caller alone. */
+/** Stops all activity. From now on, the node accepts only the caller as its coordinator. */
 export function onHalt(s: OriginalState, m: Call, ctx: OriginalMessageContext): void {
   ctx.rule('HL1');
   stopAll(s, ctx);

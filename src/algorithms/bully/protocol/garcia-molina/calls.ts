@@ -1,22 +1,28 @@
 /**
- * Remote calls as the paper has them: one at a time, each answered at once or taken for proof that the
- * other is down. A call bears a number; an answer with another number, or of another node, is late and
- * means nothing. What follows from an answer or a silence is not here but in `election.ts` and `watching.ts`.
+ * Remote calls as in Garcia-Molina's paper: they are made one at a time, and a missing reply proves
+ * that the callee is down. Each call has an ID. A reply with a different ID, or from a different
+ * node, is late and is ignored.
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { startWait } from '../deadline';
 import type { Call, OriginalContext, OriginalMessageContext, OriginalState, Stage } from '../types';
 
-/** Numbers of calls begin anywhere below this, so that an answer from before a crash finds no taker. */
+/**
+ * Call IDs start in a random block up to this one, so that a reply from before a crash does not
+ * match a new call.
+ */
 const FIRST_CALL_MAX = 999_999;
 const CALLS_EACH = 1000;
 
-/** Draws where the numbers of this incarnation begin. */
+/** Picks a random starting point for call IDs after a start or restart. */
 export function beginNumbers(s: OriginalState, ctx: OriginalContext): void {
   s.call = ctx.random.between(0, FIRST_CALL_MAX) * CALLS_EACH;
 }
 
-/** Begins to call these nodes one after another, for what the stage says. There is at least one. */
+/**
+ * Starts calling `nodes` one after another with the call that belongs to `stage`. `nodes` must not
+ * be empty.
+ */
 export function beginCalls(
   s: OriginalState,
   stage: Stage,
@@ -28,7 +34,7 @@ export function beginCalls(
   callFirst(s, ctx);
 }
 
-/** Goes on to the next node; false if that was the last one. */
+/** Returns false if there is no node left to call. */
 export function callNext(s: OriginalState, ctx: OriginalContext): boolean {
   s.calling = s.calling.slice(1);
   if (s.calling.length === 0) return false;
@@ -42,7 +48,7 @@ export function finishCall(nextRule: string, s: OriginalState, ctx: OriginalCont
   return ctx.when(nextRule, !callNext(s, ctx), { calling });
 }
 
-/** Calls nobody any more, whatever it was for. */
+/** Abandons the pending call and all remaining calls of the current stage. */
 export function stopCalls(s: OriginalState, ctx: OriginalContext): void {
   s.stage = null;
   s.calling = [];
@@ -64,7 +70,10 @@ function callFirst(s: OriginalState, ctx: OriginalContext): void {
   else startWait(s, 'callWait', ctx.params.okWaitUs, ctx);
 }
 
-/** True if `m` replies to the open call, which is the first condition of `rule`. Otherwise LA1 applies. */
+/**
+ * Returns true and cancels the timeout if `m` replies to the pending call, which is the first
+ * condition of `rule`. Otherwise rule LA1 applies.
+ */
 export function isAnswer(
   rule: string,
   s: OriginalState,

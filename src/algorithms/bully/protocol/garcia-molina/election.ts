@@ -1,7 +1,8 @@
 /**
- * The election of the paper: see that nobody above is alive, halt everybody below, and only then appoint
- * oneself and hand out the task. H. Garcia-Molina, "Elections in a Distributed Computing System", 1982,
- * the Bully algorithm, procedure Election. Start reading at `elect`; who is called answers in `answers.ts`.
+ * The Election procedure of the original Bully algorithm (H. Garcia-Molina, "Elections in a
+ * Distributed Computing System", 1982). A node checks that no higher node is alive, halts all lower
+ * nodes, and only then becomes the coordinator and distributes the task. Start reading at
+ * `startElection`.
  */
 import type { NodeId } from '../../../../engine/protocol';
 import type {
@@ -20,16 +21,19 @@ function byRank(nodes: readonly NodeId[], ctx: OriginalContext): readonly NodeId
   return nodes.slice().sort((a, b) => ctx.rank(a) - ctx.rank(b));
 }
 
-/** Stops all calls and all waits. */
 export function stopAll(s: OriginalState, ctx: OriginalContext): void {
   stopCalls(s, ctx);
   for (const timer of TIMERS) ctx.cancelTimer(timer);
 }
 
-/** Election(): step 1, is anyone above alive? `why` is the reason of the role shown on the page. */
+/**
+ * Step 1 of Election(): check whether any higher node is alive. `why` is the reason that the UI
+ * shows for the role change.
+ */
 export function elect(s: OriginalState, why: string, ctx: OriginalContext): void {
   stopAll(s, ctx);
-  // The paper has no terms; the number is made of the node's place and its own count and never sent.
+  // The paper has no terms. The attempt number is derived from the node's index and election count,
+  // and is never sent.
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
   const above = ctx.peers.filter((peer) => ctx.rank(peer) > ctx.rank(ctx.self));
@@ -42,7 +46,10 @@ export function elect(s: OriginalState, why: string, ctx: OriginalContext): void
   beginCalls(s, 'higher', byRank(above, ctx), ctx);
 }
 
-/** Step 2: nobody above is alive. Halts itself, then those below, the highest first. */
+/**
+ * Step 2: no higher node is alive, so the node halts itself and then the lower nodes in descending
+ * order.
+ */
 function halt(s: OriginalState, why: string, ctx: OriginalContext): void {
   s.s = 'ELECTION';
   s.h = ctx.self;
@@ -58,7 +65,7 @@ function halt(s: OriginalState, why: string, ctx: OriginalContext): void {
   beginCalls(s, 'halting', byRank(below, ctx).toReversed(), ctx);
 }
 
-/** Step 3: all that are alive below have stopped. From here on this node is the coordinator. */
+/** Step 3: all live lower nodes have halted, so this node becomes the coordinator. */
 function appoint(s: OriginalState, ctx: OriginalContext): void {
   s.c = ctx.self;
   s.s = 'REORGANIZATION';
@@ -68,14 +75,17 @@ function appoint(s: OriginalState, ctx: OriginalContext): void {
   else beginCalls(s, 'informing', s.up, ctx);
 }
 
-/** Step 4: the task. Any would do; here it is the list of those that the coordinator counts on. */
+/**
+ * Step 4: distribute the task. Any task would do; here it is the list of nodes that the coordinator
+ * believes are up.
+ */
 function handOut(s: OriginalState, ctx: OriginalContext): void {
   s.d = [ctx.self, ...s.up];
   if (ctx.when('NO1', s.up.length === 0, { nodes: s.up.length })) begin(s, ctx);
   else beginCalls(s, 'readying', s.up, ctx);
 }
 
-/** Step 5: the work begins. */
+/** Step 5: normal operation begins. */
 function begin(s: OriginalState, ctx: OriginalContext): void {
   s.s = 'NORMAL';
   stopCalls(s, ctx);
@@ -83,7 +93,10 @@ function begin(s: OriginalState, ctx: OriginalContext): void {
   watch(s, ctx);
 }
 
-/** A node above is alive: it will take over. If it does not, the next time-out comes back to it. */
+/**
+ * Leaves the election to the higher node that replied. If that node does not take over, the next
+ * timeout starts a new election.
+ */
 export function onHigherThere(s: OriginalState, ctx: OriginalMessageContext): void {
   stopCalls(s, ctx);
   ctx.becomes(roleAtRest(s, ctx), 'answered');
@@ -113,7 +126,7 @@ export function onReadyReply(s: OriginalState, m: Call, ctx: OriginalMessageCont
   if (finishCall('NO1', s, ctx)) begin(s, ctx);
 }
 
-/** A call of an election got no answer: the node is down. */
+/** Handles an unanswered call during an election by assuming that the callee is down. */
 export function onElectionSilence(s: OriginalState, ctx: OriginalContext): void {
   const { stage } = s;
   if (ctx.when('AS3', stage === 'higher', { stage })) {

@@ -1,6 +1,6 @@
 /**
- * The table of handlers of the paper's own Bully: which call, answer and timer leads where. Start reading
- * here, then `election.ts`.
+ * Maps each call, reply and timer of the Garcia-Molina variant to its handler. Start reading here,
+ * then continue with the election procedure.
  */
 import type { Part } from '../../../../engine/protocol';
 import { deferTimeout } from '../deadline';
@@ -24,7 +24,7 @@ export const original: Part<OriginalState, OriginalMessages, OriginalTimer, Orig
   messages: ORIGINAL_MESSAGES,
   timers: ['callWait', 'pingWait', 'silence', 'coordWait', 'check'],
   suspect: 'pingWait',
-  // The paper's message system neither doubles nor reorders what one node sends to another.
+  // The paper assumes that messages between two nodes are neither duplicated nor reordered.
   ordered: true,
   init,
   copyState,

@@ -1,8 +1,10 @@
-/** What a node is and what it waits for while it calls nobody. */
+/**
+ * The role and timer of a Garcia-Molina node that is idle, meaning that it has no call in progress.
+ */
 import { startWait } from '../deadline';
 import type { OriginalContext, OriginalState } from '../types';
 
-/** The role of a node that calls nobody. */
+/** The role of a node that has no call in progress. */
 export function roleAtRest({ s, c }: OriginalState, ctx: OriginalContext): string {
   if (s === 'ELECTION') return 'halted';
   if (s === 'REORGANIZATION') return c === ctx.self ? 'appointing' : 'preparing';
@@ -10,9 +12,10 @@ export function roleAtRest({ s, c }: OriginalState, ctx: OriginalContext): strin
 }
 
 /**
- * Arms the one wait that fits: the coordinator's next look at the others, a follower's patience with its
- * coordinator, or how long a node may stand still. A coordinator that has been answered from above in the
- * middle of its own reorganization stands still too: it has nobody but itself to ask.
+ * Starts the timer for the node's state: the periodic check for a coordinator, the inactivity
+ * timeout for a follower, or the election timeout for a halted node. A coordinator that yielded to
+ * a higher node during its own reorganization also uses the election timeout, because it has no
+ * other coordinator to call.
  */
 export function watch(state: OriginalState, ctx: OriginalContext): void {
   const { s, c } = state;

@@ -1,18 +1,27 @@
-/** How a node of the paper's variant begins: on recovery, or in a cluster that has run before. */
+/**
+ * Startup handlers of the Garcia-Molina variant: recovery, and starting with an initial
+ * coordinator.
+ */
 import type { Seating } from '../../../../engine/protocol';
 import type { OriginalContext, OriginalState } from '../types';
 import { beginNumbers } from './calls';
 import { elect } from './election';
 import { watch } from './resting';
 
-/** Recovery: nothing is remembered, so a first start is the same. */
+/**
+ * The paper's Recovery procedure. No state survives a crash, so a first start and a restart are the
+ * same.
+ */
 export function onStart(s: OriginalState, ctx: OriginalContext): void {
   ctx.rule('RC1');
   beginNumbers(s, ctx);
   elect(s, 'recovered', ctx);
 }
 
-/** The scenario names a coordinator: all are NORMAL under it, and nobody has to say anything. */
+/**
+ * If the scenario sets an initial coordinator, every node starts in the NORMAL state without
+ * sending any message.
+ */
 export function onSeat(s: OriginalState, seating: Seating, ctx: OriginalContext): void {
   const { leader } = seating;
   ctx.when('RC2', leader !== null);

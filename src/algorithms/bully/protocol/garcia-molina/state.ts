@@ -1,8 +1,8 @@
-/** The state of a node of the paper's variant at birth, and how it is copied. Nothing here decides anything. */
+/** Creates and copies the state of a node in the Garcia-Molina variant. */
 import type { Env } from '../../../../engine/protocol';
 import type { OriginalParams, OriginalState } from '../types';
 
-/** A node that has just recovered: in ELECTION, halted by nobody. */
+/** A node starts in the ELECTION state and has not been halted by any node. */
 export function init(env: Env<OriginalParams>): OriginalState {
   return {
     stable: { id: env.self },

@@ -1,6 +1,7 @@
 /**
- * How trouble is noticed: the coordinator looks at the others once a period (the paper's Check), the
- * others look after a coordinator that is silent, and nobody stands still in ELECTION for ever (Timeout).
+ * Failure detection in the Garcia-Molina variant. The coordinator polls the other nodes
+ * periodically (the paper's Check procedure). Followers call a silent coordinator, and halted nodes
+ * eventually time out (the Timeout procedure).
  */
 import type { NodeId } from '../../../../engine/protocol';
 import type {
@@ -14,9 +15,10 @@ import { beginCalls, callNext, isAnswer, stopCalls } from './calls';
 import { elect, onElectionSilence, onHigherThere } from './election';
 import { watch } from './resting';
 
-/** Check: is everybody that can be reached NORMAL? */
+/** The paper's Check procedure: the coordinator asks every other node whether it is NORMAL. */
 export function onCheck(s: OriginalState, ctx: OriginalContext): void {
-  // Made to ring by hand: only a coordinator at work looks.
+  // The timer can be fired manually on any node, but only a coordinator in the NORMAL state runs
+  // the check.
   if (!ctx.given('CK1', s.s === 'NORMAL', { s: s.s })) return;
   if (!ctx.given('CK1', s.c === ctx.self, { c: s.c })) return;
   if (!ctx.given('CK1', ctx.peers.length > 0, { nodes: ctx.peers.length })) return;
@@ -44,16 +46,19 @@ function checkNext(s: OriginalState, ctx: OriginalContext): void {
   if (!callNext(s, ctx)) stopCalls(s, ctx);
 }
 
-/** A call got no answer in time. */
+/** Handles a call that timed out. */
 export function onCallWait(s: OriginalState, ctx: OriginalContext): void {
-  // Who is down is no reason for an election: it will make itself known when it recovers.
+  // A crashed node is no reason for an election, because it makes itself known when it recovers.
   if (ctx.when('CK4', s.stage === 'checking', { stage: s.stage })) checkNext(s, ctx);
   else onElectionSilence(s, ctx);
 }
 
-/** Timeout in NORMAL or REORGANIZATION: nothing was heard of the coordinator for a period. */
+/**
+ * The Timeout procedure in NORMAL or REORGANIZATION: the coordinator has been silent for a full
+ * period.
+ */
 export function onSilence(s: OriginalState, ctx: OriginalContext): void {
-  // Made to ring by hand: it is busy, or has nobody else to look after.
+  // If the timer was fired manually, the node may be busy or have no other coordinator to call.
   const { c, stage } = s;
   const hasCoordinator = c !== null && c !== ctx.self;
   if (!ctx.given('TO1', s.s !== 'ELECTION', { s: s.s })) return;
@@ -72,14 +77,19 @@ export function onAreYouThereReply(s: OriginalState, m: Call, ctx: OriginalMessa
   watch(s, ctx);
 }
 
-/** The coordinator did not say that it is there, or a person says that it is not. */
+/**
+ * Runs when the coordinator does not reply to AreYouThere, or when the user fires the timeout
+ * manually.
+ */
 export function onSuspect(s: OriginalState, ctx: OriginalContext): void {
   const { stage } = s;
   const isElecting = stage !== null && stage !== 'asking' && stage !== 'checking';
   if (ctx.when('TO3', !isElecting, { stage })) elect(s, 'suspects', ctx);
 }
 
-/** Timeout in ELECTION: whoever halted this node has not come back to it. */
+/**
+ * The Timeout procedure in ELECTION: the node that halted this one has not finished its election.
+ */
 export function onStandstill(s: OriginalState, ctx: OriginalContext): void {
   const standsStill = s.s === 'ELECTION' || (s.s === 'REORGANIZATION' && s.c === ctx.self);
   if (!ctx.given('TO4', standsStill, { s: s.s, c: s.c })) return;

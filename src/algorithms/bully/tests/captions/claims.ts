@@ -1,4 +1,4 @@
-/** Claims of Bully's own sentences, held against messages, ranks and waits. For tests only. */
+/** Test checks that verify Bully's captions against messages, ranks and timeouts. */
 import type { BullyState } from '../../protocol/types';
 import type { Claim, Court } from '../../../../narration/testing/claim';
 import { NAMES, believes, lists, nodeIn, sentTo } from '../../../../narration/testing/claim';
@@ -15,13 +15,13 @@ const from = ({ step }: Court): string => step?.from ?? '';
 const above = ({ ids, rank }: Court, id: string): readonly string[] =>
   ids.filter((other) => rank(other) > rank(id));
 
-/** A wait that has run out lasted at least so long by the node's own clock. */
+/** Returns true if the expired timer ran for at least `ms` on the node's own clock. */
 function waitedOut({ witness }: Court, ms: number): boolean {
   if (witness.clockWasSet || witness.waitedUs === null) return true;
   return witness.waitedUs >= ms * 1000 - 1;
 }
 
-/** A wait that is told to have lasted so long did, by the node's own clock. */
+/** Returns true if the expired timer ran for the stated `ms` on the node's own clock. */
 function waitedFor({ witness }: Court, ms: number): boolean {
   if (witness.clockWasSet || witness.waitedUs === null) return true;
   return Math.abs(witness.waitedUs / 1000 - ms) <= 0.051;

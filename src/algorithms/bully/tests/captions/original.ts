@@ -1,4 +1,7 @@
-/** Claims of the sentences of the paper's own Bully, held against calls, ranks and states. For tests only. */
+/**
+ * Test checks that verify the captions of the original paper's Bully algorithm against calls, ranks
+ * and node states.
+ */
 import type { NormalAnswer, OriginalState } from '../../protocol/types';
 import type { Claim, Court } from '../../../../narration/testing/claim';
 import { believes, nodeIn, sentTo } from '../../../../narration/testing/claim';
@@ -11,7 +14,7 @@ const from = ({ step }: Court): string => step?.from ?? '';
 const before = ({ step }: Court): OriginalState => step?.before as OriginalState;
 const after = ({ step }: Court): OriginalState => step?.after as OriginalState;
 
-/** True if the step handled this call or answer, and it came from this node. */
+/** Returns true if the step handled a message of this type from this node. */
 function came(court: Court, type: string, whom: string): boolean {
   return court.step?.message?.type === type && from(court) === whom;
 }
@@ -20,7 +23,7 @@ function calls(court: Court, type: string, whom: string): boolean {
   return sentTo(court, type).includes(whom);
 }
 
-/** The call that was open has ended without an answer. */
+/** Returns true if the pending call to this node timed out. */
 function wasSilent(court: Court, whom: string): boolean {
   const ring = court.step?.event.timer?.name;
   return (ring === 'callWait' || ring === 'pingWait') && before(court).calling[0] === whom;
@@ -29,7 +32,7 @@ function wasSilent(court: Court, whom: string): boolean {
 const above = ({ ids, rank }: Court, id: string): readonly string[] =>
   ids.filter((other) => rank(other) > rank(id));
 
-/** Those who stopped for a node and are told in this step or later. */
+/** Returns true if the node believes it is the leader and records itself as the coordinator. */
 function isCoordinator(court: Court, node: string): boolean {
   return believes(court.now, node) && after(court).c === node;
 }

@@ -1,6 +1,6 @@
 /**
- * The procedures of the paper's variant one at a time: each test builds one node, hands it one call, answer
- * or timer, and looks at what it became and what it asked for.
+ * Unit tests for the handlers of the Garcia-Molina variant. Each test gives a single node a call,
+ * reply or timeout, and checks its state and effects.
  */
 import { describe, expect, it } from 'vitest';
 import type { OriginalState } from '../../protocol/types';
@@ -11,7 +11,7 @@ const leading: Partial<OriginalState> = { s: 'NORMAL', c: 'n3', h: 'n3' };
 const halted: Partial<OriginalState> = { s: 'ELECTION', h: 'n4' };
 
 describe('Recovery and Election()', () => {
-  it('RC1 AS1 asks those above one at a time, the next one first', () => {
+  it("RC1 AS1 calls the higher nodes one at a time, in ascending order", () => {
     const node = one({ self: 'n3' }).start();
     expect(node.did).toEqual([
       'RC1',
@@ -24,12 +24,12 @@ describe('Recovery and Election()', () => {
     expect(node.s.calling).toEqual(['n4', 'n5']);
   });
 
-  it('AS2 leaves it to a node above that answers, and waits again', () => {
+  it("AS2 leaves the election to a higher node that replies", () => {
     const node = one({ self: 'n3' }).start().answer('n4', 'AreYouThereReply');
     expect(node.since(6)).toEqual(['AS2', 'becomes halted (answered)', 'set coordWait 150']);
   });
 
-  it('AS3 goes on to the next after a silence, and halts those below when none is left', () => {
+  it("AS3 calls the next higher node after a timeout, and halts the lower nodes when none is left", () => {
     const node = one({ self: 'n3' }).start().ring('callWait');
     expect(node.since(6)).toEqual(['AS3', 'send n5 AreYouThere', 'set callWait 50']);
     expect(node.ring('callWait').since(9)).toEqual([
@@ -43,7 +43,7 @@ describe('Recovery and Election()', () => {
     expect(node.s).toMatchObject({ s: 'ELECTION', h: 'n3', c: null, up: [] });
   });
 
-  it('HA2 HA3 NC1 counts who stopped, passes over who is silent, and only then appoints itself', () => {
+  it("HA2 HA3 NC1 records halted nodes and skips unresponsive ones before becoming the coordinator", () => {
     const node = one({ self: 'n3', nodes: 3 }).start();
     node.answer('n2', 'HaltReply');
     expect(node.s).toMatchObject({ up: ['n2'], c: null, s: 'ELECTION' });
@@ -59,7 +59,7 @@ describe('Recovery and Election()', () => {
     expect(node.s).toMatchObject({ up: ['n2'], c: 'n3', s: 'REORGANIZATION' });
   });
 
-  it('RD1 NO1 hands out the task, and is NORMAL last of all', () => {
+  it("RD1 NO1 distributes the task and enters the NORMAL state last", () => {
     const node = one({ self: 'n2', nodes: 2 }).start();
     node.answer('n1', 'HaltReply').answer('n1', 'NewCoordinatorReply');
     expect(node.s).toMatchObject({ s: 'REORGANIZATION', d: ['n2', 'n1'], stage: 'readying' });
@@ -73,7 +73,7 @@ describe('Recovery and Election()', () => {
     expect(node.s.s).toBe('NORMAL');
   });
 
-  it('NC3 begins anew when one of those that stopped no longer answers', () => {
+  it("NC3 restarts the election when a halted node stops replying", () => {
     const node = one({ self: 'n2', nodes: 2 }).start().answer('n1', 'HaltReply').ring('callWait');
     expect(node.did.slice(-5)).toEqual([
       'HA1',
@@ -85,15 +85,15 @@ describe('Recovery and Election()', () => {
     expect(node.did).toContain('NC3');
   });
 
-  it('a node alone is NORMAL at once', () => {
+  it("a single node enters the NORMAL state immediately", () => {
     const { did, s } = one({ self: 'n1', nodes: 1 }).start();
     expect(did.filter((line) => line.length === 3)).toEqual(['RC1', 'HA1', 'NC1', 'RD1', 'NO1']);
     expect(s).toMatchObject({ s: 'NORMAL', c: 'n1', d: ['n1'] });
   });
 });
 
-describe('when called', () => {
-  it('HL1 stops whatever it was doing, even leading', () => {
+describe("incoming calls", () => {
+  it("HL1 halts a coordinator or a candidate", () => {
     const node = one({ self: 'n3', state: leading }).call('n4', 'Halt');
     expect(node.did).toEqual([
       'HL1',
@@ -111,13 +111,13 @@ describe('when called', () => {
     ['NC5', 'n5', halted],
     ['NC5', 'n4', { ...halted, h: null }],
     ['NC5', 'n4', { s: 'NORMAL', c: 'n4', h: 'n4' }],
-  ] as const)('%s on NewCoordinator of %s: it yields to h alone', (rule, from, state) => {
+  ] as const)("%s on NewCoordinator from %s: accepts only the node that halted it", (rule, from, state) => {
     const node = one({ self: 'n2', state }).call(from, 'NewCoordinator');
     expect(node.did.slice(0, 2)).toEqual([`send ${from} NewCoordinatorReply`, rule]);
     expect(node.s.c).toBe(rule === 'NC4' ? 'n4' : ((state as Partial<OriginalState>).c ?? null));
   });
 
-  it('RD3 takes its task of its coordinator, RD4 of nobody else', () => {
+  it("RD3 accepts a task from the coordinator, and RD4 ignores one from another node", () => {
     const state = { s: 'REORGANIZATION', c: 'n4', h: 'n4' } as const;
     const node = one({ self: 'n2', state }).call('n4', 'Ready', { d: ['n4', 'n2'] });
     expect(node.did).toContain('RD3');
@@ -125,7 +125,7 @@ describe('when called', () => {
     expect(one({ self: 'n2', state }).call('n5', 'Ready', { d: [] }).did).toContain('RD4');
   });
 
-  it('AN1 AN2 answers in any state, and says truly whether it is normal', () => {
+  it("AN1 AN2 replies in any state and reports whether it is NORMAL", () => {
     expect(one({ self: 'n2', state: halted }).call('n1', 'AreYouThere').did).toEqual([
       'AN1',
       'send n1 AreYouThereReply',
@@ -134,7 +134,7 @@ describe('when called', () => {
       'AN2',
       'send n1 AreYouNormalReply no',
     ]);
-    // A sign of life of the coordinator: patience begins anew.
+    // A call from the coordinator resets the inactivity timeout.
     expect(one({ self: 'n2', state: follower }).call('n5', 'AreYouNormal').did).toEqual([
       'AN2',
       'send n5 AreYouNormalReply yes',
@@ -142,7 +142,7 @@ describe('when called', () => {
     ]);
   });
 
-  it('LA1 an answer with an old number, of another node, or to nothing means nothing', () => {
+  it("LA1 ignores a reply with an old call ID, from the wrong node or with no pending call", () => {
     const node = one({ self: 'n3' }).start();
     expect(node.answer('n4', 'AreYouThereReply', { call: -1 }).did.at(-1)).toBe('LA1');
     expect(node.answer('n5', 'AreYouThereReply').did.at(-1)).toBe('LA1');
@@ -151,7 +151,7 @@ describe('when called', () => {
 });
 
 describe('Check and Timeout', () => {
-  it('CK1 to CK4: no ends in an election, silence does not', () => {
+  it("CK1 to CK4: a not-NORMAL reply triggers an election, but a timeout does not", () => {
     const node = one({ self: 'n3', nodes: 3, state: leading }).ring('check');
     expect(node.did).toEqual(['set check 1000', 'CK1', 'send n1 AreYouNormal', 'set callWait 50']);
     node.ring('callWait');
@@ -166,20 +166,20 @@ describe('Check and Timeout', () => {
     expect(calm.s).toMatchObject({ s: 'NORMAL', stage: null });
   });
 
-  it('TO1 TO2 asks a silent coordinator, and is content with an answer', () => {
+  it("TO1 TO2 calls a silent coordinator and keeps it if it replies", () => {
     const node = one({ self: 'n2', state: follower }).ring('silence');
     expect(node.did).toEqual(['TO1', 'send n5 AreYouThere', 'set pingWait 50']);
     node.answer('n5', 'AreYouThereReply');
     expect(node.did.slice(3)).toEqual(['TO2', 'set silence 1050']);
   });
 
-  it('TO3 holds an election without an answer; a running one goes on', () => {
+  it("TO3 starts an election if the coordinator does not reply, unless one is in progress", () => {
     const node = one({ self: 'n2', state: follower }).ring('silence').ring('pingWait');
     expect(node.did.slice(3, 6)).toEqual(['TO3', 'attempt 2', 'AS1']);
     expect(node.ring('pingWait').did.slice(-1)).toEqual(['set callWait 50']);
   });
 
-  it('TO4 a node that stands still looks for itself', () => {
+  it("TO4 a stalled node starts its own election", () => {
     expect(one({ self: 'n2', state: halted }).ring('coordWait').did[0]).toBe('TO4');
     const stuck = { s: 'REORGANIZATION', c: 'n2', h: 'n2' } as const;
     expect(one({ self: 'n2', state: stuck }).ring('coordWait').did[0]).toBe('TO4');

@@ -1,6 +1,6 @@
 /**
- * One node of the paper's variant alone, for handler tests: a state to start from, a context that only writes
- * down what is asked of it, and a way to hand it one call, answer or timer. For tests only.
+ * A test harness for a single Garcia-Molina node. It starts from a given state, handles one call,
+ * reply or timeout at a time, and records the effects in a mock context.
  */
 import type { AnyMessage, NodeId } from '../../../../engine/protocol';
 import { resolveOriginal } from '../../protocol/params';
@@ -12,7 +12,7 @@ import type {
 } from '../../protocol/types';
 import { original } from '../../protocol/garcia-molina/layer';
 
-/** What the node is given beside the defaults: it is `self` among n1..nN. */
+/** The node under test is `self`, in a cluster of nodes n1 to nN. */
 export interface Given {
   readonly self: NodeId;
   readonly nodes?: number;
@@ -21,15 +21,18 @@ export interface Given {
 
 type Fields = { readonly [field: string]: unknown };
 
-/** What a procedure asked of the world, as short lines in order: `send n2 Halt`, `set callWait 50`. */
+/**
+ * A node under test. `effects` lists what its handlers did, in order, such as `send n2 Halt` or
+ * `set callWait 50`.
+ */
 export interface One {
   readonly s: OriginalState;
   readonly did: readonly string[];
-  /** What it did after so many lines. */
+  /** Returns the effects after the first `lines` entries. */
   since(lines: number): readonly string[];
   start(): One;
   call(from: NodeId, type: keyof OriginalMessages, fields?: Fields): One;
-  /** An answer to the call that is open, unless the fields say otherwise. */
+  /** Delivers a reply to the pending call, unless `fields` overrides the call ID. */
   answer(from: NodeId, type: keyof OriginalMessages, fields?: Fields): One;
   ring(timer: OriginalTimer): One;
 }
@@ -62,7 +65,7 @@ export function one(given: Given): One {
     reply: (message) => send(from, message),
     broadcast: (message) => env.peers.forEach((to) => send(to, message)),
     setTimer: (name, us) => write(`set ${name} ${us / 1000}`),
-    cancelTimer: () => undefined, // Handlers cancel freely; what counts is who is still armed.
+    cancelTimer: () => undefined, // Not recorded: handlers also cancel idle timers.
     random: { between: (lo) => lo },
     becomes: (role, why) => write(`becomes ${role} (${why})`),
     believes: (leader) => write(`believes ${leader ?? 'nobody'}`),

@@ -1,4 +1,4 @@
-/** What the examples of the paper's own variant promise in their `watch` texts is what happens. */
+/** Checks that each Garcia-Molina scenario behaves as its description (`watch` text) says. */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../../engine/protocol';
 import { Stream } from '../../../../lib/random';
@@ -14,7 +14,7 @@ function state(run: Played, node: NodeId): OriginalState {
   return run.kernel.view.node(node).state as OriginalState;
 }
 
-/** The largest number of live nodes that believed at one instant that they lead. */
+/** The largest number of live nodes that believed they were the leader at the same time. */
 function mostLeaders(run: Played): number {
   const leads = new Set<NodeId>();
   let most = 0;
@@ -28,8 +28,8 @@ function mostLeaders(run: Played): number {
   return most;
 }
 
-describe('presets of the paper’s own form', () => {
-  it('original-crash: all ask n5 in vain, n4 alone halts the others, and never do two lead', () => {
+describe("Garcia-Molina presets", () => {
+  it("original-crash: all nodes call n5, only n4 halts the others, and there are never two leaders", () => {
     const run = playPreset('original-crash').to(1100);
     const askedN5 = run.sends('AreYouThere').filter((send) => send.endsWith('>n5@1050'));
     expect(askedN5).toHaveLength(4);
@@ -46,7 +46,7 @@ describe('presets of the paper’s own form', () => {
     expect(run.finding('B10')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
-  it('original-returns: n4 has stopped before n5 begins to lead', () => {
+  it("original-returns: n4 halts before n5 takes over", () => {
     const run = playPreset('original-returns').to(1999);
     expect(run.in('leader')).toEqual(['n4']);
 
@@ -59,7 +59,7 @@ describe('presets of the paper’s own form', () => {
     expect(mostLeaders(run)).toBe(1);
   });
 
-  it('original-joins: n5 hears that n2 is not normal and holds a whole election for it', () => {
+  it("original-joins: n5 learns that n2 is not NORMAL and holds a full election", () => {
     const run = playPreset('original-joins').to(1990);
     expect(state(run, 'n2')).toMatchObject({ s: 'ELECTION', c: null, h: null });
     expect(run.in('leader')).toEqual(['n5']);
@@ -72,7 +72,7 @@ describe('presets of the paper’s own form', () => {
     expect(state(run, 'n2')).toMatchObject({ s: 'NORMAL', c: 'n5' });
   });
 
-  it('original-forgets: n2 refuses n4 and is taken in at the next look', () => {
+  it("original-forgets: n2 rejects n4 and rejoins after the next check", () => {
     const run = playPreset('original-forgets').to(740);
     expect(run.steps.filter(({ effects }) => applies(effects, 'NC5'))).toHaveLength(1);
     expect(state(run, 'n2')).toMatchObject({ s: 'ELECTION', h: null });
@@ -83,20 +83,20 @@ describe('presets of the paper’s own form', () => {
     expect(run.steps.filter(({ effects }) => applies(effects, 'CK3'))).toHaveLength(1);
   });
 
-  it('original-candidate-dies: n3 and n2 stand still for 150 ms, then n3 begins again', () => {
+  it("original-candidate-dies: n3 and n2 stay halted for 150 ms, then n3 starts a new election", () => {
     const run = playPreset('original-candidate-dies').to(709);
     expect(run.in('halted')).toEqual(['n1', 'n2', 'n3']);
     expect(['n2', 'n3'].map((node) => state(run, node).h)).toEqual(['n4', 'n4']);
 
     run.to(710);
-    expect(run.in('asking')).toEqual(['n3']); // Halted at 560.
+    expect(run.in('asking')).toEqual(['n3']); // n3 was halted at 560 ms.
 
     run.to(3000);
     expect(run.beliefs()).toEqual(['n1>n3', 'n2>n3', 'n3>n3']);
     expect(mostLeaders(run)).toBe(1);
   });
 
-  it('original-slow: two coordinators, though nobody is cut off or dead but n5', () => {
+  it("original-slow: a slow link causes two coordinators without a partition", () => {
     const run = playPreset('original-slow').to(1000);
     expect(run.beliefs()).toEqual(['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5']);
 
@@ -110,7 +110,7 @@ describe('presets of the paper’s own form', () => {
     expect(mostLeaders(run)).toBe(2);
   });
 
-  it('original-split: each side its own, everybody says that all is normal, for ever', () => {
+  it("original-split: each side keeps its own coordinator, and all nodes report NORMAL forever", () => {
     const run = playPreset('original-split').to(3999);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
@@ -123,8 +123,8 @@ describe('presets of the paper’s own form', () => {
   });
 });
 
-describe('sentences of the paper’s own form', () => {
-  it('has a text for every reason and every sentence, and none that nobody says', () => {
+describe("Garcia-Molina captions", () => {
+  it("cover every role change reason and rule, and include no unused text", () => {
     const texts = originalFace.texts.en;
     const said = new Set<string>();
     const note = ({ steps }: Played): void => {
@@ -149,7 +149,7 @@ describe('sentences of the paper’s own form', () => {
   });
 });
 
-/** Crashes, returns, suspicions and losses at random, in a cluster that has a leader or none. */
+/** Random crashes, restarts, timeouts and message loss, with or without an initial leader. */
 function troubled(nodes: number, seed: number): Scenario {
   const draw = new Stream(`original/${nodes}/${seed}`);
   const commands: Command[] = [];

@@ -1,6 +1,7 @@
 /**
- * The claims about Bully: true on hundreds of random schedules that keep the assumptions, broken as
- * lessons where they do not, and each checker proven by an algorithm or a step that breaks it.
+ * Tests Bully's properties. They hold on hundreds of random schedules that meet the assumptions,
+ * and report expected violations on schedules that do not. Each checker is also shown to catch a
+ * buggy implementation.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../index';
@@ -14,7 +15,7 @@ import type { Command, Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
 import { base, broken, crashHighest, withHandlers } from './mutants';
 
-/** A schedule of crashes, restarts and suspicions, dense enough to hit elections under way. */
+/** A schedule of crashes, restarts and timeouts, dense enough to hit elections in progress. */
 function faults(draw: Stream, nodes: number): readonly Command[] {
   const count = draw.between(1, 8);
   const commands: Command[] = [];
@@ -34,7 +35,8 @@ function randomScenario(seed: number): Scenario {
   const draw = new Stream(`bully-properties/${seed}`);
   const nodes = draw.between(1, 7);
   const commands = faults(draw, nodes);
-  // With the shortcut a suspicion by hand of a live leader makes two: that is a lesson of its own.
+  // With the shortcut, manually suspecting a live leader causes split brain, which is a separate
+  // expected violation.
   const mayShorten = commands.every((command) => command.do !== 'timeout');
   return {
     v: 2,
@@ -51,7 +53,7 @@ function randomScenario(seed: number): Scenario {
   };
 }
 
-describe('with every assumption met', () => {
+describe("when all assumptions hold", () => {
   it('B1 to B6 hold on 400 random schedules of crashes, restarts and suspicions', () => {
     let assumed = 0;
     for (let seed = 0; seed < 400; seed++) {
@@ -59,11 +61,11 @@ describe('with every assumption met', () => {
       expect(broken(run), `schedule ${seed}`).toEqual([]);
       if (run.finding('B1')?.assumed === true) assumed += 1;
     }
-    // Otherwise the test would prove nothing.
+    // Most runs must meet the assumptions, or the test would prove nothing.
     expect(assumed).toBeGreaterThan(360);
   });
 
-  it('two leaders do overlap, for one delay (B3 is not "never two")', () => {
+  it("B3 allows two leaders to overlap for one message delay", () => {
     let overlaps = 0;
     for (let seed = 0; seed < 40; seed++) {
       const run = playScenario({
@@ -83,8 +85,8 @@ describe('with every assumption met', () => {
   });
 });
 
-describe('without them', () => {
-  it('a cut breaks B1 as a lesson while B5 holds on each side', () => {
+describe("when assumptions are not met", () => {
+  it("a partition causes an expected violation of B1, while B5 holds on each side", () => {
     const run = playScenario({
       ...base,
       initial: { leader: 'n5' },
@@ -129,7 +131,7 @@ describe('without them', () => {
     expect(all.every((finding) => finding.verdict === 'lesson')).toBe(true);
   });
 
-  it('a pause past the window makes two leaders, and that is a lesson', () => {
+  it("a pause longer than the OK timeout causes split brain, reported as an expected violation", () => {
     const run = playScenario({
       ...base,
       initial: { leader: 'n5' },
@@ -145,7 +147,7 @@ describe('without them', () => {
     });
   });
 
-  it('a wait that was ended by hand is named as the reason', () => {
+  it("a manually fired timeout is reported as the unmet assumption", () => {
     const run = playScenario({
       ...base,
       commands: [{ atMs: 5, do: 'timeout', node: 'n3', timer: 'okWait' }],
@@ -158,7 +160,7 @@ describe('without them', () => {
   });
 });
 
-describe('waits that are changed during the run', () => {
+describe("timeouts changed during a run", () => {
   const network = { delayMs: 16 } as const;
   const own = { variant: 'garcia-molina' } as const;
   const shorter: readonly Command[] = [
@@ -167,7 +169,7 @@ describe('waits that are changed during the run', () => {
     { atMs: 320, do: 'timeout', node: ['n3', 'n4'] },
   ];
 
-  it('too short for an answer: two lead in the paper’s form, and that is a lesson', () => {
+  it("a timeout shorter than a round trip causes an expected violation of B7 in the Garcia-Molina variant", () => {
     const run = playScenario({
       ...base,
       params: own,
@@ -182,7 +184,7 @@ describe('waits that are changed during the run', () => {
     });
   });
 
-  it('a wait that is long again does not undo what the short one did', () => {
+  it("the assumptions stay unmet after a short timeout is restored", () => {
     const back: Command = { atMs: 1000, do: 'set', params: { okWaitMs: 50 } };
     const commands = [...shorter, back];
     const run = playScenario({ ...base, network, initial: { leader: 'n5' }, commands }).to(1500);
@@ -190,7 +192,7 @@ describe('waits that are changed during the run', () => {
     expect(run.finding('B3')).toMatchObject({ assumed: false });
   });
 
-  it.each([{}, own])('longer ones leave a dead leader unnoticed for longer: %j', (params) => {
+  it.each([{}, own])("a longer ping interval extends the allowed detection time: %j", (params) => {
     const run = playScenario({
       ...base,
       params,
@@ -207,10 +209,11 @@ describe('waits that are changed during the run', () => {
   });
 });
 
-describe('every checker can fail', () => {
-  it('B1: a node that never asks whether its leader lives follows the dead for ever', () => {
+describe("each checker detects a bug", () => {
+  it("B1: a node that never pings follows a crashed leader forever", () => {
     const deaf = withHandlers({}, { ping: () => undefined, pingWait: () => undefined });
-    // Nothing happens after the crash; any later event, or the end of the run, shows it.
+    // No event follows the crash, so the violation is detected at a later event or at the end of
+    // the run.
     const judged = playScenario(
       { ...crashHighest, commands: [...(crashHighest.commands ?? []), { atMs: 3000, do: 'heal' }] },
       deaf,
@@ -222,7 +225,7 @@ describe('every checker can fail', () => {
     );
   });
 
-  it('B2: a node that never ends its wait for an answer keeps all without a leader', () => {
+  it("B2: no leader is elected if nodes ignore the OK timeout", () => {
     const patient = withHandlers({}, { okWait: () => undefined });
     const run = playScenario(
       { ...crashHighest, commands: [...(crashHighest.commands ?? []), { atMs: 9000, do: 'heal' }] },
@@ -233,7 +236,7 @@ describe('every checker can fail', () => {
     expect(run.finding('B2')?.why).toMatch(/has no coordinator/);
   });
 
-  it('B3: a leader that ignores the announcement from above leads on', () => {
+  it("B3: a leader that ignores COORDINATOR from a higher node never steps down", () => {
     const stubborn = withHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         if (s.leader !== ctx.self) part.on.COORDINATOR(s, m, ctx);
@@ -255,7 +258,7 @@ describe('every checker can fail', () => {
     expect(run.finding('B3')?.breach?.nodes).toEqual(['n4', 'n5']);
   });
 
-  it('B5: a side that never elects has not agreed', () => {
+  it("B5: one side of a partition never holds an election", () => {
     const deaf = withHandlers({}, { pingWait: () => undefined });
     const run = playScenario(
       {
@@ -272,7 +275,7 @@ describe('every checker can fail', () => {
     );
   });
 
-  it('B6: an answer sent twice spoils the count', () => {
+  it("B6: an extra OK breaks the message count", () => {
     const twice = withHandlers({
       ELECTION: (s: BullyState, m: object, ctx: BullyMessageContext) => {
         part.on.ELECTION(s, m, ctx);
@@ -288,7 +291,7 @@ describe('every checker can fail', () => {
 });
 
 describe('mark and rewind', () => {
-  it('a rewound checker finds what one that never went on would find', () => {
+  it("a rewound checker reports the same results when the steps are replayed", () => {
     const scenario: Scenario = {
       ...base,
       initial: { leader: 'n5' },
@@ -333,10 +336,10 @@ function factsOf(scenario: Scenario): Parameters<(typeof properties)[number]['st
   };
 }
 
-describe('the paper’s own form', () => {
+describe("the Garcia-Molina variant", () => {
   const own = { variant: 'garcia-molina' } as const;
 
-  it('B1 to B3, B5, B7 to B10 hold on 300 random schedules that keep the assumptions', () => {
+  it("B1 to B3, B5 and B7 to B10 hold on 300 random schedules that meet the assumptions", () => {
     let assumed = 0;
     let counted = 0;
     for (let seed = 0; seed < 300; seed++) {
@@ -350,7 +353,7 @@ describe('the paper’s own form', () => {
     expect(counted).toBeGreaterThan(5);
   });
 
-  it('each claim is listed in its own form only', () => {
+  it("lists only the properties that apply to each variant", () => {
     const listed = (params: object): readonly string[] =>
       playScenario({ ...base, params: { ...params }, initial: { leader: 'n5' } })
         .to(3000)
@@ -360,7 +363,7 @@ describe('the paper’s own form', () => {
     expect(listed(own)).toEqual(['B1', 'B2', 'B3', 'B5', 'B7', 'B8', 'B9']);
   });
 
-  it('B10 counts: a candidate that halts everybody twice is found out', () => {
+  it("B10 detects a candidate that sends an extra Halt", () => {
     const form = bully.variants?.['garcia-molina'];
     const kind = form?.kinds?.['replica'];
     const usual = kind?.parts['bully'];

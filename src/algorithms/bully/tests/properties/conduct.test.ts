@@ -1,4 +1,7 @@
-/** B4, the conduct of each node: every rule of it is broken once by an algorithm with a mistake. */
+/**
+ * Tests that property B4 detects a violation of each of its rules, using a buggy implementation for
+ * each.
+ */
 import { describe, expect, it } from 'vitest';
 import { bully as part } from '../../protocol/layer';
 import { playScenario } from '../runs';
@@ -6,8 +9,8 @@ import type { BullyContext, BullyMessageContext, BullyState } from '../../protoc
 import type { Command } from '../../../../scenario/types';
 import { base, broken, crashHighest, withHandlers, withTimers } from './mutants';
 
-describe('every rule of B4 can be broken', () => {
-  it('B4: a node that takes an answer for silence declares itself all the same', () => {
+describe("violations of each B4 rule", () => {
+  it("B4: detects a node that declares itself coordinator after receiving an OK", () => {
     const hasty = withHandlers({ OK: () => undefined });
     const run = playScenario(crashHighest, hasty).to(3000);
 
@@ -17,7 +20,7 @@ describe('every rule of B4 can be broken', () => {
     );
   });
 
-  it('B4: a node that follows whoever claims accepts a lower one', () => {
+  it("B4: detects a node that accepts a lower coordinator", () => {
     const meek = withHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         s.status = 'normal';
@@ -44,7 +47,7 @@ describe('every rule of B4 can be broken', () => {
     });
   });
 
-  it('B4: a node that cuts its wait short declares itself too early', () => {
+  it("B4: detects a node that declares itself coordinator before the OK timeout", () => {
     const short = withTimers((name, us) => (name === 'okWait' ? us / 2 : us));
     const run = playScenario(crashHighest, short).to(3000);
 
@@ -53,14 +56,14 @@ describe('every rule of B4 can be broken', () => {
     );
   });
 
-  it('B4: a node without a timer waits for an announcement without end', () => {
+  it("B4: detects a node that waits for COORDINATOR with no timeout", () => {
     const patient = withTimers((name, us) => (name === 'coordWait' ? null : us));
     const run = playScenario(crashHighest, patient).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a COORDINATOR message with no timeout/);
   });
 
-  it('B4: a node that answers and goes back to sleep does not take over', () => {
+  it("B4: detects a node that replies OK without starting an election", () => {
     const lazy = withHandlers({
       ELECTION: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'OK' }),
     });
@@ -70,7 +73,7 @@ describe('every rule of B4 can be broken', () => {
     expect(run.finding('B4')?.why).toMatch(/n\d replied OK to n3 but did not take over/);
   });
 
-  it('B4: a node that pings and sets no timer is waiting for a PONG with no timeout', () => {
+  it("B4: detects a node that waits for a PONG with no timeout", () => {
     const trusting = withHandlers(
       {},
       {
@@ -85,7 +88,7 @@ describe('every rule of B4 can be broken', () => {
     expect(run.finding('B4')?.why).toMatch(/is waiting for a PONG with no timeout/);
   });
 
-  it('B4: a node that asks everybody asks below itself and answers above', () => {
+  it("B4: detects a node that sends ELECTION to lower nodes", () => {
     const loud = withHandlers(
       {},
       {
@@ -101,7 +104,7 @@ describe('every rule of B4 can be broken', () => {
     expect(run.finding('B4')?.why).toMatch(/sent ELECTION to n\d, which has a lower ID/);
   });
 
-  it('B4: a node that shrugs at a lower claim starts no election', () => {
+  it("B4: detects a node that ignores COORDINATOR from a lower node", () => {
     const shrugging = withHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         if (ctx.rank(m.leader) > ctx.rank(ctx.self)) part.on.COORDINATOR(s, m, ctx);

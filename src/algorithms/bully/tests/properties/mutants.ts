@@ -1,4 +1,4 @@
-/** Bully with a mistake in it, and what checkers say of a run. For tests only. */
+/** Test helpers that build buggy versions of Bully and list the property violations in a run. */
 import { algorithm as bully } from '../../index';
 import { bully as part } from '../../protocol/layer';
 import type { Played } from '../runs';
@@ -8,19 +8,22 @@ import type { Scenario } from '../../../../scenario/types';
 
 export const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
-/** Bully with other handlers. */
+/** Returns Bully with some members of its protocol layer replaced. */
 export function mutant(change: Partial<Part>): Algorithm {
   const mutated = { ...(part as Part), ...change };
   return { ...bully, kinds: { replica: { parts: { bully: mutated }, order: ['bully'] } } };
 }
 
-/** Bully with these handlers instead of its own. */
+/** Returns Bully with the given message and timeout handlers replaced. */
 export function withHandlers(on: Part['on'], timeouts: Part['timeouts'] = {}): Algorithm {
   const { on: usual, timeouts: usualTimeouts } = part as Part;
   return mutant({ on: { ...usual, ...on }, timeouts: { ...usualTimeouts, ...timeouts } });
 }
 
-/** Bully that sets its timers otherwise when it suspects and when it is asked or answered; null: not at all. */
+/**
+ * Returns Bully with different timer durations in its ELECTION, OK and ping timeout handlers. If
+ * `change` returns null, the timer is not set.
+ */
 export function withTimers(change: (name: string, us: number) => number | null): Algorithm {
   const masked = <C extends BullyContext>(ctx: C): C => {
     const setTimer: BullyContext['setTimer'] = (name, us, key) => {
@@ -40,14 +43,14 @@ export function withTimers(change: (name: string, us: number) => number | null):
   );
 }
 
-/** All follow n5, which crashes. */
+/** Five nodes follow n5, which then crashes. */
 export const crashHighest: Scenario = {
   ...base,
   initial: { leader: 'n5' },
   commands: [{ atMs: 300, do: 'crash', node: 'n5' }],
 };
 
-/** What the run broke: ids and verdicts. */
+/** Returns the ID and verdict of each violated property, such as `B1 bug`. */
 export function broken(run: Played): readonly string[] {
   return run
     .findings()

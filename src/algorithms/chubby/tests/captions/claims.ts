@@ -1,4 +1,4 @@
-/** Claims of Chubby's sentences, held against ballots, leases, sessions and messages. For tests only. */
+/** Test checks that verify Chubby's captions against ballots, leases, sessions and messages. */
 import type { ChubbyParams, ClientState, ReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { Claim, Court } from '../../../../narration/testing/claim';
@@ -24,11 +24,11 @@ const isCome = (court: Court, type: string): boolean => came(court)?.type === ty
 const field = (court: Court, name: string): unknown => came(court)?.[name];
 const is = (value: unknown, words: string): boolean => value === Number(words);
 const granted = (court: Court): number => after(court).votes.filter((vote) => vote.granted).length;
-/** The one whose sentence it is and, where one is named, who sent what it is about. */
+/** Returns true if `node` took the step and, if `sender` is given, handled a message from it. */
 const acted = (court: Court, node: string, sender?: string): boolean =>
   self(court) === node && (sender === undefined || from(court) === sender);
 
-/** It sent this type to this node, with these fields. */
+/** Returns true if the step sent a message of this type, with these fields, to this node. */
 function sent(court: Court, type: string, to: string, fields: object = {}): boolean {
   return sentTo(court, type, (message) =>
     Object.entries(fields).every(([name, value]) => message[name] === value),

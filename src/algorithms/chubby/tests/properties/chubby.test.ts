@@ -1,4 +1,7 @@
-/** What must hold of Chubby holds where nothing is wrong, and each checker is seen to find its mistake. */
+/**
+ * Chubby's properties hold for the correct protocol, and each checker detects the bug that it
+ * targets.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { ReplicaState } from '../../protocol/types';
@@ -29,13 +32,13 @@ function cell(
   };
 }
 
-/** What the run came to, by the id of the property. */
+/** Runs the scenario and returns the results by property ID. */
 function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
   const findings = runToEnd(scenario, played, propertiesOf).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
-/** Chubby with another part for its replicas. */
+/** Returns Chubby with a modified replica layer. */
 function changed(change: (part: Part) => Part): Algorithm {
   const part = algorithm.kinds['replica']?.parts['chubby'];
   if (part === undefined) throw new Error('there is no such part');
@@ -49,8 +52,8 @@ const CUT: readonly Command[] = [
   { atMs: 2000, do: 'clock', node: 'n1', ppm: -400_000 },
 ];
 
-describe('what it promises', () => {
-  it('holds in a quiet run and over a fail-over, and what it assumes held', () => {
+describe("Chubby’s properties", () => {
+  it("hold with their assumptions met in a fault-free run and during a failover", () => {
     for (const commands of [[], LOST]) {
       const findings = found(cell(commands));
       for (const id of IDS) {
@@ -59,11 +62,11 @@ describe('what it promises', () => {
     }
   });
 
-  it('C1: two valid leases are a lesson where a clock is too slow', () => {
+  it("C1: two valid leases are an expected violation when a clock is too slow", () => {
     expect(found(cell(CUT)).get('C1')).toMatchObject({ verdict: 'lesson', assumed: false });
   });
 
-  it('C7: a late write is a lesson where the lock-delay is 0, and none where it is long', () => {
+  it("C7: a late write is an expected violation with no lock-delay, and is prevented by a long one", () => {
     const slow: readonly Command[] = [
       { atMs: 2000, do: 'set', link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 } },
     ];
@@ -74,8 +77,9 @@ describe('what it promises', () => {
     });
   });
 
-  it('C7: a grant that its client takes in its next session is a lesson, however long the lock-delay', () => {
-    // Nothing is written for longer than a session and a lock-delay; then all answers come at once.
+  it("C7: a grant mistaken for a later session’s is an expected violation despite the lock-delay", () => {
+    // No write commits for longer than a session lease plus a lock-delay, and then all replies
+    // arrive at once.
     const types = ['WRITE_ACK'];
     const scenario = cell(
       [
@@ -95,9 +99,9 @@ describe('what it promises', () => {
   });
 });
 
-describe('each checker finds its mistake', () => {
-  it('C1: a lease counted from when the votes arrive', () => {
-    // All votes for n2 take long to come back; then it is cut off.
+describe("Chubby’s checkers", () => {
+  it("C1: detects a lease measured from the arrival of the votes", () => {
+    // The votes for n2 are slow to arrive, and then n2 is partitioned.
     const late = changed((part) => ({
       ...part,
       on: {
@@ -123,7 +127,7 @@ describe('each checker finds its mistake', () => {
     expect(found(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
   });
 
-  it('C1: a renewal counted from when it is answered', () => {
+  it("C1: detects a renewal measured from its acknowledgment", () => {
     const late = changed((part) => ({
       ...part,
       on: {
@@ -152,9 +156,10 @@ describe('each checker finds its mistake', () => {
     }
   });
 
-  it('C1: no wait after a restart', () => {
+  it("C1: detects a missing wait after a restart", () => {
     const hasty = changed((part) => ({ ...part, onRestart: part.onStart }));
-    // The master is cut off; all others lose their promises and elect one of them at once.
+    // The master is partitioned. The other replicas restart, forget their promises and immediately
+    // elect a new master.
     const node = ['n2', 'n3', 'n4', 'n5'];
     const scenario = cell([
       { atMs: 2000, do: 'partition', groups: [['n1'], ['rest']] },
@@ -165,7 +170,7 @@ describe('each checker finds its mistake', () => {
     expect(found(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
   });
 
-  it('C3: a sequencer that nobody looks at', () => {
+  it("C3: detects an unchecked sequencer", () => {
     const blind = changed((part) => ({
       ...part,
       on: {
@@ -184,7 +189,7 @@ describe('each checker finds its mistake', () => {
     expect(found(scenario).get('C3')).toMatchObject({ breach: null });
   });
 
-  it('C7: no lock-delay', () => {
+  it("C7: detects a skipped lock-delay", () => {
     const hasty = changed((part) => ({
       ...part,
       timeouts: {
@@ -203,7 +208,7 @@ describe('each checker finds its mistake', () => {
     expect(found(scenario).get('C7')).toMatchObject({ breach: null, assumed: true });
   });
 
-  it('C6: replicas that never ask for votes', () => {
+  it("C6: detects replicas that never request votes", () => {
     const silent = changed((part) => ({
       ...part,
       timeouts: { ...part.timeouts, backoff: () => undefined },

@@ -1,4 +1,7 @@
-/** Claims of Consul's own sentences, held against sessions, lock and messages; Raft's are Raft's. For tests only. */
+/**
+ * Test checks that verify Consul's captions against sessions, the lock and messages. Captions of
+ * the embedded Raft layer are verified with Raft.
+ */
 import type { ClientState, ConsulParams, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { Claim, Court } from '../../../../narration/testing/claim';
@@ -48,7 +51,7 @@ const servers: readonly Claim[] = [
     holds: (court, node = '', ms = '') =>
       acted(court, node) &&
       server(court).ready &&
-      // What is told when a write ends was reckoned when it began.
+      // If the caption follows a disk write, the deadline was computed when the write began.
       server(court).timers.every(({ endUs }) =>
         court.step?.event.kind === 'written'
           ? endUs < now(court) + usOf(ms)
@@ -139,7 +142,9 @@ const servers: readonly Claim[] = [
 
 const stopsLeading = (court: Court, node: string): boolean =>
   believes(court.was, node) && !believes(court.now, node);
-/** It leads on with a session that nobody renews any more. */
+/**
+ * Returns true if the node keeps acting as the leader although its session is no longer renewed.
+ */
 const leadsOn = (court: Court, node: string): boolean =>
   acted(court, node) &&
   believes(court.now, node) &&

@@ -1,4 +1,7 @@
-/** What must hold of Consul holds where nothing is wrong, and each checker is seen to find its mistake. */
+/**
+ * Checks that the Consul properties hold for the correct implementation and that each checker
+ * detects its target bug.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { ClientState, ServerState } from '../../protocol/types';
@@ -39,13 +42,13 @@ function three(
   };
 }
 
-/** What the run came to, by the id of the property. */
+/** Runs a scenario and returns the results by property ID. */
 function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
   const findings = runToEnd(scenario, played, propertiesOf).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
-/** Consul with another outermost part for its candidates, or for its servers. */
+/** Returns Consul with the top protocol layer of its candidates or servers changed. */
 function changed(kind: 'candidate' | 'replica', change: (part: Part) => Part): Algorithm {
   const of = algorithm.kinds[kind];
   const name = of?.order[0] ?? '';
@@ -58,8 +61,8 @@ function changed(kind: 'candidate' | 'replica', change: (part: Part) => Part): A
 const LOST: readonly Command[] = [{ atMs: 2500, do: 'crash', node: 'leader' }];
 const ENDED: readonly Command[] = [{ atMs: 2500, do: 'act', node: 'leader', action: 'destroy' }];
 
-describe('what it promises', () => {
-  it('holds in a quiet run and over hand-overs of both tiers, and what it assumes held', () => {
+describe("Consul properties", () => {
+  it("hold with their assumptions met in fault-free runs and across client and Raft failovers", () => {
     const store: readonly Command[] = [{ atMs: 2500, do: 'crash', node: 'store-leader' }];
     for (const [commands, replicas] of [
       [[], 1],
@@ -76,7 +79,7 @@ describe('what it promises', () => {
     }
   });
 
-  it('K7: two leaders are a lesson after a long pause', () => {
+  it("K7: reports split brain after a long pause as an expected violation", () => {
     const pause: Command = { atMs: 2500, do: 'pause', node: 'leader', forMs: 4000 };
     const finding = found(three([pause], { lockDelayMs: 0 })).get('K7');
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
@@ -87,7 +90,7 @@ describe('K7 without careful', () => {
   const judged = (commands: readonly Command[]): Finding | undefined =>
     found(three(commands, { careful: false })).get('K7');
 
-  it('is a lesson where the leader is cut off: its library tells it nothing', () => {
+  it("reports an expected violation when a partitioned leader is never notified", () => {
     const away: Command = { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] };
     const finding = judged([away]);
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
@@ -95,14 +98,14 @@ describe('K7 without careful', () => {
     expect(found(three([away])).get('K7')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
-  it('is still asked for where every message arrives', () => {
+  it("still applies when no message is lost", () => {
     expect(judged([])).toMatchObject({ verdict: 'holds', assumed: true });
     expect(judged(ENDED)).toMatchObject({ verdict: 'holds', assumed: true });
   });
 });
 
-describe('K7 judged anew for some of the candidates', () => {
-  it('does not count a leader that was left out, and stands still since before', () => {
+describe("K7 re-evaluated for a subset of the candidates", () => {
+  it("ignores an excluded leader that was already paused", () => {
     const pause: Command = { atMs: 2500, do: 'pause', node: 'leader' };
     const run = new ObservedRun(
       assemble({ ...three([pause]), untilMs: 8000 }, algorithm),
@@ -122,8 +125,8 @@ describe('K7 judged anew for some of the candidates', () => {
   });
 });
 
-describe('each checker finds its mistake', () => {
-  it('K2 and K7: a server that keeps sessions for less than their TTL', () => {
+describe("bug detection", () => {
+  it("K2 and K7: detects a server that expires sessions before their TTL", () => {
     const hasty = changed('replica', (part) => ({
       ...part,
       timeouts: {
@@ -150,7 +153,7 @@ describe('each checker finds its mistake', () => {
     expect(findings.get('K7')).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
-  it('K3: a server without a lock-delay', () => {
+  it("K3: detects a server without a lock-delay", () => {
     const hasty = changed('replica', (part) => ({
       ...part,
       on: {
@@ -165,7 +168,7 @@ describe('each checker finds its mistake', () => {
     expect(found(three(ENDED)).get('K3')).toMatchObject({ breach: null });
   });
 
-  it('K5: a client that trusts a session as long as servers keep it', () => {
+  it("K5: detects a client that trusts its session as long as the servers keep it", () => {
     const trusting = changed('candidate', (part) => ({
       ...part,
       on: {
@@ -184,7 +187,7 @@ describe('each checker finds its mistake', () => {
     expect(found(three(away)).get('K5')).toMatchObject({ breach: null });
   });
 
-  it('K6: clients that never try again', () => {
+  it("K6: detects clients that never retry", () => {
     const once = changed('candidate', (part) => ({
       ...part,
       timeouts: {

@@ -1,4 +1,7 @@
-/** Claims of etcd's own sentences, held against leases, keys and messages; Raft's are Raft's. For tests only. */
+/**
+ * Test checks that verify etcd's captions against leases, keys and messages. Captions of the
+ * embedded Raft layer are verified with Raft.
+ */
 import type { ClientState, EtcdParams, Expiry, Key, StoreState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { Claim, Court } from '../../../../narration/testing/claim';
@@ -15,7 +18,7 @@ const client = ({ step }: Court): ClientState => step?.after as ClientState;
 const wasClient = ({ step }: Court): ClientState => step?.before as ClientState;
 const store = ({ step }: Court): StoreState => step?.after as unknown as StoreState;
 const wasStore = ({ step }: Court): StoreState => step?.before as unknown as StoreState;
-/** By the clock that whoever stepped goes by. */
+/** Returns the time on the clock that the stepping node uses. */
 const now = ({ step }: Court): number => {
   if (step === null) return 0;
   const { kind, clock } = step.world.node(step.node ?? '');
@@ -38,11 +41,14 @@ const tellsAll = (court: Court, rev: number): boolean =>
   store(court).observers.every((id) =>
     sentTo(court, 'Leader', (m) => m['rev'] === rev).includes(id),
   );
-/** It has no lease any more, and leads nothing. */
+/** Returns true if the node has dropped its lease, requests a new one, and knows no leader. */
 const endsLease = (court: Court, node: string): boolean =>
   acted(court, node) && asksForLease(court) && nodeIn(court.now, node).leader === null;
 
-/** The store knew its lease no more, or no answer has come for a whole lease. */
+/**
+ * Returns true if the store no longer knows the client's lease, or no reply arrived for a full
+ * lease duration.
+ */
 const hasEnded = (court: Court): boolean =>
   came(court)?.type === 'LeaseKeepAliveReply'
     ? field(court, 'ttl') === 0

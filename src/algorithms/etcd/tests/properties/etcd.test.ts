@@ -1,6 +1,6 @@
 /**
- * What must hold of etcd holds where nothing is wrong, each checker is seen to find its mistake, and Raft's
- * own find theirs on the part that the replicas embed.
+ * Checks that the etcd properties hold for the correct implementation and that the checkers detect
+ * injected bugs, including in the embedded Raft layer.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
@@ -34,13 +34,13 @@ function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scen
   };
 }
 
-/** What the run came to, by the id of the property. */
+/** Runs a scenario and returns the results by property ID. */
 function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
   const findings = runToEnd(scenario, played, propertiesOf).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
-/** etcd with another part in nodes of a kind. */
+/** Returns etcd with one protocol layer of a node kind changed. */
 function changed(kind: string, name: string, change: (part: Part) => Part): Algorithm {
   const node = algorithm.kinds[kind];
   const part = node?.parts[name];
@@ -49,15 +49,15 @@ function changed(kind: string, name: string, change: (part: Part) => Part): Algo
   return { ...algorithm, kinds: { ...algorithm.kinds, [kind]: { ...node, parts } } };
 }
 
-/** An example, with some switches set otherwise. */
+/** Returns a preset's scenario with optional parameter overrides. */
 function preset(id: string, params: Scenario['params'] = {}): Scenario {
   const example = examplesOf(algorithm).find((one) => one.id === id)
     ?.scenario as unknown as Scenario;
   return { ...example, params: { ...example.params, ...params }, untilMs: 13_000 };
 }
 
-describe('what it promises', () => {
-  it('holds over a hand-over of either leader, and what it assumes held', () => {
+describe("etcd properties", () => {
+  it("hold with their assumptions met across client and Raft failovers", () => {
     const both: readonly Command[] = [
       { atMs: 4000, do: 'act', node: 'leader', action: 'resign' },
       { atMs: 5000, do: 'crash', node: 'store-leader' },
@@ -72,7 +72,7 @@ describe('what it promises', () => {
     }
   });
 
-  it('K7: two that believe are a lesson, which says why', () => {
+  it("K7: reports split brain as an expected violation and names the cause", () => {
     for (const [id, why] of [
       ['pause', 'a node was paused or its disk stalled'],
       ['drift', 'the application on n2 did not watch session.Done()'],
@@ -85,20 +85,20 @@ describe('what it promises', () => {
     }
   });
 
-  it('K8: who leads on after its session is a lesson; with `careful` nobody does', () => {
+  it("K8: reports leading after the session ends as an expected violation, and holds with `careful`", () => {
     expect(found(preset('pause')).get('K8')).toMatchObject({ verdict: 'lesson', assumed: false });
     const careful = found(preset('pause', { careful: true })).get('K8');
     expect(careful).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
-  it('K5: who leads without a key is a lesson; with `checkKey` nobody does', () => {
+  it("K5: reports leading without a key as an expected violation, and holds with `checkKey`", () => {
     expect(found(preset('drift')).get('K5')).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(found(preset('own-key')).get('K5')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 });
 
-describe('a mistake is found', () => {
-  it('K5: who waited does not look at its own key', () => {
+describe("bug detection", () => {
+  it("K5: detects a candidate that does not check its own key", () => {
     const trusting = changed('candidate', 'client', (part) => ({
       ...part,
       on: {
@@ -109,7 +109,7 @@ describe('a mistake is found', () => {
     expect(found(preset('own-key'), trusting).get('K5')).toMatchObject({ verdict: 'bug' });
   });
 
-  it('raft:R6: a replica that forgets its vote breaks Raft’s own claim', () => {
+  it("raft:R6: detects a server that forgets its vote", () => {
     const masked = (ctx: Context): Context =>
       Object.create(ctx, { persist: { value: () => undefined } }) as Context;
     const forgetful = changed('replica', 'raft', (part) => ({

@@ -1,4 +1,7 @@
-/** Claims of the Kubernetes election's sentences, held against record, versions and messages. For tests only. */
+/**
+ * Test checks that verify the Kubernetes election's captions against the Lease object, resource
+ * versions and messages.
+ */
 import type { CandidateState, KubernetesParams, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { Claim, Court } from '../../../../narration/testing/claim';
@@ -19,15 +22,18 @@ const now = ({ step }: Court): number => step?.world.node(step.node ?? '').clock
 const acted = ({ step }: Court, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
 const field = (court: Court, name: string): unknown => came(court)?.[name];
-/** The node of a process. */
+/** Extracts the node ID from a lease holder's process identity. */
 const nodeOf = (holder: unknown): string => String(holder ?? '').replace(/_.*/, '');
 const takes = (court: Court): boolean =>
   sentTo(court, 'Update', (m) => m['holder'] === after(court).identity).length === 1;
 
-/** A span as it is written: to a tenth of a second, or to a millisecond. */
+/** Matches a duration as captions write it: in seconds to one decimal, or in milliseconds. */
 const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
 
-/** So long it leads on by what it has just been told: counted from when it asked. */
+/**
+ * Returns true if the stated duration is the time left until the leader's deadline, which is
+ * counted from when it sent its request.
+ */
 function isLeft(court: Court, span: string, unit: string): boolean {
   const { deadline } = after(court);
   const { retryUs, deadlineUs } = params(court);

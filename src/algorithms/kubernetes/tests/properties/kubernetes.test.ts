@@ -1,4 +1,7 @@
-/** What must hold of the Kubernetes election holds where nothing is wrong, and each checker finds its mistake. */
+/**
+ * Tests that the Kubernetes properties hold for the correct algorithm, and that each checker
+ * detects an injected bug.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { CandidateState, ServerState } from '../../protocol/types';
@@ -25,13 +28,13 @@ function three(commands: readonly Command[], more: Partial<Scenario> = {}): Scen
   };
 }
 
-/** What the run came to, by the id of the property. */
+/** Runs a scenario and returns the results by property ID. */
 function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
   const findings = runToEnd(scenario, played, propertiesOf).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
-/** The algorithm with another part for its candidates, or for the API server. */
+/** Returns the algorithm with a modified protocol layer for the candidates or the API server. */
 function changed(kind: 'candidate' | 'replica', change: (part: Part) => Part): Algorithm {
   const of = algorithm.kinds[kind];
   const name = of?.order[0] ?? '';
@@ -47,8 +50,8 @@ const AWAY: readonly Command[] = [
   { atMs: 6000, do: 'heal' },
 ];
 
-describe('what it promises', () => {
-  it('holds in a quiet run, over a crash and over a cut, and what it assumes held', () => {
+describe("Kubernetes properties", () => {
+  it("hold with their assumptions met in a fault-free run, after a crash and after a partition", () => {
     for (const commands of [[], LOST, AWAY]) {
       const findings = found(three(commands));
       for (const id of IDS) {
@@ -57,7 +60,7 @@ describe('what it promises', () => {
     }
   });
 
-  it('K7: two leaders are a lesson after a long pause, and with a clock that is too slow', () => {
+  it("K7: reports two leaders as an expected violation after a long pause or with a slow clock", () => {
     const pause: Command = { atMs: 2000, do: 'pause', node: 'leader', forMs: 6000 };
     const slow: Command = { atMs: 1000, do: 'clock', node: 'leader', ppm: -500_000 };
     for (const commands of [[pause], [slow, ...AWAY]]) {
@@ -66,14 +69,14 @@ describe('what it promises', () => {
     }
   });
 
-  it('K7: names the settings where they let two lead, and not the clocks', () => {
+  it("K7: blames the settings rather than the clocks when the settings allow two leaders", () => {
     const params = { leaseDurationMs: 2000, renewDeadlineMs: 4000, retryPeriodMs: 200 };
     const finding = found(three(AWAY, { params })).get('K7');
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(finding?.why).toMatch(/both believe they are the leader.* these settings let/);
   });
 
-  it('K7: a lease between the deadline and the deadline plus a retry period is no bug', () => {
+  it("K7: reports an expected violation if the lease is between the deadline and the deadline plus a retry period", () => {
     const params = { leaseDurationMs: 3000, renewDeadlineMs: 2900, retryPeriodMs: 2000 };
     const cut: Command = { atMs: 100, do: 'partition', groups: [['leader'], ['rest']] };
     const look: Command = { atMs: 200, do: 'timeout', node: ['n1', 'n3'] };
@@ -82,14 +85,14 @@ describe('what it promises', () => {
     expect(findings.get('K7')).toMatchObject({ verdict: 'lesson', assumed: false });
   });
 
-  it('K6: nobody leads without the API server, and nobody may ask for more', () => {
+  it("K6: does not require a leader while the API server is down", () => {
     const findings = found(three([{ atMs: 2000, do: 'crash', node: 's1' }], { untilMs: 60_000 }));
     expect(findings.get('K6')).toMatchObject({ verdict: 'holds', assumed: false });
   });
 });
 
-describe('each checker finds its mistake', () => {
-  it('K1: a server that writes whatever it is sent', () => {
+describe("detection of injected bugs", () => {
+  it("K1: detects an API server that ignores resourceVersion", () => {
     const blind = changed('replica', (part) => ({
       ...part,
       on: {
@@ -109,7 +112,7 @@ describe('each checker finds its mistake', () => {
     expect(found(scenario).get('K1')).toMatchObject({ breach: null });
   });
 
-  it('K2 and K7: a candidate that waits for a third of the lease', () => {
+  it("K2 and K7: detect a candidate that takes over before the lease expires", () => {
     const hasty = changed('candidate', (part) => ({
       ...part,
       on: {
@@ -126,7 +129,7 @@ describe('each checker finds its mistake', () => {
     expect(findings.get('K7')).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
-  it('K4: a record that is taken over under the old count', () => {
+  it("K4: detects a takeover that does not increment the transition count", () => {
     const same = changed('candidate', (part) => ({
       ...part,
       on: {
@@ -140,7 +143,7 @@ describe('each checker finds its mistake', () => {
     expect(found(three(LOST), same).get('K4')).toMatchObject({ verdict: 'bug' });
   });
 
-  it('K5 and K7: a leader that never looks at its deadline', () => {
+  it("K5 and K7: detect a leader that ignores its renew deadline", () => {
     const endless = changed('candidate', (part) => ({
       ...part,
       on: {
@@ -157,7 +160,7 @@ describe('each checker finds its mistake', () => {
     expect(findings.get('K7')).toMatchObject({ verdict: 'bug' });
   });
 
-  it('K6: candidates that look once only', () => {
+  it("K6: detects candidates that poll only once", () => {
     const once = changed('candidate', (part) => ({
       ...part,
       timeouts: {

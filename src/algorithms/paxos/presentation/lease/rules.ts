@@ -1,6 +1,7 @@
 /**
- * The rules of PaxosLease by ID: pseudocode, conditions and sentences. The handlers decide them.
- * `i` is the node itself, T the lease duration, and M the wait of a restarted acceptor.
+ * The PaxosLease rules by ID, with pseudocode, conditions and captions. The handlers decide which
+ * rule applies. `i` is the node itself, T is the lease duration, and M is an acceptor's wait after
+ * a restart.
  */
 import type { Json, Step, Values } from '../../../../engine/protocol';
 import { shown } from '../../../../sdk/conditions';
@@ -66,7 +67,7 @@ const tellIfRoundStarts = ({ step }: LeaseStep): Values => ({
   startsRound: appliesRule(step, 'LPR1'),
 });
 
-/** Why a ProposeReply is not counted. */
+/** Returns the reason a ProposeReply is not counted. */
 function classifyIgnoredReply({ step, before, message }: LeaseStep): string {
   if (message['b'] !== before.ballot) return 'stale';
   if (before.phase !== 'propose') return before.held === null ? 'stale' : 'surplus';

@@ -1,4 +1,4 @@
-/** Titles of the examples of PaxosLease and what to watch in them. */
+/** Titles and descriptions of the PaxosLease scenarios. */
 export const leasePresetTexts: { readonly [key: string]: string } = {
   'preset.lease-typical.title': 'Leaseholder crash',
   'preset.lease-typical.watch':

@@ -1,4 +1,4 @@
-/** The English texts of PaxosLease. The sentences of its rules are in `rules.ts`. */
+/** English UI text for PaxosLease. Rule captions are defined with the rules. */
 import { textsOf } from '../../../../sdk/ruleTable';
 import { leaseTable } from './rules';
 import { sharedTexts } from '../single/texts';
@@ -33,7 +33,6 @@ const words = {
   'until.retry': 'time until the next lease request',
 };
 
-/** Why a role changed. */
 const why = {
   'why.started': 'it started',
   'why.returned': 'it restarted and lost its state',
@@ -97,7 +96,6 @@ const about = {
     'The rules for extending a lease, discarding late replies and sending hints come from Keyspace. Messages indicate whether they extend a lease, but only the visualization uses this flag.',
 };
 
-/** The English texts of PaxosLease by key. */
 export const en: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has granted it the lease.',
   ...sharedTexts,

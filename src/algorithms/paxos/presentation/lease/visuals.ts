@@ -1,6 +1,6 @@
 /**
- * How PaxosLease looks: who is open to a proposer and who has accepted, the lease as its holder and as the
- * acceptors count it, the silence after a restart. Data and pure functions of a state.
+ * Presentation of PaxosLease: replies to a proposer, the lease time left on the holder and on the
+ * acceptors, and the restart wait. Contains only data and pure functions.
  */
 import type {
   AnyMessage,
@@ -63,7 +63,7 @@ const LEARN: MessageFace = {
   colour: 'lead',
 };
 
-/** The ballot as short as it can be told: run counter and place of the proposer. */
+/** Formats a ballot as its run counter and proposer position, such as `3.2`. */
 function short(ballot: unknown): string {
   return `${runOf(Number(ballot))}.${placeOf(Number(ballot))}`;
 }
@@ -85,7 +85,10 @@ const messages: Face['messages'] = {
   Learn: withBallot(LEARN),
 };
 
-/** What keeps an acceptor from giving the lease to anybody else, and until when in true time. */
+/**
+ * Finds the timer that stops an acceptor from granting the lease to any node but `owner`. `dueUs`
+ * is in simulation time.
+ */
 function shield(
   world: WorldView,
   id: NodeId,
@@ -99,23 +102,30 @@ function shield(
   return found === undefined ? null : { until: { timer: found.name, of: id }, dueUs: found.dueUs };
 }
 
-/** Until when so many acceptors keep the lease for its holder that nobody else can find a majority open. */
+/**
+ * Returns the timer after which another proposer could find the lease free on a majority of
+ * acceptors.
+ */
 function protectedUntil(world: WorldView, owner: NodeId): Until | null {
   const all = world.candidates;
   const shields = all
     .flatMap((id) => shield(world, id, owner) ?? [])
     .sort((a, b) => b.dueUs - a.dueUs);
-  // Nodes that are down answer nobody.
+  // Crashed acceptors cannot reply to a competing proposer either.
   const down = all.filter((id) => !world.node(id).up).length;
   const needed = all.length - majority(all.length) + 1 - down;
   return (needed < 1 ? shields[0] : shields[needed - 1])?.until ?? null;
 }
 
-/** While nobody leads: so many acceptors keep the lease for one that is gone that nobody else finds a majority. */
+/**
+ * While there is no leader, finds a former holder's lease that enough acceptors still honor to
+ * block every other proposer.
+ */
 function heldBy(world: WorldView): Held | null {
   for (const of of world.candidates) {
     const { up, state } = world.node(of);
-    // It asks for the lease, and has been given some of it.
+    // Skip a proposer that is still acquiring the lease: its grants are not left over from an old
+    // lease.
     if (up && (state as LeaseState).phase !== 'none') continue;
     const until = protectedUntil(world, of);
     if (until === null || !('timer' in until) || until.timer !== 'accepted') continue;
@@ -154,7 +164,8 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
   if (s.phase === 'propose') return [answers(world, s.accepts, s.against, 'lease.accepts')];
   if (s.silent) return [{ kind: 'window', timer: 'silence', label: 'lease.silence' }];
   const { accepted } = s;
-  // What is left of the lease of one that has gone: until then nobody else can have it.
+  // Show the time left only for a former holder's lease, which blocks other proposers until it
+  // expires.
   if (accepted === null || holdsLease(world, accepted.owner)) return [];
   return [{ kind: 'arc', until: { timer: 'accepted', of: node }, wholeUs, label: 'lease.left' }];
 }
@@ -163,7 +174,9 @@ function one(name: string, value: Json, durable = false, help = name) {
   return { name, value, durable, help: `var.${help}` };
 }
 
-/** Ballots without the list of nodes: by run counter and place. */
+/**
+ * The node list is not available here, so ballots show the proposer's position instead of its ID.
+ */
 function variables(state: PartState): ReturnType<Face['variables']> {
   const s = state as LeaseState;
   const ballot = (b: number | undefined): Json => (b === undefined || b === 0 ? null : short(b));

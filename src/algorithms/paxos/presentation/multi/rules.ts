@@ -1,6 +1,6 @@
 /**
- * The rules of Multi-Paxos by ID: pseudocode, conditions and sentences. The handlers decide them.
- * `i` is the node itself: proposer, acceptor and learner in one.
+ * The Multi-Paxos rules by ID, with pseudocode, conditions and captions. The handlers decide which
+ * rule applies. `i` is the node itself, which is proposer, acceptor and learner.
  */
 import type { Json, Step, Values } from '../../../../engine/protocol';
 import { shown } from '../../../../sdk/conditions';

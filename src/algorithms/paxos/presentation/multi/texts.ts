@@ -1,4 +1,4 @@
-/** The English texts of Multi-Paxos. The sentences of its rules are in `rules.ts`. */
+/** English UI text for Multi-Paxos. Rule captions are defined with the rules. */
 import { textsOf } from '../../../../sdk/ruleTable';
 import { multiTable } from './rules';
 import { sharedTexts } from '../single/texts';
@@ -13,7 +13,6 @@ const words = {
   'word.heard': 'Got it',
 };
 
-/** Why a role changed. */
 const why = {
   'why.start': 'it started',
   'why.restart': 'it restarted',
@@ -41,7 +40,7 @@ const panel = {
   'var.beyond': 'Chosen slots that come after a gap in the ledger.',
 };
 
-/** What it assumes, and where it differs from its source; the README says more. */
+/** Assumptions and deviations from the paper. The README has the details. */
 const about = {
   'about.assumes.1':
     'Safety requires only that data written to disk is never lost. Messages may be lost, duplicated or delayed, and nodes may crash and restart.',
@@ -55,7 +54,6 @@ const about = {
     'With each heartbeat, the leader resends proposals that have not been chosen yet. It also resends chosen values to followers that missed them.',
 };
 
-/** The English texts of Multi-Paxos by key. */
 export const en: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has promised its ballot.',
   ...sharedTexts,

@@ -1,6 +1,6 @@
 /**
- * How Multi-Paxos looks: the ring of promises, the stack of slots with its gaps, the ballot that leads.
- * Data and pure functions of a state; nothing is drawn here.
+ * Presentation of Multi-Paxos: the ring of promises, the log slots and their gaps, and the current
+ * ballot. Contains only data and pure functions.
  */
 import type {
   Face,
@@ -18,7 +18,6 @@ import { getCommonValues } from '../sentenceValues';
 import { multiTable } from './rules';
 import { en } from './texts';
 
-/** So many cells of a log are shown. */
 const CELLS = 6;
 
 const HEARTBEAT: MessageFace = {
@@ -48,7 +47,7 @@ const messages: Face['messages'] = {
   HeartbeatReply: ({ b }) => ({ ...HEARD, carries: Number(b) }),
 };
 
-/** The last slots: the ballot in which each was accepted or chosen; null where there is nothing yet. */
+/** Shows the ballot in which each recent slot was accepted or chosen. An empty slot is null. */
 function cells({ stable }: MultiState): Ornament | null {
   const { accepted, ledger } = stable;
   const last = Math.max(accepted.length, ledger.length);
@@ -80,7 +79,7 @@ function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-/** The last slots in words: `3: put x 1 (ballot 7)`. */
+/** Formats each recent slot as `<slot>: <command> (ballot <b>)`. */
 function told({ length, chunks }: MultiState['stable']['accepted']): readonly string[] {
   const list = { length, chunks };
   const first = Math.max(1, length - CELLS + 1);

@@ -1,6 +1,7 @@
 /**
- * The rules of single-decree Paxos by ID: pseudocode, conditions and sentences. The handlers decide them.
- * `i` is the node itself: proposer, acceptor and learner in one. A value is a node ID.
+ * The single-decree Paxos rules by ID, with pseudocode, conditions and captions. The handlers
+ * decide which rule applies. `i` is the node itself, which is proposer, acceptor and learner. A
+ * value is a node ID.
  */
 import { waitsForDisk } from '../../../../sdk/conditions';
 import { pseudocodeOf } from '../../../../sdk/ruleTable';

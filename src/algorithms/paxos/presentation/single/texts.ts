@@ -1,8 +1,8 @@
-/** The English texts of single-decree Paxos. The sentences of its rules are in `rules.ts`. */
+/** English UI text for single-decree Paxos. Rule captions are defined with the rules. */
 import { textsOf } from '../../../../sdk/ruleTable';
 import { singleTable } from './rules';
 
-/** Words that all variants with ballots share. */
+/** UI text shared by all Paxos variants. */
 export const sharedTexts: { readonly [key: string]: string } = {
   'variant.single': 'Single-decree',
   'variant.multi': 'Multi-Paxos',
@@ -48,7 +48,7 @@ const words = {
   'paxos.accepted': 'accepted value',
 };
 
-/** Why a role changed. */
+/** Reasons for a role change or for having no leader. */
 const why = {
   'awaits.few':
     'There is no leader. A quorum requires {{needed}} nodes, but the cluster has only {{up}} of {{total}} running.',
@@ -94,7 +94,7 @@ const panel = {
     'The chosen value, if this node has learned it. It is not stored on disk because it can be learned again.',
 };
 
-/** What it assumes, and where it differs from its source; the README says more. */
+/** Assumptions and deviations from the paper. The README has the details. */
 const about = {
   'about.assumes.1':
     'Safety requires only that data written to disk is never lost. Messages may be lost, duplicated or delayed, and nodes may crash and restart.',
@@ -106,7 +106,6 @@ const about = {
     'Every node is an acceptor and a learner. Parameters control which nodes propose and when they retry, which the paper leaves unspecified.',
 };
 
-/** The English texts of single-decree Paxos by key. */
 export const en: { readonly [key: string]: string } = {
   'mark.leader': 'leader (accepted by a majority)',
   toWin: 'A node becomes the leader once a majority has accepted it.',

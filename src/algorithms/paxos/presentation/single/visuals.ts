@@ -1,6 +1,6 @@
 /**
- * How single-decree Paxos looks: the ring of promises, then of acceptances, the ballot a message
- * carries, and whom each acceptor has accepted. Data and pure functions of a state; nothing is drawn here.
+ * Presentation of single-decree Paxos: rings of promises and acceptances, the ballot on each
+ * message, and each acceptor's accepted value. Contains only data and pure functions.
  */
 import type {
   AnyMessage,
@@ -31,12 +31,11 @@ const LOOKS: { readonly [type: string]: MessageFace } = {
   Chosen: { word: 'word.chosen', initial: 'C', shape: 'announce', colour: 'lead' },
 };
 
-/** The look of a message by its kind. */
 function looks(kind: string): MessageFace {
   return LOOKS[kind] ?? { word: kind, initial: kind, shape: 'answer', colour: 'quiet' };
 }
 
-/** Every message shows its ballot. */
+/** Returns a function that styles a message of this kind and labels it with its ballot. */
 export const withBallot =
   (kind: string) =>
   ({ b }: AnyMessage): MessageFace => ({ ...looks(kind), carries: Number(b) });
@@ -50,7 +49,7 @@ const messages: Face['messages'] = {
   Chosen: withBallot('Chosen'),
 };
 
-/** A ring of answers to a proposer: a segment for each acceptor, in its position. */
+/** Creates the ring of replies around a proposer, with one segment per acceptor. */
 export function answers(
   all: readonly NodeId[],
   yes: readonly NodeId[],
@@ -116,7 +115,10 @@ function variables(state: PartState): ReturnType<Face['variables']> {
   ];
 }
 
-/** Accepted is not chosen: a majority must have accepted in the same ballot, and whoever it chose must hear so. */
+/**
+ * An accepted value is not yet a leader: a majority must accept it in the same ballot, and the
+ * chosen node must learn the result.
+ */
 function awaits({ candidates, node }: WorldView): Awaited | null {
   const seen = candidates.map((id) => ({ id, is: node(id).state as SingleState }));
   const asking = seen.filter(({ id, is }) => node(id).up && is.phase !== 'idle');
@@ -137,7 +139,9 @@ function awaits({ candidates, node }: WorldView): Awaited | null {
   return { key: 'awaits.accepted', values };
 }
 
-/** What is chosen stays chosen: nobody asks again, also where a cut has come between. */
+/**
+ * The decision is final, so nodes that are partitioned from the leader do not start another ballot.
+ */
 function stranded({ candidates, node, linked }: WorldView, leader: NodeId): Stranded | null {
   const live = candidates.filter((id) => node(id).up);
   const away = live.filter((id) => id !== leader && !(linked(id, leader) && linked(leader, id)));

@@ -1,6 +1,6 @@
 /**
- * PL3 to PL7: what every node keeps whatever happens around it. Looked at step by step, against timers,
- * states and messages and not against the rules it says it applied.
+ * Properties PL3 to PL7: invariants that each PaxosLease node keeps under any fault. Each step is
+ * checked against timers, states and messages, not against the rules that the node reports.
  */
 import type { NodeId, Step, Micros } from '../../../../engine/protocol';
 import { breach, history, remembering, stateless } from '../../../../properties/history';
@@ -19,7 +19,10 @@ import {
 import type { Stepped } from './view';
 import { majorityOf } from '../../../../properties/steps';
 
-/** Before the first Propose leaves, the own timer has been started, for as long as is proposed. */
+/**
+ * The proposer must start its lease timer, for the proposed duration, before it sends the first
+ * Propose.
+ */
 function proposesEarly(step: Step, { node }: Stepped): Breach | null {
   let startedUs: Micros = 0;
   for (const effect of step.effects) {
@@ -31,7 +34,10 @@ function proposesEarly(step: Step, { node }: Stepped): Breach | null {
   return null;
 }
 
-/** Whoever holds the lease after its step has its timer running, or is about to be told that it ended. */
+/**
+ * A node may acquire the lease only while its lease timer is running, and must give it up when the
+ * timer fires.
+ */
 function outlives(step: Step, { node, before, after }: Stepped): Breach | null {
   if (after.held === null) return null;
   const { event, world } = step;
@@ -69,7 +75,7 @@ export const silentAfterRestart: Property = ofLease({
   assumes: '',
   source: 'PaxosLease, section 3: acceptors wait M before they rejoin',
   start: () => {
-    /** Until when each is silent, on its own clock. */
+    /** The end of each node's restart wait, on its local clock. */
     const until = history<NodeId, Micros>();
     return remembering([until], {
       see: (step) => {
@@ -93,7 +99,10 @@ export const silentAfterRestart: Property = ofLease({
   },
 });
 
-/** Promises only rise, answers fit them, and what is accepted goes in no other way than the paper's. */
+/**
+ * The promised ballot never decreases, replies respect it, and an accepted proposal is dropped only
+ * when it is replaced, released or expired.
+ */
 function breaksPromise(step: Step, { node, before, after }: Stepped): Breach | null {
   if (step.event.kind === 'restart') return null;
   if (after.promised < before.promised) {
@@ -115,7 +124,7 @@ function breaksPromise(step: Step, { node, before, after }: Stepped): Breach | n
   return breach(step, `${node} discards an accepted proposal before it expires`, [node]);
 }
 
-/** What is accepted is kept for as long as was proposed. */
+/** An acceptor must keep an accepted proposal for at least the proposed duration. */
 function keepsShort(step: Step, { node }: Stepped): Breach | null {
   const proposal = handled(step, 'Propose');
   if (proposal === null || sent(step, 'ProposeReply') === null) return null;
@@ -149,7 +158,7 @@ export const oneProposal: Property = ofLease({
   unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
   source: 'PaxosLease, section 2: ballot numbers are globally unique',
   start: (run) => {
-    /** The highest ballot of each proposer and restart counter, by type of message. */
+    /** The highest ballot sent, keyed by message type, proposer and restart counter. */
     const highest = history<string, number>();
     return remembering([highest], {
       see: (step) => {
@@ -182,7 +191,10 @@ export const majorities: Property = ofLease({
   source: 'PaxosLease, section 3, steps 3 and 5; section 6',
   start: (run) => {
     const needed = majorityOf(run.candidates);
-    /** Who answered in favour, by type and ballot; of each node only its latest ballot matters. */
+    /**
+     * Acceptors that replied positively, keyed by message type and ballot. Only each proposer's
+     * latest ballot is kept.
+     */
     const favour = history<string, readonly NodeId[]>();
     const current = history<NodeId, number>();
     const count = (type: string, b: number): number => favour.get(`${type} ${b}`)?.length ?? 0;
@@ -222,7 +234,7 @@ export const majorities: Property = ofLease({
       },
     });
 
-    /** A new round: the counts of the last one are not needed any more. */
+    /** Discards the replies to a proposer's previous round when it starts a new one. */
     function begin(step: Step, node: NodeId): void {
       const b = sent(step, 'Prepare')?.['b'];
       if (typeof b !== 'number') return;

@@ -1,6 +1,6 @@
 /**
- * PL1 and PL2: never two holders. First by their own timers, which is what the lease promises; then by what
- * they believe, which a pause can keep alive for longer.
+ * Properties PL1 and PL2: there are never two leaseholders. PL1 uses the holders' own timers, which
+ * is what the lease guarantees. PL2 uses their beliefs, which can outlast the lease during a pause.
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, NodeId } from '../../../../engine/protocol';
@@ -21,7 +21,7 @@ export const oneLease: Property = ofLease({
       see: (step, facts): Breach | null => {
         around.see(step, facts);
         const seen = stepped(step);
-        // Two begin to overlap when one of them comes to hold it.
+        // Two leases can start to overlap only in a step that changes a node's lease.
         if (seen === null || seen.after.held === seen.before.held) return null;
         const mine = ownTimer(step.world, seen.node);
         if (mine === null) return null;
@@ -39,7 +39,7 @@ export const oneLease: Property = ofLease({
   },
 });
 
-/** Who believes that it holds the lease, after these facts. */
+/** Returns the nodes that believe they hold the lease after these facts. */
 function believersAfter(now: readonly NodeId[], facts: readonly Fact[]): readonly NodeId[] {
   let found = now;
   for (const fact of facts) {

@@ -1,4 +1,7 @@
-/** PL8: an undisturbed proposer has the lease after two round trips. */
+/**
+ * Liveness property PL8: without faults or competition, a proposer acquires the lease within two
+ * round trips.
+ */
 import type { LeaseParams, LeaseState } from '../../protocol/types';
 import type { NodeId, Micros } from '../../../../engine/protocol';
 import { cell, remembering } from '../../../../properties/history';

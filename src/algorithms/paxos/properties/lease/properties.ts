@@ -1,6 +1,6 @@
 /**
- * What must hold of PaxosLease. The checkers know its states and messages and nothing of its handlers; runs
- * of the other forms of Paxos are not asked.
+ * The properties of PaxosLease. The checkers read only states and messages, and do not run for the
+ * other Paxos variants.
  */
 import type { Property } from '../../../../properties/types';
 import {

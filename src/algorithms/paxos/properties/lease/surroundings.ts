@@ -1,6 +1,6 @@
 /**
- * What PaxosLease assumes of the world, and whether it held: clocks that run alike, timers that ring when
- * they are due, restarted acceptors that are silent for long enough. Read from what happened.
+ * Tracks whether a run meets the assumptions of PaxosLease: clocks run at the same rate, timers do
+ * not fire early, and restarted acceptors wait long enough.
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, Step } from '../../../../engine/protocol';
@@ -15,17 +15,17 @@ export const ASSUMES =
 export interface Surroundings {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): void;
-  /** Why the lease was not safe in this run; empty if it was. */
+  /** Describes the assumption that this run broke, or returns an empty string if all held. */
   unsafe(ledger: Ledger): string;
 }
 
-/** Timers that an acceptor must not be made to end early. */
+/** Acceptor timers that are unsafe to fire early. */
 const ACCEPTORS: readonly string[] = ['accepted', 'silence'];
 
 export function surroundings(given: LeaseParams): Surroundings {
   const hastened = cell('');
   const returned = cell(false);
-  /** The longest that they were in this run: both may be changed while it goes on. */
+  /** The largest lease duration and retry timeout so far. Both can change during a run. */
   const leaseUs = cell(given.leaseUs);
   const retryUs = cell(given.retryUsMax);
   return {
@@ -44,7 +44,8 @@ export function surroundings(given: LeaseParams): Surroundings {
     unsafe: (ledger) => {
       if (hastened.now !== '') return hastened.now;
       if (ledger.wiped > 0) return 'a disk was wiped';
-      // The holder counts T by its own clock, and so does each acceptor: T / slowest <= T / fastest.
+      // The holder and each acceptor measure T on their own clocks, so safety needs T / slowest <=
+      // T / fastest.
       if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
       if (!returned.now) return '';
       const { restartWaitUs } = given;

@@ -1,4 +1,7 @@
-/** Reading a step of PaxosLease as a checker needs it: plain states, messages and timers, no handlers. */
+/**
+ * Reads the states, messages and timers of a PaxosLease step for the property checkers, without
+ * using the handlers.
+ */
 import type { LeaseParams, LeaseState } from '../../protocol/types';
 import type {
   AnyMessage,
@@ -13,23 +16,23 @@ import { readStep } from '../../../../properties/steps';
 import type { Stepped as SteppedNode } from '../../../../properties/steps';
 import { checkOnlyIf } from '../../../../properties/inactive';
 
-/** A node that has just made a step. */
+/** A node's state before and after a step. */
 export type Stepped = SteppedNode<LeaseState>;
 
-/** The node that stepped, or null if none did. */
+/** Returns null if no node took part in the step. */
 export const stepped = readStep<LeaseState>;
 
 export function paramsOf(step: Step): LeaseParams {
   return step.params as LeaseParams;
 }
 
-/** The message of the step if it handled one of this type. */
+/** Returns the message that the step handled if it has this type, and null otherwise. */
 export function handled(step: Step, type: string): AnyMessage | null {
   const { event, message, node } = step;
   return event.kind !== 'drop' && node !== null && message?.type === type ? message : null;
 }
 
-/** The first message of this type that the step sent; a broadcast is one message. */
+/** Returns the first message of this type that the step sent. A broadcast counts as one message. */
 export function sent(step: Step, type: string): AnyMessage | null {
   for (const effect of step.effects) {
     if (effect.do === 'send' && effect.message.type === type) return effect.message;
@@ -37,17 +40,22 @@ export function sent(step: Step, type: string): AnyMessage | null {
   return null;
 }
 
-/** Whose ballot it is, as a place in the list from 1. How ballots are packed is part of what is sent. */
+/**
+ * Returns the 1-based position of the ballot's proposer in the node list. The ballot encoding is
+ * part of the message format.
+ */
 export function placeOf(ballot: number): number {
   return ballot % 64;
 }
 
-/** The restart counter in a ballot. */
 export function restartsOf(ballot: number): number {
   return Math.floor(ballot / 64) % 10_000;
 }
 
-/** The own timer for which a node holds the lease, while it runs; null: it holds none, or it has ended. */
+/**
+ * Returns the timer of the lease that a node holds, or null if it holds none or the timer has
+ * expired.
+ */
 export function ownTimer(world: WorldView, id: NodeId): TimerView | null {
   const node = world.node(id);
   const held = node.up ? ((node.state as LeaseState | null)?.held ?? null) : null;
@@ -60,7 +68,7 @@ export function ms(us: Micros): number {
   return us / 1000;
 }
 
-/** A property of this form only: in runs of the others it is not asked. */
+/** Wraps a property so that it is checked only in PaxosLease runs. */
 export function ofLease(property: Property): Property {
   return checkOnlyIf((run) => (run.params as LeaseParams).variant === 'lease', property);
 }

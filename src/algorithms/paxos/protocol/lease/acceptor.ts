@@ -1,7 +1,7 @@
 /**
- * The acceptor and the learner of PaxosLease. The acceptor keeps a promise and one proposal, the proposal
- * for T only, and neither of them on disk: after a restart it is silent for M instead, until whatever it had
- * accepted has ended. PaxosLease, sections 3 and 7.
+ * The PaxosLease acceptor and learner (PaxosLease, sections 3 and 7). An acceptor keeps its promise
+ * and, for the lease duration T, one proposal. Neither is on disk, so a restarted acceptor waits
+ * for M, until anything it accepted has expired.
  */
 import { attemptOf, runOf } from './ballot';
 import { begin, leastUs, listProposers } from './proposer';
@@ -15,7 +15,10 @@ import type {
   LeaseState,
 } from './types';
 
-/** Whoever uses a ballot next goes above all it has heard of, silent or not. */
+/**
+ * Ensures that this node's next ballot exceeds every ballot it has seen, even during the restart
+ * wait.
+ */
 function hear(s: LeaseState, ballot: number): void {
   s.run = Math.max(s.run, runOf(ballot));
 }
@@ -54,7 +57,7 @@ export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageConte
   ctx.reply({ type: 'ProposeReply', b, extends: m.extends });
 }
 
-/** LAC4: the proposal is over; the promise is kept. */
+/** LAC4: drops the expired proposal but keeps the promise. */
 export function onAcceptedEnd(s: LeaseState, ctx: LeaseContext): void {
   if (ctx.when('LAC4', s.accepted !== null, { owner: s.accepted?.owner ?? null }))
     s.accepted = null;
@@ -80,7 +83,10 @@ export function onRelease(s: LeaseState, { b }: LeaseRelease, ctx: LeaseMessageC
   forget(s, 'released', ctx);
 }
 
-/** Hears that another holds the lease. A hint: it decides only when to try. */
+/**
+ * Records that another node holds the lease. This is only a hint, which affects when this node next
+ * tries to acquire it.
+ */
 export function onLearn(s: LeaseState, m: LeaseLearn, ctx: LeaseMessageContext): void {
   hear(s, m.b);
   const hintUs = m.forUs - leastUs(ctx.params.leaseUs);
@@ -104,7 +110,7 @@ export function onHintEnd(s: LeaseState, ctx: LeaseContext): void {
   forget(s, 'hintEnded', ctx);
 }
 
-/** Knows nobody who holds the lease; one that wants it tries at once. */
+/** Forgets the known leaseholder. A proposer immediately starts a new round. */
 function forget(s: LeaseState, why: string, ctx: LeaseContext): void {
   s.hint = null;
   ctx.believes(null, null);

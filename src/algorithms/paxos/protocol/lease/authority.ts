@@ -1,13 +1,14 @@
 /**
- * Who could still make an operation take effect: who holds the lease, by its own timer and by its own clock.
- * If there are two, nothing in PaxosLease tells their operations apart; shown is the one with the higher
- * ballot. Nothing here is known to any node.
+ * Determines which node holds the lease according to its own timer and clock, a global view that no
+ * node has. PaxosLease cannot fence two holders, so the one with the higher ballot is shown.
  */
 import type { NodeId, WorldView } from '../../../../engine/protocol';
 import { attemptOf } from './ballot';
 import type { LeaseState } from './types';
 
-/** True if this node holds the lease now: paused or not, its own timer has not run out. */
+/**
+ * True if the node holds the lease and its lease timer has not expired, even if the node is paused.
+ */
 export function holdsLease(world: WorldView, id: NodeId): boolean {
   const node = world.node(id);
   if (!node.up) return false;
@@ -18,7 +19,10 @@ export function holdsLease(world: WorldView, id: NodeId): boolean {
   );
 }
 
-/** The holder of the lease; of several, the one that acquired it by the highest ballot. */
+/**
+ * Returns the leaseholder. If there are several, returns the one that acquired the lease with the
+ * highest ballot.
+ */
 export function authority(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {

@@ -1,10 +1,10 @@
 /**
- * Ballots of PaxosLease: run counter, restart counter, proposer, the first counting most, packed into one
- * integer that compares as they do. Nothing here decides when a ballot is used.
+ * Encodes PaxosLease ballots. The run counter (most significant), restart counter and proposer are
+ * packed into one integer that preserves their order.
  */
 import type { NodeId } from '../../../../engine/protocol';
 
-/** More restarts of one node than a run can hold, and more places than there can be nodes. */
+/** The radixes exceed the possible number of restarts per node and the maximum cluster size. */
 const RESTARTS = 10_000;
 const PLACES = 64;
 
@@ -14,7 +14,7 @@ export interface Ballot {
   readonly proposer: NodeId;
 }
 
-/** The integer of a ballot; larger ballots win. */
+/** Packs a ballot into an integer. A larger integer is a higher ballot. */
 export function pack({ run, restarts, proposer }: Ballot, all: readonly NodeId[]): number {
   return (run * RESTARTS + restarts) * PLACES + all.indexOf(proposer) + 1;
 }
@@ -23,12 +23,12 @@ export function runOf(ballot: number): number {
   return Math.floor(ballot / (PLACES * RESTARTS));
 }
 
-/** The place of its proposer in the list of all nodes, from 1. */
+/** Returns the 1-based position of the ballot's proposer in the node list. */
 export function placeOf(ballot: number): number {
   return ballot % PLACES;
 }
 
-/** A ballot in words: `3.n2`, or `3.1.n2` where the proposer has restarted; none: `none`. */
+/** Formats a ballot as `3.n2`, or `3.1.n2` if the proposer has restarted. Ballot 0 is `none`. */
 export function named(ballot: number, all: readonly NodeId[]): string {
   if (ballot === 0) return 'none';
   const restarts = Math.floor(ballot / PLACES) % RESTARTS;
@@ -38,7 +38,10 @@ export function named(ballot: number, all: readonly NodeId[]): string {
     : `${runOf(ballot)}.${restarts}.${proposer}`;
 }
 
-/** The number under which the page keeps a reign: as the ballot, but without the restarts. */
+/**
+ * Returns the number that identifies a leadership period in the UI: the ballot without its restart
+ * counter.
+ */
 export function attemptOf(ballot: number): number {
   return runOf(ballot) * PLACES + placeOf(ballot);
 }

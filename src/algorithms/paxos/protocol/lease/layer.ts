@@ -1,6 +1,6 @@
 /**
- * The table of handlers of PaxosLease: which message and which timer leads where. Start reading here, then
- * `proposer.ts`.
+ * The PaxosLease protocol layer, which maps each message and timer to its handler. Start here, then
+ * read the proposer.
  */
 import type { Part } from '../../../../engine/protocol';
 import {

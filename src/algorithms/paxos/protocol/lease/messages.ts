@@ -1,21 +1,27 @@
 /**
- * What proposers, acceptors and learners of PaxosLease say: the fields of each message, in hash order.
- * `extends`: the sender holds the lease and wants it for longer. For the picture; nothing depends on it.
+ * PaxosLease message schemas, with fields in hash order. `extends` means that the proposer is
+ * extending a lease it holds. The protocol logic does not depend on that flag.
  */
 import type { AnyMessage, ElectionMessages } from '../../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../../lib/orNull';
 
 export const LEASE = {
   Prepare: { b: 'int', extends: 'bool' },
-  /** `accepted`, `owner`: ballot and owner of the accepted proposal; null: empty. */
+  /**
+   * `accepted` and `owner` are the ballot and owner of the accepted proposal, or null if there is
+   * none.
+   */
   PrepareReply: { b: 'int', accepted: intOrNull, owner: idOrNull, extends: 'bool' },
-  /** `forUs`: T, the timespan. */
+  /** `forUs` is the lease duration T. */
   Propose: { b: 'int', owner: 'id', forUs: 'int', extends: 'bool' },
   ProposeReply: { b: 'int', extends: 'bool' },
-  /** `maxBal`: what the acceptor has promised instead. */
+  /** `maxBal` is the higher ballot that the acceptor has promised. */
   Nack: { b: 'int', maxBal: 'int' },
   Release: { b: 'int' },
-  /** `first`: the ballot by which the lease was acquired; `forUs`: how much is left of it as this is sent. */
+  /**
+   * `first` is the ballot that acquired the lease. `forUs` is the lease time left when the message
+   * is sent.
+   */
   Learn: { b: 'int', first: 'int', forUs: 'int' },
 } as const;
 

@@ -1,4 +1,4 @@
-/** The parameters of PaxosLease: what a scenario may say, and how it reaches the handlers. */
+/** PaxosLease parameter definitions and their conversion to the values that handlers read. */
 import type { ParamSpec } from '../../../../engine/protocol';
 import { commonOf, nack, proposeAt, proposeAtUsOf, proposers, retry, time } from '../params';
 import type { Given } from '../params';
@@ -6,11 +6,11 @@ import type { LeaseParams } from './types';
 
 const LEASE_MS = 7000;
 const RETRY_MS = [2000, 2500] as const;
-/** T, the longest time between two tries, and some slack. */
+/** The lease duration plus the longest retry timeout plus a margin. */
 const RESTART_WAIT_MS = 10_000;
 
 export const leaseParams: readonly ParamSpec[] = [
-  // Not the one of the highest priority: if that were down, nobody would want the lease.
+  // `one` is not offered: if the highest-priority node were down, no node would request the lease.
   { ...proposers(), choices: ['all'] },
   proposeAt(),
   retry(
@@ -27,7 +27,7 @@ export const leaseParams: readonly ParamSpec[] = [
   },
 ];
 
-/** Validated parameters in milliseconds to what handlers read. */
+/** Converts validated parameters from milliseconds to the microseconds that handlers use. */
 export function resolveLease(given: Given): LeaseParams {
   const us = (ms: number): number => Math.round(ms * 1000);
   const { leaseMs, restartWaitMs } = given;

@@ -1,8 +1,8 @@
 /**
- * The proposer of PaxosLease: it asks a majority whether the lease is free, starts its own timer T, and only
- * then proposes itself. Once a majority has accepted it holds the lease until that timer ends, and not a
- * moment longer. M. Trencseni, A. Gazso, H. Reinhardt, "PaxosLease", 2012, sections 3, 6, 7; what Keyspace
- * adds: when to extend, and that a lease with little left is not claimed.
+ * The PaxosLease proposer. It asks a majority whether the lease is free, starts its timer T, and
+ * only then proposes itself. Once a majority accepts, it holds the lease until that timer expires.
+ * See M. Trencseni, A. Gazso, H. Reinhardt, "PaxosLease", 2012, sections 3, 6 and 7. The extension
+ * timing and the minimum usable lease come from Keyspace.
  */
 import type { Env, Micros, NodeId } from '../../../../engine/protocol';
 import { majority } from '../../../shared/quorum';
@@ -18,12 +18,15 @@ import type {
   LeaseState,
 } from './types';
 
-/** Keyspace: a lease of 7000 ms with less than 500 ms left is not claimed, and hints end 500 ms early. */
+/**
+ * As in Keyspace, a 7000 ms lease is not claimed with less than 500 ms left, and hints expire 500
+ * ms early.
+ */
 export function leastUs(leaseUs: Micros): Micros {
   return Math.max(1, Math.floor(leaseUs / 14));
 }
 
-/** Keyspace: asks for more time after one seventh of what is left. */
+/** As in Keyspace, the holder extends its lease after one seventh of the remaining time. */
 export function extendAfterUs(remainingUs: Micros): Micros {
   return Math.floor(remainingUs / 7);
 }
@@ -33,7 +36,7 @@ export function listProposers({ all, rank, params }: Env<LeaseParams>): readonly
   return proposersOf(params, all, rank);
 }
 
-/** Tries again after a while, drawn anew each time. */
+/** Starts the retry timer with a new random timeout, and returns that timeout. */
 export function waitToRetry(ctx: LeaseContext): Micros {
   const { retryUsMin, retryUsMax } = ctx.params;
   const waitUs = ctx.random.between(retryUsMin, retryUsMax);
@@ -41,7 +44,10 @@ export function waitToRetry(ctx: LeaseContext): Micros {
   return waitUs;
 }
 
-/** LPR1: a round with a ballot above all it has heard of. `why` is the reason of the role. */
+/**
+ * LPR1: starts a round with a ballot above all ballots seen. `why` is the reason shown for the role
+ * change.
+ */
 export function begin(s: LeaseState, why: string, ctx: LeaseContext): void {
   ctx.rule('LPR1');
   dropProposal(s, ctx);
@@ -60,13 +66,13 @@ export function begin(s: LeaseState, why: string, ctx: LeaseContext): void {
   for (const to of ctx.all) ctx.send(to, { type: 'Prepare', b: s.ballot, extends: isHolder });
 }
 
-/** What was proposed is proposed no longer: its timer means nothing any more. */
+/** Ends the current round and cancels the lease timer of a pending proposal. */
 export function dropProposal(s: LeaseState, ctx: LeaseContext): void {
   if (s.phase === 'propose') ctx.cancelTimer('lease', s.timer);
   s.phase = 'none';
 }
 
-/** It wants nothing for now; what it was told counts on. */
+/** Stops competing for the lease until the next retry. Any hint about the holder is kept. */
 function rest(s: LeaseState, why: string, ctx: LeaseContext): void {
   dropProposal(s, ctx);
   if (s.held === null) ctx.becomes(s.hint === null ? 'waiting' : 'follower', why);
@@ -102,7 +108,10 @@ export function onPrepareReply(
   if (ctx.when('LPR3', s.open.length >= needed, { open: s.open.length, needed })) propose(s, ctx);
 }
 
-/** LPR3: the own timer first, then the messages: it ends before that of any acceptor. */
+/**
+ * LPR3: starts the lease timer before sending Propose, so that it expires before any acceptor's
+ * timer.
+ */
 function propose(s: LeaseState, ctx: LeaseContext): void {
   const { leaseUs } = ctx.params;
   s.phase = 'propose';
@@ -135,7 +144,7 @@ export function onProposeReply(
   if (ctx.when('LPP2', accepts >= needed, { accepts, needed })) hold(s, remainingUs, ctx);
 }
 
-/** LPP2: the lease, until the own timer ends that was started before the proposal was sent. */
+/** LPP2: holds the lease until the timer that was started before Propose expires. */
 function hold(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
   const { held } = s;
   if (held !== null) ctx.cancelTimer('lease', held.timer);
@@ -153,7 +162,7 @@ function hold(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
   ctx.broadcast({ type: 'Learn', b: s.ballot, first, forUs: remainingUs });
 }
 
-/** LNK1: somebody uses a higher ballot. The next one of this node goes above it. */
+/** LNK1: an acceptor has promised a higher ballot, so this node's next ballot must exceed it. */
 export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
   s.run = Math.max(s.run, runOf(maxBal));
   const isAsked = s.phase !== 'none' && b === s.ballot;
@@ -161,7 +170,9 @@ export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessag
   else ctx.rule('LNK2');
 }
 
-/** Time to try, for the first time or again; made to ring by hand it tries at once. */
+/**
+ * Starts a proposer's first or next round. Firing the timer manually starts a round immediately.
+ */
 export function onRetry(s: LeaseState, ctx: LeaseContext): void {
   const proposers = listProposers(ctx);
   if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers })) begin(s, 'tries', ctx);
@@ -171,17 +182,17 @@ export function onExtend(s: LeaseState, ctx: LeaseContext): void {
   if (ctx.when('LEX1', s.held !== null)) begin(s, 'tries', ctx);
 }
 
-/** The own timer ends: of the lease, or of a proposal that no majority has accepted in time. */
+/** Handles the expiry of the lease, or of a proposal that a majority did not accept in time. */
 export function onLeaseEnd(s: LeaseState, ctx: LeaseContext, key: string): void {
   const isLease = s.held?.timer === key;
   const isProposal = s.phase === 'propose' && s.timer === key;
-  // A timer that is fired manually may belong to neither.
+  // A manually fired timer may belong to neither the lease nor a pending proposal.
   if (!ctx.when('LLE1', isLease || isProposal, { holder: isLease, phase: s.phase })) return;
   if (isLease) letGo(s, 'ended', ctx);
   else rest(s, 'tooLate', ctx);
 }
 
-/** Holds the lease no longer, whatever has happened. A round that is under way goes on. */
+/** Stops holding the lease. A round in progress continues. */
 function letGo(s: LeaseState, why: string, ctx: LeaseContext): void {
   s.held = null;
   ctx.cancelTimer('extend');
@@ -194,7 +205,7 @@ function letGo(s: LeaseState, why: string, ctx: LeaseContext): void {
   if (phase === 'none') waitToRetry(ctx);
 }
 
-/** LRE1: first it believes no longer that it holds the lease, then it says so. */
+/** LRE1: the holder steps down before it sends Release. */
 export function release(s: LeaseState, ctx: LeaseContext): void {
   const { held } = s;
   if (!ctx.when('LRE1', held !== null) || held === null) {
@@ -203,7 +214,7 @@ export function release(s: LeaseState, ctx: LeaseContext): void {
     return;
   }
   ctx.cancelTimer('lease', held.timer);
-  // What it has proposed meanwhile may have been accepted as well.
+  // Acceptors may already have accepted a pending extension, so release that ballot too.
   const ballots = s.phase === 'propose' ? [held.ballot, s.ballot] : [held.ballot];
   dropProposal(s, ctx);
   letGo(s, 'released', ctx);

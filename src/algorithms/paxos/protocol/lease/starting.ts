@@ -1,5 +1,5 @@
 /**
- * How a node begins: for the first time, after a crash, or where somebody already holds the lease. Only the
+ * Starts a PaxosLease node: on first start, after a crash, or with an initial leaseholder. Only the
  * restart counter is written to disk.
  */
 import type { Seating } from '../../../../engine/protocol';
@@ -8,7 +8,10 @@ import { attemptOf, pack } from './ballot';
 import { begin, extendAfterUs, leastUs, listProposers, waitToRetry } from './proposer';
 import type { LeaseContext, LeaseState } from './types';
 
-/** When a proposer first tries, us after its start: in the order of the list, the last for all that follow. */
+/**
+ * Returns the delay before a proposer's first round. `proposeAtUs` is in proposer order, and its
+ * last value applies to all remaining proposers.
+ */
 function firstTryUs({ self, all, rank, params }: LeaseContext): number {
   const { proposeAtUs } = params;
   const place = proposersOf(params, all, rank).indexOf(self);
@@ -18,13 +21,16 @@ function firstTryUs({ self, all, rank, params }: LeaseContext): number {
 export function onStart(s: LeaseState, ctx: LeaseContext): void {
   ctx.becomes('waiting', 'started');
   const proposers = listProposers(ctx);
-  if (!ctx.when('LST1', proposers.includes(ctx.self), { proposers })) return; // It only answers.
+  if (!ctx.when('LST1', proposers.includes(ctx.self), { proposers })) return; // A node that is not a proposer has returned by now, because it only replies to requests.
   const waitUs = firstTryUs(ctx);
   if (waitUs > 0) ctx.setTimer('retry', waitUs);
   else begin(s, 'tries', ctx);
 }
 
-/** A blank acceptor says nothing for M. The new restart counter is on disk before any ballot bears it. */
+/**
+ * A restarted acceptor has lost its state and does not reply for M. The new restart counter is
+ * persisted before any ballot uses it.
+ */
 export function onRestart(s: LeaseState, ctx: LeaseContext): void {
   const { restartWaitUs } = ctx.params;
   ctx.becomes('waiting', 'returned');
@@ -39,7 +45,7 @@ export function onRestart(s: LeaseState, ctx: LeaseContext): void {
   ctx.persist();
 }
 
-/** LST6: as it is once the first round of the leader has gone through, at this very instant. */
+/** LST6: starts as if the initial leader's first round had just succeeded. */
 export function onSeat(s: LeaseState, { leader }: Seating, ctx: LeaseContext): void {
   if (!ctx.when('LST6', leader !== null) || leader === null) {
     onStart(s, ctx);

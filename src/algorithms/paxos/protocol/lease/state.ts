@@ -1,7 +1,7 @@
-/** The state of a node at birth, and how it is copied. Nothing here decides anything. */
+/** Creates and copies the state of a PaxosLease node. */
 import type { LeaseState } from './types';
 
-/** A node that has promised nothing and knows of no lease. */
+/** Creates the state of a node that has promised nothing and knows of no lease. */
 export function init(): LeaseState {
   return {
     stable: { restarts: 0 },

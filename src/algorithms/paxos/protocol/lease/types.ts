@@ -1,6 +1,6 @@
 /**
- * The words of PaxosLease as data: what a node keeps as proposer, acceptor and learner, what it says, what
- * it can be told. Types only, so that checkers can read a state without knowing a handler.
+ * State, message and parameter types of PaxosLease. Contains only types, so that checkers can read
+ * a state without importing the handlers.
  */
 import type {
   Context,
@@ -12,64 +12,72 @@ import type {
 import type { LeaseRule } from '../../presentation/lease/rules';
 import type { LEASE } from './messages';
 
-/** What the proposer is at: nothing, collecting answers to Prepare, or acceptances of its proposal. */
+/** The proposer's phase: idle, collecting replies to Prepare, or collecting acceptances. */
 export type LeasePhase = 'none' | 'prepare' | 'propose';
 
-/** A proposal that an acceptor has accepted: it is dropped when the timer `accepted` ends. */
+/** A proposal that an acceptor has accepted. It is dropped when the `accepted` timer fires. */
 export interface LeaseAccepted {
   readonly ballot: number;
   readonly owner: NodeId;
 }
 
-/** The lease this node holds. */
 export interface LeaseHeld {
-  /** The ballot by which it was last extended. */
+  /** The ballot that last extended the lease. */
   readonly ballot: number;
-  /** The ballot by which it was acquired. */
+  /** The ballot that first acquired the lease. */
   readonly first: number;
-  /** Which of the own timers it lasts for. */
+  /** Key of the `lease` timer that ends this lease. */
   readonly timer: LeaseTimerKey;
 }
 
 /**
- * The own timer T runs for a proposal and, if that is accepted, for the lease. While a lease is being
- * extended there are two: the one that is held and the one that is proposed take turns.
+ * Distinguishes the two `lease` timers that run during an extension: one for the current lease and
+ * one for the proposal. The keys alternate.
  */
 export type LeaseTimerKey = 'a' | 'b';
 
-/** Who is said to hold the lease. Nothing but a hint: nobody knows how long the message was under way. */
+/**
+ * The leaseholder according to a Learn message. This is only a hint, because the message delay is
+ * unknown.
+ */
 export interface LeaseHint {
   readonly owner: NodeId;
   readonly ballot: number;
 }
 
-/** All that a node keeps. Everything outside `stable` is lost in a crash: acceptors need no disk. */
+/**
+ * The state of a PaxosLease node. Everything outside `stable` is lost in a crash, because acceptors
+ * need no disk.
+ */
 export interface LeaseState {
-  /** How often the proposer has restarted: a part of its ballots, so that none is used twice. */
+  /** The restart counter is part of every ballot, so that no ballot is used twice. */
   stable: { readonly restarts: number };
-  /** Proposer: the highest run counter that it used or heard of. */
+  /** Proposer: the highest run counter used or seen. */
   run: number;
   phase: LeasePhase;
-  /** Ballot of its last round; 0: none yet. */
+  /** The ballot of the latest round, or 0 before the first. */
   ballot: number;
-  /** Until when answers to this round's Prepare count, on the own clock. */
+  /** Deadline for replies to this round's Prepare, on the local clock. */
   roundUntilUs: Micros;
-  /** When the own timer of its proposal ends, on the own clock, and which of them it is. */
+  /** When the proposal's lease timer expires, on the local clock. `timer` is that timer's key. */
   untilUs: Micros;
   timer: LeaseTimerKey;
-  /** Acceptors that answered Prepare with nothing, or with this node's own proposal. */
+  /** Acceptors that replied to Prepare with no proposal or with this node's own. */
   open: readonly NodeId[];
-  /** Acceptors that named another owner, or refused the ballot. */
+  /** Acceptors that reported another owner or rejected the ballot. */
   against: readonly NodeId[];
-  /** Acceptors that accepted its proposal. */
+  /** Acceptors that accepted this node's proposal. */
   accepts: readonly NodeId[];
   held: LeaseHeld | null;
-  /** Acceptor: restarted, and answers nothing until the timer `silence` ends. */
+  /**
+   * Acceptor: true from a restart until the `silence` timer fires. The acceptor does not reply
+   * during this time.
+   */
   silent: boolean;
-  /** The highest ballot promised; 0: none. */
+  /** The highest ballot promised, or 0 if none. */
   promised: number;
   accepted: LeaseAccepted | null;
-  /** Learner: kept until the timer `hint` ends. */
+  /** Learner: the reported leaseholder, kept until the `hint` timer fires. */
   hint: LeaseHint | null;
 }
 
@@ -83,25 +91,32 @@ export type LeaseRelease = LeaseMessages['Release'];
 export type LeaseLearn = LeaseMessages['Learn'];
 
 /**
- * `retry`: when to try (again). `extend`: when to ask for more time. `lease`: the proposer's own timer T. `accepted`: the acceptor's. `silence`: M after a restart. `hint`: how long a hint counts.
+ * `retry` starts a round, and `extend` starts a lease extension. `lease` and `accepted` measure T
+ * on the proposer and the acceptor. `silence` is the restart wait M. `hint` expires the leaseholder
+ * hint.
  */
 export type LeaseTimer = 'retry' | 'extend' | 'lease' | 'accepted' | 'silence' | 'hint';
 
-/** Parameters as handlers read them: microseconds on the local clock. */
+/** Resolved PaxosLease parameters. Times are in microseconds on the local clock. */
 export interface LeaseParams {
   readonly variant: 'lease';
-  /** Who wants the lease: all nodes, the one of the highest priority, or these. */
+  /** The nodes that compete for the lease: all, the highest-priority node, or a list. */
   readonly proposers: 'all' | 'one' | readonly NodeId[];
-  /** When each of them first tries, in their order; the last counts for all that follow. */
+  /**
+   * Delay before each proposer's first round, in proposer order. The last value applies to all
+   * remaining proposers.
+   */
   readonly proposeAtUs: readonly Micros[];
-  /** From a Prepare to the next try, drawn in this range. */
+  /** Range of the random retry timeout, measured from Prepare. */
   readonly retryUsMin: Micros;
   readonly retryUsMax: Micros;
-  /** Acceptors say so when they refuse a ballot. */
+  /** Whether acceptors send a Nack when they reject a ballot. */
   readonly nack: boolean;
-  /** T. */
+  /** The lease duration, T in the paper. */
   readonly leaseUs: Micros;
-  /** M: how long an acceptor is silent after a restart; null: not at all. */
+  /**
+   * How long a restarted acceptor waits before replying, M in the paper. Null disables the wait.
+   */
   readonly restartWaitUs: Micros | null;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The acceptor of Multi-Paxos: one promise for all slots, one acceptance for each. What it promises and
- * accepts is on disk before it answers. L. Lamport, "Paxos Made Simple" (2001), sections 2.2 and 3.
+ * The Multi-Paxos acceptor: one promise covers all slots, and each slot has its own accepted value.
+ * Both are persisted before replying. See L. Lamport, "Paxos Made Simple" (2001), sections 2.2 and
+ * 3.
  */
 import type { MultiRule } from '../../presentation/multi/rules';
 import type { Ballot, MultiAccept, MultiMessageContext, MultiPrepare, MultiState } from '../types';
@@ -18,7 +19,7 @@ export function onPrepare(s: MultiState, m: MultiPrepare, ctx: MultiMessageConte
     if (m.b > s.ballot) standDown(s, 'deposed', ctx);
     waitForLeader(ctx);
   }
-  // Whoever led by a lower ballot can get nothing accepted by this node any more.
+  // This node will no longer accept anything from a leader with a lower ballot.
   if (s.leader !== null && s.leaderBallot < m.b) believe(s, null, 0, ctx);
   ctx.persist();
   ctx.reply({ type: 'Promise', b: m.b, slots: acceptedFrom(s.stable.accepted, m.first) });
@@ -37,7 +38,10 @@ export function onAccept(s: MultiState, m: MultiAccept, ctx: MultiMessageContext
   ctx.reply({ type: 'Accepted', b: m.b, slot: m.slot });
 }
 
-/** Says no to a ballot below its promise, or nothing: a second copy of a Prepare gets no answer. */
+/**
+ * Sends a Nack for a ballot below the promised one, if Nacks are on. A duplicate Prepare gets no
+ * reply.
+ */
 export function refuse(
   s: MultiState,
   b: Ballot,

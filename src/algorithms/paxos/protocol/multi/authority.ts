@@ -1,4 +1,6 @@
-/** Who can still have a command chosen: a leader and its ballot: see `authorityByNumber`. */
+/**
+ * Finds the leader that can still get a command chosen, and its ballot. See `authorityByNumber`.
+ */
 import { authorityByNumber } from '../../../shared/quorum';
 import type { MultiState } from '../types';
 

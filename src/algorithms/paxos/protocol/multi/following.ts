@@ -1,6 +1,7 @@
 /**
- * Whom a node takes for the leader, and for how long it waits for it. Belief needs no safety: two leaders
- * cost progress, never agreement. L. Lamport, "Paxos Made Simple" (2001), section 3.
+ * Tracks the leader that a node follows, and its election timeout. Safety does not depend on this:
+ * two leaders can block progress but cannot break agreement. See L. Lamport, "Paxos Made Simple"
+ * (2001), section 3.
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { ownerOf, proposersOf } from '../ballots';
@@ -10,7 +11,7 @@ export function isProposer({ self, all, rank, params }: MultiContext): boolean {
   return proposersOf(params, all, rank).includes(self);
 }
 
-/** Waits anew before it tries to lead itself, if it is one that does. */
+/** Restarts the randomized election timeout. Does nothing on a node that is not a proposer. */
 export function waitForLeader(ctx: MultiContext): void {
   if (!isProposer(ctx)) return;
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
@@ -28,7 +29,7 @@ export function believe(
   ctx.believes(leader, leader === null ? null : ballot);
 }
 
-/** Neither leads nor tries to, from now on. `why` is the reason of the role shown on the page. */
+/** Turns a leader or proposer into a follower. `why` is the reason shown for the role change. */
 export function standDown(s: MultiState, why: string, ctx: MultiContext): void {
   if (s.role === 'follower') return;
   const led = s.role === 'leader';
@@ -44,12 +45,12 @@ export function standDown(s: MultiState, why: string, ctx: MultiContext): void {
   waitForLeader(ctx);
 }
 
-/** A ballot that is at least as high as all it has promised and followed shows a leader at work. */
+/** True if the ballot is at least as high as the promised ballot and the known leader's ballot. */
 export function isCurrent(s: MultiState, ballot: Ballot): boolean {
   return ballot >= s.stable.maxBal && ballot >= s.leaderBallot;
 }
 
-/** Follows the leader of this ballot, and waits anew. */
+/** Follows the owner of this ballot and restarts the election timeout. */
 export function follow(s: MultiState, ballot: Ballot, ctx: MultiContext): void {
   const leader = ownerOf(ballot, ctx.all);
   if (leader === ctx.self) return;

@@ -1,6 +1,6 @@
 /**
- * A cluster that has run before: the scenario lays down what was accepted and may name the leader. Its
- * numbers count as ballots, its entries as no-ops, so that no two can contradict each other.
+ * Applies the scenario's initial logs and optional leader. Log numbers are treated as ballots and
+ * all entries as no-ops, so that the logs cannot conflict.
  */
 import type { Seating } from '../../../../engine/protocol';
 import { getOwn } from '../../../../lib/getOwn';
@@ -23,7 +23,7 @@ export function onSeat(s: MultiState, { leader, logs }: Seating, ctx: MultiConte
   const ballot = leader === null ? highest : nextBallot(highest, leader, ctx.all);
   s.stable.accepted = append(empty<Slot | null>(), ...own);
   s.stable.maxBal = ballot;
-  // Whoever made these ballots has used them.
+  // Treat the initial ballots as used, so that no node starts one of them again.
   s.stable.lastTried = ballot;
   if (leader !== ctx.self) {
     ctx.becomes('follower', 'seated');

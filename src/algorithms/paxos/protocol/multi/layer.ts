@@ -1,4 +1,7 @@
-/** The part of Multi-Paxos: which message and which timer leads where. Start reading here. */
+/**
+ * The Multi-Paxos protocol layer, which maps each message and timer to its handler. Start reading
+ * here.
+ */
 import type { Part } from '../../../../engine/protocol';
 import type { MultiMessages, MultiParams, MultiState, MultiTimer } from '../types';
 import { onAccept, onPrepare } from './acceptor';

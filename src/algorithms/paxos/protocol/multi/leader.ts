@@ -1,6 +1,7 @@
 /**
- * The distinguished leader at work: commands into slots by phase 2 alone, what is chosen, heartbeats. L.
- * Lamport, "Paxos Made Simple" (2001), section 3; heartbeats and sending again are our choice.
+ * The Multi-Paxos leader: assigns commands to slots using only phase 2, announces chosen values and
+ * sends heartbeats. See L. Lamport, "Paxos Made Simple" (2001), section 3. Heartbeats and
+ * retransmission are Conclave's additions.
  */
 import type { NodeId, Op } from '../../../../engine/protocol';
 import { slice } from '../../../../lib/list';
@@ -16,7 +17,7 @@ import type {
 } from '../types';
 import { learn } from './learner';
 
-/** At most so many slots are sent again, or made up to a follower, at a time. */
+/** Maximum number of slots retransmitted, or sent to a lagging follower, at a time. */
 const AT_ONCE = 32;
 
 type AcceptMessage = { readonly type: 'Accept' } & MultiMessages['Accept'];
@@ -25,7 +26,7 @@ function acceptFor(s: MultiState, { slot, command }: Proposal): AcceptMessage {
   return { type: 'Accept', b: s.ballot, slot, command };
 }
 
-/** Asks all to accept a value in the next free slot. */
+/** Sends Accept to all acceptors for the next free slot. */
 export function propose(s: MultiState, command: string | null, ctx: MultiContext): void {
   const proposal: Proposal = { slot: s.nextSlot, command, from: [] };
   s.nextSlot += 1;
@@ -35,7 +36,7 @@ export function propose(s: MultiState, command: string | null, ctx: MultiContext
   ctx.send(ctx.self, accept);
 }
 
-/** A request from outside. Only the leader has a slot for it. */
+/** Handles a client request. Only the leader can assign it a slot. */
 export function onRequest(s: MultiState, op: Op, ctx: MultiContext): void {
   if (!ctx.when('MCR1', s.role === 'leader', { role: s.role })) {
     ctx.rule('MCR2');
@@ -72,7 +73,9 @@ function withOne(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
   return nodes.includes(node) ? nodes : [...nodes, node];
 }
 
-/** Every period: a sign of life, and once more what no majority has accepted since the last one. */
+/**
+ * Sends a heartbeat and retransmits the proposals that have been pending since the previous one.
+ */
 export function onHeartbeatDue(s: MultiState, ctx: MultiContext): void {
   // The timer can be fired manually on a node that is not the leader.
   if (!ctx.when('MHB1', s.role === 'leader', { role: s.role })) return;
@@ -93,7 +96,7 @@ export function sendHeartbeat(s: MultiState, ctx: MultiContext): void {
   ctx.broadcast({ type: 'Heartbeat', b: s.ballot, chosen: s.beatLedger });
 }
 
-/** A follower that lacks what was chosen before the last Heartbeat has missed it. */
+/** Sends a follower the values it missed among those chosen before the last heartbeat. */
 export function onHeartbeatReply(s: MultiState, m: HeartbeatReply, ctx: MultiMessageContext): void {
   const { role, ballot, beatLedger } = s;
   if (ctx.when('MHR3', role !== 'leader' || m.b !== ballot, { role, b: m.b, ballot })) return;

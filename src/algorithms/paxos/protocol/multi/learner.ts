@@ -1,6 +1,6 @@
 /**
- * The learner of Multi-Paxos: chosen values go into the ledger in the order of their slots; what lies
- * beyond a gap waits. And the followers' side of the heartbeats.
+ * The Multi-Paxos learner. Appends chosen values to the ledger in slot order and buffers those
+ * after a gap. Also handles heartbeats on followers.
  */
 import { append } from '../../../../lib/list';
 import type {
@@ -13,12 +13,14 @@ import type {
 import { refuse } from './acceptor';
 import { follow, isCurrent } from './following';
 
-/** True if this slot is known to be decided. */
 export function isLearned(s: MultiState, slot: number): boolean {
   return slot <= s.stable.ledger.length || s.beyond.some((one) => one.slot === slot);
 }
 
-/** Enters a chosen value. It is on disk with the next promise or acceptance; it can be asked for again. */
+/**
+ * Records a chosen value. It is persisted only with the next promise or acceptance, because it can
+ * be learned again.
+ */
 export function learn(s: MultiState, chosen: NumberedSlot): void {
   if (isLearned(s, chosen.slot)) return;
   let beyond = [...s.beyond, chosen].sort((a, b) => a.slot - b.slot);

@@ -1,7 +1,7 @@
 /**
- * How a node becomes the distinguished leader: phase 1, once for all slots that it does not know to be
- * decided. What is reported it proposes again, and it fills the gaps between with no-ops. L. Lamport,
- * "Paxos Made Simple" (2001), section 3.
+ * Multi-Paxos leader election: a node runs phase 1 once for all slots it has not learned,
+ * re-proposes the reported values and fills gaps with no-ops. See L. Lamport, "Paxos Made Simple"
+ * (2001), section 3.
  */
 import { majority } from '../../../shared/quorum';
 import type { MultiRule } from '../../presentation/multi/rules';
@@ -19,7 +19,7 @@ import { believe, standDown, waitForLeader } from './following';
 import { propose, sendHeartbeat } from './leader';
 import { highestOf } from './slots';
 
-/** Nobody was heard of who leads, or the own ballot has taken too long. */
+/** Starts a ballot when the node has not heard from a leader or its previous ballot timed out. */
 export function onRetry(s: MultiState, ctx: MultiContext): void {
   if (!ctx.when('MRT1', s.role !== 'leader', { role: s.role })) {
     ctx.rule('MRT2');
@@ -37,7 +37,7 @@ export function onRetry(s: MultiState, ctx: MultiContext): void {
   believe(s, null, 0, ctx);
   ctx.becomes('preparing', 'timeout');
   ctx.attempt(ballot);
-  // A ballot must never be used again, not even after a crash.
+  // Persist first, so that the ballot is never reused, even after a crash.
   ctx.persist();
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
   const prepare: { readonly type: 'Prepare' } & MultiMessages['Prepare'] = {
@@ -71,7 +71,7 @@ export function onPromise(s: MultiState, m: MultiPromise, ctx: MultiMessageConte
   if (ctx.when('MPM2', promises >= needed, { promises, needed })) lead(s, ctx);
 }
 
-/** Leads from now on: every later command needs only phase 2. */
+/** Completes phase 1. Every later command needs only phase 2. */
 function lead(s: MultiState, ctx: MultiContext): void {
   const { reported, firstSlot } = s;
   s.role = 'leader';
@@ -91,7 +91,7 @@ function lead(s: MultiState, ctx: MultiContext): void {
   for (let slot = firstSlot; slot <= last; slot++) propose(s, bySlot.get(slot) ?? null, ctx);
 }
 
-/** Some acceptor has promised a higher ballot. */
+/** A Nack means that an acceptor has promised a higher ballot. */
 export function onNack(s: MultiState, m: Nack, ctx: MultiMessageContext): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { role, ballot } = s;
@@ -110,7 +110,9 @@ export function onNack(s: MultiState, m: Nack, ctx: MultiMessageContext): void {
   if (ctx.when('MNK2', acceptors < needed, { acceptors, needed })) standDown(s, 'refused', ctx);
 }
 
-/** A node at its birth, or back after a crash. */
+/**
+ * Creates the handler for a first start or a restart. In both cases the node becomes a follower.
+ */
 export function startsBy(rule: MultiRule, why: string): (s: MultiState, ctx: MultiContext) => void {
   return (_s, ctx) => {
     ctx.rule(rule);

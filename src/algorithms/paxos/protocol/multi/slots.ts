@@ -1,9 +1,9 @@
-/** Slots of the log: pure helpers on what was accepted, reported, proposed and learned. */
+/** Pure helpers for the slots of the Multi-Paxos log. */
 import type { List } from '../../../../lib/list';
 import { append, at, slice, truncate } from '../../../../lib/list';
 import type { NumberedSlot, Slot } from '../types';
 
-/** The list with this slot (from 1) set; slots between are left empty. */
+/** Returns a copy of the list with the 1-based `slot` set. Skipped slots are filled with null. */
 export function withSlot(
   accepted: List<Slot | null>,
   slot: number,
@@ -14,7 +14,7 @@ export function withSlot(
   return append(before, value, ...slice(accepted, slot, accepted.length));
 }
 
-/** What was accepted from this slot on, with its numbers. */
+/** Returns the accepted values in slot `first` and later, with their slot numbers. */
 export function acceptedFrom(accepted: List<Slot | null>, first: number): readonly NumberedSlot[] {
   const found: NumberedSlot[] = [];
   for (let slot = first; slot <= accepted.length; slot++) {
@@ -25,7 +25,7 @@ export function acceptedFrom(accepted: List<Slot | null>, first: number): readon
   return found;
 }
 
-/** Of two lists in the order of the slots, the report of the higher ballot for each slot. */
+/** Merges two lists of reports in slot order, keeping the higher ballot for each slot. */
 export function highestOf(
   known: readonly NumberedSlot[],
   more: readonly NumberedSlot[],

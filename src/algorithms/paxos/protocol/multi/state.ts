@@ -1,9 +1,9 @@
-/** The state of a node of Multi-Paxos at birth, and how it is copied. Decides nothing. */
+/** Creates and copies the state of a Multi-Paxos node. */
 import type { Env } from '../../../../engine/protocol';
 import { empty } from '../../../../lib/list';
 import type { MultiParams, MultiState } from '../types';
 
-/** A node that has promised, accepted and learned nothing. */
+/** Creates the state of a node that has not promised, accepted or learned anything. */
 export function init(_env: Env<MultiParams>): MultiState {
   return {
     stable: { lastTried: 0, maxBal: 0, accepted: empty(), ledger: empty() },

@@ -1,7 +1,7 @@
 /**
- * The acceptor: phase 1b and 2b. What it promises and accepts is on disk before it answers. L. Lamport,
- * "Paxos Made Simple" (2001), section 2.2; TLA+ specification Paxos, Phase1b (strictly higher) and
- * Phase2b (at least).
+ * The single-decree acceptor (phases 1b and 2b). Promises and accepted values are persisted before
+ * replying. See L. Lamport, "Paxos Made Simple" (2001), section 2.2, and the TLA+ specification
+ * Paxos: Phase1b needs a strictly higher ballot, Phase2b one at least as high.
  */
 import type { SingleRule } from '../../presentation/single/rules';
 import type { Accept, Ballot, Prepare, SingleMessageContext, SingleState } from '../types';
@@ -36,7 +36,10 @@ export function onAccept(s: SingleState, m: Accept, ctx: SingleMessageContext): 
   ctx.send(ctx.self, accepted);
 }
 
-/** Says no, or nothing. A second copy of a Prepare that it has promised already gets no answer. */
+/**
+ * Sends a Nack for a ballot below the promised one, if Nacks are on. A duplicate Prepare gets no
+ * reply.
+ */
 function refuse(
   s: SingleState,
   b: Ballot,

@@ -1,4 +1,7 @@
-/** The part of single-decree Paxos: which message and which timer leads where. Start reading here. */
+/**
+ * The single-decree Paxos protocol layer, which maps each message and timer to its handler. Start
+ * reading here.
+ */
 import type { Part } from '../../../../engine/protocol';
 import type { SingleMessages, SingleParams, SingleState, SingleTimer } from '../types';
 import { onAccept, onPrepare } from './acceptor';

@@ -1,7 +1,7 @@
 /**
- * The learner: who has been chosen. A value is chosen when a majority has accepted it in one ballot; the
- * proposer of that ballot counts, or every node does. L. Lamport, "Paxos Made Simple" (2001), section
- * 2.3. Acceptances of every ballot count, also of one that was given up since.
+ * The single-decree learner. A value is chosen when a majority accepts it in one ballot, even an
+ * abandoned one. Either the proposer or every node counts acceptances. See L. Lamport, "Paxos Made
+ * Simple" (2001), section 2.3.
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { majority } from '../../../shared/quorum';
@@ -15,7 +15,7 @@ import type {
   SingleState,
 } from '../types';
 
-/** Of so many ballots, the latest, it remembers who accepted. */
+/** The learner keeps acceptances only for this many of the highest ballots. */
 const KEPT = 32;
 
 export function onAccepted(s: SingleState, m: Accepted, ctx: SingleMessageContext): void {
@@ -33,7 +33,7 @@ export function onAccepted(s: SingleState, m: Accepted, ctx: SingleMessageContex
   ctx.broadcast({ type: 'Chosen', b: m.b, v: m.v });
 }
 
-/** The list with one more acceptance, the lowest ballot first. */
+/** Returns the list with the acceptance added, sorted by ascending ballot. */
 function withOne(
   kept: readonly Acceptances[],
   ballot: Ballot,
@@ -54,7 +54,7 @@ export function onChosen(s: SingleState, m: Chosen, ctx: SingleMessageContext): 
   learn(s, m.b, m.v, 'told', ctx);
 }
 
-/** Knows from now on who leads; it will never be another. */
+/** Records the chosen leader and stops proposing. The decision is final. */
 export function learn(
   s: SingleState,
   ballot: Ballot,

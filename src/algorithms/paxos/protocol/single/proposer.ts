@@ -1,7 +1,7 @@
 /**
- * The proposer: phase 1a and 2a. It asks a majority for a promise, takes over the value of the highest
- * ballot that they report, its own id if there is none, and asks them to accept it. L. Lamport, "Paxos
- * Made Simple" (2001), section 2.2.
+ * The single-decree proposer (phases 1a and 2a). It collects promises from a majority, then
+ * proposes the value of the highest reported ballot, or its own ID if none was reported. See L.
+ * Lamport, "Paxos Made Simple" (2001), section 2.2.
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { majority } from '../../../shared/quorum';
@@ -18,18 +18,21 @@ import type {
 
 type Message = { [K in keyof SingleMessages]: { readonly type: K } & SingleMessages[K] };
 
-/** To every node, itself last: it is an acceptor like the others. */
+/** Sends to the other nodes and then to the proposer itself, which is also an acceptor. */
 export function toAll(message: Message[keyof Message], ctx: SingleContext): void {
   ctx.broadcast(message);
   ctx.send(ctx.self, message);
 }
 
-/** Counted from here on, a ballot takes too long. */
+/** Starts the randomized timeout after which the proposer tries a new ballot. */
 export function waitToRetry(ctx: SingleContext): void {
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
 }
 
-/** Phase 1a with a ballot above all it has seen. `why` is the reason of the role shown on the page. */
+/**
+ * Runs phase 1a with a ballot above all ballots seen. `why` is the reason shown for the role
+ * change.
+ */
 export function beginBallot(s: SingleState, why: string, ctx: SingleContext): void {
   ctx.rule('BB1');
   const { lastTried, maxBal } = s.stable;
@@ -42,13 +45,16 @@ export function beginBallot(s: SingleState, why: string, ctx: SingleContext): vo
   s.value = null;
   ctx.becomes('preparing', why);
   ctx.attempt(ballot);
-  // A ballot must never be used again, not even after a crash.
+  // Persist first, so that the ballot is never reused, even after a crash.
   ctx.persist();
   waitToRetry(ctx);
   toAll({ type: 'Prepare', b: ballot }, ctx);
 }
 
-/** Its turn has come, or its ballot has taken too long. */
+/**
+ * Creates the handler that starts a ballot when the first proposal is due or the previous ballot
+ * times out.
+ */
 export function onTurn(why: 'turn' | 'timeout'): (s: SingleState, ctx: SingleContext) => void {
   return (s, ctx) => {
     if (ctx.when('RT1', s.chosen === null, { chosen: s.chosen })) beginBallot(s, why, ctx);
@@ -56,7 +62,10 @@ export function onTurn(why: 'turn' | 'timeout'): (s: SingleState, ctx: SingleCon
   };
 }
 
-/** The value of the highest ballot that was reported; null: nobody has accepted anything. */
+/**
+ * Returns the value of the highest ballot reported in the promises, or null if no acceptor reported
+ * one.
+ */
 export function reportedValue(promises: readonly Promised[]): NodeId | null {
   let highest = 0;
   let value: NodeId | null = null;
@@ -92,7 +101,10 @@ export function onPromise(s: SingleState, m: PromiseMessage, ctx: SingleMessageC
   toAll({ type: 'Accept', b: s.ballot, v: s.value }, ctx);
 }
 
-/** Some acceptor has promised a higher ballot: this one may be lost, and the next must be above that. */
+/**
+ * An acceptor has promised a higher ballot, so the current ballot may fail and the next one must
+ * exceed it.
+ */
 export function onNack(s: SingleState, m: Nack, ctx: SingleMessageContext): void {
   if (m.maxBal > s.heard) s.heard = m.maxBal;
   const { ballot, phase } = s;

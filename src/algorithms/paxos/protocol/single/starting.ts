@@ -1,6 +1,6 @@
 /**
- * How a node begins: for the first time, after a crash, or where the scenario says that a leader has been
- * chosen already.
+ * Starts a single-decree Paxos node: on first start, after a crash, or with a leader that the
+ * scenario declares as chosen.
  */
 import type { Seating, Micros } from '../../../../engine/protocol';
 import { nextBallot, proposersOf } from '../ballots';
@@ -17,7 +17,7 @@ function whenProposer(rule: 'ST1' | 'ST3', ctx: SingleContext): boolean {
   });
 }
 
-/** How long after its start this proposer first proposes. */
+/** Returns the delay between this proposer's start and its first proposal. */
 function firstProposalUs({ self, all, rank, params }: SingleContext): Micros {
   const { proposeAtUs } = params;
   const place = proposersOf(params, all, rank).indexOf(self);
@@ -35,14 +35,17 @@ export function onStart(s: SingleState, ctx: SingleContext): void {
   else beginBallot(s, 'turn', ctx);
 }
 
-/** It does not know what was chosen while it was away: who may propose finds out by proposing, later. */
+/**
+ * A restarted node does not know the chosen value. A proposer learns it by starting a ballot after
+ * the retry timeout.
+ */
 export function onRestart(_s: SingleState, ctx: SingleContext): void {
   ctx.becomes('acceptor', 'restart');
   if (whenProposer('ST3', ctx)) waitToRetry(ctx);
   else ctx.rule('ST4');
 }
 
-/** A leader that all have accepted in its own first ballot, and learned. */
+/** Starts as if all nodes had accepted and learned the initial leader in its first ballot. */
 export function onSeat(s: SingleState, { leader }: Seating, ctx: SingleContext): void {
   if (!ctx.when('ST5', leader !== null) || leader === null) {
     onStart(s, ctx);

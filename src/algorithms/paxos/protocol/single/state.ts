@@ -1,8 +1,8 @@
-/** The state of a node of single-decree Paxos at birth, and how it is copied. Decides nothing. */
+/** Creates and copies the state of a single-decree Paxos node. */
 import type { Env } from '../../../../engine/protocol';
 import type { SingleParams, SingleState } from '../types';
 
-/** A node that has promised, accepted and learned nothing. */
+/** Creates the state of a node that has not promised, accepted or learned anything. */
 export function init(_env: Env<SingleParams>): SingleState {
   return {
     stable: { lastTried: 0, maxBal: 0, maxVBal: 0, maxVal: null },

@@ -1,6 +1,6 @@
 /**
- * Single rules of PaxosLease that a smooth acquisition never comes to. Delays are 10 ms, so that every
- * instant is known.
+ * Tests PaxosLease rules that an uncontested acquisition never reaches. All delays are 10 ms, so
+ * event times are exact.
  */
 import { describe, expect, it } from 'vitest';
 import { attemptOf, named, pack, runOf } from '../../protocol/lease/ballot';
@@ -28,7 +28,7 @@ describe('ballots', () => {
 });
 
 describe('the proposer', () => {
-  it('LPR4, LPR5: told of another owner it waits for its next try', () => {
+  it("LPR4, LPR5: waits for the next retry when acceptors report another owner", () => {
     const run = leaseOf({ leader: 'n1', commands: [{ atMs: 100, do: 'timeout', node: 'n2' }] });
     run.to(130);
     expect(run.rulesAt('n2')).toEqual([
@@ -44,27 +44,28 @@ describe('the proposer', () => {
     expect(run.holders()).toEqual(['n1']);
   });
 
-  it('LNK1: refused by a majority it goes above what they promised', () => {
+  it("LNK1: retries above the promised ballot after a majority rejects it", () => {
     const commands = [
       { atMs: 5, do: 'timeout', node: 'n1' },
       { atMs: 30, do: 'timeout', node: 'n1' },
     ] as const;
     const params = { proposers: ['n1', 'n2'], proposeAtMs: [5000, 0] };
     const run = leaseOf({ params, commands }).to(100);
-    // n2 asks at 0 with 1.n2; the first ballot of n1 is 1.n1 and loses, its second is above.
+    // n2 prepares ballot 1.n2 at time 0. n1's first ballot, 1.n1, is lower and loses. Its second is
+    // higher.
     expect(run.rulesAt('n1')).toContain('LNK1');
     expect(run.rulesAt('n1')).toContain('LPR5');
     expect(named(run.state('n1').ballot, ALL)).toBe('2.n1');
   });
 
-  it('its own timer ends the lease, cut off or not', () => {
+  it("gives up the lease when its timer expires, even while partitioned", () => {
     const commands = [{ atMs: 500, do: 'partition', groups: [['n1'], ['rest']] }] as const;
     const run = leaseOf({ params: { proposers: ['n1'] }, commands }).to(20_000);
-    // Proposed at 20 ms.
+    // The 7000 ms lease timer starts with Propose at 20 ms.
     expect(run.holdings()).toEqual([['n1', 40, 7020]]);
   });
 
-  it('LPR6: an answer that comes when the next try is due does not count', () => {
+  it("LPR6: ignores a reply that arrives when the next retry is due", () => {
     const network = { links: { 'n2>n1': { delayMs: 190 }, 'n3>n1': { delayMs: 190 } } };
     const params = { proposers: ['n1'], retryMs: 200 };
     const run = leaseOf({ network, params }).to(999);
@@ -76,8 +77,8 @@ describe('the proposer', () => {
     ).toContain('LPR3');
   });
 
-  it('release: a proposal that is under way is released as well', () => {
-    // n1 extends at 1000: Propose leaves at 1020.
+  it("also releases a pending extension when it releases the lease", () => {
+    // n1 starts extending at 1000 ms and sends Propose at 1020 ms.
     const commands = [
       { atMs: 1025, do: 'act', node: 'n1', action: 'release', args: null },
     ] as const;
@@ -88,7 +89,7 @@ describe('the proposer', () => {
 });
 
 describe('the acceptor', () => {
-  it('LAC7, LAC8: silent for M after a restart, whoever asks', () => {
+  it("LAC7, LAC8: does not reply for M after a restart", () => {
     const commands = [
       { atMs: 1000, do: 'crash', node: 'n2' },
       { atMs: 1500, do: 'restart', node: 'n2' },
@@ -100,8 +101,8 @@ describe('the acceptor', () => {
     expect(run.state('n2').stable).toEqual({ restarts: 1 });
   });
 
-  it('LAC3: an acceptance promises its ballot, too', () => {
-    // n3 hears no Prepare of n1.
+  it("LAC3: promises the ballot that it accepts", () => {
+    // n3 never receives n1's Prepare.
     const commands = [{ atMs: 0, do: 'block', types: ['Prepare'], to: 'n3' }] as const;
     const run = leaseOf({ params: { proposers: ['n1'] }, commands }).to(50);
     expect(run.state('n3').promised).toBe(run.state('n1').ballot);
@@ -109,13 +110,13 @@ describe('the acceptor', () => {
 });
 
 describe('hints', () => {
-  it('LLN3: end early, and whoever wants the lease tries then', () => {
+  it("LLN3: expire before the lease does, which makes proposers start a round", () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n1' }] as const;
     const run = leaseOf({ leader: 'n1', commands }).to(6499);
     expect(run.rulesAt('n2')).not.toContain('LLN3');
     run.to(6500);
     expect(run.rulesAt('n2')).toContain('LLN3');
-    // The acceptors still keep the lease for n1.
+    // The acceptors still honor n1's lease.
     run.to(6999);
     expect(run.state('n2').accepted?.owner).toBe('n1');
     run.to(7000);
@@ -123,17 +124,18 @@ describe('hints', () => {
   });
 });
 
-describe('O-P13: the constants of Keyspace', () => {
-  it('T = 7000 ms, extended after a seventh of what is left, not claimed with less than 500 ms', () => {
+describe("O-P13: Keyspace constants", () => {
+  it("extends a 7000 ms lease after a seventh of the time left and needs 500 ms left to claim it", () => {
     expect(extendAfterUs(7_000_000)).toBe(1_000_000);
     expect(leastUs(7_000_000)).toBe(500_000);
     const run = leaseOf({ params: { proposers: ['n1'] } }).to(1100);
-    // Proposed at 20, held from 40 with 6980 left: asks for more 6980 / 7 later.
+    // Proposed at 20 ms and acquired at 40 ms with 6980 ms left, so the extension starts 6980 / 7
+    // ms later.
     const asked = run.paxos.steps.find(({ event }) => event.timer?.name === 'extend');
     expect(asked?.event.us).toBe(40_000 + Math.floor(6_980_000 / 7));
   });
 
-  it('tries every 2000 ms', () => {
+  it("retries every 2000 ms", () => {
     const commands = [{ atMs: 0, do: 'partition', groups: [['n1'], ['rest']] }] as const;
     const run = leaseOf({ params: { proposers: ['n1'] }, commands }).to(9000);
     const tries = run.paxos.steps.filter(({ effects }) =>

@@ -1,6 +1,7 @@
 /**
- * The lease that the introduction of the paper warns of: a majority lends it, but nobody asks first. An
- * acceptor that has accepted one proposer refuses all others until its timer ends. For tests only.
+ * Test-only implementation of the naive majority lease that the paper's introduction warns about.
+ * It has no prepare phase, and an acceptor that has accepted one proposer rejects all others until
+ * its timer expires.
  */
 import type { Algorithm, Part } from '../../../../engine/protocol';
 import { algorithm } from '../../index';
@@ -16,7 +17,6 @@ import type {
   LeaseTimer,
 } from '../../protocol/lease/types';
 
-/** Starts its own timer and asks for the lease at once. */
 function grab(s: LeaseState, ctx: LeaseContext): void {
   if (s.held !== null) return;
   const { leaseUs } = ctx.params;
@@ -45,13 +45,14 @@ const naivePart: Part<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
       ctx.setTimer('accepted', m.forUs);
       ctx.reply({ type: 'ProposeReply', b: m.b, extends: false });
     },
-    // Whoever is refused waits: it has no way to take back what others have accepted.
+    // A rejected proposer can only wait, because it cannot revoke what the acceptors granted to
+    // others.
     Nack: () => undefined,
   },
   timeouts: { ...leasePart.timeouts, retry: grab },
 };
 
-/** Paxos with this variant in the place of PaxosLease. */
+/** Paxos with the naive lease in place of PaxosLease. */
 export const naive: Algorithm = {
   ...algorithm,
   variants: {

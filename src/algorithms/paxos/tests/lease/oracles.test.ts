@@ -1,6 +1,6 @@
 /**
- * Published and derived numbers of PaxosLease, and what must be seen of its ways to fail. Exact, because
- * delays are constant.
+ * Checks PaxosLease against published and derived results, including its failure modes. Delays are
+ * constant, so the results are exact.
  */
 import { describe, expect, it } from 'vitest';
 import { withPart } from '../../../../fuzz/mutation/wrap';
@@ -14,7 +14,7 @@ import { leaseVariant } from '../../variants/lease';
 import { naive } from './naive';
 import { leaseOf, leasePreset } from './runs';
 
-/** Nodes that believe that they hold the lease at this instant, in a run of a changed algorithm. */
+/** Runs the given algorithm and returns the nodes that believe they hold the lease at `atMs`. */
 function holdersAt(scenario: Scenario, played: Algorithm, atMs: number): readonly NodeId[] {
   const kernel = new Kernel(assemble(scenario, played));
   for (let next = kernel.nextUs(); next !== null && next <= atMs * 1000; next = kernel.nextUs()) {
@@ -25,12 +25,12 @@ function holdersAt(scenario: Scenario, played: Algorithm, atMs: number): readonl
 }
 
 describe('O-P8: acquisition with a constant delay d', () => {
-  it.each([1, 10, 50, 200])('d = %i ms: held from 4d, its lease ends at 2d + T', (d) => {
+  it.each([1, 10, 50, 200])("holds the lease from 4d to 2d + T with d = %i ms", (d) => {
     const T = 7000;
     const run = leaseOf({
       network: { delayMs: d },
       params: { proposers: ['n1'], leaseMs: T },
-      // Nothing is extended.
+      // The partition prevents any extension.
       commands: [{ atMs: 5 * d, do: 'partition', groups: [['n1'], ['rest']] }],
     }).to(9000);
     expect(run.holdings()).toEqual([['n1', 4 * d, 2 * d + T]]);
@@ -38,7 +38,7 @@ describe('O-P8: acquisition with a constant delay d', () => {
     expect((to ?? 0) - from).toBe(T - 2 * d);
   });
 
-  it('the acceptors count from when they accept: theirs ends d after that of the holder', () => {
+  it("expires the lease on the other acceptors d later than on the holder", () => {
     const run = leaseOf({
       params: { proposers: ['n1'] },
       commands: [{ atMs: 50, do: 'partition', groups: [['n1'], ['rest']] }],
@@ -51,7 +51,7 @@ describe('O-P8: acquisition with a constant delay d', () => {
     ]);
   });
 
-  it('messages: 5 (n - 1), the word to the others included', () => {
+  it("sends 5(n - 1) messages, including Learn", () => {
     for (const nodes of [3, 5, 9]) {
       const run = leaseOf({ nodes, params: { proposers: ['n1'] } }).to(900);
       const each = nodes - 1;
@@ -67,7 +67,8 @@ describe('O-P8: acquisition with a constant delay d', () => {
 });
 
 describe('O-P11: the timer is started on acceptance instead of before Propose', () => {
-  // n3 accepts at once, and its answer takes 300 ms; then n1 is cut off and n3 is asked by n2.
+  // n3 accepts immediately, but its reply takes 300 ms. Then n1 is partitioned, and n2 requests the
+  // lease from n3.
   const scenario: Scenario = {
     v: 2,
     algorithm: 'paxos',
@@ -93,18 +94,18 @@ describe('O-P11: the timer is started on acceptance instead of before Propose', 
     variants: { ...algorithm.variants, lease: { ...leaseVariant, kinds: variant.kinds } },
   };
 
-  it('two hold the lease, though all clocks run alike', () => {
+  it("allows two holders even though all clocks run at the same rate", () => {
     expect(holdersAt(scenario, mistaken, 2400)).toEqual(['n1', 'n2']);
   });
 
-  it('started before Propose it ends in time', () => {
+  it("expires the lease in time when the timer starts before Propose", () => {
     expect(holdersAt(scenario, algorithm, 2300)).toEqual(['n1']);
     expect(holdersAt(scenario, algorithm, 2400)).toEqual(['n2']);
   });
 });
 
 describe('O-P12: the naive majority lease', () => {
-  // Each proposer reaches the acceptor beside it first: of three acceptors everybody has one.
+  // Each proposer reaches its own acceptor first, so each gets one of the three acceptances.
   const scenario: Scenario = {
     v: 2,
     algorithm: 'paxos',
@@ -115,24 +116,24 @@ describe('O-P12: the naive majority lease', () => {
     params: { variant: 'lease', leaseMs: 2000, retryMs: 2500 },
   };
 
-  it('is blocked until T has expired, and again after', () => {
+  it("blocks until T expires, then blocks again", () => {
     for (const atMs of [100, 1000, 1999, 2600, 4400, 5100, 6900, 8900]) {
       expect(holdersAt(scenario, naive, atMs), `${atMs} ms`).toEqual([]);
     }
   });
 
-  it('PaxosLease has a holder after four delays', () => {
+  it("does not affect PaxosLease, which has a holder after four delays", () => {
     expect(holdersAt(scenario, algorithm, 40)).toEqual(['n3']);
   });
 });
 
 describe('C6: an acceptor restarts', () => {
-  it('without the wait M: two holders at once', () => {
+  it("allows two holders without the restart wait M", () => {
     const run = leasePreset('lease-amnesia').to(12_000);
     expect(run.overlapped()).toBe(true);
   });
 
-  it('with it: never, in any of a hundred seeds', () => {
+  it("never allows two holders with the restart wait, across 100 seeds", () => {
     for (let seed = 1; seed <= 100; seed++) {
       const run = leaseOf({
         seed: String(seed),
@@ -152,11 +153,12 @@ describe('C6: an acceptor restarts', () => {
   });
 });
 
-describe('O-L1: safe while the clocks run alike, not beyond', () => {
+describe("O-L1: safety requires equal clock rates", () => {
   const cutOff = [{ atMs: 1200, do: 'partition', groups: [['n1'], ['rest']] }] as const;
 
-  it('the holder stops at T by its own clock, the acceptors at T by theirs', () => {
-    // Extended at 1000: proposed at 1020, accepted at 1030. A hundredth slow, a hundredth fast.
+  it("measures T on each node’s own clock", () => {
+    // The extension starts at 1000 ms, is proposed at 1020 and accepted at 1030. n1's clock is 1%
+    // slow, and the others are 1% fast.
     const clocks = { n1: { ppm: -10_000 }, n2: { ppm: 10_000 }, n3: { ppm: 10_000 } };
     const run = leaseOf({ leader: 'n1', clocks, commands: cutOff }).to(20_000);
     const [[, , endsMs] = ['', 0, 0]] = run.holdings();
@@ -169,11 +171,11 @@ describe('O-L1: safe while the clocks run alike, not beyond', () => {
       (asked + 30_000 + 7_000_000 / 1.01) / 1000,
       1,
     );
-    // By so much could another have held it too early.
+    // Another node could acquire the lease this long before n1 gives it up.
     expect((endsMs ?? 0) - (expired?.event.us ?? 0) / 1000).toBeGreaterThan(100);
   });
 
-  it('with equal rates, however wrong the clocks, the acceptors end one delay later', () => {
+  it("expires the lease one delay later on the acceptors when rates are equal, regardless of offsets", () => {
     const clocks = { n1: { offsetMs: -4000 }, n2: { offsetMs: 9000 }, n3: { offsetMs: 1 } };
     const run = leaseOf({ leader: 'n1', clocks, commands: cutOff }).to(20_000);
     const [[, , endsMs] = ['', 0, 0]] = run.holdings();

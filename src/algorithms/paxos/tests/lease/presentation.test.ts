@@ -1,4 +1,4 @@
-/** What PaxosLease shows: the lease on both sides, the silence of a restarted acceptor, who is open. */
+/** Tests the PaxosLease presentation: lease timers, the restart wait and replies to a proposer. */
 import { describe, expect, it } from 'vitest';
 import type { Ornament } from '../../../../engine/protocol';
 import { leaseFace } from '../../presentation/lease/visuals';
@@ -10,8 +10,8 @@ function worn(run: Played, node: string): readonly Ornament[] {
   return leaseFace.ornaments(run.state(node), view, node);
 }
 
-describe('ornaments', () => {
-  it('a proposer wears who is open to it, then who has accepted', () => {
+describe("decorations", () => {
+  it("shows a proposer’s Prepare replies, then its acceptances", () => {
     const run = leaseOf({ params: { proposers: ['n1'] } }).to(5);
     const vote = (of: string) => ({
       kind: 'voters',
@@ -23,14 +23,14 @@ describe('ornaments', () => {
     expect(worn(run.to(25), 'n1')).toMatchObject([vote('lease.accepts')]);
   });
 
-  it('the holder wears its own end inside, and the one that keeps others out outside', () => {
+  it("shows the holder’s timer on the inner ring and the acceptors’ on the outer ring", () => {
     const run = leaseOf({ params: { proposers: ['n1'] } }).to(45);
     expect(worn(run, 'n1')).toEqual([
       {
         kind: 'lease',
         wholeUs: 7_000_000,
         holder: { timer: 'lease', of: 'n1', key: 'a' },
-        // Two of three keep it: the second to last to end counts.
+        // Two of three acceptors must honor the lease, so the second-to-last expiry counts.
         service: { timer: 'accepted', of: 'n3' },
         label: 'lease.lease',
       },
@@ -41,17 +41,17 @@ describe('ornaments', () => {
     expect(due('n3', 'accepted') - due('n1', 'lease')).toBe(10_000);
   });
 
-  it('a holder whose acceptors have forgotten it has no other side', () => {
+  it("omits the outer ring when the acceptors have forgotten the lease", () => {
     const run = leasePreset('lease-amnesia').to(2300);
     expect(worn(run, 'n1')).toMatchObject([{ kind: 'lease', service: null }]);
   });
 
-  it('a restarted acceptor wears its silence', () => {
+  it("shows the restart wait on a restarted acceptor", () => {
     const run = leasePreset('lease-worst').to(2500);
     expect(worn(run, 'n2')).toEqual([{ kind: 'window', timer: 'silence', label: 'lease.silence' }]);
   });
 
-  it('once the holder is gone, acceptors wear what is left of its lease', () => {
+  it("shows the remaining lease time on acceptors after the holder crashes", () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n1' }] as const;
     const run = leaseOf({ leader: 'n1', commands }).to(400);
     expect(worn(run, 'n2')).toEqual([]);
@@ -61,15 +61,15 @@ describe('ornaments', () => {
   });
 });
 
-describe('what is routine', () => {
-  it('asking for more time is, asking for the lease is not', () => {
+describe("message styles", () => {
+  it("treats extension messages as routine, but not acquisition messages", () => {
     expect(leaseFace.routine({ type: 'Prepare', b: 640_001, extends: true })).toBe(true);
     expect(leaseFace.routine({ type: 'Prepare', b: 640_001, extends: false })).toBe(false);
     expect(leaseFace.routine({ type: 'Learn', b: 640_001, first: 640_001 })).toBe(false);
     expect(leaseFace.routine({ type: 'Learn', b: 1_280_001, first: 640_001 })).toBe(true);
   });
 
-  it('a ballot is told by its run counter and the place of its proposer', () => {
+  it("labels a ballot with its run counter and proposer position", () => {
     const look = leaseFace.messages['Prepare']?.({ type: 'Prepare', b: 640_002, extends: false });
     expect(look?.carries).toBe('1.2');
   });

@@ -1,6 +1,6 @@
 /**
- * Runs of PaxosLease for tests, on top of those of the family: who believed from when to when that it holds
- * the lease, and which rules a node applied. For tests only.
+ * Test helpers that run PaxosLease and report when each node believed it held the lease and which
+ * rules it applied.
  */
 import type { Json, NodeId } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
@@ -8,7 +8,7 @@ import { playDocument, playPreset } from '../runs';
 import type { Played as PlayedPaxos } from '../runs';
 import type { LeaseState } from '../../protocol/lease/types';
 
-/** A run to be made; delays are 10 ms each unless said otherwise. */
+/** Options for a test run. Message delays default to 10 ms. */
 export interface Given {
   readonly nodes?: number;
   readonly params?: { readonly [name: string]: Json };
@@ -19,20 +19,20 @@ export interface Given {
   readonly commands?: readonly Command[];
 }
 
-/** A node, and from when to when it believed that it holds the lease, ms; null: still. */
+/** A period in which a node believed it held the lease. `toMs` is null if it still does. */
 export type Holding = readonly [node: NodeId, fromMs: number, toMs: number | null];
 
 export interface Played {
   readonly paxos: PlayedPaxos;
-  /** Plays on up to this instant, that of it included. */
+  /** Advances the run to `ms`, including the events at that time. */
   to(ms: number): Played;
   state(node: NodeId): LeaseState;
   /** Live nodes that believe that they hold the lease. */
   holders(): readonly NodeId[];
   holdings(): readonly Holding[];
-  /** Rules a node applied so far, in order. */
+  /** Returns the rules that a node has applied so far, in order. */
   rulesAt(node: NodeId): readonly string[];
-  /** True if two believed at the same time that they hold the lease. */
+  /** True if two nodes ever believed at the same time that they held the lease. */
   overlapped(): boolean;
 }
 
@@ -85,7 +85,7 @@ export function leasePreset(id: string): Played {
   return wrapped(playPreset(id));
 }
 
-/** A run of PaxosLease. Tries come every 2000 ms, as in Keyspace. */
+/** Creates a PaxosLease run. The retry timeout defaults to 2000 ms, as in Keyspace. */
 export function leaseOf(given: Given): Played {
   const { nodes = 3, params, network, clocks, seed = '7', leader, commands } = given;
   const document = {

@@ -1,16 +1,17 @@
-/** What each preset of PaxosLease promises in its `watch` text is what happens. */
+/** Checks that each PaxosLease preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { authority } from '../../protocol/lease/authority';
 import { leasePreset } from './runs';
 
 describe('presets of PaxosLease', () => {
-  it('typical: nobody has the lease until the acceptors have counted it out', () => {
+  it("typical: has no new holder until the lease expires on the acceptors", () => {
     const run = leasePreset('lease-typical').to(26_000);
     const [[first, , crashedMs] = ['', 0, 0], [second, againMs] = ['', 0, 0]] = run.holdings();
     expect(first).toBe('n5');
     expect(crashedMs).toBe(3000);
     expect(second).not.toBe('n5');
-    // It had just extended: what is left of 7 s, and up to one more try of 2 s.
+    // The holder had just extended, so failover takes the rest of the 7 s lease plus up to one 2 s
+    // retry.
     expect(againMs).toBeGreaterThan(3000 + 6000 - 1100);
     expect(againMs).toBeLessThan(3000 + 7000 + 2100);
     expect(run.rulesAt('n5')).toContain('LAC7');
@@ -18,12 +19,12 @@ describe('presets of PaxosLease', () => {
     expect(run.overlapped()).toBe(false);
   });
 
-  it('best: two round trips, and nobody else ever', () => {
+  it("best: acquires the lease in two round trips and keeps it", () => {
     const run = leasePreset('lease-best').to(8000);
     expect(run.holdings()).toEqual([['n1', 40, null]]);
   });
 
-  it('worst: no holder while the acceptors are silent, and never two', () => {
+  it("worst: has no new holder during the restart wait and never two holders", () => {
     const run = leasePreset('lease-worst').to(20_000);
     const [[, , endsMs] = ['', 0, 0], [next, fromMs] = ['', 0]] = run.holdings();
     expect(endsMs).toBeLessThan(1500 + 7000);
@@ -32,7 +33,7 @@ describe('presets of PaxosLease', () => {
     expect(run.overlapped()).toBe(false);
   });
 
-  it('too-short: nobody ever holds it', () => {
+  it("too-short: never acquires the lease", () => {
     const run = leasePreset('lease-too-short').to(1000);
     expect(run.holdings()).toEqual([]);
     expect(run.rulesAt('n1')).toContain('LPR3');
@@ -40,7 +41,7 @@ describe('presets of PaxosLease', () => {
     expect(run.rulesAt('n1')).not.toContain('LPP2');
   });
 
-  it('release: the next holder five delays later, and nothing to release after', () => {
+  it("release: has a new holder five delays later and ignores a second release", () => {
     const run = leasePreset('lease-release').to(3570);
     expect(run.holdings()).toEqual([
       ['n1', 0, 2500],
@@ -52,7 +53,7 @@ describe('presets of PaxosLease', () => {
     expect(run.rulesAt('n1')).toContain('LRE2');
   });
 
-  it('amnesia: two holders, each by its own timer', () => {
+  it("amnesia: has two holders whose timers are both running", () => {
     const run = leasePreset('lease-amnesia').to(12_000);
     expect(run.overlapped()).toBe(true);
     const [[old, , endsMs] = ['', 0, 0], [other, fromMs] = ['', 0]] = run.holdings();
@@ -61,13 +62,13 @@ describe('presets of PaxosLease', () => {
     expect(endsMs).toBeGreaterThan(7900);
   });
 
-  it('drift: two holders, because seven seconds are not the same for both', () => {
+  it("drift: has two holders because their clocks measure the lease differently", () => {
     const run = leasePreset('lease-drift').to(14_000);
     expect(run.overlapped()).toBe(true);
     expect(run.holdings().map(([node]) => node)).toContain('n1');
   });
 
-  it('pause: the old holder believes on, and has no authority', () => {
+  it("pause: leaves the old holder believing it leads, without authority", () => {
     const run = leasePreset('lease-pause').to(12_000);
     expect(run.holders()).toHaveLength(2);
     expect(run.holders()).toContain('n1');
@@ -77,7 +78,7 @@ describe('presets of PaxosLease', () => {
     expect(now).not.toContain('n1');
   });
 
-  it('late-answer: two holders though M is longer than a lease', () => {
+  it("late-answer: has two holders even though M exceeds the lease duration", () => {
     const run = leasePreset('lease-late-answer').to(1500);
     expect(run.overlapped()).toBe(true);
     expect(run.holdings()).toEqual([

@@ -1,4 +1,4 @@
-/** What each preset of Multi-Paxos promises in its `watch` text is what happens. */
+/** Checks that each Multi-Paxos preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { toArray } from '../../../../lib/list';
 import type { Played } from '../runs';
@@ -17,7 +17,7 @@ function appliedAt(run: Played, rule: string): readonly (string | null)[] {
 }
 
 describe('presets of Multi-Paxos', () => {
-  it('typical: three requests, two leaders, one log', () => {
+  it("typical: keeps all three requests in one log across a failover", () => {
     const run = playPreset('multi-typical').to(2500);
     const live = run.kernel.view.candidates.filter((id) => run.kernel.view.node(id).up);
     expect(live).toHaveLength(4);
@@ -25,7 +25,7 @@ describe('presets of Multi-Paxos', () => {
     expect(new Set(run.beliefs()).size).toBe(1);
   });
 
-  it('stable: 4 messages out, 4 back and 4 to tell for each request, no phase 1', () => {
+  it("stable: uses 4 Accept, 4 Accepted and 4 Chosen messages per request and no phase 1", () => {
     const { Accept, Accepted, Chosen, Prepare } = playPreset('multi-stable').to(700).counts();
     expect([Accept, Accepted, Chosen, Prepare]).toEqual([12, 12, 12, undefined]);
   });
@@ -41,14 +41,14 @@ describe('presets of Multi-Paxos', () => {
     for (const id of ['n2', 'n3', 'n4', 'n5']) expect(ledger(run, id)).toEqual([null, X('kept')]);
   });
 
-  it('impatient: one leader after the other, and nobody failed', () => {
+  it("impatient: replaces the leader repeatedly without any crash", () => {
     const run = playPreset('multi-impatient').to(10_000);
     expect(appliedAt(run, 'MPM2').length).toBeGreaterThan(100);
     expect(appliedAt(run, 'MHB1').length).toBeLessThanOrEqual(appliedAt(run, 'MPM2').length);
     expect(run.facts.filter(({ fact }) => fact === 'crashed')).toEqual([]);
   });
 
-  it('silent: the old leader is not answered, and no command of it is chosen', () => {
+  it("silent: ignores the stale leader without Nacks until it steps down", () => {
     const run = playPreset('multi-silent').to(1011);
     expect(appliedAt(run, 'MAC3')).toEqual(['n3', 'n4', 'n5']);
     expect(run.counts()['Nack']).toBeUndefined();
@@ -57,7 +57,7 @@ describe('presets of Multi-Paxos', () => {
     expect(new Set(run.beliefs()).size).toBe(1);
   });
 
-  it('cut-off: the request of the cut-off leader is lost, all logs are one in the end', () => {
+  it("cut-off: loses the partitioned leader’s request, and the logs converge", () => {
     const run = playPreset('multi-cut-off').to(1990);
     expect(run.multi('n1').role).toBe('leader');
     expect(ledger(run, 'n1')).toEqual([]);

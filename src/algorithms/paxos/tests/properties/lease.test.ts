@@ -1,4 +1,7 @@
-/** What must hold of PaxosLease holds in undisturbed runs, and each way to fail is told as what it is. */
+/**
+ * Checks that the PaxosLease properties hold in fault-free runs and that each failure mode is
+ * classified correctly.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import { acceptsUnpromised, timerFromAcceptance } from '../../fuzz/mutantsLease';
@@ -36,8 +39,8 @@ function undisturbed(seed: string, params: { readonly [name: string]: Json } = {
 
 const ALL = ['PL1', 'PL2', 'PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
 
-describe('an undisturbed run', () => {
-  it('breaks nothing, and what it assumes held', () => {
+describe("a fault-free run", () => {
+  it("violates no property and meets the safety assumptions", () => {
     for (const seed of ['1', '2', '3']) {
       const findings = found(undisturbed(seed));
       for (const id of ALL) {
@@ -50,18 +53,18 @@ describe('an undisturbed run', () => {
     expect(alone).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
   });
 
-  it('of another form asks nothing of it', () => {
+  it("skips the lease properties for another variant", () => {
     const findings = found({ ...undisturbed('1'), params: { variant: 'single' } });
     expect([...findings.keys()].filter((id) => id.startsWith('PL'))).toEqual([]);
   });
 });
 
-describe('each way to fail', () => {
+describe("failure modes", () => {
   it.each([
     ['lease-amnesia', 'does not wait'],
     ['lease-drift', 'clocks ran at different rates'],
     ['lease-late-answer', 'waits only 1100 ms'],
-  ])('%s: two leases, and the assumption that failed', (id, why) => {
+  ])("%s: reports overlapping leases and the assumption that failed", (id, why) => {
     const findings = found(preset(id));
     expect(findings.get('PL1')).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(findings.get('PL1')?.why).toContain(why);
@@ -70,21 +73,22 @@ describe('each way to fail', () => {
     }
   });
 
-  it('lease-pause: two believe, and never two leases run', () => {
+  it("lease-pause: reports two self-believed holders but no overlapping leases", () => {
     const findings = found(preset('lease-pause'));
     expect(findings.get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
     expect(findings.get('PL2')).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(findings.get('PL2')?.why).toContain('a node paused');
   });
 
-  it('lease-worst: silence keeps it safe', () => {
+  it("lease-worst: stays safe because of the restart wait", () => {
     const findings = found(preset('lease-worst'));
     for (const id of ALL) expect(findings.get(id)?.verdict, id).toBe('holds');
   });
 });
 
 describe('O-P11: the timer is started on acceptance', () => {
-  // n3 accepts at once, and its answer takes 300 ms; then n1 is cut off and n2 asks n3.
+  // n3 accepts immediately, but its reply takes 300 ms. Then n1 is partitioned, and n2 requests the
+  // lease from n3.
   const scenario: Scenario = {
     v: 2,
     algorithm: 'paxos',
@@ -105,7 +109,7 @@ describe('O-P11: the timer is started on acceptance', () => {
     ],
   };
 
-  it('is a bug by PL1, PL2 and PL3; done rightly it is none', () => {
+  it("violates PL1, PL2 and PL3, unlike the correct implementation", () => {
     const exhibit = changedVariants(['lease'], timerFromAcceptance);
     const wrong = exhibit(algorithm, (mistaken) => found(scenario, mistaken));
     for (const id of ['PL1', 'PL2', 'PL3']) expect(wrong.get(id)?.verdict, id).toBe('bug');
@@ -115,7 +119,7 @@ describe('O-P11: the timer is started on acceptance', () => {
 });
 
 describe('an acceptor that accepts a ballot without promising it', () => {
-  // What n1 proposes at 20 ms reaches n2 at 2400, when n3 has held the lease for a while.
+  // n1's Propose from 20 ms reaches n2 at 2400 ms, after n3 has acquired the lease.
   const scenario: Scenario = {
     v: 2,
     algorithm: 'paxos',
@@ -133,7 +137,7 @@ describe('an acceptor that accepts a ballot without promising it', () => {
     commands: [
       { atMs: 0, do: 'block', types: ['Propose'], from: 'n1', to: 'n3' },
       { atMs: 15, do: 'set', link: { from: 'n1', to: 'n2', oneWay: true, delayMs: 2380 } },
-      // n3 asks n1 only, and n2 only hears what it proposes.
+      // n3's Prepare does not reach n2, and its Propose does not reach n1.
       { atMs: 100, do: 'block', types: ['Prepare'], from: 'n3', to: 'n2' },
       { atMs: 100, do: 'block', types: ['Propose', 'Learn'], from: 'n3', to: 'n1' },
       { atMs: 2405, do: 'set', link: { from: 'n1', to: 'n2', oneWay: true, delayMs: 10 } },
@@ -141,7 +145,7 @@ describe('an acceptor that accepts a ballot without promising it', () => {
     ],
   };
 
-  it('lets an old message overwrite a newer acceptance: two leases run at once', () => {
+  it("lets an old message overwrite a newer acceptance, so two leases overlap", () => {
     const exhibit = changedVariants(['lease'], acceptsUnpromised);
     const wrong = exhibit(algorithm, (mistaken) => found(scenario, mistaken));
     expect(wrong.get('PL1')).toMatchObject({ verdict: 'bug', assumed: true });

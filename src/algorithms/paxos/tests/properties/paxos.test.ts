@@ -1,6 +1,6 @@
 /**
- * What must hold of Paxos holds in undisturbed runs of the single decree and of a log, in duels and
- * through crashes, and each checker is seen to find the mistake that it is there for.
+ * Checks that the single-decree and Multi-Paxos properties hold in normal runs, duels and crashes,
+ * and that each checker detects its target bug.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
@@ -27,7 +27,7 @@ function paxos({ params, ...rest }: Given): Scenario {
   };
 }
 
-/** What a run came to, by the id of the property; `mutant`: with this mistake in place. */
+/** Runs a scenario, optionally with a mutant, and returns the results by property ID. */
 function found(scenario: Scenario, mutant?: string): ReadonlyMap<string, Finding> {
   const findings = (played: typeof algorithm): readonly Finding[] =>
     runToEnd(scenario, played, propertiesOf).findings();
@@ -50,16 +50,16 @@ const LOG: Given = {
   ],
 };
 
-/** n3 gathers promises while the Accept of n2 is under way. */
+/** n3 collects promises while n2's Accept is in flight. */
 const OVERLAP: Given = { params: { proposers: ['n2', 'n3'], proposeAtMs: [0, 15] } };
 
-/** n3 proposes when n1 has been accepted and nobody has heard of it. */
+/** n3 proposes after the acceptors have accepted n1 but before any node has learned it. */
 const UNHEARD: Given = {
   params: { proposers: ['n1', 'n3'], proposeAtMs: [0, 100] },
   commands: [{ atMs: 0, do: 'block', types: ['Accepted'] }],
 };
 
-describe('nothing breaks', () => {
+describe("the correct implementation", () => {
   it.each<[string, Given]>([
     ['five proposers at once', { nodes: 5 }],
     ['one proposer', { params: { proposers: 'one' } }],
@@ -68,7 +68,7 @@ describe('nothing breaks', () => {
     ['slow disks', { nodes: 5, disk: { writeMs: [1, 20] } }],
     ['loss and copies', { nodes: 5, network: { delayMs: [1, 40], loss: 0.2, duplicate: 0.2 } }],
     ['a log, its leader crashes', LOG],
-  ])('%s', (_, given) => {
+  ])("violates no property: %s", (_, given) => {
     for (const seed of ['1', '2', '3']) {
       const findings = found(paxos({ ...given, seed }));
       for (const id of SAFETY) expect(findings.get(id), id).toMatchObject({ breach: null });
@@ -76,14 +76,14 @@ describe('nothing breaks', () => {
     }
   });
 
-  it('P7: is asked for where one proposes, and not where time is too short for it', () => {
+  it("P7: applies to a lone proposer, but not when the retry timeout is too short", () => {
     expect(found(paxos({ params: { proposers: ['n1'] } })).get('P7')?.assumed).toBe(true);
     const short = { params: { ...OVERLAP.params, retryMs: 30 } };
     expect(found(paxos(short)).get('P7')?.assumed).toBe(false);
     expect(found(paxos({ ...LOG, params: { variant: 'multi' } })).get('P7')?.assumed).toBe(true);
   });
 
-  it('an emptied disk makes of a broken agreement a lesson', () => {
+  it("reports broken agreement after a disk wipe as an expected violation", () => {
     const findings = found(
       paxos({
         params: { proposers: ['n1', 'n3'], proposeAtMs: [0, 400] },
@@ -103,9 +103,9 @@ describe('nothing breaks', () => {
   });
 });
 
-describe('each checker finds its mistake', () => {
+describe("mutant detection", () => {
   it.each<[string, string, Given]>([
-    // The two mistakes that the classic account names: both let two values be chosen.
+    // The two classic Paxos bugs. Both allow two values to be chosen.
     ['forgets-promise', 'P1', OVERLAP],
     [
       'half-is-enough',
@@ -158,14 +158,14 @@ describe('each checker finds its mistake', () => {
         ],
       },
     ],
-  ])('%s: %s', (mutant, id, given) => {
+  ])("detects %s with %s", (mutant, id, given) => {
     expect(found(paxos(given)).get(id)?.breach).toBeNull();
     const finding = found(paxos(given), mutant).get(id);
     expect(finding?.breach, `${mutant} is not seen by ${id}`).not.toBeNull();
     expect(['bug', 'stalled']).toContain(finding?.verdict);
   });
 
-  it('P7: finds a log that nobody leads', () => {
+  it("P7: detects a Multi-Paxos cluster that never elects a leader", () => {
     const never = found(paxos({ ...LOG, untilMs: 30_000 }), 'gives-up').get('P7');
     expect(never).toMatchObject({ verdict: 'stalled' });
     expect(never?.breach?.why).toMatch(

@@ -1,4 +1,4 @@
-/** Claims of Raft's own sentences, held against messages, votes and logs. For tests only. */
+/** Test checks that verify Raft's captions against messages, votes and logs. */
 import type { RaftState } from '../../protocol/types';
 import type { Claim, Court } from '../../../../narration/testing/claim';
 import { believes, nodeIn, same, sentTo, writes } from '../../../../narration/testing/claim';
@@ -19,13 +19,13 @@ function votes(court: Court, granted: boolean): number {
   return votersOf(court).filter((id) => ballot?.get(id) === granted).length;
 }
 
-/** Nobody who leads the term it was in was heard while it waited: else it would not have timed out. */
+/** Returns true if the timer that just fired ran for the stated `ms` on the node's own clock. */
 function waited(court: Court, ms: number): boolean {
   const { waitedUs } = court.witness;
   return waitedUs !== null && Math.abs(waitedUs / 1000 - ms) <= 0.5;
 }
 
-/** It neither leads nor wants to; who has no vote is called something else. */
+/** Roles that are neither leader nor candidate. Nodes without a vote have their own role names. */
 const FOLLOWS: readonly string[] = ['follower', 'learner', 'outside'];
 
 const asking: readonly Claim[] = [
@@ -55,7 +55,7 @@ const asking: readonly Claim[] = [
     words: rx('has not won a majority'),
     holds: (court) =>
       before(court).role === 'candidate' &&
-      // Alone, it waits for its own vote to be on its disk.
+      // A sole voter has a majority already, but waits for its own vote to reach the disk.
       (votes(court, true) < majority(court) || votersOf(court).length === 1),
   },
   {
@@ -280,7 +280,7 @@ const logs: readonly Claim[] = [
     words: rx('learns that the entries up to index (\\d+) are committed'),
     holds: (court, index) =>
       after(court).commitIndex === Number(index) &&
-      // Told once its disk write is done, the message lies behind.
+      // If the caption follows a disk write, the step no longer has the message.
       (court.step?.message === null || Number(message(court)['leaderCommit']) >= Number(index)),
   },
   {

@@ -1,6 +1,6 @@
 /**
- * Who has a say in a step of Raft, read from the logs, and the claims of the sentences about changes of membership.
- * For tests only.
+ * Test checks for Raft's captions about membership changes and snapshots, and helpers that read the
+ * current voters from a node's log.
  */
 import type { Configuration, Entry, RaftState } from '../../protocol/types';
 import type { Claim, Court } from '../../../../narration/testing/claim';
@@ -15,7 +15,10 @@ const self = ({ step }: Court): string => step?.node ?? '';
 
 const half = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
-/** The last configuration in the log of a state; none was ever written: everybody, or the first so many. */
+/**
+ * Returns the latest configuration in a node's log or snapshot. If there is none, the voters are
+ * all nodes, or the first `members` of them.
+ */
 export function configurationIn(
   { stable: { log, snapshot } }: RaftState,
   court: Court,
@@ -34,11 +37,11 @@ export function configurationIn(
   };
 }
 
-/** The voters before the step; of a joint configuration the new ones. */
+/** Returns the voters before the step. For a joint configuration, these are the new voters. */
 export const votersOf = (court: Court): readonly string[] =>
   configurationIn(before(court), court).voters;
 
-/** Everybody else who is asked for a vote in this step. */
+/** Returns the nodes, other than the stepping node, that are asked for a vote. */
 export function asked(court: Court): readonly string[] {
   const { voters, old } = configurationIn(after(court), court);
   return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== self(court));
@@ -48,7 +51,7 @@ export const majorityOf = (court: Court): number => half(votersOf(court));
 
 const isLeader = (court: Court): boolean => after(court).role === 'leader';
 
-/** What became of one server in this step, in the eyes of the leader. */
+/** Returns a server's membership status after the step, according to the leader. */
 function became(court: Court, who = ''): string {
   const { voters, learners } = configurationIn(after(court), court);
   return voters.includes(who) ? 'voter' : learners.includes(who) ? 'learner' : 'outside';
@@ -181,7 +184,7 @@ export const membersClaims: readonly Claim[] = [
   },
 ];
 
-/** Claims about snapshots of a log. */
+/** Claims about log snapshots. */
 export const snapshotClaims: readonly Claim[] = [
   {
     words: rx(
@@ -209,7 +212,10 @@ export const snapshotClaims: readonly Claim[] = [
 const sends = (court: Court): boolean =>
   ['RequestVote', 'PreVote', 'AppendEntries'].some((type) => sentTo(court, type).length > 0);
 
-/** Who has said yes among the old voters and among the new ones, with the answer that has just come. */
+/**
+ * Returns true if the stated counts match the granted votes among the old and the new voters,
+ * including the reply just received.
+ */
 function isCounted(court: Court, type: string, told: readonly (string | undefined)[]): boolean {
   const { voters, old } = configurationIn(before(court), court);
   const { step } = court;

@@ -1,4 +1,7 @@
-/** Claims of Raft's sentences about PreVote, CheckQuorum, leases, reads and transfers. For tests only. */
+/**
+ * Test checks for Raft's captions about PreVote, CheckQuorum, leases, reads and leadership
+ * transfers.
+ */
 import type { RaftState } from '../../protocol/types';
 import type { Claim, Court } from '../../../../narration/testing/claim';
 import { believes, nodeIn, same, sentTo } from '../../../../narration/testing/claim';
@@ -14,7 +17,7 @@ const message = ({ step }: Court): { readonly [field: string]: unknown } => step
 const clockUs = ({ step }: Court): number =>
   step?.world.node(step.node ?? '').clock.localUs ?? Number.NaN;
 
-/** How many would (not) vote for it, this answer included. */
+/** Counts the granted (or denied) pre-votes, including the reply just received. */
 function answers(court: Court, granted: boolean): number {
   const votes = { [court.step?.from ?? '']: message(court)['granted'], ...before(court).votes };
   return votersOf(court).filter((id) => votes[id] === granted).length;

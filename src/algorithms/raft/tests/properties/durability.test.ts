@@ -1,6 +1,6 @@
 /**
- * An emptied disk: what Raft promises rests on disks that keep what was written. What breaks after one
- * was emptied is a lesson, never a bug; what broke before is a bug all the same.
+ * Raft's guarantees assume that disks keep their data. A violation after a disk wipe is expected
+ * and is not a bug, but a violation before the wipe still is.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
@@ -31,7 +31,10 @@ function findings(scenario: Scenario, algorithm: Algorithm = raft, ms = 3000): r
 
 const broken = (all: readonly Finding[]) => all.filter(({ breach }) => breach !== null);
 
-/** n3 votes for n1, forgets it, and votes for n2 in the same term. */
+/**
+ * n3 votes for n1 and restarts, then n2 requests its vote in the same term. After a wipe, n3 votes
+ * again.
+ */
 function votesTwice(loss: Command['do'] & ('crash' | 'wipe')): Scenario {
   return staged(3, [
     { atMs: 1, do: 'cut', from: 'n1', to: 'n2' },
@@ -42,7 +45,7 @@ function votesTwice(loss: Command['do'] & ('crash' | 'wipe')): Scenario {
   ]);
 }
 
-/** What n1 and n2 have committed is forgotten by n2, which then elects n3 that never had it. */
+/** n1 and n2 commit an entry. n2 loses it in a wipe and then elects n3, which never had it. */
 const FORGETS_ENTRY = staged(
   3,
   [
@@ -60,8 +63,8 @@ const FORGETS_ENTRY = staged(
   { initial: { leader: 'n1' } },
 );
 
-describe('an emptied disk', () => {
-  it('lets two lead in one term: a lesson, with its reason', () => {
+describe("a wiped disk", () => {
+  it("allows two leaders in one term, reported as an expected violation with its reason", () => {
     expect(broken(findings(votesTwice('crash')))).toEqual([]);
     const found = broken(findings(votesTwice('wipe')));
     expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R1', 'R6']));
@@ -72,13 +75,13 @@ describe('an emptied disk', () => {
     }
   });
 
-  it('loses a committed entry: a lesson, with its reason', () => {
+  it("can lose a committed entry, reported as an expected violation", () => {
     const found = broken(findings(FORGETS_ENTRY));
     expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R4', 'R5']));
     expect(found.filter(({ verdict }) => verdict !== 'lesson')).toEqual([]);
   });
 
-  it('blames the leader that lacks the entry, not one from before the terms were forgotten', () => {
+  it("blames the leader that lacks the entry, not a leader from before the terms were lost", () => {
     const { scenario } = disksExamples['forgotten-terms'] ?? {};
     const r4 = findings({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
     expect(r4?.breach?.why).toBe(
@@ -86,7 +89,7 @@ describe('an emptied disk', () => {
     );
   });
 
-  it('finds an entry lost by a later leader whose term is lower', () => {
+  it("detects an entry lost by a later leader with a lower term", () => {
     const all = ['n1', 'n2', 'n3'];
     const scenario = staged(
       3,
@@ -126,7 +129,7 @@ describe('an emptied disk', () => {
     });
   });
 
-  it('excuses nothing that had broken before', () => {
+  it("does not excuse a violation that happened before the wipe", () => {
     const careless = withMessages({
       RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, forgetful(ctx)),
     });
@@ -136,7 +139,7 @@ describe('an emptied disk', () => {
     expect(found).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
-  it('breaks nothing that does not rest on it, however often it happens', () => {
+  it("never violates properties that do not depend on disks, even after repeated wipes", () => {
     const fine = ['R2', 'R7', 'R8', 'R10', 'R13'];
     for (let seed = 1; seed <= 40; seed++) {
       const wipes = [500, 800, 1100, 1400, 1700].flatMap((atMs, i): Command[] => [

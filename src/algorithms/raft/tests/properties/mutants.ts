@@ -1,6 +1,6 @@
 /**
- * Raft with a mistake in it, and small scenarios in which commands decide. For tests only: a checker
- * that never finds anything proves nothing.
+ * Test helpers that inject bugs into Raft and build small scripted scenarios, to verify that the
+ * checkers detect violations.
  */
 import { algorithm as raft } from '../../index';
 import { raft as part } from '../../protocol/layer';
@@ -11,7 +11,7 @@ import type { Command, Scenario } from '../../../../scenario/types';
 
 type Part = typeof part;
 
-/** Raft with some handlers replaced. */
+/** Returns Raft with some handlers replaced. */
 export function mutant(changes: Partial<Part>): Algorithm {
   const parts = { raft: { ...part, ...changes } };
   return { ...raft, kinds: { replica: { parts, order: ['raft'] } } };
@@ -21,12 +21,12 @@ export function withMessages(on: Partial<Part['on']>): Algorithm {
   return mutant({ on: { ...part.on, ...on } });
 }
 
-/** The same context, except that nothing is written. */
+/** Returns the same context with `persist` disabled. */
 export function forgetful<C extends RaftContext>(ctx: C): C {
   return Object.create(ctx, { persist: { value: () => undefined } }) as C;
 }
 
-/** The ids of what a scenario breaks, in order and once each. */
+/** Returns the distinct IDs of the properties that a scenario violates, in order. */
 export function broken(
   scenario: Scenario,
   algorithm: Algorithm,
@@ -36,7 +36,7 @@ export function broken(
   return [...new Set(found.map((one) => one.id))];
 }
 
-/** Timers hardly ever ring by themselves, so that the commands decide. */
+/** Uses very long timeouts, so that only the commands drive the run. */
 export function staged(
   nodes: number,
   commands: readonly Command[],

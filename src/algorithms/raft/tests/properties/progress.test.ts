@@ -1,6 +1,6 @@
 /**
- * Progress and numbers (R11, R13), each broken by a mutant, and checkers that are taken back to an
- * earlier event.
+ * Tests the liveness (R11) and message count (R13) checkers against mutants, and rewinding checkers
+ * to an earlier event.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
@@ -13,7 +13,7 @@ import { properties } from '../../properties/index';
 import type { Ledger } from '../../../../properties/types';
 import { forgetful, mutant, put, withMessages } from './mutants';
 
-/** What the ledger of an undisturbed run says. */
+/** The fault statistics of a run without faults. */
 const CALM: Ledger = {
   delayUsMax: 2000,
   lost: 0,
@@ -37,7 +37,7 @@ const CALM: Ledger = {
   writeUsMax: 0,
 };
 
-/** Plays a scenario and asks one checker for its judgement. */
+/** Runs a scenario and returns one checker's results. */
 function judged(id: string, scenario: Scenario, algorithm: Algorithm, untilMs: number) {
   const spec = assemble(scenario, algorithm);
   const property = properties.find((one) => one.id === id);
@@ -58,7 +58,7 @@ describe('R11', () => {
   const quiet: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '3' };
   const asks: Scenario = { ...quiet, commands: [put(1000, 'leader', 'a')] };
 
-  it('the real algorithm elects, keeps its leader and commits', () => {
+  it("holds for the correct algorithm, which elects a leader, keeps it and commits", () => {
     expect(judged('R11', asks, raft, 30_000)).toEqual({
       found: [],
       breach: null,
@@ -68,7 +68,7 @@ describe('R11', () => {
     });
   });
 
-  it('servers that never vote: no leader', () => {
+  it("detects that no leader is elected when servers never vote", () => {
     const mute = withMessages({ RequestVote: () => undefined });
 
     expect(judged('R11', quiet, mute, 14_000).breach).toBeNull();
@@ -77,7 +77,7 @@ describe('R11', () => {
     );
   });
 
-  it('a leader without heartbeats is deposed again and again', () => {
+  it("detects that a leader without heartbeats is deposed", () => {
     const silent = mutant({ timeouts: { ...part.timeouts, heartbeat: () => undefined } });
 
     expect(judged('R11', quiet, silent, 5000).breach?.why).toMatch(
@@ -85,13 +85,13 @@ describe('R11', () => {
     );
   });
 
-  it('a leader that ignores the answers never commits', () => {
+  it("detects that a leader that ignores replies never commits", () => {
     const deaf = withMessages({ AppendEntriesReply: () => undefined });
 
     expect(judged('R11', asks, deaf, 5000).breach?.why).toMatch(/has still not committed entry 1/);
   });
 
-  it('without a majority it holds, and says why', () => {
+  it("reports an unmet assumption instead of a violation when there is no majority", () => {
     const lost: Scenario = {
       ...quiet,
       commands: [{ atMs: 1000, do: 'crash', node: ['n1', 'n2', 'n3'] }],
@@ -105,7 +105,7 @@ describe('R11', () => {
     });
   });
 
-  it('assumes that nobody holds anything back, and that nobody decides when things happen', () => {
+  it("assumes that no events are held or controlled manually", () => {
     const held: Scenario = { ...quiet, commands: [{ atMs: 1000, do: 'hold', kinds: ['timers'] }] };
     expect(judged('R11', held, raft, 40_000)).toMatchObject({
       assumed: { held: false, why: 'events are being held for manual control' },
@@ -119,11 +119,11 @@ describe('R11', () => {
       held: false,
       why: 'messages or timers were controlled manually',
     });
-    // A jump moves no timer, and so breaks nothing that Raft assumes.
+    // A clock jump does not affect timers, so it breaks none of Raft's assumptions.
     expect(checker?.assumed?.({ ...CALM, jumpUsMax: 5_000_000 }, view).held).toBe(true);
   });
 
-  it('looks at every value that the parameters had', () => {
+  it("checks its assumptions against every parameter set used in the run", () => {
     const changed: Scenario = {
       ...quiet,
       commands: [
@@ -140,7 +140,7 @@ describe('R11', () => {
     });
   });
 
-  it('assumes nothing about a server that can still be heard but not reached', () => {
+  it("reports an unmet assumption when a server can send but not receive", () => {
     const oneWay: Scenario = {
       ...quiet,
       commands: [{ atMs: 1000, do: 'cut', from: 'rest', to: 'n5', oneWay: true }],
@@ -149,7 +149,7 @@ describe('R11', () => {
     expect(judged('R11', oneWay, raft, 3000).assumed.held).toBe(false);
   });
 
-  it('does not hold against a run that it was once deaf to a server, when that is mended', () => {
+  it("treats its assumptions as met once a one-way link failure has healed", () => {
     const mended: Scenario = {
       ...quiet,
       commands: [
@@ -203,13 +203,13 @@ describe('R13', () => {
         },
       }),
     ],
-  ])('finds a server that %s', (_, algorithm) => {
+  ])("detects a server that %s", (_, algorithm) => {
     expect(judged('R13', quiet, algorithm, 1000).found.length).toBeGreaterThan(0);
   });
 });
 
 describe('mark and rewind', () => {
-  it('every checker finds the same again after it was taken back, at any event', () => {
+  it("every checker reports the same violations after being rewound to an earlier event", () => {
     const careless = withMessages({
       RequestVote: (s, m, ctx) =>
         part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, forgetful(ctx)),
@@ -243,7 +243,7 @@ describe('mark and rewind', () => {
       expect(run.found).toEqual(whole.found);
 
       checkers.forEach(({ checker }, i) => checker.rewind(marks[i]));
-      // The same checkers see the same future again, from a run of their own.
+      // Replay the same events to the rewound checkers, from a separate run.
       const again = play(spec, []).to(at);
       again.watch(checkers);
       again.to(2500);

@@ -1,6 +1,6 @@
 /**
- * Every claim about Raft is broken once on purpose: a mutant of the algorithm makes one well-known
- * mistake, and the checker must say so; the real algorithm, in the same scenario, must pass.
+ * Violates each Raft safety property on purpose. A mutant makes one well-known mistake that the
+ * checker must detect, and the correct algorithm must pass the same scenario.
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
@@ -16,7 +16,7 @@ import type { Scenario } from '../../../../scenario/types';
 import { beat, broken, forgetful, hup, mutant, put, staged, withMessages } from './mutants';
 import { examplesOf } from '../../../../scenario/examples';
 
-/** n3 votes for n1, is restarted, and is asked by n2 in the same term. */
+/** n3 votes for n1, restarts, and receives a vote request from n2 in the same term. */
 const TWO_ASK_N3 = staged(3, [
   { atMs: 1, do: 'cut', from: 'n1', to: 'n2' },
   hup(10, 'n1'),
@@ -25,7 +25,7 @@ const TWO_ASK_N3 = staged(3, [
   hup(20, 'n2'),
 ]);
 
-/** n3 misses what n1 and n2 commit, then asks n2 for its vote. */
+/** n3 misses an entry that n1 and n2 commit, then asks n2 for its vote. */
 const SHORT_LOG_ASKS = staged(
   3,
   [
@@ -39,7 +39,7 @@ const SHORT_LOG_ASKS = staged(
   { initial: { leader: 'n1' } },
 );
 
-/** Figure 8: an entry of term 2 gets onto a majority in term 4 and is overwritten in term 5. */
+/** Figure 8: an entry from an earlier term is replicated to a majority and is later overwritten. */
 const FIGURE_8 = staged(
   5,
   [
@@ -71,7 +71,7 @@ const FIGURE_8 = staged(
   { initial: { leader: 'n1' } },
 );
 
-/** n3 misses two entries of term 1, then gets those of n2 in term 2. */
+/** n3 misses two entries from term 1, then receives n2's entries from term 2. */
 const GAP = staged(
   3,
   [
@@ -92,7 +92,7 @@ const SPLIT = examplesOf(raft).find((preset) => preset.id === 'split-vote')
   ?.scenario as unknown as Scenario;
 
 describe('R1 and R6', () => {
-  it('a vote that is not written: two leaders of one term', () => {
+  it("detect two leaders in one term when a vote is not persisted", () => {
     const forgetsVotes = withMessages({
       RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, forgetful(ctx)),
     });
@@ -104,7 +104,7 @@ describe('R1 and R6', () => {
     expect(broken(TWO_ASK_N3, raft, 100)).toEqual([]);
   });
 
-  it('a majority that is one too small: two leaders of one term, R10 as well', () => {
+  it("detect two leaders in one term, as does R10, when the majority is one vote too small", () => {
     const countsWrong = withMessages({
       RequestVoteReply: (s, m, ctx) => {
         part.on.RequestVoteReply(s, m, ctx);
@@ -119,7 +119,7 @@ describe('R1 and R6', () => {
     expect(broken(SPLIT, raft, 500)).toEqual([]);
   });
 
-  it('a term that a restart takes back: R6', () => {
+  it("R6 detects a term that decreases after a restart", () => {
     const startsOver = mutant({
       onRestart: (s, ctx) => {
         s.stable = { currentTerm: 0, votedFor: null, log: logOf(), snapshot: null };
@@ -131,7 +131,7 @@ describe('R1 and R6', () => {
     expect(broken(TWO_ASK_N3, startsOver, 100)).toContain('R6');
   });
 
-  it('two leaders of one term at different times are found, too', () => {
+  it("detect two leaders of the same term at different times", () => {
     const apart = staged(3, [
       hup(10, 'n1'),
       { atMs: 30, do: 'crash', node: 'n1' },
@@ -151,7 +151,7 @@ describe('R1 and R6', () => {
 });
 
 describe('R2', () => {
-  it('a leader that rewrites its log', () => {
+  it("detects a leader that rewrites its log", () => {
     const rewrites = mutant({
       onRequest: (s, op, ctx) => {
         part.onRequest?.(s, op, ctx);
@@ -168,7 +168,7 @@ describe('R2', () => {
 });
 
 describe('R3', () => {
-  it('a follower that skips the consistency check', () => {
+  it("detects a follower that skips the consistency check", () => {
     const believesAll = withMessages({
       AppendEntries: (s, m, ctx) => {
         const prevIndex = Math.min(m.prevIndex, lastIndex(s.stable.log));
@@ -183,7 +183,7 @@ describe('R3', () => {
 });
 
 describe('R4 and R5', () => {
-  it('a voter that does not compare logs: a leader lacks a committed entry', () => {
+  it("detect a leader that lacks a committed entry when voters do not compare logs", () => {
     const askedByAnyone = withMessages({
       RequestVote: (s, m, ctx) =>
         part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, ctx),
@@ -195,7 +195,7 @@ describe('R4 and R5', () => {
     expect(broken(SHORT_LOG_ASKS, raft, 200)).toEqual([]);
   });
 
-  it('a leader that counts entries of older terms: R8 at once, R4 and R5 in Figure 8', () => {
+  it("detect the Figure 8 bug, after R8 reports a commit by counting replicas of an old entry", () => {
     const countsAll = withMessages({
       AppendEntriesReply: (s, m, ctx: RaftMessageContext) => {
         part.on.AppendEntriesReply(s, m, ctx);
@@ -213,9 +213,10 @@ describe('R4 and R5', () => {
     expect(broken(FIGURE_8, raft, 300)).toEqual([]);
   });
 
-  it('fixture: a cut-off leader of a term between the entry and its commit is legal', () => {
-    // n1 writes an entry of term 1; n2 leads term 2 and is cut off; n1 leads term 3, puts its old
-    // entry and a new one on n3 and commits both. n2 still leads term 2 without the old entry.
+  it("allow a partitioned leader from a term between an entry and its commit to lack the entry", () => {
+    // n1 appends an entry in term 1. n2 becomes the leader of term 2 and is partitioned. n1 becomes
+    // the leader of term 3, replicates its old entry and a new one to n3, and commits both. n2
+    // still leads term 2 without the old entry.
     const threeNodes = staged(
       3,
       [
@@ -238,7 +239,7 @@ describe('R4 and R5', () => {
     expect(run.state('n1')).toMatchObject({ role: 'leader', commitIndex: 2 });
     expect(run.terms('n2')).toEqual([]);
     expect(run.state('n2')).toMatchObject({ role: 'leader', stable: { currentTerm: 2 } });
-    // A checker that compared with the term of the entry would call this a bug:
+    // A checker that compared n2's term with the entry's term would report a bug here.
     expect(run.state('n2').stable.currentTerm).toBeGreaterThan(run.terms('n1')[0] as number);
   });
 });
@@ -249,7 +250,7 @@ describe('R7', () => {
   it.each([
     ['beyond the log', 5],
     ['back', -1],
-  ])('a follower that moves its commit index %s', (_, by) => {
+  ])("detects a follower that moves its commit index %s", (_, by) => {
     const drifts = withMessages({
       AppendEntries: (s, m, ctx) => {
         part.on.AppendEntries(s, m, ctx);
@@ -266,7 +267,7 @@ describe('R7', () => {
 describe('R9', () => {
   const commits = staged(3, [put(10, 'n1', 'a')], { initial: { leader: 'n1' } });
 
-  it('a follower that answers without writing', () => {
+  it("detects a follower that replies without persisting", () => {
     const volatile = withMessages({
       AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, forgetful(ctx)),
     });
@@ -275,7 +276,7 @@ describe('R9', () => {
     expect(broken(commits, raft, 100)).toEqual([]);
   });
 
-  it('a leader that commits before its own copy is written', () => {
+  it("detects a leader that commits before persisting its own copy", () => {
     const hasty = mutant({
       onRequest: (s, op, ctx) => part.onRequest?.(s, op, forgetful(ctx)),
     });

@@ -1,4 +1,4 @@
-/** R14 finds reads that are not so any more, and calls them a bug only where that may not be. */
+/** Tests that R14 detects stale reads and does not report the safe read modes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
 import { raft as part } from '../../protocol/layer';
@@ -13,7 +13,10 @@ const get = (atMs: number, node: string): Command => ({
   op: { get: 'x' },
 });
 
-/** The others have elected a leader and written when the old leader is asked. */
+/**
+ * The old leader receives a read after the majority has elected a new leader and written a new
+ * value.
+ */
 function asked(params: NonNullable<Scenario['params']>): Scenario {
   return {
     v: 2,
@@ -32,7 +35,7 @@ function asked(params: NonNullable<Scenario['params']>): Scenario {
   };
 }
 
-/** Whatever the run says, a leader answers reads from its own table. */
+/** The leader serves reads from its local state regardless of the configured read mode. */
 const unasked = mutant({
   onRequest: (s, op, ctx) => {
     const params = { value: { ...ctx.params, reads: 'leader' } };
@@ -42,18 +45,18 @@ const unasked = mutant({
 
 describe('R14', () => {
   it.each(['log', 'readIndex', 'lease'])(
-    'holds with reads: %s, however long it is cut off',
+    "holds with reads: %s while the old leader is partitioned",
     (reads) => {
       expect(broken(asked({ reads, leaderLease: reads === 'lease' }), raft)).toEqual([]);
     },
   );
 
-  it('finds a leader that answers without asking', () => {
+  it("detects a leader that serves a read without confirming its leadership", () => {
     expect(broken(asked({ reads: 'readIndex' }), unasked)).toEqual(['R14']);
     expect(broken(asked({ reads: 'leader' }), raft)).toEqual(['R14']);
   });
 
-  it('finds a server that answers before it knows what was committed', () => {
+  it("detects a server that serves a read before it learns of a commit", () => {
     const scenario = asked({ reads: 'local' });
     const commands = [...(scenario.commands ?? []).slice(0, 1), get(205, 'n3'), get(222, 'n3')];
     const late = { ...scenario, network: { delayMs: 10 }, commands };

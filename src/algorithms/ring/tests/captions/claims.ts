@@ -1,4 +1,4 @@
-/** Claims of the ring elections' own sentences, held against ids, messages and waits. For tests only. */
+/** Test checks that verify the ring elections' captions against IDs, messages and timeouts. */
 import type { RingParams, RingState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { Claim, Court } from '../../../../narration/testing/claim';
@@ -38,7 +38,7 @@ function getComparison(court: Court): string {
   return params(court).winner === 'max' ? 'higher' : 'lower';
 }
 
-/** Whatever goes round was sent to this node. */
+/** Returns true if the step sends any of the circulating election messages to this node. */
 function gave(court: Court, to: string): boolean {
   return TOKENS.some((type) => sentTo(court, type).includes(to));
 }
@@ -173,7 +173,7 @@ const passing: readonly Claim[] = [
   },
 ];
 
-/** What compares ids, and whom it is passed on to. */
+/** Claims about comparing IDs and forwarding messages. */
 const comparing: readonly Claim[] = [
   {
     words: rx(`^${N} forwards .* because ${ID} is ${BETTER} than its own ID, ${ID}`),

@@ -1,4 +1,7 @@
-/** What must hold of the ring elections holds in undisturbed runs of every variant, and is seen broken. */
+/**
+ * Tests that the ring properties hold in fault-free runs of every variant, and that each checker
+ * detects a violation.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { Algorithm, Json, Part } from '../../../../engine/protocol';
@@ -23,13 +26,13 @@ function ring(params: { readonly [name: string]: Json }, seed = '7'): Scenario {
   };
 }
 
-/** What the run came to, by the id of the property. */
+/** Runs the scenario and returns its property results by property ID. */
 function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
   const findings = runToEnd(scenario, played, propertiesOf).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
-/** Chang-Roberts with another handler for one message. */
+/** Returns Chang-Roberts with the handler for one message type replaced. */
 function changed(type: string, handle: (part: Part) => Part['on'][string]): Algorithm {
   const form = algorithm.variants?.['chang-roberts'];
   const part = form?.kinds?.['replica']?.parts['ring'];
@@ -39,8 +42,8 @@ function changed(type: string, handle: (part: Part) => Part['on'][string]): Algo
   return { ...algorithm, variants: { ...algorithm.variants, 'chang-roberts': { ...form, kinds } } };
 }
 
-describe('an undisturbed election', () => {
-  it.each(algorithm.variantNames)('%s: nothing breaks, and what it assumes held', (variant) => {
+describe("a fault-free election", () => {
+  it.each(algorithm.variantNames)("%s: meets all assumptions and violates no property", (variant) => {
     for (const seed of ['1', '2', '3']) {
       const findings = found(ring({ variant }, seed));
       for (const id of ['G1', 'G2', 'G3', 'G5']) {
@@ -52,7 +55,7 @@ describe('an undisturbed election', () => {
     }
   });
 
-  it('G4: is counted where all begin and where one does', () => {
+  it("G4 applies when all nodes or exactly one node initiate the election", () => {
     for (const initiators of ['all', ['n2']] as const) {
       const counted = found(ring({ initiators: initiators as Json })).get('G4');
       expect(counted).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
@@ -61,7 +64,7 @@ describe('an undisturbed election', () => {
   });
 });
 
-/** A ring that elects nobody until the commands make it. */
+/** A ring in which no election starts until a command triggers one. */
 function createIdleRing(
   nodes: number,
   params: { readonly [name: string]: Json },
@@ -88,7 +91,7 @@ function listViolations(scenario: Scenario): readonly string[] {
 }
 
 describe('a ring with crashed nodes', () => {
-  it.each(['list', 'chang-roberts', 'passive'])('%s: skipping them violates nothing', (variant) => {
+  it.each(['list', 'chang-roberts', 'passive'])("%s: skipping crashed nodes violates no property", (variant) => {
     for (const down of [['n4'], ['n2'], ['n3', 'n4'], ['n2', 'n3', 'n4']]) {
       for (const winner of ['max', 'min']) {
         const commands = [crash(50, ...down), timeout(100, 'n1')];
@@ -104,7 +107,7 @@ describe('a ring with crashed nodes', () => {
     expect(listViolations(scenario)).toEqual([]);
   });
 
-  it('G2 and G3 name a live node when the election dies out', () => {
+  it("G2 and G3 report a live node when the election stalls", () => {
     const commands = [timeout(100, 'n1'), crash(115, 'n1'), timeout(900, 'n2')];
     const scenario = createIdleRing(3, {}, commands);
     expect(listViolations(scenario)).toEqual([
@@ -126,13 +129,13 @@ describe('a ring with crashed nodes', () => {
 });
 
 describe('overlapping elections', () => {
-  it('G4 does not count one that starts during an announcement with the one before', () => {
+  it("G4 does not add an election that starts during an announcement to the previous count", () => {
     // n2 wins at 130 ms, and its announcement returns at 150 ms.
     const scenario = createIdleRing(2, {}, [timeout(100, 'n1'), timeout(135, 'n2')]);
     expect(listViolations(scenario)).toEqual([]);
   });
 
-  it('may stall without FIFO channels, which is no bug', () => {
+  it("may stall without FIFO channels, which is an expected violation", () => {
     // n1 forwards the announcement at 140 ms. Its own ELECTION reaches n2 first and is discarded.
     const scenario = createIdleRing(3, {}, [
       timeout(100, 'n3'),
@@ -145,14 +148,14 @@ describe('overlapping elections', () => {
     });
   });
 
-  it('G4 does not count a retry with the first attempt', () => {
+  it("G4 does not add a retry to the count of the first attempt", () => {
     const scenario = createIdleRing(2, { restartMs: 15 }, [timeout(100, 'n2')]);
     expect(found(scenario).get('G4')?.breach ?? null).toBeNull();
   });
 });
 
-describe('each checker finds its mistake', () => {
-  it('G4 and G2: whoever hears of the winner keeps it to itself', () => {
+describe("each checker detects a bug", () => {
+  it("G4 and G2: nodes do not forward the announcement", () => {
     const silent = changed('ELECTED', () => () => undefined);
     const findings = found(ring({}), silent);
     expect(findings.get('G4')?.breach?.why).toBe(
@@ -161,7 +164,7 @@ describe('each checker finds its mistake', () => {
     expect(findings.get('G2')?.breach?.why).toContain('without a coordinator');
   });
 
-  it('G3: a message of an election goes round for ever', () => {
+  it("G3: an ELECTION message circulates forever", () => {
     const endless = changed('ELECTION', () => (_s, m, ctx) => {
       const next = ctx.all[(ctx.all.indexOf(ctx.self) + 1) % ctx.all.length] ?? ctx.self;
       ctx.send(next, { type: 'ELECTION', ...m });
@@ -169,7 +172,7 @@ describe('each checker finds its mistake', () => {
     expect(found(ring({}), endless).get('G3')?.breach?.why).toContain('still has no coordinator');
   });
 
-  it('G1: a node takes the first id that comes for its own', () => {
+  it("G1: a node treats the first ID it receives as its own", () => {
     const hasty = changed('ELECTION', ({ on }) => (s, m, ctx) => {
       on['ELECTION']?.(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
     });

@@ -1,4 +1,7 @@
-/** Claims of the sentences of ZooKeeper's election, held against votes, epochs and logs. For tests only. */
+/**
+ * Test checks that verify the captions of ZooKeeper's Fast Leader Election against votes, epochs
+ * and logs.
+ */
 import type { FleState, Heard, Votes } from '../../protocol/types';
 import type { Claim, Court } from '../../../../narration/testing/claim';
 import { believes, majority, nodeIn, sentTo } from '../../../../narration/testing/claim';
@@ -24,7 +27,7 @@ const looksIn = (court: Court, round: string): boolean =>
   after(court).round === Number(round) &&
   after(court).vote.leader === self(court);
 
-/** How many known votes are like the one that the server has now. */
+/** Counts the received votes that match the server's current vote. */
 function alike({ vote, round, recvset }: FleState): number {
   return Object.values(recvset).filter(
     (one) =>
@@ -35,13 +38,13 @@ function alike({ vote, round, recvset }: FleState): number {
   ).length;
 }
 
-/** How many of these name a leader, with what has just been heard. */
+/** Counts the votes for `leader`, including the one just received. */
 function naming(votes: Votes, said: Heard, sender: string, leader: string): number {
   const all = { ...votes, [sender]: said };
   return Object.values(all).filter((one) => one.leader === leader).length;
 }
 
-/** A quorum and the leader itself have said who leads. */
+/** Returns true if a quorum and the leader itself have confirmed the leader. */
 function isConfirmed(court: Court, leader: string): boolean {
   const said = came(court) as unknown as Heard;
   const { recvset, outofelection } = before(court);
@@ -302,5 +305,4 @@ const decisions: readonly Claim[] = [
   },
 ];
 
-/** Every claim that the sentences of ZooKeeper's election make. */
 export const claims: readonly Claim[] = [...looking, ...votes, ...decisions, ...servingClaims];

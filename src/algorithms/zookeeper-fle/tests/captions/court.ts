@@ -1,4 +1,7 @@
-/** What the claims of ZooKeeper's sentences read of a step: states, messages, transactions. For tests only. */
+/**
+ * Test helpers that read states, messages and transactions from a step, for checking the captions
+ * of ZooKeeper's Fast Leader Election.
+ */
 import type { FleParams, FleState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
 import type { Court } from '../../../../narration/testing/claim';
@@ -17,7 +20,7 @@ export const after = ({ step }: Court): FleState => step?.after as FleState;
 export const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
 export const isCome = (court: Court, type: string): boolean => came(court)?.type === type;
 
-/** A transaction as sentences name it. */
+/** Formats a transaction ID as captions do: "epoch.counter", or "none". */
 export function named(zxid: number): string {
   const epoch = Math.floor(zxid / 4_294_967_296);
   return zxid === 0 ? 'none' : `${epoch}.${zxid % 4_294_967_296}`;
@@ -27,7 +30,7 @@ export function last({ stable }: FleState): string {
   return named(stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0);
 }
 
-/** It asks this one whether it may join. */
+/** Returns true if the stepping node asks to join this leader by sending FOLLOWERINFO. */
 export const joins = (court: Court, leader: string): boolean =>
   nodeIn(court.now, self(court)).role === 'joining' &&
   sentTo(court, 'FOLLOWERINFO').includes(leader);

@@ -1,4 +1,7 @@
-/** Claims of ZooKeeper's sentences about the log, serving and lost contact. For tests only. */
+/**
+ * Test checks for ZooKeeper's captions about log synchronization, serving requests and lost
+ * connections.
+ */
 import type { Claim } from '../../../../narration/testing/claim';
 import { believes, majority, nodeIn, sentTo } from '../../../../narration/testing/claim';
 import {
@@ -47,7 +50,7 @@ export const servingClaims: readonly Claim[] = [
     holds: (court, node = '', _leader, _other, epoch) => {
       const { leader, attempt } = nodeIn(court.now, node);
       const isMoved = leader === null || attempt !== Number(epoch);
-      // Who has joined may have gone on since its word was sent.
+      // The follower may have changed state since it sent its acknowledgment.
       return !isMoved || (self(court) !== node && after(court).epoch === Number(epoch));
     },
   },

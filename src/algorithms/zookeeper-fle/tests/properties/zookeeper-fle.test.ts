@@ -1,4 +1,7 @@
-/** What must hold of ZooKeeper's election holds in undisturbed runs and under faults, and is seen broken. */
+/**
+ * Tests that the ZooKeeper FLE properties hold in normal and faulty runs, and that the checkers
+ * detect injected bugs.
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { FleState } from '../../protocol/types';
@@ -32,13 +35,13 @@ function five(seed: string, commands: readonly Command[] = CRASHES): Scenario {
   };
 }
 
-/** What the run came to, by the id of the property. */
+/** Runs the scenario and returns the results by property ID. */
 function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
   const findings = runToEnd(scenario, played, propertiesOf).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
-/** The algorithm with its part changed. */
+/** Returns the algorithm with a modified `fle` layer. */
 function changed(change: (part: Part) => Partial<Part>): Algorithm {
   const part = algorithm.kinds['replica']?.parts['fle'];
   if (part === undefined) throw new Error('there is no such part');
@@ -46,7 +49,7 @@ function changed(change: (part: Part) => Partial<Part>): Algorithm {
   return { ...algorithm, kinds: { replica: { parts, order: ['fle'] } } };
 }
 
-/** What happens to a server that begins to serve: its state is changed behind its back. */
+/** Returns an algorithm that corrupts a leader's state at the moment it starts serving. */
 function onceServing(meddle: (s: FleState) => void): Algorithm {
   return changed(({ on }) => ({
     on: {
@@ -61,8 +64,8 @@ function onceServing(meddle: (s: FleState) => void): Algorithm {
   }));
 }
 
-describe('a leader crashes and comes back', () => {
-  it.each(['1', '2', '3'])('seed %s: nothing breaks', (seed) => {
+describe("a leader crashes and restarts", () => {
+  it.each(['1', '2', '3'])("seed %s: all properties hold", (seed) => {
     const findings = found(five(seed));
     expect(ALL.map((id) => [id, findings.get(id)?.verdict])).toEqual(
       ALL.map((id) => [id, 'holds']),
@@ -71,15 +74,15 @@ describe('a leader crashes and comes back', () => {
   });
 });
 
-describe('each checker finds its mistake', () => {
-  it('F1: a leader takes up an epoch that another has led', () => {
+describe("property checkers", () => {
+  it("F1: detects a leader that reuses another leader’s epoch", () => {
     const again = onceServing((s) => {
       s.epoch = 1;
     });
     expect(found(five('1'), again).get('F1')?.breach?.why).toContain('in which');
   });
 
-  it('F2: an epoch on disk goes back', () => {
+  it("F2: detects a decreasing epoch on disk", () => {
     const forgetful = changed(({ onRestart }) => ({
       onRestart: (state, ctx) => {
         (state as FleState).stable.acceptedEpoch = 0;
@@ -92,28 +95,29 @@ describe('each checker finds its mistake', () => {
     );
   });
 
-  it('F8: a leader forgets what was committed', () => {
+  it("F8: detects a leader that is missing a committed transaction", () => {
     const empty = onceServing((s) => {
       if (s.epoch > 1) s.stable.log = { length: 0, chunks: [] };
     });
     expect(found(five('1'), empty).get('F8')?.breach?.why).toContain('without transaction 1.1');
   });
 
-  it('F10: what is committed is said to be so before it is there', () => {
+  it("F10: detects a committed zxid that is not in the log", () => {
     const boastful = onceServing((s) => {
       s.committed += 1;
     });
     expect(found(five('1'), boastful).get('F10')?.breach?.why).toContain('missing from the log');
   });
 
-  it('F12: nobody answers, and nobody ever leads', () => {
+  it("F12: reports a stall when no leader is ever established", () => {
     const silent = changed(({ on }) => ({ on: { ...on, FOLLOWERINFO: () => undefined } }));
     const run = { ...five('1', []), untilMs: 40_000 };
     expect(found(run, silent).get('F12')).toMatchObject({ verdict: 'stalled' });
   });
 
-  it('F12: a leader stays while the follower that makes its quorum is joining (swarm, seed 1856)', () => {
-    // n1 believes at 40 ms, its ACK arrives at 50; in between a ping is due, and n2 counts who was heard.
+  it("F12: holds while the follower needed for the quorum is still joining (swarm, seed 1856)", () => {
+    // n1 recognizes the leader at 40 ms and its ACK arrives at 50 ms. In between, a ping is due and
+    // n2 counts its responsive followers.
     const run: Scenario = {
       ...five('1', []),
       nodes: 2,
@@ -124,7 +128,7 @@ describe('each checker finds its mistake', () => {
     expect(found(run).get('F12')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
-  it('a disk that forgets is a lesson and no bug', () => {
+  it("reports data loss after a disk wipe as an expected violation", () => {
     const preset = examplesOf(algorithm).find(({ id }) => id === 'forgetful')?.scenario;
     const finding = found(preset as unknown as Scenario).get('F8');
     expect(finding).toMatchObject({ verdict: 'lesson' });

@@ -1,4 +1,7 @@
-/** Claims of the ZooKeeper recipe's sentences, held against the queue, sessions and messages. For tests only. */
+/**
+ * Test checks that verify the ZooKeeper election recipe's captions against the znode queue,
+ * sessions and messages.
+ */
 import type { ClientState, ServerState, ZooKeeperParams } from '../../protocol/types';
 import { EMBEDDING } from '../../presentation/visuals';
 import { inside, worldInside } from '../../../../engine/inside';
@@ -31,13 +34,13 @@ const sends = (court: Court, type: string, fields: object = {}): readonly string
     Object.entries(fields).every(([name, value]) => message[name] === value),
   );
 
-/** The numbers of the nodes that came with the message, and whose they are. */
+/** Maps the sequence number of each znode in the message to its owner. */
 function owners(court: Court): ReadonlyMap<number, string> {
   const children = (field(court, 'children') ?? []) as readonly { node: number; owner: string }[];
   return new Map(children.map(({ node, owner }) => [node, owner]));
 }
 
-/** What keeps sessions alive, and tells who is first. */
+/** Claims about routine traffic that keeps sessions alive and reads the queue. */
 const routine: readonly Claim[] = [
   {
     words: rx(
@@ -410,7 +413,7 @@ const serving: readonly Claim[] = [
 const clientOf = (court: Court, session: number): string | undefined =>
   wasServer(court).tree.sessions.find((one) => one.session === session)?.client;
 
-/** The server had not heard of the session for its whole timeout, and has it closed. */
+/** Returns true if the session has timed out on the server and is closed or closing. */
 function isOver(court: Court, session: number): boolean {
   const { world, node } = court.step ?? {};
   const { localUs = 0, wallUs = 0 } = world?.node(node ?? '').clock ?? {};
@@ -421,9 +424,12 @@ function isOver(court: Court, session: number): boolean {
   return known !== undefined && known.expireUs <= nowUs && !isKept;
 }
 
-// ------------------------------------------------------------------- the servers' own election
+// The ensemble's own election
 
-/** What a server believes of its own election, put in the place of what it believes of candidates. */
+/**
+ * Returns a snapshot in which each server's belief refers to the ensemble leader instead of the
+ * leader among the clients.
+ */
 function believing(snapshot: Snapshot, court: Court, isNow: boolean): Snapshot {
   const { step } = court;
   if (step === null) return snapshot;
@@ -440,7 +446,7 @@ function believing(snapshot: Snapshot, court: Court, isNow: boolean): Snapshot {
   return { ...snapshot, nodes };
 }
 
-/** A claim of ZooKeeper FLE about servers that are embedded here. */
+/** Adapts a Fast Leader Election claim to the servers embedded in this algorithm. */
 function embedded({ words, holds }: Claim): Claim {
   const named = words.source.replaceAll('n\\d+', '[ns]\\d+').replaceAll('[nc]\\d', '[ncs]\\d');
   const source = named.replaceAll('the leader', 'the ensemble leader');
@@ -461,7 +467,7 @@ function embedded({ words, holds }: Claim): Claim {
   };
 }
 
-/** Those of the servers' own election are among them. */
+/** These claims also cover the ensemble's own election. */
 export const ofParts = true;
 
 export const claims: readonly Claim[] = [

@@ -1,4 +1,6 @@
-/** The checkers of the ZooKeeper recipe are shown what they must refuse, and what they must not. */
+/**
+ * Tests that the ZooKeeper recipe's property checkers reject corrupted steps and accept valid ones.
+ */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import { playDocument } from '../runs';
@@ -33,7 +35,10 @@ const run: RunFacts = {
   rank: () => 0,
 };
 
-/** What a property says of steps, each as it was or as `spoil` makes it. */
+/**
+ * Replays the run through a property's checker and returns the violations. `corrupt` may replace a
+ * step, or return null to keep it.
+ */
 function breaches(property: Property, spoil: (step: Step) => Step | null): readonly string[] {
   const checker = property.start(run);
   return played.steps.flatMap((step) => {
@@ -45,7 +50,7 @@ function breaches(property: Property, spoil: (step: Step) => Step | null): reado
 
 const asItWas = (): null => null;
 
-/** A step of the server in which its tree is another one. */
+/** Returns a function that corrupts the tree in the server's steps. */
 function withTree(change: (tree: Tree, before: Tree) => Tree): (step: Step) => Step | null {
   return (step) => {
     if (step.node !== 's1' || step.after === null || step.before === null) return null;
@@ -56,12 +61,12 @@ function withTree(change: (tree: Tree, before: Tree) => Tree): (step: Step) => S
   };
 }
 
-describe('the checkers', () => {
-  it('find nothing in a run in which all is as it should be', () => {
+describe("property checkers", () => {
+  it("report no violation in a correct run", () => {
     for (const property of properties) expect(breaches(property, asItWas), property.id).toEqual([]);
   });
 
-  it('Z1: a node of a closed session, numbers that do not rise, two queues', () => {
+  it("Z1: detects a znode of a closed session, unordered sequence numbers and divergent queues", () => {
     const orphan = withTree((tree) => ({ ...tree, sessions: [] }));
     expect(breaches(oneQueue, orphan)[0]).toMatch(/belongs to session \d+, which is closed/);
     const twice = withTree((tree) => ({ ...tree, nodes: [...tree.nodes, ...tree.nodes] }));
@@ -70,7 +75,7 @@ describe('the checkers', () => {
     expect(breaches(oneQueue, stuck)[0]).toMatch(/another server had/);
   });
 
-  it('Z2: a candidate that leads without having read that it is first', () => {
+  it("Z2: detects a candidate that leads without reading that it is first", () => {
     const blind = (step: Step): Step | null =>
       step.message?.type === 'GetChildrenReply'
         ? { ...step, message: { ...step.message, children: [] } }
@@ -78,7 +83,7 @@ describe('the checkers', () => {
     expect(breaches(readBefore, blind)[0]).toMatch(/became the leader without reading/);
   });
 
-  it('Z3: a leader that is not connected, and one that has no session', () => {
+  it("Z3: detects a leader that is disconnected or has no session", () => {
     const spoil =
       (more: object) =>
       (step: Step): Step | null => {
@@ -94,7 +99,7 @@ describe('the checkers', () => {
     );
   });
 
-  it('Z4: two that are told of the end of one node', () => {
+  it("Z4: detects a znode deletion that notifies several candidates", () => {
     const watching = (step: Step): Step | null => {
       const told = step.effects.find(
         (effect) => effect.do === 'send' && effect.message.type === 'NodeDeleted',
@@ -115,7 +120,7 @@ describe('the checkers', () => {
     expect(breaches(oneWoken, watching)[0]).toMatch(/notified several candidates/);
   });
 
-  it('Z5: two nodes of one session', () => {
+  it("Z5: detects a session with two znodes", () => {
     const doubled = withTree((tree) => ({
       ...tree,
       nodes: tree.nodes.map((node) => ({ ...node, session: tree.nodes[0]?.session ?? 0 })),
@@ -123,7 +128,7 @@ describe('the checkers', () => {
     expect(breaches(oneNode, doubled)[0]).toMatch(/owns both znode/);
   });
 
-  it('Z6: a token that falls', () => {
+  it("Z6: detects a decreasing fencing token", () => {
     const older = withTree((tree) => ({
       ...tree,
       nodes: tree.nodes.map((child) => ({ ...child, czxid: 100 - tree.zxid })),
@@ -132,7 +137,7 @@ describe('the checkers', () => {
   });
 });
 
-/** What a run says of a property. */
+/** Runs the scenario and returns the verdict for one property. */
 async function verdictOf(
   scenario: Partial<Scenario>,
   id: string,
@@ -146,11 +151,11 @@ async function verdictOf(
   return found === undefined ? null : { verdict: found.verdict, assumed: found.assumed };
 }
 
-describe('the verdicts', () => {
+describe("property verdicts", () => {
   const preset = (id: string): Partial<Scenario> =>
     examplesOf(algorithm).find((one) => one.id === id)?.scenario as Partial<Scenario>;
 
-  it('Z8: two believers are a lesson where a leader pauses or is not careful; else the claim holds', async () => {
+  it("Z8: split brain is an expected violation if the leader pauses or careful is off, and otherwise does not occur", async () => {
     const cut: Partial<Scenario> = {
       params: { careful: true },
       commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
@@ -165,7 +170,7 @@ describe('the verdicts', () => {
     expect(oneBeliever.kind).toBe('IF');
   });
 
-  it('the servers’ own claims are asked where there are several', async () => {
+  it("checks the FLE properties when there are several servers", async () => {
     expect(await verdictOf(preset('store-leader'), 'fle:F1')).toEqual({
       verdict: 'holds',
       assumed: true,

@@ -1,4 +1,4 @@
-/** Claims of the sentences of PaxosLease, held against ballots, timers and messages. For tests only. */
+/** Test checks that verify the captions of PaxosLease against ballots, timers and messages. */
 import type { LeaseParams, LeaseState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
 import type { Claim, Court } from '../../../../../narration/testing/claim';
@@ -170,7 +170,8 @@ const counting: readonly Claim[] = [
         .timers.find(
           ({ name, key }) => name === 'lease' && key === after(court).held?.timer,
         )?.dueUs;
-      // By its own clock, which may run fast or slow, or have been set.
+      // The duration is on the node's own clock, so skip the check if that clock drifts or any
+      // clock was set.
       const isPlain = court.witness.clockSet.size === 0;
       const { ppm } = court.step?.world.node(self(court)).clock ?? { ppm: 1 };
       return !isPlain || ppm !== 0 || Math.abs((due ?? 0) - us - usOf(ms)) <= 500;

@@ -1,4 +1,6 @@
-/** Claims of the sentences of Multi-Paxos, held against messages, states and the ledger. For tests only. */
+/**
+ * Test checks that verify the captions of Multi-Paxos against messages, node states and the ledger.
+ */
 import type { MultiState } from '../../../protocol/types';
 import type { Claim, Court } from '../../../../../narration/testing/claim';
 import { majority, nodeIn, sentTo, writes } from '../../../../../narration/testing/claim';
@@ -7,7 +9,7 @@ import { B, N, WHOM, ballots, carries, from, isSender, refused, rx, sends } from
 const log = ({ step }: Court): MultiState => step?.after as MultiState;
 const logBefore = ({ step }: Court): MultiState => step?.before as MultiState;
 
-/** The slots that a sentence names: `3`, or `2 to 5`. */
+/** Parses the slots that a caption names, such as `3` or `2 to 5`. */
 function slotsOf(words: string): readonly number[] {
   const [first = 0, last = first] = words.split(' to ').map(Number);
   return Array.from({ length: last - first + 1 }, (_, i) => first + i);

@@ -1,6 +1,6 @@
 /**
- * Claims of the sentences of single-decree Paxos, and of those it shares with Multi-Paxos, held against
- * messages, states and timers. For tests only.
+ * Test checks that verify the captions of single-decree Paxos, and those shared with Multi-Paxos,
+ * against messages, node states and timers.
  */
 import type { CommonParams, SingleState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
@@ -19,7 +19,7 @@ const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
 const before = ({ step }: Court): SingleState => step?.before as SingleState;
 const after = ({ step }: Court): SingleState => step?.after as SingleState;
 
-/** The name that a sentence gives to whoever sent the message. */
+/** Returns true if `whom`, a node ID or "itself", names the sender of the handled message. */
 export function isSender(court: Court, whom: string): boolean {
   return whom === 'itself' ? from(court) === self(court) : from(court) === whom;
 }
@@ -28,7 +28,7 @@ export function carries(court: Court, field: string, value: string): boolean {
   return String(came(court)?.[field]) === value;
 }
 
-/** Sent to all, itself among them. */
+/** Returns true if the step sends this message type to every node, including the sender. */
 function toAll(court: Court, type: string, fits?: (message: AnyMessage) => boolean): boolean {
   const to = sentTo(court, type, (message) => fits?.(message as AnyMessage) ?? true);
   return court.ids.every((id) => to.includes(id));
@@ -56,14 +56,16 @@ function proposes({ step, ids, rank }: Court, node: string): boolean {
   return ids.every((id) => rank(id) <= rank(node));
 }
 
-/** A refusal of this ballot went to whoever asked. */
+/**
+ * Returns true if the step replies to the sender with a Nack for ballot `b` that reports `maxBal`.
+ */
 export function refused(court: Court, b: string, maxBal: string): boolean {
   const fits = (message: { readonly [field: string]: unknown }): boolean =>
     message['b'] === Number(b) && message['maxBal'] === Number(maxBal);
   return sentTo(court, 'Nack', fits).includes(from(court));
 }
 
-/** What both forms say of ballots, promises and refusals. */
+/** Claims about ballots, promises and rejections that both Paxos variants share. */
 export const ballots: readonly Claim[] = [
   {
     words: rx(`starts ballot ${B}`),
